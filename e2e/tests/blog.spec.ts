@@ -7,6 +7,7 @@ import { expect, fits, post, test, widget } from "../helpers/blog";
 import { open, ready } from "../helpers/page";
 import { button, openBuilder, openShare, snippetOf } from "../helpers/share";
 import { layoutShift } from "../helpers/shift";
+import { continueButton, sentence } from "../helpers/walkthrough";
 
 const PUBLIC = "https://lab.example/kafka/";
 const DAY_MS = 86_400_000;
@@ -139,6 +140,37 @@ for (const [kind, platform, words, tags] of [
     await plain.close();
   });
 }
+
+test("a walkthrough is copied from the gallery, and plays in a post @phone", async ({ page, site }) => {
+  await openGallery(page);
+  await page.getByRole("link", { name: "Walkthroughs" }).click();
+  await expect(page.getByRole("heading", { name: "How followers copy the log" })).toBeInViewport();
+  await expect(page.locator("highwater-lab[lesson][step]")).toHaveCount(6);
+  const snippet = await copyFigure(page, "walk-min-isr");
+  expect(snippet).toContain('lesson="min-isr-is-a-threshold" step="1"');
+
+  await page.goto(site.put("/", post(snippet + BELOW, COLUMN)));
+  const inside = widget(page);
+  await ready(inside);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  for (const words of [/roker 3/, /m2/, /roker 2/, /m3/]) {
+    await continueButton(inside).click();
+    await expect(sentence(inside)).toContainText(words);
+    await expect(sentence(inside)).toBeInViewport();
+  }
+});
+
+test("on a phone, the gallery starts with a figure and folds the hosting settings @mobile", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openGallery(page);
+  await expect(page.locator("highwater-lab").first()).toBeInViewport({ ratio: 0.5 });
+  await expect(page.getByLabel("Public address")).toBeHidden();
+
+  await page.getByText("Platform and hosting").click();
+  await page.getByLabel("Public address").fill("lab.example");
+  await openGallery(page);
+  await expect(page.getByRole("alert"), "the reason for the disabled buttons").toBeVisible();
+});
 
 test("an embedded lesson step can be read without the wasm", async ({ page, site }) => {
   const dialog = await openBuilder(page, "lessons/en/the-fetch-is-the-ack/?step=1");

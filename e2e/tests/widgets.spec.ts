@@ -264,7 +264,7 @@ test("the example post says what its widgets show", async ({ page }) => {
   await expect(longWaits).toHaveCount(2);
   await toggle(charts, "acks", "1").check();
   await expect(longWaits).toHaveCount(1);
-  const election = await reach(6);
+  const election = await reach(7);
   await election.getByRole("radio", { name: "broker 2" }).check();
   await election.getByRole("button", { name: "Check" }).click();
   await expect(election.getByText("Correct.")).toBeVisible();
@@ -274,7 +274,7 @@ test("the example post says what its widgets show", async ({ page }) => {
   await expect(election.locator("html")).toHaveAttribute("data-theme", "dark");
 });
 
-for (const [folder, lang, count] of [["", "en", 4], ["en/", "en", 8], ["ko/", "ko", 8], ["zh/", "zh-Hans", 8]] as const) {
+for (const [folder, lang, count] of [["", "en", 4], ["en/", "en", 9], ["ko/", "ko", 9], ["zh/", "zh-Hans", 9]] as const) {
   test(`every widget in embed-examples/${folder} is valid @full`, async ({ page }) => {
     await page.goto(`embed-examples/${folder}`);
     for (let nth = 0; nth < count; nth++) {

@@ -8,7 +8,7 @@ fn main() {
     use highwater::pages::checker::CheckerPage;
     use highwater::pages::course::{self, CoursePage};
     use highwater::pages::gallery::{
-        DESTINATION_FORM_ID, DestinationForm, FigureButtons, figure_buttons_id,
+        DESTINATION_FORM_ID, DestinationForm, FigureButtons, GalleryItem, figure_buttons_id,
     };
     use highwater::pages::import::ImportPage;
     use highwater::route::Route;
@@ -29,14 +29,8 @@ fn main() {
             // Mount only the form and the buttons, because replacing the whole page would reload its embedded widgets.
             Route::Gallery => {
                 mount(DESTINATION_FORM_ID, language, DestinationForm);
-                let figure = |index| {
-                    let element = document().get_element_by_id(&figure_buttons_id(index))?;
-                    let [id, queries] =
-                        ["data-figure", "data-queries"].map(|name| element.get_attribute(name));
-                    Some((index, id?, queries?))
-                };
-                for (index, id, queries) in (0..).map_while(figure) {
-                    let actions = move || view! { <FigureButtons id queries /> };
+                for (index, item) in (0..).map_while(GalleryItem::read).enumerate() {
+                    let actions = move || view! { <FigureButtons item /> };
                     mount(&figure_buttons_id(index), language, actions);
                 }
             }

@@ -2,8 +2,9 @@
 
 use highwater_i18n::say;
 use highwater_lab::link::widget;
-use highwater_lab::snippet::{Embed, EmbedForm};
+use highwater_lab::snippet::{Embed, EmbedForm, LessonStep};
 use leptos::prelude::*;
+use serde::{Deserialize, Serialize};
 
 use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
@@ -18,9 +19,28 @@ use crate::i18n::use_text;
 /// The DOM id of the element in which [`DestinationForm`] is mounted.
 pub const DESTINATION_FORM_ID: &str = "destination";
 
-/// The DOM id of the element in which a figure's [`FigureButtons`] are mounted. Its `data-*` attributes give their props.
+/// The DOM id of the element in which a figure's [`FigureButtons`] are mounted. Its `data-item` has their [`GalleryItem`].
 pub fn figure_buttons_id(index: usize) -> String {
     format!("actions-{index}")
+}
+
+/// A figure or a walkthrough, as the static page passes it to its buttons.
+#[derive(Serialize, Deserialize)]
+pub struct GalleryItem {
+    /// Its id in `gallery/figures.toml`.
+    pub id: String,
+    /// The query strings that make `embed.html` show the figure, in the order of `Locale::ALL` and separated by spaces.
+    pub queries: String,
+    /// The lesson step, for a walkthrough. The figure is then its picture.
+    pub step: Option<LessonStep>,
+}
+
+impl GalleryItem {
+    /// Reads the item at `index` from the static page. Returns `None` after the last one.
+    pub fn read(index: usize) -> Option<GalleryItem> {
+        let element = document().get_element_by_id(&figure_buttons_id(index))?;
+        serde_json::from_str(&element.get_attribute("data-item")?).ok()
+    }
 }
 
 /// Lets the user choose the publishing platform and the hosting URLs for every snippet in the gallery.
@@ -47,20 +67,25 @@ pub fn DestinationForm() -> impl IntoView {
 
 /// The buttons under a gallery figure, which copy its snippet, save its picture or open it in the Share dialog.
 #[component]
-pub fn FigureButtons(
-    /// The figure's id in `gallery/figures.toml`.
-    id: String,
-    /// The query strings that make `embed.html` show the figure, in the order of `Locale::ALL` and separated by spaces.
-    queries: String,
-) -> impl IntoView {
+pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
+    let GalleryItem { id, queries, step } = item;
     let (destination, text) = (use_destination(), use_text());
     let query = queries.split(' ').nth(text.locale() as usize);
     let query = query.unwrap_or_default().to_owned();
     let figure = widget::read(&query).figure;
     let has_toggles = figure.rows.is_empty() && !figure.controls.is_empty();
     let (id, query) = (StoredValue::new(id), StoredValue::new(query));
+    let is_walkthrough = step.is_some();
+    let step = StoredValue::new(step);
+
     // A closure, so that the figure's scenario is not simulated until a button is pressed.
-    let open = move || EmbedForm::of_widget(&query.read_value(), text.locale());
+    let open = move || {
+        let (session, mut form) = EmbedForm::of_widget(&query.read_value(), text.locale());
+        if let Some(step) = step.get_value() {
+            form.embed_step(step);
+        }
+        (session, form)
+    };
     let embed = move |narrow| {
         let (session, mut form) = open();
         (form.platform, form.narrow) = (destination.platform.get_untracked(), narrow);
@@ -113,13 +138,16 @@ pub fn FigureButtons(
             <Show when=move || !needs_picture() fallback=copy_in_dialog>
                 <CopyButton content=code label=say!(text, EmbedCopy) />
             </Show>
-            <SavePictureButton export=export(false) label=say!(text, EmbedSavePicture) />
-            <SavePictureButton export=export(true) label=say!(text, GallerySaveNarrow) />
+            {(!is_walkthrough).then(|| view! {
+                <SavePictureButton export=export(false) label=say!(text, EmbedSavePicture) />
+                <SavePictureButton export=export(true) label=say!(text, GallerySaveNarrow) />
+            })}
         </fieldset>
         <button type="button" class="link" id=button() aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
             {say!(text, GalleryCustomize)}
         </button>
         {has_toggles.then(|| view! { <p class="quiet">{say!(text, GalleryAsFirstShown)}</p> })}
+        {is_walkthrough.then(|| view! { <p class="quiet" hidden=move || !destination.hosting.read().own_files>{say!(text, EmbedNeedsSite)}</p> })}
         {dialog}
     }
 }

@@ -1,16 +1,18 @@
 //! Writes `gallery/`, and puts its figures into the example posts.
 
 mod figure;
+mod walkthrough;
 
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
 use highwater::pages::gallery::{
-    DESTINATION_FORM_ID, DestinationForm, FigureButtons, figure_buttons_id,
+    DESTINATION_FORM_ID, DestinationForm, FigureButtons, GalleryItem, figure_buttons_id,
 };
 use highwater::route::Route;
 use highwater_i18n::{Locale, say};
 use highwater_lab::snippet::gallery_picture_path;
+use highwater_lessons::content::Lesson;
 use leptos::prelude::*;
 
 use crate::document::PageMetadata;
@@ -21,14 +23,16 @@ use figure::GalleryFigure;
 const SITE_ROOT: &str = "../../";
 
 /// Writes the gallery and the example posts in every language. Returns the paths of the figures' SVG files.
-pub fn write(site: &Site) -> Result<Vec<String>> {
+/// `lessons` has the lessons in each of [`Locale::ALL`].
+pub fn write(site: &Site, lessons: &[Vec<Lesson>]) -> Result<Vec<String>> {
     let mut pictures = Vec::new();
     // A picture spells out the site's address, if the build has one.
     let root = site.address.as_deref().unwrap_or(SITE_ROOT);
-    let translations = Locale::ALL.map(|locale| figure::load(site::text(locale)));
+    let translations =
+        Locale::ALL.map(|locale| figure::load(site::text(locale), &lessons[locale as usize]));
     let translations = translations.into_iter().collect::<Result<Vec<_>>>()?;
     for (locale, figures) in Locale::ALL.into_iter().zip(&translations) {
-        for figure in figures {
+        for figure in figures.iter().filter(|figure| !figure.is_walkthrough()) {
             for narrow in [false, true] {
                 let path = gallery_picture_path(&figure.id, locale, narrow);
                 site.write(&path, figure.fallback_svg(site::text(locale), root, narrow))?;
@@ -43,28 +47,7 @@ pub fn write(site: &Site) -> Result<Vec<String>> {
 
 /// Writes the gallery in one language. `translations` has the figures in each of [`Locale::ALL`].
 fn write_page(site: &Site, locale: Locale, translations: &[Vec<GalleryFigure>]) -> Result<()> {
-    let (text, figures) = (site::text(locale), &translations[locale as usize]);
-    let mut sections = Vec::new();
-    for (index, figure) in figures.iter().enumerate() {
-        let code = figure.snippet_html(text, SITE_ROOT);
-        let (id, heading) = (figure.id.clone(), figure.heading());
-        let queries = translations.iter().map(|figures| &*figures[index].query);
-        let queries = Vec::from_iter(queries).join(" ");
-        sections.push(move || {
-            view! {
-                <section id=id.clone() aria-label=heading>
-                    <div inner_html=code></div>
-                    <div class="gallery-actions" id=figure_buttons_id(index) data-figure=id.clone() data-queries=queries.clone()>
-                        <fieldset class="until-ready contents" role="none" disabled><FigureButtons id=id.clone() queries=queries.clone() /></fieldset>
-                    </div>
-                </section>
-            }
-        });
-    }
-    let contents: Vec<_> = figures
-        .iter()
-        .map(|figure| view! { <li><a href=format!("#{}", figure.id)>{figure.heading()}</a></li> })
-        .collect();
+    let text = site::text(locale);
     let page = PageMetadata {
         route: Route::Gallery,
         locale,
@@ -73,19 +56,103 @@ fn write_page(site: &Site, locale: Locale, translations: &[Vec<GalleryFigure>]) 
         preview: None,
     };
     let example = format!("{SITE_ROOT}embed-examples/{}/", locale.folder());
+
+    let mut figures = Vec::new();
+    let mut walkthroughs = Vec::new();
+    for (index, figure) in translations[locale as usize].iter().enumerate() {
+        let queries: Vec<&str> = translations.iter().map(|all| &*all[index].query).collect();
+        let item = GalleryItem {
+            id: figure.id.clone(),
+            queries: queries.join(" "),
+            step: figure.form.lesson.clone(),
+        };
+        let section = Section {
+            index,
+            heading: figure.heading(),
+            snippet: figure.snippet_html(text, SITE_ROOT),
+            item_json: serde_json::to_string(&item)?,
+            item,
+        };
+        if figure.is_walkthrough() {
+            walkthroughs.push(section);
+        } else {
+            figures.push(section);
+        }
+    }
+
     site.write_page(page, move || {
+        let figure_links = figures.iter().map(Section::link).collect_view();
+        let walkthrough_links = walkthroughs.iter().map(Section::link).collect_view();
         view! {
             <main class="gallery" id="main">
                 <div class="gallery-index">
                     <h1>{say!(text, GalleryTitle)}</h1>
-                    <p class="gallery-intro">{say!(text, GalleryIntro)}" "<a href=example>{say!(text, GalleryExample)}</a></p>
+                    <p class="gallery-intro">{say!(text, GalleryIntro)}</p>
+                    <p class="gallery-links">
+                        <a href="#walkthroughs">{say!(text, GalleryWalkthroughs)}</a>
+                        <a href=example>{say!(text, GalleryExample)}</a>
+                    </p>
+                    <details class="gallery-fold"><summary aria-controls=DESTINATION_FORM_ID>{say!(text, GalleryHosting)}</summary></details>
                     <div id=DESTINATION_FORM_ID><fieldset class="until-ready contents" role="none" disabled><DestinationForm /></fieldset></div>
-                    <ol>{contents}</ol>
+                    <details class="gallery-fold"><summary aria-controls="contents">{say!(text, GalleryContents)}</summary></details>
+                    <nav id="contents" aria-label=say!(text, GalleryContents)>
+                        <ol>{figure_links}</ol>
+                        <b>{say!(text, GalleryWalkthroughs)}</b>
+                        <ol>{walkthrough_links}</ol>
+                    </nav>
                 </div>
-                <div class="gallery-figures">{sections.into_iter().map(|section| section()).collect_view()}</div>
+                <div class="gallery-figures">
+                    {figures.into_iter().map(Section::view).collect_view()}
+                    <div id="walkthroughs">
+                        <h2>{say!(text, GalleryWalkthroughs)}</h2>
+                        <p class="gallery-intro">{say!(text, GalleryWalkthroughsIntro)}</p>
+                    </div>
+                    {walkthroughs.into_iter().map(Section::view).collect_view()}
+                </div>
             </main>
         }
     })
+}
+
+/// A figure or a walkthrough on the gallery page.
+struct Section {
+    index: usize,
+    heading: String,
+    snippet: String,
+    item: GalleryItem,
+    item_json: String,
+}
+
+impl Section {
+    fn link(&self) -> impl IntoView + use<> {
+        view! { <li><a href=format!("#{}", self.item.id)>{self.heading.clone()}</a></li> }
+    }
+
+    fn view(self) -> impl IntoView {
+        let Section {
+            index,
+            heading,
+            snippet,
+            item,
+            item_json,
+        } = self;
+        let id = item.id.clone();
+        // A figure shows its heading itself.
+        let title = item
+            .step
+            .is_some()
+            .then(|| view! { <h3>{heading.clone()}</h3> });
+
+        view! {
+            <section id=id aria-label=heading>
+                {title}
+                <div inner_html=snippet></div>
+                <div class="gallery-actions" id=figure_buttons_id(index) data-item=item_json>
+                    <fieldset class="until-ready contents" role="none" disabled><FigureButtons item /></fieldset>
+                </div>
+            </section>
+        }
+    }
 }
 
 /// Replaces each `<!-- figure ID -->` in the locale's example blog post with the HTML that embeds that gallery figure.

@@ -19,7 +19,8 @@ use crate::document::PageMetadata;
 use crate::previews;
 use crate::site::{self, Site};
 
-pub fn write(site: &Site, recordings: &[IndexEntry]) -> Result<()> {
+/// Returns the lessons in each of [`Locale::ALL`].
+pub fn write(site: &Site, recordings: &[IndexEntry]) -> Result<Vec<Vec<content::Lesson>>> {
     let course = Course::load(Path::new("."), None)?;
     // Only a site with a public address has link previews.
     if site.address.is_some() {
@@ -32,7 +33,8 @@ pub fn write(site: &Site, recordings: &[IndexEntry]) -> Result<()> {
         });
         threads
             .into_iter()
-            .try_for_each(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic)))
+            .map(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic)))
+            .collect()
     })
 }
 
@@ -41,11 +43,17 @@ fn write_language(
     course: &Course,
     text: &Text,
     recordings: &[IndexEntry],
-) -> Result<()> {
+) -> Result<Vec<content::Lesson>> {
     let pages = course.pages(text);
     let index = serde_json::to_string(&search_index(text, &pages, recordings))?;
     site.write(&search::index_path(text.locale()), index)?;
+
+    let mut lessons = Vec::new();
     for content in pages {
+        if let content::Page::Lesson(lesson) = &content {
+            lessons.push(lesson.clone());
+        }
+
         let mut page = page_metadata(&content, text);
         if let Route::Lesson(slug) = &page.route
             && let Some(lesson) = course.lesson(slug)
@@ -63,7 +71,7 @@ fn write_language(
             }
         })?;
     }
-    Ok(())
+    Ok(lessons)
 }
 
 fn page_metadata(content: &content::Page, text: &Text) -> PageMetadata {

@@ -36,9 +36,9 @@ fn main() -> Result<()> {
     lab::write(&site)?;
     check_and_import::write(&site)?;
     embed::write(&site)?;
-    let pictures = gallery::write(&site)?;
+    let lessons = lessons::write(&site, &recordings)?;
+    let pictures = gallery::write(&site, &lessons)?;
     widget_files::write(&site, &pictures)?;
     headers::write(&site)?;
-    lessons::write(&site, &recordings)?;
     evidence::write(&site)
 }

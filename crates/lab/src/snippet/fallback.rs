@@ -25,9 +25,9 @@ pub(super) fn stylesheet_link(css: &str) -> String {
 
 impl Embed {
     /// Shows the gallery's picture of figure `id` until `embed.js` has loaded, so that the author need not upload a picture.
-    /// A picture that the author chooses to publish takes precedence.
+    /// A picture that the author chooses to publish takes precedence. A lesson has none, because it shows without the wasm.
     pub fn with_gallery_picture(self, id: &str) -> Embed {
-        let gallery_id = Some(id.to_owned());
+        let gallery_id = self.form.lesson.is_none().then(|| id.to_owned());
         Embed { gallery_id, ..self }
     }
 

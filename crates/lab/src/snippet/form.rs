@@ -3,6 +3,7 @@
 use highwater_diagram::part::{FigurePart, HIDDEN_IN_TREE, PartView, Parts};
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::Locale;
+use serde::{Deserialize, Serialize};
 
 use super::kind::{self, FigureKind};
 use super::platform::Platform;
@@ -10,8 +11,8 @@ use crate::figure::{FigureSpec, fragment};
 use crate::link::{self, Playhead};
 use crate::session::{Session, views};
 
-/// The lesson step that the Share dialog was opened from.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The lesson step that the Share dialog was opened from, or that the gallery offers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonStep {
     /// The lesson's name in its URL.
     pub slug: String,
@@ -75,6 +76,12 @@ impl EmbedForm {
         let session = Session::from_link(&link::widget::read(query).link);
         let form = EmbedForm::of_query(query, &session, locale);
         (session, form)
+    }
+
+    /// Makes the form embed a lesson's `step`. Its figure then serves as the step's picture.
+    pub fn embed_step(&mut self, step: LessonStep) {
+        self.kind = FigureKind::Step;
+        self.lesson = Some(step);
     }
 
     /// Reads the form from a widget's `query`, whose run `session` has opened. `locale` applies if it names no language.

@@ -11,13 +11,17 @@ use highwater_lab::session::Session;
 use highwater_lab::session::outcomes::Outcomes;
 use highwater_lab::snippet::{Embed, EmbedForm};
 use highwater_lab::toggle::Toggle;
+use highwater_lessons::content::Lesson;
 use serde::Deserialize;
+
+use super::walkthrough::WalkthroughEntry;
 
 pub const FILE: &str = "gallery/figures.toml";
 
 #[derive(Deserialize)]
 struct FigureFile {
     figure: Vec<FigureEntry>,
+    walkthrough: Vec<WalkthroughEntry>,
 }
 
 #[derive(Deserialize)]
@@ -66,24 +70,31 @@ struct FigureText {
     height: String,
 }
 
-/// A gallery figure, translated into one language.
+/// A gallery figure or walkthrough, translated into one language.
 pub struct GalleryFigure {
     pub id: String,
-    /// The query string with which `embed.html` shows this figure.
+    /// The query string with which `embed.html` shows this figure, or a walkthrough's picture.
     pub query: String,
-    session: Session,
-    form: EmbedForm,
+    pub session: Session,
+    pub form: EmbedForm,
 }
 
-pub fn load(text: &Text) -> Result<Vec<GalleryFigure>> {
+/// Returns the figures, followed by the walkthroughs. `lessons` must be in the language of `text`.
+pub fn load(text: &Text, lessons: &[Lesson]) -> Result<Vec<GalleryFigure>> {
     let source = fs::read_to_string(FILE).with_context(|| format!("cannot read {FILE}"))?;
     let source: FigureFile = toml::from_str(&source).context(FILE)?;
-    let language = text.locale().folder();
-    let read = |entry: &FigureEntry| {
-        GalleryFigure::new(entry, text)
-            .with_context(|| format!("{FILE}: {} ({language})", entry.id))
-    };
-    source.figure.iter().map(read).collect()
+    let place = |id: &str| format!("{FILE}: {id} ({})", text.locale().folder());
+
+    let figures = source
+        .figure
+        .iter()
+        .map(|entry| GalleryFigure::new(entry, text).with_context(|| place(&entry.id)));
+    let walkthroughs = source.walkthrough.iter().map(|entry| {
+        entry
+            .to_figure(text, lessons)
+            .with_context(|| place(&entry.id))
+    });
+    figures.chain(walkthroughs).collect()
 }
 
 impl GalleryFigure {
@@ -137,6 +148,10 @@ impl GalleryFigure {
             session,
             form,
         })
+    }
+
+    pub fn is_walkthrough(&self) -> bool {
+        self.form.lesson.is_some()
     }
 
     pub fn heading(&self) -> String {
