@@ -1,7 +1,7 @@
 //! The ladder's results in words, for the page and the command line.
 
 use highwater_i18n::{Text, kafka_names, say};
-use highwater_summary::setting_names::REPLICATION_FACTOR;
+use highwater_summary::setting_names::{ELR, REPLICATION_FACTOR, VERSION};
 
 use crate::failure::Failure;
 use crate::guidance::Guidance;
@@ -115,6 +115,10 @@ pub fn advice(text: &Text, report: &LadderReport, known_brokers: usize) -> Optio
     }
     if report.needs_assumed_elr.contains(&loss) {
         sentences.push(say!(text, LadderAssumesElr));
+    }
+    // Brokers of a release with ELR may still run with the metadata version of an older one.
+    if change.has(ELR) && !change.has(VERSION) {
+        sentences.push(say!(text, LadderElrNeedsMetadata));
     }
     sentences.extend(Guidance::for_upgrade(text, change).sentences(text));
 

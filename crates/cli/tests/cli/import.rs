@@ -350,3 +350,18 @@ fn helm_values_without_a_kafka_key_ask_for_the_rendered_chart() {
     let together = success(highwater("import", &["-", other, "--no-ladders"], values));
     assert!(together.contains("helm template"), "{together}");
 }
+
+#[test]
+fn an_old_metadata_version_loses_a_record_to_a_power_loss() {
+    let file = "crates/import/tests/cases/strimzi-upgrade.yaml";
+    let output = success(highwater("import", &[file], ""));
+
+    assert!(
+        output.contains("Power loss on one broker can lose"),
+        "{output}"
+    );
+    assert!(
+        output.contains("ELR needs metadata.version 4.0"),
+        "{output}"
+    );
+}
