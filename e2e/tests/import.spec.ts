@@ -118,6 +118,13 @@ test("files are never called safe, and their settings open in What if @phone", a
   await expect(whatIf.getByRole("alert")).toHaveCount(0);
 });
 
+test("a link to What if says when its ELR is only assumed", async ({ page }) => {
+  await open(page, "import/en/");
+  await box(page).fill("Kafka version: 4.1.0\nnode.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n");
+  const item = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "replication factor 3" }) });
+  await expect(item).toContainText("This assumes that ELR is on", ANALYSIS);
+});
+
 test("pasting tool output in the lab leads here", async ({ page }) => {
   await open(page, "?lang=en");
   await paste(page, DESCRIBE);
