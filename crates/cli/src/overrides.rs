@@ -43,7 +43,8 @@ impl Overrides {
         }))
     }
 
-    fn change(&self) -> SettingsChange {
+    /// The `--set` pairs as one change.
+    pub fn change(&self) -> SettingsChange {
         self.pairs.iter().cloned().collect()
     }
 

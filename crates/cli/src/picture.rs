@@ -30,6 +30,8 @@ pub struct Args {
     /// The file to write, ending in .svg or .png
     #[arg(short, long, value_parser = parse_output)]
     out: PathBuf,
+    #[command(flatten)]
+    overrides: Overrides,
     /// The width of the drawing [default: 1072, or 1456 for A beside B]
     #[arg(long, value_name = "PX")]
     #[arg(value_parser = value_parser!(u32).range(i64::from(*WIDTHS.start())..=i64::from(*WIDTHS.end())))]
@@ -61,10 +63,16 @@ impl Args {
         let original = self.resolve_link()?;
         let (link, mut widget) = split_widget_options(&original)?;
         let mut session = open(&link)?;
+        // The link of a file already has the changed settings.
+        if !self.is_file() && !self.overrides.pairs.is_empty() {
+            session = with_overrides(session, &link, &self.overrides)?;
+        }
+
         // `start` and `end` can only be checked against the run.
         session.apply_widget_options(&mut widget);
         let outcomes = Outcomes::new(&session, &mut widget);
         check_widget_options(&widget, &original)?;
+
         let locale = link::read(&link)
             .view
             .language
@@ -84,11 +92,15 @@ impl Args {
         ))
     }
 
+    fn is_file(&self) -> bool {
+        self.link == "-" || Path::new(&self.link).exists()
+    }
+
     fn resolve_link(&self) -> Result<String> {
         let argument = &self.link;
-        if argument == "-" || Path::new(argument).exists() {
+        if self.is_file() {
             let input = Input::from(OsString::from(argument));
-            Ok(link::write(&view_of(&input, &Overrides::default())?))
+            Ok(link::write(&view_of(&input, &self.overrides)?))
         } else if argument.contains('=') {
             Ok(argument.clone())
         } else {
@@ -194,6 +206,18 @@ fn open(link: &str) -> Result<Session> {
         .map(|error| format!("`script`: {}", mistake(&text, error)));
     reject(link_errors.map(describe_link_error).chain(script_errors))?;
     Ok(session)
+}
+
+/// Changes the settings of the session that `link` opened.
+fn with_overrides(mut session: Session, link: &str, overrides: &Overrides) -> Result<Session> {
+    // A session would leave out the steps that the change makes invalid, so reject such a change first.
+    let mut script = session.result().script.clone();
+    overrides.apply_to_script(&mut script, &"the link")?;
+    session.apply(Command::ChangeSettings(overrides.change()));
+
+    // The default playhead and selection depend on the run, so choose them again.
+    session.focus_on_outcome();
+    Ok(session.with_link_view(link))
 }
 
 fn recording(id: &str) -> Option<String> {

@@ -6,8 +6,10 @@ use std::process::Output;
 use highwater_lab::export::metadata;
 use highwater_lab::session::Session;
 
+use crate::support::{highwater, success};
+
 fn picture(arguments: &[&str]) -> Output {
-    crate::support::highwater("picture", arguments, "")
+    highwater("picture", arguments, "")
 }
 
 fn place(name: &str) -> PathBuf {
@@ -46,6 +48,43 @@ fn refused(arguments: &[&str]) -> String {
 fn size(png: &[u8]) -> (u32, u32) {
     let number = |at: usize| u32::from_be_bytes(png[at..at + 4].try_into().expect("four bytes"));
     (number(16), number(20))
+}
+
+#[test]
+fn set_draws_the_same_picture_as_a_link_with_that_setting() {
+    let svg =
+        |link: &str, more: &[&str]| String::from_utf8(drawn(link, "set.svg", more)).expect("UTF-8");
+
+    for (view, before, after) in [
+        ("scenario=acknowledged-by-one", "acks=1", "acks=all"),
+        ("scenario=four-toggles&view=steps", "elr=on", "elr=off"),
+        ("scenario=four-toggles&b.acks=1", "elr=off", "elr=on"),
+        ("script=0_produce&show=cluster&at=2", "acks=0", "acks=1"),
+    ] {
+        let link = format!("?{view}&{before}&v=1");
+        let changed = svg(&link, &["--set", after]);
+        assert!(
+            changed == svg(&format!("?{view}&{after}&v=1"), &[]),
+            "{link}"
+        );
+        assert!(changed != svg(&link, &[]), "{link}");
+    }
+
+    let arguments = ["scenarios/four-toggles.hw", "--set", "client=sarama"];
+    let url = success(highwater("link", &arguments, ""));
+    let (_, query) = url.trim().split_once('?').expect("a query");
+    assert!(svg(arguments[0], &arguments[1..]) == svg(query, &[]));
+}
+
+#[test]
+fn set_rejects_an_invalid_value_and_the_removal_of_a_broker_in_use() {
+    for input in ["scenarios/four-toggles.hw", "?scenario=four-toggles&v=1"] {
+        let message = refused(&[input, "--set", "acks=2"]);
+        assert!(message.contains("--set acks=2: "), "{message}");
+
+        let message = refused(&[input, "--set", "replicas=1,2"]);
+        assert!(message.contains("stop 3"), "{message}");
+    }
 }
 
 #[test]

@@ -285,7 +285,7 @@ impl Session {
     }
 
     /// Resets the selection and the playhead to their defaults.
-    pub(super) fn focus_on_outcome(&mut self) {
+    pub fn focus_on_outcome(&mut self) {
         (self.selected, self.playhead) = self.default_focus();
     }
 
