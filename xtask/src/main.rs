@@ -14,6 +14,7 @@ mod package;
 mod paths;
 mod phases;
 mod report;
+mod screenshots;
 mod serve;
 mod server;
 mod size;
@@ -29,7 +30,7 @@ use xshell::Shell;
 
 /// Builds, serves, tests and measures Highwater.
 ///
-/// Exit status: 0 success, 1 failure, 2 invalid arguments or input. See docs/development.md.
+/// Exit status: 0 success, 1 failure, 2 invalid arguments or input. See CONTRIBUTING.md.
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask")]
 enum Command {
@@ -53,6 +54,8 @@ enum Command {
         #[arg(long)]
         as_tested: bool,
     },
+    /// Take the manual's screenshots and write them to docs/images (needs Node.js, Chromium and pngquant)
+    Screenshots(screenshots::Options),
     /// Check or preview the lessons
     #[command(subcommand)]
     Lesson(Lesson),
@@ -116,6 +119,7 @@ fn run(command: Command) -> Result<()> {
         Command::Bench(options) => bench::run(sh, &options),
         Command::Fuzz(options) => fuzz::run(sh, &options),
         Command::Evidence { as_tested } => evidence::run(sh, as_tested),
+        Command::Screenshots(options) => screenshots::run(sh, &options),
         Command::Lesson(Lesson::Serve(port)) => serve::watch(sh, &port, "lessons/"),
         Command::Lesson(Lesson::Check { slug }) => {
             std::env::set_current_dir(paths::root())?;

@@ -31,7 +31,10 @@ fn main() -> Result<()> {
     for folder in ["lessons", "check", "import", "evidence", "gallery"] {
         site.write_language_redirect(folder)?;
     }
-    site.write(document::DEFAULT_PREVIEW, std::fs::read("docs/lab.png")?)?;
+    site.write(
+        document::DEFAULT_PREVIEW,
+        std::fs::read("docs/images/front-page.png")?,
+    )?;
     let recordings = recordings::write(&site)?;
     lab::write(&site)?;
     check_and_import::write(&site)?;

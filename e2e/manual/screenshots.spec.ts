@@ -1,0 +1,139 @@
+// The manual's pictures. Each test follows the manual's instructions, and saves the picture that its title names.
+import { readFileSync } from "node:fs";
+import type { Locator, Page } from "@playwright/test";
+import { button, editor, LAB, showDetails, showTab, toggle, verdict } from "../helpers/lab";
+import { expect, open, ready, test } from "../helpers/page";
+import { openBuilder, snippetOf } from "../helpers/share";
+import { continueButton, sentence } from "../helpers/walkthrough";
+
+const SLOW = { timeout: 90_000 };
+
+const readDocs = (path: string) => readFileSync(new URL(`../../docs/${path}`, import.meta.url), "utf8");
+const group = (page: Page, name: string) => page.getByRole("group", { name, exact: true });
+const playbackEnds = (page: Page) => expect(button(group(page, "Playback"), "Play")).toBeVisible(SLOW);
+
+/** Declares a picture. `prepare` returns the page or the element to capture. */
+function picture(name: string, height: number, prepare: (page: Page) => Promise<Page | Locator>) {
+  test(name, async ({ page }) => {
+    const folder = process.env.HIGHWATER_SCREENSHOTS;
+    if (!folder) throw new Error("HIGHWATER_SCREENSHOTS is not set; run `cargo xtask screenshots`");
+
+    await page.setViewportSize({ width: 1280, height });
+    const subject = await prepare(page);
+
+    // Leave out hover effects, and let the search for fixes and the layout finish.
+    await page.mouse.move(0, 0);
+    await page.waitForTimeout(1_000);
+    await subject.screenshot({ path: `${folder}/${name}.png`, animations: "disabled" });
+  });
+}
+
+async function openExample(page: Page, name: string) {
+  await open(page, "?script=0_produce&v=1");
+  await showTab(page, "Script");
+  await editor(page).fill(readDocs(`examples/${name}`));
+  await editor(page).blur();
+}
+
+picture("front-page", 820, async (page) => {
+  await open(page);
+  await expect(verdict(page)).toContainText("m2 lost after its ack");
+  return page;
+});
+
+picture("elr-on", 820, async (page) => {
+  await open(page);
+  await toggle(page, "Eligible leader replicas (ELR)", "on").check();
+  await expect(verdict(page)).toContainText("nothing lost");
+  return page;
+});
+
+picture("lesson", 560, async (page) => {
+  await open(page, "lessons/en/min-isr-is-a-threshold/");
+  await expect(async () => {
+    await continueButton(page).click();
+    await expect(sentence(page)).toContainText("m3", { timeout: 2_000 });
+  }).toPass(SLOW);
+  return page;
+});
+
+picture("lab", 800, async (page) => {
+  await open(page, LAB);
+  await button(page, "New").click();
+  await button(page, "Send a record").click();
+  await playbackEnds(page);
+  await button(group(page, "Broker 1"), "Crash").click();
+  await expect(group(page, "Broker 2").getByText("leader", { exact: true })).toBeVisible(SLOW);
+  await playbackEnds(page);
+  return page;
+});
+
+picture("comparison", 900, async (page) => {
+  await openExample(page, "restart.hw");
+  await button(page, "Compare").click();
+  await button(group(page, "min.insync.replicas"), "vs 3").click();
+  await showTab(page, "Timelines");
+  return page;
+});
+
+picture("cluster", 800, async (page) => {
+  await open(page, "?scenario=leo-6-4-5&view=steps&v=1");
+  return group(page, "Cluster");
+});
+
+picture("story", 620, async (page) => {
+  await openExample(page, "crash.hw");
+  await showTab(page, "Timelines");
+  return page.getByRole("tabpanel");
+});
+
+for (const { view, run, height } of [
+  { view: "steps", run: "script=0_produce", height: 640 },
+  { view: "charts", run: "scenario=stalled-follower", height: 690 },
+  { view: "messages", run: "script=0_produce", height: 1030 },
+]) {
+  picture(view, height, async (page) => {
+    await open(page, `?${run}&view=${view}&at=end&v=1`);
+    return page.getByRole("tabpanel");
+  });
+}
+
+picture("details", 700, async (page) => {
+  await open(page, LAB);
+  await showDetails(page, "Records");
+  return page.getByRole("tabpanel");
+});
+
+picture("what-if", 900, async (page) => {
+  await open(page, "check/en/?eligible.leader.replicas=off");
+  await expect(button(page, "Try this change")).toBeVisible(SLOW);
+  return page;
+});
+
+picture("my-cluster", 800, async (page) => {
+  await open(page, "import/en/");
+  await page.getByRole("textbox", { name: "Tool output or config files" }).fill(readDocs("examples/lagging-follower.txt"));
+  await expect(page.getByRole("region", { name: "Findings" })).toContainText("If a broker goes down now", SLOW);
+  return page;
+});
+
+picture("share", 860, async (page) => {
+  const dialog = await openBuilder(page, LAB);
+  await dialog.getByLabel("Public address of Highwater").fill("https://lab.example/");
+  await dialog.getByLabel("Public address of Highwater").blur();
+  await snippetOf(dialog);
+  return dialog;
+});
+
+picture("widget", 800, async (page) => {
+  const site = test.info().project.use.baseURL ?? "";
+  const snippet = readDocs("guide.md").split("```html")[1].split("```")[0].replaceAll("https://lab.example/", site);
+  const body = `<!doctype html><html lang="en"><body style="width:760px">${snippet}`;
+  await page.route("**/post.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto("./post.html");
+
+  const widget = page.frameLocator("iframe");
+  await ready(widget);
+  await widget.getByRole("radio", { name: "3" }).check();
+  return page.locator("highwater-lab");
+});
