@@ -1,5 +1,5 @@
 // Defines <highwater-lab>, which loads a widget when it nears the viewport. The element's content is the fallback: it
-// shows until the widget is ready, in print and without scripts. See docs/embedding.md.
+// shows until the widget is ready, in print and without scripts. See docs/sharing.md.
 (() => {
   // Every snippet includes this script, so a page may load it several times.
   if (customElements.get("highwater-lab")) return;

@@ -1,4 +1,4 @@
-//! A report as the JSON that `docs/import.md` describes.
+//! A report as the JSON that `docs/run-json.md` describes.
 
 use std::collections::BTreeMap;
 

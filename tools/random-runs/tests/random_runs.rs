@@ -43,7 +43,7 @@ fn random_runs_keep_what_any_run_must() {
     leave(&total);
 }
 
-/// Writes the results in the JSON format of the conformance report (`docs/checked-cases.md`).
+/// Writes the results in the JSON format of the conformance report (`docs/evidence.md`).
 fn leave(total: &Tally) {
     let mut figures = format!("\"events\": {}", total.events);
     for (property, runs) in &total.findings {

@@ -89,7 +89,8 @@ fn json_has_the_answer() {
     let keys = found.as_object_mut().unwrap();
     let docs =
         std::fs::read_to_string(crate::support::repository().join("docs/run-json.md")).unwrap();
-    let (_, section) = docs.split_once("## Answer").unwrap();
+    let (_, section) = docs.split_once("### Answer").unwrap();
+    let (section, _) = section.split_once("\n#").unwrap();
     let remedy_keys = keys["prevented_by"][0].as_object().unwrap().keys();
     for key in keys.keys().chain(remedy_keys) {
         assert!(section.contains(&format!("`{key}`")), "{key}");
