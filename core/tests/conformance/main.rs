@@ -2,7 +2,7 @@
 //!
 //! The cases are read from `HIGHWATER_CASES` (relative to the workspace), or from `core/cases`. The folder must have at
 //! least one of the files. Every listed value is compared, and an unknown operation or key is a failure. The results
-//! for the repository's own cases are written to `target/checked.json` (see `docs/checked-cases.md`).
+//! for the repository's own cases are written to `target/checked.json` (see `docs/evidence.md`).
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 mod broker_state;
