@@ -1,66 +1,59 @@
-//! Runs the examples of the documentation.
+//! Checks the manual: the output of its commands, its links, and its minimal lesson.
 
-use crate::support::{highwater, repository, success};
+mod commands;
+mod links;
+mod minimal_lesson;
 
-/// Whether `shown` equals `printed`, where a line `…` matches any number of lines.
-fn matches(shown: &[&str], printed: &[&str]) -> bool {
-    match shown {
-        [] => printed.is_empty(),
-        ["…", rest @ ..] => (0..=printed.len()).any(|skipped| matches(rest, &printed[skipped..])),
-        [line, rest @ ..] => printed.first() == Some(line) && matches(rest, &printed[1..]),
-    }
+use std::fs;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
+use walkdir::WalkDir;
+
+use crate::support::repository;
+
+/// The files below `folder` of the repository, without build output and installed packages.
+fn files(folder: &str) -> impl Iterator<Item = PathBuf> + use<> {
+    WalkDir::new(repository().join(folder))
+        .into_iter()
+        .filter_entry(|entry| {
+            let name = entry.file_name().to_str();
+            !matches!(name, Some("target" | "node_modules" | "test-results"))
+        })
+        .map(|entry| entry.expect("a readable folder").into_path())
+        .filter(|path| path.is_file())
 }
 
-#[test]
-fn examples_show_the_real_output() {
-    let page = std::fs::read_to_string(repository().join("docs/cli.md")).expect("the page");
-    let blocks: Vec<&str> = page.split("```console").skip(1).collect();
-    assert!(blocks.len() >= 4);
-    for block in blocks {
-        let lines: Vec<&str> = block
-            .lines()
-            .skip(1)
-            .take_while(|line| *line != "```")
-            .map(str::trim_end)
-            .collect();
-        let words: Vec<&str> = lines[0]
-            .strip_prefix("$ highwater ")
-            .expect("a command")
-            .split(' ')
-            .collect();
-        let output = success(highwater(words[0], &words[1..], ""));
-        let printed: Vec<&str> = output.lines().map(str::trim_end).collect();
-        assert!(
-            matches(&lines[1..], &printed),
-            "{} printed:\n{output}",
-            lines[0]
-        );
-    }
+/// The Markdown files of the manual.
+fn pages() -> Vec<PathBuf> {
+    let outside_docs = [
+        "README.md",
+        "CONTRIBUTING.md",
+        "lessons/README.md",
+        "core/cases/cluster-traces/README.md",
+    ];
+    files("docs")
+        .filter(|path| path.extension().is_some_and(|found| found == "md"))
+        .chain(outside_docs.map(|name| repository().join(name)))
+        .collect()
 }
 
-#[test]
-fn the_readme_shows_the_real_answer_to_its_script() {
-    let page = std::fs::read_to_string(repository().join("README.md")).expect("the page");
-    let blocks: Vec<&str> = (page.split("```text\n").skip(1))
-        .filter_map(|rest| rest.split("```").next())
-        .collect();
-    let [script, answer] = blocks[..] else {
-        panic!("expected a script and its answer, found {blocks:?}");
-    };
-    let output = success(highwater("run", &["-", "--story"], script));
-    assert_eq!(output.rsplit("\n\n").next(), Some(answer));
+fn read(path: &Path) -> String {
+    let text = fs::read_to_string(path).unwrap_or_else(|error| panic!("{path:?}: {error}"));
+    text.replace("\r\n", "\n")
 }
 
-#[test]
-fn only_an_ellipsis_skips_lines() {
-    let printed = ["a", "b", "c", "d"];
-    assert!(matches(&["…", "b", "…", "d"], &printed));
-    for wrong in [
-        &["b", "…"][..],
-        &["…", "b", "d"],
-        &["…", "c"],
-        &["…", "c", "…", "b", "…"],
-    ] {
-        assert!(!matches(wrong, &printed), "{wrong:?}");
+/// The fenced code blocks of a page: the language of each, and the position of its content.
+fn code_blocks(page: &str) -> Vec<(String, Range<usize>)> {
+    let mut blocks = Vec::new();
+    for (event, range) in Parser::new(page).into_offset_iter() {
+        if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) = event {
+            let fenced = &page[range.clone()];
+            let start = fenced.find('\n').expect("an opening fence") + 1;
+            let end = fenced.rfind("```").expect("a closing fence");
+            blocks.push((language.to_string(), range.start + start..range.start + end));
+        }
     }
+    blocks
 }

@@ -10,10 +10,15 @@ pub fn repository() -> PathBuf {
 
 /// Runs `highwater` in the repository root, with `input` on standard input.
 pub fn highwater(command: &str, arguments: &[&str], input: &str) -> Output {
+    highwater_in(&repository(), command, arguments, input)
+}
+
+/// Runs `highwater` in `folder`, with `input` on standard input.
+pub fn highwater_in(folder: &Path, command: &str, arguments: &[&str], input: &str) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_highwater"))
         .arg(command)
         .args(arguments)
-        .current_dir(repository())
+        .current_dir(folder)
         .env_remove("HIGHWATER_ADDRESS")
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
