@@ -90,7 +90,7 @@ picture("story", 620, async (page) => {
 for (const { view, run, height } of [
   { view: "steps", run: "script=0_produce", height: 640 },
   { view: "charts", run: "scenario=stalled-follower", height: 690 },
-  { view: "messages", run: "script=0_produce", height: 1030 },
+  { view: "messages", run: "script=0_produce", height: 1080 },
 ]) {
   picture(view, height, async (page) => {
     await open(page, `?${run}&view=${view}&at=end&v=1`);
