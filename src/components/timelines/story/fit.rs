@@ -16,7 +16,7 @@ const FOLDED_ROWS_LINE_HEIGHT: i32 = 17;
 #[derive(Clone, Copy)]
 pub struct FoldedRows {
     folded: Memo<Vec<bool>>,
-    /// Whether the rows have given up their padding, which they do before any is folded.
+    /// Whether the rows have given up their padding, which they do if none then has to be folded.
     pub is_tight: RwSignal<bool>,
 }
 
@@ -31,6 +31,7 @@ impl FoldedRows {
     ) -> FoldedRows {
         let count = RwSignal::new(0);
         let is_tight = RwSignal::new(false);
+        let has_tried_tight = StoredValue::new(false);
         let restore = move || {
             story.track();
             // Keep the current folding while a row is open. The widget grows then, and unfolding other rows would move
@@ -40,12 +41,18 @@ impl FoldedRows {
             }
             count.set(0);
             is_tight.set(false);
+            has_tried_tight.set_value(false);
             compact.get()
         };
 
         shrink_to_fit(scroller, restore, move |element, excess| {
-            if !is_tight.get_untracked() {
+            if !has_tried_tight.get_value() {
+                has_tried_tight.set_value(true);
                 is_tight.set(true);
+                return true;
+            }
+            if is_tight.get_untracked() {
+                is_tight.set(false);
                 return true;
             }
 
