@@ -50,7 +50,7 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
         }
     };
     view! {
-        <main id="main" class="lesson" class:lesson-static=!live>
+        <main id="main" class="lesson" class:lesson-static=!live aria-labelledby=move || format!("heading-{}", navigator.step())>
             {move || navigator.error().map(|error| view! { <p class="lesson-error" role="alert">{error}</p> })}
             <Title chapter title />
             <For each=shown key=|number| *number let:number><Step navigator number /></For>
