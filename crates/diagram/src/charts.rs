@@ -6,10 +6,10 @@ mod draw;
 mod drawing;
 mod incidents;
 mod lanes;
+mod outages;
 mod rows;
 mod series;
 mod size;
-mod stops;
 #[cfg(test)]
 mod tests;
 mod waits;

@@ -33,7 +33,7 @@ pub struct Timeline {
     hw_waits: Vec<Span>,
     /// The latencies of each batch, in order of sending.
     pub sends: Vec<SendLatency>,
-    /// The stops of writes and reads, as the run's answer counts them.
+    /// The outages of writes and reads, as the run's answer counts them.
     pub outages: ServiceOutages,
     /// The end of the run, or the `until` time if the timeline was built to stop earlier.
     pub end: Millis,

@@ -250,7 +250,7 @@ fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
     let (value, mut notes) = describe_availability(text, answer, answer.writes, &ACK_WAIT);
     match describe_failed_sends(text, answer) {
         Some(failed) if has_failures_without_delay(answer) => {
-            let note = (!answer.cut_off).then(|| say!(text, AnswerButNoStop));
+            let note = (!answer.cut_off).then(|| say!(text, AnswerButNoOutage));
             (failed, Vec::from_iter(note))
         }
         failed => {
@@ -301,8 +301,8 @@ fn describe_availability(
         let ends = (of.ends_by_itself).then(|| say!(text, AnswerWaitEndsByItself));
         let earlier = outage.map(|time| match of.hypothetical {
             Some(send) => describe_hypothetical_send(text, send, time),
-            None if n > 1 => say!(text, AnswerAlsoStops, n, time = duration(time)),
-            None => say!(text, AnswerAlsoStop, time = duration(time)),
+            None if n > 1 => say!(text, AnswerAlsoOutages, n, time = duration(time)),
+            None => say!(text, AnswerAlsoOutage, time = duration(time)),
         });
         let notes = ends.into_iter().chain(earlier).collect();
         return (text.fill(messages.pending, &[]), notes);
@@ -328,7 +328,7 @@ fn describe_availability(
         (None, 2) => say!(text, AnswerStoppedTwice, time = duration(time)),
         (None, _) => say!(text, AnswerStoppedOften, n, time = duration(time)),
     };
-    let others = (of.hypothetical.is_some() && n > 1).then(|| say!(text, AnswerLongestStop, n));
+    let others = (of.hypothetical.is_some() && n > 1).then(|| say!(text, AnswerLongestOutage, n));
     let notes = [others, late(messages.late_note), batching];
     (value, notes.into_iter().flatten().collect())
 }
@@ -341,7 +341,7 @@ fn describe_outlook(text: &Text, of: Availability) -> Option<String> {
         ..2 => return None,
         n if of.endless => say!(text, AnswerLatestUntilRepaired, n),
         n if of.ends_by_itself => say!(text, AnswerLatestEndsByItself, n),
-        n => say!(text, AnswerLatestStop, n),
+        n => say!(text, AnswerLatestOutage, n),
     })
 }
 

@@ -64,7 +64,7 @@ pub fn safeguards_heading(text: &Text, harm: &Harm) -> String {
         Harm::Loss(_) | Harm::LostMarker => Key::PreventedLoss,
         Harm::Duplicate(_) => Key::PreventedDuplicate,
         Harm::Skip(_) => Key::PreventedSkip,
-        Harm::Stall { .. } if harm.is_stop() => Key::PreventedStop,
+        Harm::Stall { .. } if harm.is_outage() => Key::PreventedOutage,
         Harm::Stall { .. } => Key::PreventedHidden,
     });
     say!(text, PreventedBy, harm, list = "")
@@ -75,7 +75,7 @@ fn describe_lack_of_safeguards(text: &Text, harm: &Harm) -> String {
         Harm::Loss(_) | Harm::LostMarker => say!(text, NoSafeguardForLoss),
         Harm::Duplicate(_) => say!(text, NoSafeguardForDuplicate),
         Harm::Skip(_) => say!(text, NoSafeguardForSkip),
-        Harm::Stall { .. } if harm.is_stop() => say!(text, NoSafeguardForStop),
+        Harm::Stall { .. } if harm.is_outage() => say!(text, NoSafeguardForOutage),
         Harm::Stall { .. } => say!(text, NoSafeguardForHidden),
     }
 }

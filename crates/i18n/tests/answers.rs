@@ -122,7 +122,7 @@ fn an_outage_is_endless_hypothetical_or_repeated_where_that_is_so() {
         ),
         (
             "set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1 / at 20s kill 2,3",
-            "m1 lost … still stopped (the latest of 2 stops … With acks=1 … Writes are still stopped: the controller",
+            "m1 lost … still stopped (the latest of 2 outages … With acks=1 … Writes are still stopped: the controller",
         ),
         // The consumer's next metadata refresh would end this one.
         (
@@ -135,7 +135,7 @@ fn an_outage_is_endless_hypothetical_or_repeated_where_that_is_so() {
 }
 
 #[test]
-fn a_stop_that_outlasts_the_run_needs_repair_or_names_the_timer_that_ends_it() {
+fn an_outage_that_outlasts_the_run_needs_repair_or_names_the_timer_that_ends_it() {
     const UNCLEAN: &str = "set version=4.4 elr=off / then stop 2,3 / then kill 1 / then await-fenced 1 / then start 2 \
         / then config unclean.leader.election.enable=true";
     let rack = include_str!("reports/rack-consumer-frees-itself.hw");
@@ -520,11 +520,11 @@ fn an_outage_that_outlasts_the_run_has_its_start_in_the_full_verdict() {
 }
 
 #[test]
-fn a_stop_below_hidden_records_is_told_apart_from_them() {
+fn an_outage_below_hidden_records_is_told_apart_from_them() {
     assert_answer(
         "set acks=1 / at 1s kill 1 / at 15s stop 3 / at 20s produce",
         "",
-        "Reads: records still hidden (there was also a stop of",
+        "Reads: records still hidden (there was also an outage of",
     );
 }
 
@@ -589,7 +589,7 @@ fn an_isr_change_that_moves_the_leader_is_called_committed() {
 }
 
 #[test]
-fn a_deposed_leader_that_serves_every_send_causes_no_stop() {
+fn a_deposed_leader_that_serves_every_send_causes_no_outage() {
     for (count, interval) in [(10, "2s"), (4, "5s"), (60, "300ms")] {
         let script = format!(
             "set defaults=kafka min.isr=1 / start leader=1 isr=1 / at 0 isolate 1 / repeat {count} after {interval} produce"
@@ -610,7 +610,7 @@ fn a_deposed_leader_that_serves_every_send_causes_no_stop() {
 }
 
 #[test]
-fn a_deposed_leader_hides_no_stop_that_it_did_not_prevent() {
+fn a_deposed_leader_hides_no_outage_that_it_did_not_prevent() {
     let fenced = "set defaults=kafka min.isr=1 / start leader=1 isr=1 / at 0 isolate 1";
     for (steps, phrases) in [
         (

@@ -69,7 +69,7 @@ fn safeguards_are_listed_cheapest_first_with_their_costs() {
 }
 
 #[test]
-fn costs_cover_every_stop_of_the_run() {
+fn costs_cover_every_outage_of_the_run() {
     let two_isolations = "set unclean=true client=java / at 0ms produce / at 1.4s pause-fetch 3 / at 2.3s produce 3 / \
                           at 46.3s isolate 1 / at 56s isolate 2";
     assert_lines(&[
@@ -110,7 +110,7 @@ fn a_release_is_not_offered_for_ignoring_or_capping_a_setting() {
         ),
         (
             "set version=3.2 / then reassign 1 / then produce",
-            "Highwater found no safeguard that prevents this stop. / \
+            "Highwater found no safeguard that prevents this outage. / \
              To keep writing at a risk: min.insync.replicas=1 (a record may then have one copy) · \
              acks=1 (a record may then have one copy)",
         ),
@@ -122,7 +122,7 @@ fn remedies_start_from_the_values_of_config_steps() {
     assert_lines(&[
         (
             "min-isr-set-by-a-step",
-            "Stop prevented by: replication factor 2 (1 more broker is needed) / \
+            "Outage prevented by: replication factor 2 (1 more broker is needed) / \
              To keep writing at a risk: min.insync.replicas=1, also in the script's config steps (a record may then have one copy) · \
              acks=1 (a record may then have one copy)",
         ),
@@ -207,20 +207,20 @@ fn idempotence_comes_with_its_prerequisites() {
 }
 
 #[test]
-fn a_stop_gets_more_replicas_first_and_weaker_settings_as_trades() {
+fn an_outage_gets_more_replicas_first_and_weaker_settings_as_trades() {
     const TRADES: &str = "To keep writing at a risk: min.insync.replicas=1 (a record may then have one copy) · acks=1";
     assert_lines(&[
         (
             "third-replica-not-offered",
             &format!(
-                "Stop prevented by: replication factor 3 / \
+                "Outage prevented by: replication factor 3 / \
                  {TRADES} (records stay hidden, a record may then have one copy)"
             ),
         ),
         (
             "acks-1-hides-records",
             &format!(
-                "Stop prevented by: replication factor 4 (1 more broker is needed) / \
+                "Outage prevented by: replication factor 4 (1 more broker is needed) / \
                  {TRADES} (new records stay hidden, a record may then have one copy)"
             ),
         ),
@@ -228,7 +228,7 @@ fn a_stop_gets_more_replicas_first_and_weaker_settings_as_trades() {
         (
             "set version=3.6 broker.rack=1:a,2:b,3:b / then produce / then stop zone:b",
             &format!(
-                "Stop prevented by: replication factor 4 + racks 1:a,2:b,3:b,4:a (1 more broker is needed) / \
+                "Outage prevented by: replication factor 4 + racks 1:a,2:b,3:b,4:a (1 more broker is needed) / \
                  {TRADES} (a record may then have one copy)"
             ),
         ),
@@ -240,7 +240,7 @@ fn a_trade_is_offered_only_if_it_loses_nothing_in_this_run() {
     let script = |send| {
         format!("set elr=off min.isr=1 / then stop 2,3 / then {send} / then kill 1 / then start 2")
     };
-    let safeguard = "Stop prevented by: replication factor 4 (1 more broker is needed)";
+    let safeguard = "Outage prevented by: replication factor 4 (1 more broker is needed)";
     assert_lines(&[
         (&script("produce"), safeguard),
         (

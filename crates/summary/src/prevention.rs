@@ -49,7 +49,7 @@ pub struct Remedy {
     pub change: SettingsChange,
     /// Whether the new values must also replace those of the script's `config` steps. See [`config_steps::rewrite`].
     pub edits_config_steps: bool,
-    /// Whether the change ends a stop by weakening a safeguard. `costs` then includes the risk.
+    /// Whether the change ends an outage by weakening a safeguard. `costs` then includes the risk.
     pub is_trade: bool,
     /// The outcome of the rerun with the changed settings.
     pub answer: Answer,

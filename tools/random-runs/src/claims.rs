@@ -56,7 +56,7 @@ impl SummarizedRun {
         Step { when, action }
     }
 
-    /// Whether the last send was acknowledged or committed by a deposed leader. The answer then has no stop, and says
+    /// Whether the last send was acknowledged or committed by a deposed leader. The answer then has no outage, and says
     /// nothing about the time after the clients refresh their metadata.
     fn ends_served_by_deposed_leader(&self) -> bool {
         let last = self.verdict.records.last();
@@ -214,7 +214,7 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
     let claimed = writes.longest_outage.map_or(Millis(0), Period::length);
     let is_over = writes
         .longest_outage
-        .is_none_or(|stop| stop.start < last.sent.at);
+        .is_none_or(|outage| outage.start < last.sent.at);
     if is_over && claimed.0.abs_diff(measured.0) > 2 * SEND_INTERVAL.0 {
         return Err(format!(
             "writes are said to stop for {claimed} ms, but the longest time without an ack is {measured} ms"

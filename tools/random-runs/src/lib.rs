@@ -78,7 +78,7 @@ const fn experiment(
 
 pub const EXPERIMENTS: &[Experiment] = &[
     experiment(
-        "ends of stops",
+        "ends of outages",
         17,
         random::scenario,
         claims::check_recovery_claims,
@@ -90,7 +90,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
         claims::check_recovery_claims,
     ),
     experiment(
-        "lengths of stops",
+        "lengths of outages",
         47,
         incidents::scenario_with_steady_sends,
         claims::check_outage_lengths,

@@ -64,9 +64,9 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
             let pairs = Vec::from_iter(set.filter_map(|pair| pair.as_str()?.split_once('=')));
             let changed = with_typed_settings(&script, &pairs, edits_steps)?;
             let is_weaker = weakens_a_safeguard(&script, &changed);
-            if json["trade"] != is_weaker || (is_weaker && !harm.is_some_and(Harm::is_stop)) {
+            if json["trade"] != is_weaker || (is_weaker && !harm.is_some_and(Harm::is_outage)) {
                 return Err(format!(
-                    "a weaker setting is not a trade against a stop: {pairs:?}, {harm:?}"
+                    "a weaker setting is not a trade against an outage: {pairs:?}, {harm:?}"
                 ));
             }
             let after = SummarizedRun::new(sim::run(changed.scenario()));

@@ -1,4 +1,4 @@
-//! Checks that the pause between two sends is not taken for a stop, however often a script sends.
+//! Checks that the pause between two sends is not taken for an outage, however often a script sends.
 
 use std::collections::BTreeMap;
 
@@ -33,8 +33,8 @@ impl ObservedSend {
 ///
 /// # Errors
 ///
-/// Fails if a stop of writes lies between them, or a stop of reads although the consumer received both at once. A
-/// stop of writes is accepted if it does hold up a send, as when an earlier step takes effect between the two.
+/// Fails if an outage of writes lies between them, or an outage of reads although the consumer received both at once. A
+/// outage of writes is accepted if it does hold up a send, as when an earlier step takes effect between the two.
 pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
     let (mut received_at, mut seen) = (BTreeMap::new(), 0);
     let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
@@ -61,24 +61,24 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
         }
         let read_at = [0, 1].map(|index| received_at.get(&records[index].record).copied());
         let acked_at = pair.map(|send| send.acked_at);
-        for (name, stops, done, is_probed) in [
+        for (name, outages, done, is_probed) in [
             ("writes", &summary.outages.writes, acked_at, true),
             ("reads", &summary.outages.reads, read_at, false),
         ] {
-            let mut periods = stops.iter().map(|stop| stop.period);
+            let mut periods = outages.iter().map(|outage| outage.period);
             if first.is_prompt(done[0])
                 && second.is_prompt(done[1])
-                && let Some(stop) = periods.find(|stop| {
-                    let from = stop.start.max(first.at);
-                    let to = stop.end.map_or(second.at, |end| end.min(second.at));
+                && let Some(outage) = periods.find(|outage| {
+                    let from = outage.start.max(first.at);
+                    let to = outage.end.map_or(second.at, |end| end.min(second.at));
                     let middle = Millis(from.0.midpoint(to.0));
-                    stop.start < second.at
-                        && (stop.end.is_none() || stop.end > done[0])
+                    outage.start < second.at
+                        && (outage.end.is_none() || outage.end > done[0])
                         && (!is_probed || is_acked_at_once(scenario, second, middle))
                 })
             {
                 return Err(format!(
-                    "{name} stop between two sends that were served at once: {stop:?}"
+                    "{name} stop between two sends that were served at once: {outage:?}"
                 ));
             }
         }

@@ -169,24 +169,26 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
             ));
         }
     }
-    let stops = &views.summary.outages;
-    let writes = check_story_shows_outages(&story, "writes", &stops.writes)?;
-    let reads = check_story_shows_outages(&story, "reads", &stops.reads)?;
+    let outages = &views.summary.outages;
+    let writes = check_story_shows_outages(&story, "writes", &outages.writes)?;
+    let reads = check_story_shows_outages(&story, "reads", &outages.reads)?;
     let harms = all
         .iter()
         .filter(|label| is_loss(label) || label.ends_with(" duplicated"));
     Ok(writes + reads + harms.count() as u64)
 }
 
-/// Checks the story's outages of `name` ("writes" or "reads") against the `stops` of 1 s or more, by first row, last row
+/// Checks the story's outages of `name` ("writes" or "reads") against the `outages` of 1 s or more, by first row, last row
 /// and duration. Returns the number of outages shown.
 fn check_story_shows_outages(
     story: &Story,
     name: &str,
-    stops: &[ServiceOutage],
+    outages: &[ServiceOutage],
 ) -> Result<u64, String> {
     let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
-    let long = stops.iter().filter(|stop| stop.length() >= Millis(1_000));
+    let long = outages
+        .iter()
+        .filter(|outage| outage.length() >= Millis(1_000));
     let expected = long.map(|ServiceOutage { period, .. }| {
         let end = period
             .end
@@ -197,8 +199,8 @@ fn check_story_shows_outages(
     let mut shown = Vec::new();
     for row in &story.rows {
         for label in client_labels(row).map(|label| label.replace('\u{a0}', " ")) {
-            let is_stop = |words: &&str| words.contains("stop") || words.contains("resume");
-            let Some(words) = label.strip_prefix(name).filter(is_stop) else {
+            let is_outage = |words: &&str| words.contains("stop") || words.contains("resume");
+            let Some(words) = label.strip_prefix(name).filter(is_outage) else {
                 continue;
             };
             let length = words.split_once(" for ").or(words.split_once(" after "));
@@ -208,14 +210,18 @@ fn check_story_shows_outages(
             match shown.last_mut() {
                 Some((_, open @ None)) if continues || words.contains("stay") => *open = end,
                 _ if !continues => shown.push((row.heading.number, end)),
-                _ => return Err(format!("a row continues a stop that none began: {label}")),
+                _ => {
+                    return Err(format!(
+                        "a row continues an outage that none began: {label}"
+                    ));
+                }
             }
         }
     }
     match shown == expected {
         true => Ok(shown.len() as u64),
         false => Err(format!(
-            "the story has other stops of {name}: {shown:?}, not {expected:?}"
+            "the story has other outages of {name}: {shown:?}, not {expected:?}"
         )),
     }
 }

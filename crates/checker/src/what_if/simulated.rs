@@ -60,9 +60,9 @@ impl SimulatedRun {
             Part::Writes => Interruption::For(writes.delay().0),
             _ if reads.endless => Interruption::Endless,
             _ if self.leaves_records_hidden() => Interruption::Hidden,
-            // A record that is never acknowledged must not outrank the stops of the records that were.
+            // A record that is never acknowledged must not outrank the outages of the records that were.
             _ if self.has_ongoing_write_outage() && self.has_unreadable_record() => {
-                Interruption::For(reads.longest_outage.map_or(0, |stop| stop.length().0))
+                Interruption::For(reads.longest_outage.map_or(0, |outage| outage.length().0))
             }
             _ => Interruption::For(reads.delay().0),
         }

@@ -41,7 +41,7 @@ pub(super) const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
 const LINE_SHIFT: i32 = 2;
 const LEGEND_SAMPLE_WIDTH: i32 = 20;
 const MAX_PEAK_LABELS: usize = 4;
-/// The height of the solid edge above a stop's shading, which keeps a short stop visible.
+/// The height of the solid edge above an outage's shading, which keeps a short outage visible.
 const STOP_EDGE_HEIGHT: i32 = 2;
 
 /// The symbol before a name in a chart's legend.
@@ -49,8 +49,8 @@ const STOP_EDGE_HEIGHT: i32 = 2;
 enum Sample<'a> {
     None,
     Series(&'a Series),
-    /// The shading of a stop, with its CSS class.
-    Stop(&'a str),
+    /// The shading of an outage, with its CSS class.
+    Outage(&'a str),
 }
 
 #[derive(Clone, Copy)]
@@ -161,7 +161,7 @@ impl Sample<'_> {
     fn width(self) -> i32 {
         match self {
             Sample::None => 0,
-            Sample::Series(_) | Sample::Stop(_) => LEGEND_SAMPLE_WIDTH,
+            Sample::Series(_) | Sample::Outage(_) => LEGEND_SAMPLE_WIDTH,
         }
     }
 }
@@ -214,13 +214,13 @@ impl ChartWriter<'_> {
         path
     }
 
-    /// Adds `plot` to the drawing's plots, and shades it during each of `stops`.
-    fn register_and_shade_plot(&mut self, stops: &[LabelledBar], plot: Range<i32>) {
-        for stop in stops {
+    /// Adds `plot` to the drawing's plots, and shades it during each of `outages`.
+    fn register_and_shade_plot(&mut self, outages: &[LabelledBar], plot: Range<i32>) {
+        for outage in outages {
             let [band, edge] = [plot.end - plot.start, STOP_EDGE_HEIGHT]
-                .map(|height| self.rectangles_path(&stop.intervals, plot.start, height));
-            self.write_path("chart-band", stop.class, &band);
-            self.write_path("chart-bar", stop.class, &edge);
+                .map(|height| self.rectangles_path(&outage.intervals, plot.start, height));
+            self.write_path("chart-band", outage.class, &band);
+            self.write_path("chart-bar", outage.class, &edge);
         }
         self.drawing.plots.push(plot);
     }
@@ -244,7 +244,7 @@ impl ChartWriter<'_> {
                         &format!("M{} {}{shape}", x + 10, y - 4),
                     );
                 }
-                Sample::Stop(class) => {
+                Sample::Outage(class) => {
                     for (base_class, height) in
                         [("chart-band", 11), ("chart-bar", STOP_EDGE_HEIGHT)]
                     {
@@ -276,7 +276,7 @@ impl ChartWriter<'_> {
         };
         // Reserve one line of text above the plot for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP_HEIGHT + LINE_HEIGHT + 2 + height;
-        self.register_and_shade_plot(&chart.stops, top..bottom);
+        self.register_and_shade_plot(&chart.outages, top..bottom);
 
         let maximum = peers.iter().map(|peer| peer.maximum()).max().unwrap_or(1);
         let y = move |value: u64| {
@@ -313,7 +313,7 @@ impl ChartWriter<'_> {
         bottom + self.time_axis_height()
     }
 
-    /// Lays out the chart's legend after its title: the unit, the stops and, for a plot, the name of each series. Returns each
+    /// Lays out the chart's legend after its title: the unit, the outages and, for a plot, the name of each series. Returns each
     /// entry's x, line number, text and symbol.
     fn layout_legend<'c>(
         &self,
@@ -325,10 +325,11 @@ impl ChartWriter<'_> {
         } else {
             &chart.row_unit
         };
-        let stops = (chart.stops.iter()).map(|stop| (&stop.label, Sample::Stop(stop.class)));
+        let outages =
+            (chart.outages.iter()).map(|outage| (&outage.label, Sample::Outage(outage.class)));
         let named = (chart.series.iter()).filter(|series| is_plot && !series.name.is_empty());
         let entries = std::iter::once((unit, Sample::None))
-            .chain(stops)
+            .chain(outages)
             .chain(named.map(|series| (&series.name, Sample::Series(series))));
         let (mut x, mut line) = (bold_width(&chart.title) + 8, 0);
         let mut placed = Vec::new();

@@ -16,7 +16,7 @@ use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
 const MAX_SEPARATE_LABELS: usize = 3;
-/// The CSS class of a bar that shows a problem for clients, such as a stop or a rejected send.
+/// The CSS class of a bar that shows a problem for clients, such as an outage or a rejected send.
 pub const WARNING_CLASS: &str = "chart-warning";
 
 /// The kinds of incident that a lesson chooses from.
@@ -31,7 +31,7 @@ pub enum IncidentKind {
     IsrChange,
     Duplicate,
     /// Writes or reads stop. These shade a chart instead of having a bar above the charts.
-    Stops,
+    Outages,
 }
 
 impl IncidentKind {
@@ -155,7 +155,7 @@ impl IncidentGroup {
         let class = match self.kind {
             _ if self.occurrences.iter().all(|((from, to), _)| from == to) => "chart-instant",
             IncidentKind::Hold => WARNING_CLASS,
-            // The state of the partition is only a cause. Each chart shows its own stops, which can last longer.
+            // The state of the partition is only a cause. Each chart shows its own outages, which can last longer.
             _ => "chart-quiet",
         };
         let bars = LabelledBar::separate_or_merged(text, &self.occurrences, class, &label);

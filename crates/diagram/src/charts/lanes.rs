@@ -30,9 +30,9 @@ impl Lanes {
         let is_chosen = |kind| self.incidents.contains(&kind);
         let lane = |panel, source: &Source<'_>| {
             let mut chart = Chart::new(panel, source, range, form, text);
-            chart.stops.retain(|_| is_chosen(IncidentKind::Stops));
+            chart.outages.retain(|_| is_chosen(IncidentKind::Outages));
             if !chart.rows.is_empty() {
-                let bars = chart.rows.iter().chain(&chart.stops);
+                let bars = chart.rows.iter().chain(&chart.outages);
                 let labels: Vec<_> = bars.map(|bar| bar.label.as_str()).collect();
                 chart.summary = say!(text, TimelineDetail, a = chart.title, b = labels.join(", "));
             }

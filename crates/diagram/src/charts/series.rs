@@ -5,7 +5,7 @@ use highwater_i18n::{Arg, Text, say};
 
 use super::incidents::LabelledBar;
 use super::waits::Wait;
-use super::{Form, rows, stops};
+use super::{Form, outages, rows};
 use crate::steps::labels::of_broker;
 use crate::timeline::{NoLatency, SendLatency, SpanKind, Timeline};
 use crate::view::{Panel, Source};
@@ -26,12 +26,12 @@ pub struct Chart {
     pub unit: String,
     /// What the lengths of [`Chart::rows`] measure.
     pub row_unit: String,
-    /// The stops of writes or reads.
-    pub stops: Vec<LabelledBar>,
+    /// The outages of writes or reads.
+    pub outages: Vec<LabelledBar>,
     pub series: Vec<Series>,
     /// The highest point of each spike in the plotted values, with its label.
     pub peaks: Vec<(Point, String)>,
-    /// The chart's highest peak, failure counts and stops as text, for screen readers.
+    /// The chart's highest peak, failure counts and outages as text, for screen readers.
     pub summary: String,
     pub send_count: usize,
     /// The chart's data as labelled bars. Empty if there are more than [`MAX_SENDS_DRAWN_AS_BARS`] sends.
@@ -117,7 +117,7 @@ impl Chart {
                 unit.clone()
             },
             unit,
-            stops: stops::stop_bars(source, panel, range, text),
+            outages: outages::outage_bars(source, panel, range, text),
             series: Vec::new(),
             peaks: Vec::new(),
             summary: String::new(),
@@ -156,7 +156,7 @@ impl Chart {
             |(_, label)| say!(text, ChartPeak, value = *label),
         )];
         facts.extend(chart.symbols().map(|series| series.name.clone()));
-        facts.extend(chart.stops.iter().map(|stop| stop.label.clone()));
+        facts.extend(chart.outages.iter().map(|outage| outage.label.clone()));
         chart.summary = say!(text, TimelineDetail, a = chart.title, b = facts.join(", "));
         chart
     }

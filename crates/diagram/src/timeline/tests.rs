@@ -405,7 +405,7 @@ fn charts_label_each_of_a_few_sends() {
 }
 
 #[test]
-fn charts_shade_only_stops() {
+fn charts_shade_only_outages() {
     let markup = |script| views(&[&run(script)], None).1.svg(0, 600).markup;
     let handover = markup("at 0ms produce\nat 1s stop 1\nat 5s produce");
     assert!(!handover.contains("chart-band"), "{handover}");

@@ -18,7 +18,7 @@ const INCIDENTS: [(&str, IncidentKind); 7] = [
     ("min-isr", IncidentKind::BelowMinIsr),
     ("isr", IncidentKind::IsrChange),
     ("duplicate", IncidentKind::Duplicate),
-    ("stops", IncidentKind::Stops),
+    ("stops", IncidentKind::Outages),
 ];
 
 /// Resolves the lanes of a step that shows `runs` and plays from `pause` to `outcome`.

@@ -97,7 +97,7 @@ fn of_run(
             Ok(Value::Millis(Millis(total)))
         }
         RunValue::WritesStopped => (result.answer().writes.longest_outage)
-            .map_or(Some(Millis(0)), |stop| stop.duration())
+            .map_or(Some(Millis(0)), |outage| outage.duration())
             .map(Value::Millis)
             .ok_or_else(|| Mismatch::new(text, "a run in which writes resume")),
         RunValue::LongestAck => (result.impact.longest_ack())

@@ -111,7 +111,7 @@ fn safeguards(script: &Script, harm: &Harm) -> Vec<Measure> {
     if matches!(harm, Harm::Skip(_) | Harm::Stall { hidden: true, .. }) {
         measures.push(measure(script, [Safeguard::ResetToEarliest]));
     }
-    if harm.is_stop() {
+    if harm.is_outage() {
         let more = (factor + 1..=names::MAX_REPLICAS).take(MAX_ADDED_REPLICAS);
         measures.push(more.map(|more| reassignment(script, more, None)).collect());
     }
@@ -120,9 +120,9 @@ fn safeguards(script: &Script, harm: &Harm) -> Vec<Measure> {
     measures
 }
 
-/// The weaker settings that can end a stop at the risk of a loss. `acks=0` is not one, because it only hides failures.
+/// The weaker settings that can end an outage at the risk of a loss. `acks=0` is not one, because it only hides failures.
 fn trades(script: &Script, harm: &Harm) -> Vec<Measure> {
-    if !harm.is_stop() {
+    if !harm.is_outage() {
         return Vec::new();
     }
     let settings = script.settings();

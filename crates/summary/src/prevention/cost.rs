@@ -149,7 +149,7 @@ impl Harm {
         costs
     }
 
-    /// Whether a stop of writes ends only because the producer no longer waits for the HW. In a partition that was
+    /// Whether an outage of writes ends only because the producer no longer waits for the HW. In a partition that was
     /// available, a follower holds the HW back. Otherwise min ISR does, but only since Kafka 3.7.
     fn leaves_hw_blocked(&self, [before, after]: [&Settings; 2], original: &Verdict) -> bool {
         matches!(self, Harm::Stall { writes: true, .. })
@@ -227,7 +227,7 @@ enum Rank {
     /// The harmed records are not saved, but only no longer acknowledged.
     NotSaved,
     Hidden,
-    EndlessStop,
+    EndlessOutage,
     /// Records are duplicated, reordered or skipped.
     Misdelivered,
     Loss,
@@ -241,7 +241,7 @@ pub(super) fn sort_key(costs: &[ChangeCost]) -> impl Ord + use<> {
         ChangeCost::Duplicated(_) | ChangeCost::Reordered(_) | ChangeCost::Skipped(_) => {
             (Rank::Misdelivered, 0)
         }
-        ChangeCost::Slower(_, Slowdown::Endless) => (Rank::EndlessStop, 0),
+        ChangeCost::Slower(_, Slowdown::Endless) => (Rank::EndlessOutage, 0),
         ChangeCost::UnreadableRecords | ChangeCost::NewRecordsHidden => (Rank::Hidden, 0),
         ChangeCost::Refused(records)
         | ChangeCost::FailureReported(records)

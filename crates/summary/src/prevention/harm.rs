@@ -53,7 +53,7 @@ impl Harm {
     }
 
     /// Whether writes or reads are stopped for good. Records that are merely hidden count as harm to records instead.
-    pub fn is_stop(&self) -> bool {
+    pub fn is_outage(&self) -> bool {
         matches!(self, Harm::Stall { writes, reads, .. } if *writes || *reads)
     }
 
@@ -80,7 +80,7 @@ impl Harm {
         match (self, &other.data) {
             _ if other.cut_off => false,
             // A fenced leader may still serve the clients, but only until they refresh their metadata.
-            _ if self.is_stop() && lacks_leader => false,
+            _ if self.is_outage() && lacks_leader => false,
             (
                 &Harm::Stall {
                     writes,

@@ -1,4 +1,4 @@
-//! Compares the stops and waits of two runs.
+//! Compares the outages and waits of two runs.
 
 use highwater_core::kafka::ids::Millis;
 
@@ -83,8 +83,8 @@ impl Slowdown {
 pub(super) fn slowdowns(runs: [AnalyzedRun<'_>; 2]) -> Vec<(Traffic, Slowdown)> {
     let timeout = runs[1].script.settings().delivery_timeout;
     let expiry = (runs[1].answer().failed > 0).then_some(timeout);
-    let writes = runs.map(|run| Stops::new(&run.summary.outages.writes, run.answer().writes));
-    let reads = runs.map(|run| Stops::new(&run.summary.outages.reads, run.answer().reads));
+    let writes = runs.map(|run| Outages::new(&run.summary.outages.writes, run.answer().writes));
+    let reads = runs.map(|run| Outages::new(&run.summary.outages.reads, run.answer().reads));
     let (writes, reads) = (worst(&writes, expiry), worst(&reads, None));
     match (writes, reads) {
         (Some(a), Some(b)) if a.is_similar_to(b) => vec![(Traffic::Both, a)],
@@ -96,7 +96,7 @@ pub(super) fn slowdowns(runs: [AnalyzedRun<'_>; 2]) -> Vec<(Traffic, Slowdown)> 
 }
 
 /// The outages of either writes or reads in one run.
-struct Stops<'a> {
+struct Outages<'a> {
     /// The longest of the outages that ended.
     longest: Millis,
     /// The total length of the outages that ended.
@@ -105,10 +105,10 @@ struct Stops<'a> {
     availability: Availability,
 }
 
-impl Stops<'_> {
-    fn new(outages: &[ServiceOutage], availability: Availability) -> Stops<'_> {
+impl Outages<'_> {
+    fn new(outages: &[ServiceOutage], availability: Availability) -> Outages<'_> {
         let ended = outages.iter().filter_map(|outage| outage.period.duration());
-        Stops {
+        Outages {
             longest: ended.clone().max().unwrap_or_default(),
             total: ended.fold(Millis(0), Millis::plus),
             ongoing: outages.iter().find(|outage| outage.period.end.is_none()),
@@ -121,20 +121,20 @@ fn grows(before: Millis, after: Millis) -> bool {
     RelativeOutcome::compare_durations(before, after) == RelativeOutcome::Worse
 }
 
-/// Prefers a change of the stops, unless a record waits for longer than they last. `expiry` is the delivery timeout, if sends fail.
-fn worst(runs: &[Stops<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {
+/// Prefers a change of the outages, unless a record waits for longer than they last. `expiry` is the delivery timeout, if sends fail.
+fn worst(runs: &[Outages<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {
     use Slowdown::*;
-    match (compare_stops(runs), compare_waits(runs, expiry)) {
-        (Some(stops), late @ Some(Late(wait) | UnbatchedExpiry(wait)))
-            if grows(stops.length(), wait) =>
+    match (compare_outages(runs), compare_waits(runs, expiry)) {
+        (Some(outages), late @ Some(Late(wait) | UnbatchedExpiry(wait)))
+            if grows(outages.length(), wait) =>
         {
             late
         }
-        (stops, wait) => stops.or(wait),
+        (outages, wait) => outages.or(wait),
     }
 }
 
-fn compare_stops([old, new]: &[Stops<'_>; 2]) -> Option<Slowdown> {
+fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
     // Of two outages without an end, the one that starts earlier is worse.
     if let Some(last) = new.ongoing
         && old.ongoing.is_none_or(|old| {
@@ -166,7 +166,7 @@ fn compare_stops([old, new]: &[Stops<'_>; 2]) -> Option<Slowdown> {
     }
 }
 
-fn compare_waits([old, new]: &[Stops<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {
+fn compare_waits([old, new]: &[Outages<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {
     let before = (old.availability.longest_wait).map_or(Millis(0), Period::length);
     let wait = new.availability.longest_wait?.duration()?;
     (wait >= SHORTEST_STALL && grows(before, wait)).then_some(

@@ -1,4 +1,4 @@
-//! Checks that a remedy states what it makes worse. The stops and waits are measured here, from the two runs.
+//! Checks that a remedy states what it makes worse. The outages and waits are measured here, from the two runs.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::ServiceOutage;
@@ -40,8 +40,8 @@ pub fn find_unstated(runs: [&SummarizedRun; 2], costs: &[ChangeCost]) -> Option<
 /// Writes or reads in one run, with times in milliseconds.
 #[derive(Debug)]
 struct Service {
-    /// The length of each stop that ended.
-    stops: Vec<u64>,
+    /// The length of each outage that ended.
+    outages: Vec<u64>,
     is_stopped_at_end: bool,
     is_endless: bool,
     longest_wait: u64,
@@ -57,7 +57,7 @@ impl Service {
         };
         let length = |outage: &ServiceOutage| Some(outage.period.end?.0 - outage.period.start.0);
         Service {
-            stops: outages.iter().filter_map(length).collect(),
+            outages: outages.iter().filter_map(length).collect(),
             is_stopped_at_end: outages.iter().any(|outage| outage.period.end.is_none()),
             is_endless: outages.iter().any(|outage| outage.endless),
             longest_wait: waits.longest_wait.map_or(Millis(0), Period::length).0,
@@ -66,15 +66,15 @@ impl Service {
     }
 
     fn longest(&self) -> u64 {
-        self.stops.iter().copied().max().unwrap_or(0)
+        self.outages.iter().copied().max().unwrap_or(0)
     }
 
     fn total(&self) -> u64 {
-        self.stops.iter().sum()
+        self.outages.iter().sum()
     }
 
     fn count(&self) -> usize {
-        let long = self.stops.iter().filter(|length| **length >= 1_000);
+        let long = self.outages.iter().filter(|length| **length >= 1_000);
         long.count() + usize::from(self.is_stopped_at_end)
     }
 }
@@ -112,32 +112,32 @@ fn find_unstated_delay([old, new]: &[Service; 2], stated: &[Slowdown]) -> Option
         _ => return Some("only one clause"),
     };
     let covers = |time: u64| said >= time - time / 5;
-    // A stop that now ends has become shorter, however long it is.
+    // An outage that now ends has become shorter, however long it is.
     let now_ends = old.is_stopped_at_end && !new.is_stopped_at_end;
     let checks = [
         ("the measured delay", true, is_true),
         (
-            "the endless stop",
+            "the endless outage",
             new.is_endless && !old.is_endless,
             stated == [Endless],
         ),
         (
-            "the unfinished stop",
+            "the unfinished outage",
             new.is_stopped_at_end && !old.is_stopped_at_end,
             said == u64::MAX,
         ),
         (
-            "the number of stops",
+            "the number of outages",
             new.count() > old.count().max(1),
             covers(new.total()),
         ),
         (
-            "the total of the stops",
+            "the total of the outages",
             !now_ends && is_worse(old.total(), new.total()),
             covers(new.longest()),
         ),
         (
-            "the longest stop",
+            "the longest outage",
             !now_ends && !new.is_stopped_at_end && is_worse(old.longest(), new.longest()),
             covers(new.longest()),
         ),

@@ -171,7 +171,7 @@ fn names_record(label: &str, record: u64) -> bool {
 /// A fault's bar follows its label in the markup, and a row's bar precedes it.
 fn read_bars(markup: &str) -> Vec<Bar> {
     let (mut bars, mut chart, mut pieces) = (Vec::<Bar>::new(), String::new(), Vec::new());
-    let mut is_stop = false;
+    let mut is_outage = false;
     for element in markup.split('<') {
         let (tag, text) = element.split_once('>').unwrap_or_default();
         let label = text.replace('\u{a0}', " ");
@@ -184,14 +184,14 @@ fn read_bars(markup: &str) -> Vec<Bar> {
                 label,
                 pieces,
             });
-        } else if tag.contains("chart-bar") && !is_stop {
+        } else if tag.contains("chart-bar") && !is_outage {
             match bars.last_mut().filter(|_| chart.is_empty()) {
                 Some(fault) => fault.pieces.extend(read_pieces(tag)),
                 None => pieces.extend(read_pieces(tag)),
             }
         }
-        // The shading of a stop is followed by its solid edge, which is no bar.
-        is_stop = tag.contains("chart-band");
+        // The shading of an outage is followed by its solid edge, which is no bar.
+        is_outage = tag.contains("chart-band");
     }
     bars
 }

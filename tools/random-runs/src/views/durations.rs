@@ -17,7 +17,7 @@ use super::ViewInputs;
 use super::lags::{Lag, Lags, run_with_lags};
 
 /// Checks that each duration in a view ends with its own event, also in views that are cropped in the middle of a HW lag,
-/// and that Charts shows the answer's stops. Returns the number of durations checked, or 0 if the run is cut off.
+/// and that Charts shows the answer's outages. Returns the number of durations checked, or 0 if the run is cut off.
 ///
 /// # Errors
 ///
@@ -35,7 +35,7 @@ pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
         + check_story_acks(&views.story(), &views.run)?
         + check_steps(&steps, &views.run, &lags.periods)?
         + check_charts(&whole_charts, &steps, &lags)?
-        + check_stops(&whole_charts, &views)?;
+        + check_outages(&whole_charts, &views)?;
 
     let longest = lags.periods.iter().max_by_key(|lag| lag.duration());
     let middle = longest.map_or(views.run.end.0, |lag| {
@@ -313,11 +313,11 @@ fn check_charts(labels: &[String], steps: &Steps, lags: &Lags) -> Result<u64, St
     Ok(checked)
 }
 
-/// Checks that Charts names the longest stop of the answer, and no stop that the run lacks.
-fn check_stops(labels: &[String], views: &ViewInputs) -> Result<u64, String> {
+/// Checks that Charts names the longest outage of the answer, and no outage that the run lacks.
+fn check_outages(labels: &[String], views: &ViewInputs) -> Result<u64, String> {
     let (answer, outages) = (&views.summary.answer, &views.summary.outages);
     let mut checked = 0;
-    for (name, availability, stops) in [
+    for (name, availability, outages) in [
         ("writes ", answer.writes, &outages.writes),
         ("reads ", answer.reads, &outages.reads),
     ] {
@@ -331,9 +331,9 @@ fn check_stops(labels: &[String], views: &ViewInputs) -> Result<u64, String> {
             .longest_outage
             .map(|period| period.duration().map(duration));
         let is_real = |length: &Option<String>| {
-            stops
+            outages
                 .iter()
-                .any(|stop| stop.period.duration().map(duration) == *length)
+                .any(|outage| outage.period.duration().map(duration) == *length)
         };
         if longest
             .as_ref()
@@ -341,7 +341,7 @@ fn check_stops(labels: &[String], views: &ViewInputs) -> Result<u64, String> {
             || !shown.iter().all(is_real)
         {
             return Err(format!(
-                "Charts has other stops of {name}than the answer: {shown:?}, not {longest:?}"
+                "Charts has other outages of {name}than the answer: {shown:?}, not {longest:?}"
             ));
         }
         checked += shown.len() as u64;

@@ -14,7 +14,7 @@ const MAX_COMPARED: usize = 5;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Weight {
     losses: usize,
-    lasting_stops: usize,
+    lasting_outages: usize,
     has_costs: bool,
 }
 
@@ -29,7 +29,7 @@ impl Weight {
         };
         Weight {
             losses: count(&[AllowsLoss, WritesKeepBeingLost]),
-            lasting_stops: count(&[WritesStayStopped, ReadsStayStopped, RecordsStayHidden]),
+            lasting_outages: count(&[WritesStayStopped, ReadsStayStopped, RecordsStayHidden]),
             has_costs: !costs.is_empty(),
         }
     }

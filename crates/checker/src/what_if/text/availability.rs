@@ -42,7 +42,7 @@ pub(super) fn availability_cell(
         limit.is_some_and(|limit| JAVA_CLIENT_TIMEOUTS.contains(&limit.setting));
     let mut answer = run.answer.clone();
     if run.has_ongoing_write_outage() && run.has_unreadable_record() {
-        // The cell gives the stop. A note under the row says that the latest record may stay hidden.
+        // The cell gives the outage. A note under the row says that the latest record may stay hidden.
         answer.reads.longest_wait = None;
     }
     let words = answer::format_part(text, &answer, part);

@@ -82,7 +82,7 @@ impl ChartWriter<'_> {
             _ => ROW_HEIGHT,
         };
         let bottom = top + count as i32 * row_height + 6;
-        self.register_and_shade_plot(&chart.stops, top..bottom);
+        self.register_and_shade_plot(&chart.outages, top..bottom);
         for (index, row) in (0..).zip(&chart.rows) {
             self.draw_row(row, top + 4 + index * row_height, row_height - ROW_GAP);
         }

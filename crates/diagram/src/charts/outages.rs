@@ -1,0 +1,57 @@
+//! The outages of writes and reads, which shade the producer's and the consumer's chart.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_i18n::{Text, say};
+use highwater_summary::ServiceOutage;
+
+use super::incidents::{LabelledBar, Occurrence, WARNING_CLASS};
+use crate::steps::labels::duration;
+use crate::view::{Panel, Source};
+
+/// Returns the run's outages between `from` and `to` that belong to `panel`, labelled as in Story.
+pub fn outage_bars(
+    source: &Source<'_>,
+    panel: Panel,
+    (from, to): (Millis, Millis),
+    text: &Text,
+) -> Vec<LabelledBar> {
+    let timeline = source.timeline;
+    let (name, outages) = match panel {
+        Panel::Acks => (say!(text, StoryWrites), &timeline.outages.writes),
+        Panel::Visibility => (say!(text, StoryReadsName), &timeline.outages.reads),
+        Panel::Lag => return Vec::new(),
+    };
+    // An outage can begin after the run's end, when a broker receives the last metadata.
+    let start = |outage: &ServiceOutage| outage.period.start.min(source.run.end);
+    // While a question hides the rest of the run, an unfinished outage could reveal the answer.
+    let is_shown = |outage: &&ServiceOutage| {
+        let end = outage.period.end.unwrap_or(Millis(u64::MAX));
+        start(outage) <= to && from < end && (end <= timeline.end || timeline.end == source.run.end)
+    };
+    let outages: Vec<&ServiceOutage> = outages.iter().filter(is_shown).collect();
+    let occurrences: Vec<Occurrence> = (outages.iter())
+        .map(|outage| {
+            (
+                (start(outage), outage.period.end.unwrap_or(to)),
+                outage.period.duration(),
+            )
+        })
+        .collect();
+    let label = |index: usize| {
+        let outage = outages[index];
+        match (outage.period.duration().map(duration), outage.hypothetical) {
+            (Some(wait), None) => say!(text, StoryStopsFor, name, wait),
+            (Some(wait), Some(_)) => say!(text, StoryWouldStopFor, name, wait),
+            (None, _) if outage.endless => say!(text, StoryStaysStopped, name),
+            (None, _) => say!(text, StoryStillStopped, name),
+        }
+    };
+    let mut bars = LabelledBar::separate_or_merged(text, &occurrences, WARNING_CLASS, &label);
+    // Only the last outage can lack an end, and it has the last bar to itself.
+    if let Some((bar, outage)) = bars.last_mut().zip(outages.last())
+        && outage.endless
+    {
+        bar.class = "chart-loss";
+    }
+    bars
+}
