@@ -50,56 +50,88 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
         .collect()
 }
 
-/// The periods without an ack that are worth reporting as outages. Brief pauses, and acks that are merely slow, are left out.
-fn outage_gaps(facts: Facts<'_>, writes: &[&Write], faults: &[Interval]) -> Vec<Gap> {
-    let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
-    let outages = intervals_of_waits(outages.map(|outage| &outage.wait));
-    let acked = writes
-        .iter()
-        .filter(|w| w.delivery == Delivery::Acknowledged);
-    let mut acks: Vec<Millis> = acked.filter_map(|write| write.ack.as_ref()?.end).collect();
-    acks.sort();
+/// The periods without an ack that are worth reporting as outages. `stalls` are the [`stalled_follower_intervals`].
+fn outage_gaps(facts: Facts<'_>, writes: &[&Write], stalls: &[Interval]) -> Vec<Gap> {
+    let unavailable = unavailable_partition_intervals(facts);
+    let blocked = blocked_producer_intervals(facts, writes, &unavailable, stalls);
+    let unserved = subtract_intervals(&blocked, &deposed::serving_writes(facts));
 
-    // Waits in the producer or on the network do not name the fault, so they go last in `layers`, where earlier entries win.
-    let waits = ack_waits(writes);
-    let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter()).partition(|wait| {
-        matches!(
-            wait.by,
-            Blocker::Network | Blocker::ProducerQueue | Blocker::PreviousTransaction(_)
-        )
-    });
-    let layers = [
-        specific,
+    let acks = ack_times(writes);
+    let mut gaps = Gap::from_intervals(&unserved, &acks);
+    gaps.retain(|gap| is_outage(gap, &acks, &unavailable, stalls));
+    gaps
+}
+
+/// The periods in which the partition has no leader or, for `acks=all`, is below min ISR.
+fn unavailable_partition_intervals(facts: Facts<'_>) -> Vec<Interval> {
+    let outages = facts
+        .impact
+        .outages
+        .iter()
+        .filter(|outage| outage.stops_writes);
+    intervals_of_waits(outages.map(|outage| &outage.wait))
+}
+
+/// The periods in which a send waited or would have waited, each with the blocker that says most about the fault.
+fn blocked_producer_intervals(
+    facts: Facts<'_>,
+    writes: &[&Write],
+    unavailable: &[Interval],
+    stalls: &[Interval],
+) -> Vec<Interval> {
+    let (waits_with_fault, other_waits) = ack_waits(writes).into_iter().partition(names_fault);
+    let by_priority = [
+        waits_with_fault,
         unreachable_leader_intervals(facts),
         intervals_blocked_by_failed_sends(facts, writes),
-        follower_faults_that_block_sends(facts, faults),
-        vague,
+        follower_faults_that_block_sends(facts, stalls),
+        other_waits,
     ];
-    let blocked = (layers.iter()).fold(outages.clone(), |upper, lower| {
-        merge_preferring_first(upper, lower)
-    });
-    let blocked = subtract_intervals(&blocked, &deposed::serving_writes(facts));
 
-    let mut gaps = Gap::from_intervals(&blocked, &acks);
-    gaps.retain(|gap| {
-        let period = gap.period();
-        let overlaps = |list: &[Interval], least| {
-            (list.iter()).any(|other| other.period().overlap(period) >= least)
-        };
-        match period.length() {
-            time if time < NOTICEABLE => false,
-            time if time < SHORTEST_STALL => overlaps(&outages, NOTICEABLE),
-            // Without a fault, a slow follower or link makes acks late, but does not stop them.
-            time => {
-                let has_no_ack = acks.binary_search(&period.end_or_forever()).is_err();
-                (has_no_ack && time >= LONG_WAIT)
-                    || overlaps(&outages, Millis(1))
-                    || overlaps(faults, Millis(1))
-                    || gap.intervals().iter().any(is_misdirected)
-            }
-        }
-    });
-    gaps
+    let mut blocked = unavailable.to_vec();
+    for intervals in &by_priority {
+        blocked = merge_preferring_first(blocked, intervals);
+    }
+    blocked
+}
+
+/// Whether a wait's blocker is a fault, and not just the place where the send waited.
+fn names_fault(wait: &Interval) -> bool {
+    !matches!(
+        wait.by,
+        Blocker::Network | Blocker::ProducerQueue | Blocker::PreviousTransaction(_)
+    )
+}
+
+/// The times at which the producer received an ack, in order.
+fn ack_times(writes: &[&Write]) -> Vec<Millis> {
+    let mut times: Vec<Millis> = writes
+        .iter()
+        .filter(|write| write.delivery == Delivery::Acknowledged)
+        .filter_map(|write| write.ack.as_ref()?.end)
+        .collect();
+    times.sort();
+    times
+}
+
+/// Whether `gap` is an outage, and not a brief pause or an ack that is merely slow.
+fn is_outage(gap: &Gap, acks: &[Millis], unavailable: &[Interval], stalls: &[Interval]) -> bool {
+    let period = gap.period();
+    let overlaps = |intervals: &[Interval], least: Millis| {
+        intervals
+            .iter()
+            .any(|other| other.period().overlap(period) >= least)
+    };
+    if period.length() < SHORTEST_STALL {
+        return overlaps(unavailable, NOTICEABLE);
+    }
+
+    // Without a fault, a slow follower or link makes acks late, but does not stop them.
+    let has_fault = overlaps(unavailable, Millis(1))
+        || overlaps(stalls, Millis(1))
+        || gap.intervals().iter().any(is_misdirected);
+    let ends_with_ack = acks.binary_search(&period.end_or_forever()).is_ok();
+    has_fault || (!ends_with_ack && period.length() >= LONG_WAIT)
 }
 
 fn is_misdirected(part: &Interval) -> bool {
@@ -152,10 +184,7 @@ fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec
     let mut held = intervals_of_waits(failed.flat_map(|write| &write.hidden));
     held.retain(|interval| matches!(interval.by, Blocker::Followers(_)));
     // The record's commit ends nothing if the follower that it waited for is too slow for every later send as well.
-    let acked = writes
-        .iter()
-        .filter(|w| w.delivery == Delivery::Acknowledged);
-    let last_ack = acked.filter_map(|write| write.ack.as_ref()?.end).max();
+    let last_ack = ack_times(writes).pop();
     if let Some(last) = held.last_mut()
         && let Blocker::Followers(brokers) = &last.by
         && last_ack < last.end
