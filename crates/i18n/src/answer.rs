@@ -121,7 +121,7 @@ pub fn format_grid_line(text: &Text, answer: &Answer, of: Part) -> String {
     match of {
         Part::Copies => say!(text, AnswerShortCopies, value = words.value),
         Part::Writes if has_failures_without_delay(answer) => words.value,
-        Part::Writes if answer.writes.delay().0 == 0 => String::new(),
+        Part::Writes if is_uninterrupted(answer.writes) => String::new(),
         _ => say!(text, AnswerLine, name = words.name, value = words.value),
     }
 }
@@ -243,7 +243,11 @@ fn describe_copies(text: &Text, answer: &Answer) -> ValueAndNotes {
 
 /// If true, the Writes line leads with "1 send failed", because "never stopped" would hide the problem.
 fn has_failures_without_delay(answer: &Answer) -> bool {
-    answer.failed > 0 && answer.writes.delay().0 == 0
+    answer.failed > 0 && is_uninterrupted(answer.writes)
+}
+
+fn is_uninterrupted(of: Availability) -> bool {
+    of.delay().0 == 0 && !of.has_outage_ahead()
 }
 
 fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
@@ -282,8 +286,26 @@ const READ_WAIT: WaitMessages = WaitMessages {
     late_note: Key::AnswerReadsLateNote,
 };
 
-/// Describes the outages of writes or of reads, and a record that waited longer than any of them.
+/// Describes how writes or reads fared in the run, and warns of an outage that begins after it.
 fn describe_availability(
+    text: &Text,
+    answer: &Answer,
+    of: Availability,
+    messages: &WaitMessages,
+) -> ValueAndNotes {
+    if of.has_outage_ahead() && of.delay().0 == 0 {
+        return (say!(text, AnswerNotStoppedYet), Vec::new());
+    }
+
+    let (value, mut notes) = describe_delays(text, answer, of, messages);
+    if of.has_outage_ahead() {
+        notes.push(say!(text, AnswerOutageAhead));
+    }
+    (value, notes)
+}
+
+/// Describes the outages of writes or of reads, and a record that waited longer than any of them.
+fn describe_delays(
     text: &Text,
     answer: &Answer,
     of: Availability,

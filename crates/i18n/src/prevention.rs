@@ -228,14 +228,19 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
     }
 }
 
-fn describe_slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
-    let traffic = Arg::Said(match traffic {
+pub(crate) fn traffic_name(traffic: Traffic) -> Arg<'static> {
+    Arg::Said(match traffic {
         Traffic::Writes => Key::CostWrites,
         Traffic::Reads => Key::CostReads,
         Traffic::Both => Key::CostBoth,
-    });
+    })
+}
+
+fn describe_slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
+    let traffic = traffic_name(traffic);
     match how {
         Slowdown::Endless => say!(text, CostEndless, traffic),
+        Slowdown::EndlessAfterRun => say!(text, CostEndlessAfterRun, traffic),
         Slowdown::Unfinished => say!(text, CostUnfinished, traffic),
         Slowdown::Late(time) => say!(text, CostLate, traffic, time = duration(time)),
         Slowdown::UnbatchedExpiry(_) => say!(text, CostUnbatchedExpiry, traffic),

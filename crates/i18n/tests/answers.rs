@@ -594,12 +594,12 @@ fn a_deposed_leader_that_serves_every_send_causes_no_outage() {
         let script = format!(
             "set defaults=kafka min.isr=1 / start leader=1 isr=1 / at 0 isolate 1 / repeat {count} after {interval} produce"
         );
-        let phrases = "Writes: never stopped | Reads: never stopped … went on acknowledging";
+        let phrases = "Writes: not stopped yet | Reads: not stopped yet … went on acknowledging";
         assert_answer(&script, "", phrases);
         assert_answer(
             &script,
             "acks=0",
-            "Writes: never stopped | Reads: never stopped",
+            "Writes: not stopped yet | Reads: not stopped yet",
         );
     }
     assert_answer(
@@ -614,7 +614,7 @@ fn a_deposed_leader_hides_no_outage_that_it_did_not_prevent() {
     let fenced = "set defaults=kafka min.isr=1 / start leader=1 isr=1 / at 0 isolate 1";
     for (steps, phrases) in [
         (
-            "at 1s produce / at 20s heal 1",
+            "at 1s produce / at 320s heal 1",
             "Writes: a send … have waited",
         ),
         (
@@ -623,11 +623,34 @@ fn a_deposed_leader_hides_no_outage_that_it_did_not_prevent() {
         ),
         (
             "at 1s cut consumer 1 / at 15s produce",
-            "Writes: never stopped | Reads: still stopped",
+            "Writes: not stopped yet | Reads: still stopped",
         ),
     ] {
         assert_answer(&format!("{fenced} / {steps}"), "", phrases);
     }
+}
+
+#[test]
+fn an_outage_that_begins_after_the_run_is_a_warning_without_a_duration() {
+    let script = "set rf=1 brokers=1,2,3 / at 1s isolate 1 / at 15s produce";
+    assert_answer(
+        script,
+        "",
+        "Writes: not stopped yet | Reads: not stopped yet … former leader 1 … metadata.max.age.ms",
+    );
+
+    let answer = Answer::of(&run(script, ""));
+    for (part, service) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {
+        assert_eq!(answer.severity(part), Severity::Warning);
+        assert_eq!(service.longest_outage, None);
+    }
+
+    let only_broker = script.replace(" brokers=1,2,3", "");
+    assert_answer(
+        &only_broker,
+        "",
+        "Writes: never stopped | Reads: never stopped",
+    );
 }
 
 #[test]

@@ -178,6 +178,8 @@ impl Answer {
             },
             Part::Writes if self.writes.endless => Severity::Loss,
             Part::Reads if self.reads.endless => Severity::Loss,
+            Part::Writes if self.writes.has_outage_ahead() => Severity::Warning,
+            Part::Reads if self.reads.has_outage_ahead() => Severity::Warning,
             Part::Writes if self.failed > 0 || self.writes.delay() >= LONG_WAIT => {
                 Severity::Warning
             }

@@ -97,6 +97,13 @@ impl<'a> Facts<'a> {
         Some(matching.map(|record| record.record).collect::<Vec<_>>()).filter(|all| !all.is_empty())
     }
 
+    /// The numbers of the records that the consumer received, in ascending order.
+    pub fn received_records(self) -> Vec<u64> {
+        let mut received: Vec<u64> = self.final_cluster().consumer.received().collect();
+        received.sort();
+        received
+    }
+
     /// The `acks` that a record was sent with. Its produce step may have overridden the scenario's setting.
     pub fn acks(self, record: &RecordVerdict) -> Option<Acks> {
         Some(self.calls().get(record.send.0 as usize)?.acks)

@@ -15,6 +15,7 @@ use crate::consumer_reset::ConsumerReset;
 use crate::interval::Period;
 use crate::limit::Limit;
 use crate::outages::HypotheticalSend;
+use crate::prevention::Traffic;
 
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
@@ -154,6 +155,12 @@ pub enum Finding {
     OngoingOutageCause(Part, WaitCause),
     /// An outage that outlasts the run ends when the controller's periodic check elects the preferred leader.
     EndsAtRebalance(Limit),
+    /// This deposed leader serves `traffic` when the run ends, but the next metadata refresh begins an endless outage.
+    OutageAtRefresh {
+        broker: BrokerId,
+        traffic: Traffic,
+        limit: Limit,
+    },
     /// A timer will remove the present cause of an outage of writes, but this condition then keeps them stopped.
     WritesStayBlocked(Blocker),
     /// The time within an outage or record wait that the `Because` findings before this one leave unexplained.

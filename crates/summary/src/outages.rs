@@ -9,8 +9,11 @@ mod tests;
 mod writes;
 
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::message::Node;
 use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
+
+pub(crate) use deposed::last_leader_before_outage;
 
 use crate::cause::{WaitCause, causes_of};
 use crate::facts::{Facts, LONG_WAIT};
@@ -80,6 +83,13 @@ impl ServiceOutages {
 }
 
 impl Service {
+    fn client(self) -> Node {
+        match self {
+            Service::Writes => Node::Producer,
+            Service::Reads => Node::Consumer,
+        }
+    }
+
     /// What becomes of an outage of this service that outlasts the run. It looks ahead, so call it only if there is one.
     pub(crate) fn recovery(self, facts: Facts<'_>) -> Recovery {
         match self {

@@ -9,7 +9,7 @@ use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::answer::{Availability, Period};
-use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit, ReplicaRole};
+use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit};
 
 use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
@@ -56,17 +56,6 @@ impl SummarizedRun {
         Step { when, action }
     }
 
-    /// Whether the last send was acknowledged or committed by a deposed leader. The answer then has no outage, and says
-    /// nothing about the time after the clients refresh their metadata.
-    fn ends_served_by_deposed_leader(&self) -> bool {
-        let last = self.verdict.records.last();
-        let completed = last.filter(|record| record.acknowledged.or(record.committed).is_some());
-        let append = completed.and_then(|record| record.appended.last());
-        append.is_some_and(|append| {
-            self.summary.index.last().role_of(append.broker) == ReplicaRole::Deposed
-        })
-    }
-
     /// Whether the script itself tested writes after its last fault, by ending with a send like those of
     /// [`Self::probe_send_step`]. Trailing checks and waits are ignored.
     fn ends_with_ordinary_send(&self) -> bool {
@@ -87,8 +76,8 @@ impl SummarizedRun {
     }
 }
 
-/// Checks the claim that a write or read outage ended, "ends by itself" or lasts "until repaired", by adding sends long
-/// after the end of the run.
+/// Checks the claim that a write or read outage ended, "ends by itself", lasts "until repaired" or is yet to begin, by
+/// adding sends long after the end of the run.
 ///
 /// # Errors
 ///
@@ -130,14 +119,13 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     };
     let is_written = probes.iter().any(is_written);
     let Availability {
-        endless,
         ends_by_itself,
         longest_outage,
         ..
     } = answer.writes;
-    let has_ended = !answer.writes.has_ongoing_outage()
-        && before.ends_with_ordinary_send()
-        && !before.ends_served_by_deposed_leader();
+    let endless = answer.writes.needs_repair();
+    let has_ended =
+        !endless && !answer.writes.has_ongoing_outage() && before.ends_with_ordinary_send();
     if endless && is_written {
         return Err("writes are said to stay stopped, but a later send succeeds".to_owned());
     } else if ends_by_itself && !is_written {
@@ -165,15 +153,16 @@ fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<
                 Some(Blocker::FollowerHw(_))
             )
     });
-    let stays_blocked = reads.delay() == Millis(u64::MAX)
-        && (!reads.ends_by_itself || before.summary.answer.records_stay_hidden);
-    if reads.endless && is_read {
+    let stays_blocked = reads.has_outage_ahead()
+        || (reads.delay() == Millis(u64::MAX)
+            && (!reads.ends_by_itself || before.summary.answer.records_stay_hidden));
+    if reads.needs_repair() && is_read {
         return Err("reads are said to stay stopped, but a later record is read".to_owned());
-    } else if !stays_blocked && !is_read && is_readable && !before.ends_served_by_deposed_leader() {
+    } else if !stays_blocked && !is_read && is_readable {
         return Err("reads are said to work, but no later record is read".to_owned());
     }
     // Without a record to read, the later sends say nothing about the consumer.
-    let has_claim = reads.endless || (!stays_blocked && reads.delay() >= LONG_WAIT);
+    let has_claim = reads.needs_repair() || (!stays_blocked && reads.delay() >= LONG_WAIT);
     Ok(u64::from(has_claim && (is_read || is_readable)))
 }
 

@@ -138,6 +138,8 @@ fn is_supported(history: &History<'_>, finding: &Finding) -> Option<bool> {
         | Finding::HiddenRecordsCause(found)
         | Finding::OngoingOutageCause(_, found) => waits::is_supported(history, &found.cause)?,
         Finding::CutOffFromFollowers(brokers) => brokers.iter().all(|broker| history.had_link_cut(broker)),
+        // `claims` tests the prediction.
+        Finding::OutageAtRefresh { broker, .. } => history.partition_at(history.end()).leader != Some(*broker),
 
         // These are durations and predictions. `claims` and `views::durations` test those by measuring and by running on.
         Finding::Outage { .. }

@@ -34,9 +34,15 @@ fn outages_without_an_end_are_reported() {
 }
 
 #[test]
-fn a_fenced_leader_that_serves_to_the_end_promises_nothing_after_it() {
+fn later_sends_confirm_the_outage_that_follows_a_fenced_leader() {
     let text = "set client=java min.isr=1 / start leader=1 isr=1 / at 0 isolate 1 / at 15s produce";
-    assert_eq!(check_recovery_claims(&script(text)), Ok(0));
+    for ending in ["", " / at 20m check"] {
+        assert_eq!(
+            check_recovery_claims(&script(&format!("{text}{ending}"))),
+            Ok(1),
+            "{ending}"
+        );
+    }
 }
 
 #[test]

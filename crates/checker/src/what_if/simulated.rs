@@ -55,10 +55,10 @@ impl SimulatedRun {
     pub fn interruption(&self, part: Part) -> Interruption {
         let (writes, reads) = (self.answer.writes, self.answer.reads);
         match part {
-            Part::Writes if writes.endless => Interruption::Endless,
+            Part::Writes if writes.needs_repair() => Interruption::Endless,
             Part::Writes if self.keeps_losing_for.is_some() => Interruption::Lost,
             Part::Writes => Interruption::For(writes.delay().0),
-            _ if reads.endless => Interruption::Endless,
+            _ if reads.needs_repair() => Interruption::Endless,
             _ if self.leaves_records_hidden() => Interruption::Hidden,
             // A record that is never acknowledged must not outrank the outages of the records that were.
             _ if self.has_ongoing_write_outage() && self.has_unreadable_record() => {

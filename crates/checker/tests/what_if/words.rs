@@ -123,7 +123,22 @@ fn warnings_name_the_broker_and_the_controller() {
 }
 
 #[test]
-fn writes_that_keep_being_lost_are_not_called_a_short_stop() {
+fn an_isolated_only_replica_causes_an_outage_if_another_broker_has_newer_metadata() {
+    for (settings, severity) in [
+        ("rf=1 brokers=1,2,3", Severity::Loss),
+        ("rf=1 brokers=1", Severity::Good),
+    ] {
+        let row = worded(Incident::NetworkPartition, settings);
+        assert_eq!(
+            [row.writes.severity, row.reads.severity],
+            [Some(severity); 2],
+            "{settings}"
+        );
+    }
+}
+
+#[test]
+fn writes_that_keep_being_lost_are_not_called_a_short_outage() {
     let (english, report) = (Text::english(), WhatIfReport::default());
     for (incident, acks, value, note) in [
         (Incident::Silent, "0", "vanish unnoticed", "no error"),

@@ -10,6 +10,7 @@ use super::cause::{self, cause_clause, read_delay_clause};
 use crate::answer::describe_hypothetical_send;
 use crate::arg::{Arg, assignment, broker_list, list, record_range};
 use crate::impact::{blocker, duration};
+use crate::prevention::traffic_name;
 use crate::{Key, Text, say};
 
 pub fn sentence(text: &Text, finding: &Finding) -> String {
@@ -215,6 +216,20 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 text,
                 EndsAtRebalance,
                 limit = cause::describe_limit(text, limit)
+            )
+        }
+        Finding::OutageAtRefresh {
+            broker,
+            traffic,
+            limit,
+        } => {
+            let limit = cause::describe_limit(text, limit);
+            say!(
+                text,
+                OutageAtRefresh,
+                broker,
+                traffic = traffic_name(*traffic),
+                limit
             )
         }
         Finding::WritesStayBlocked(by) => say!(text, WritesStayBlocked, why = blocker(text, by)),

@@ -12,7 +12,7 @@ use super::leader_changes::{handover_finding, kept_acknowledging_findings};
 use super::loss::lossless_election_finding;
 use super::notes;
 use super::record_problem::RecordProblem;
-use super::service::{Availability, ServiceDelays};
+use super::service::{Availability, ServiceDelays, outage_ahead_finding};
 use super::{Data, Part};
 use crate::cause::{WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT};
@@ -114,6 +114,9 @@ pub(super) fn outlook_finding(
     services: &[ServiceDelays<'_>; 2],
 ) -> Option<Finding> {
     let [writes, reads] = [0, 1].map(|index| services[index].availability);
+    if let Some(finding) = outage_ahead_finding(writes, reads) {
+        return Some(finding);
+    }
     if writes.endless && writes.limit.is_some() {
         let blocker = facts.run.outlook().writes_blocked_by.clone();
         return blocker.map(Finding::WritesStayBlocked);

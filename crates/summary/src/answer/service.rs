@@ -1,15 +1,17 @@
 //! Measures the outages and delays of writes and reads, for `Answer::writes` and `Answer::reads`.
 
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::Recovery;
 
 use super::Part;
 use crate::cause::WaitCause;
 use crate::delay::{self, RecordWait};
 use crate::facts::{Facts, LONG_WAIT, SHORTEST_STALL};
+use crate::finding::Finding;
 use crate::interval::Period;
 use crate::limit::Limit;
 use crate::outages::{self, HypotheticalSend, Service, ServiceOutage};
+use crate::prevention::Traffic;
 use crate::trial::RelativeOutcome;
 
 /// The interruptions and delays of either writes or reads.
@@ -22,6 +24,8 @@ pub struct Availability {
     /// Whether the longest outage, or else a record's wait for the consumer, outlasts the run but then ends without repair.
     /// If neither this nor `endless` is set, nothing is known.
     pub ends_by_itself: bool,
+    /// The deposed leader that still serves the client when the run ends, if the next metadata refresh begins an endless outage.
+    pub stale_leader: Option<BrokerId>,
     /// What would have happened to a send during the longest outage. `None` for reads, or if a real send was in progress.
     pub hypothetical: Option<HypotheticalSend>,
     /// The number of outages of a second or more.
@@ -35,6 +39,16 @@ pub struct Availability {
 }
 
 impl Availability {
+    /// Whether an endless outage begins after the run, when the client refreshes its metadata.
+    pub fn has_outage_ahead(self) -> bool {
+        self.stale_leader.is_some()
+    }
+
+    /// Whether the client ends up without service unless an operator acts, during the run or after it.
+    pub fn needs_repair(self) -> bool {
+        self.endless || self.has_outage_ahead()
+    }
+
     /// Whether the longest outage outlasts the run, even if a timer would end it later.
     pub fn has_ongoing_outage(self) -> bool {
         self.longest_outage
@@ -57,6 +71,20 @@ impl Availability {
         let worst = self.wait_longer_than_outage().or(self.longest_outage);
         worst.map_or(Millis(0), Period::length)
     }
+}
+
+/// Explains an outage that begins after the run. See [`Availability::has_outage_ahead`].
+pub(super) fn outage_ahead_finding(writes: Availability, reads: Availability) -> Option<Finding> {
+    let (broker, traffic) = match (writes.stale_leader, reads.stale_leader) {
+        (Some(broker), Some(other)) if broker == other => (broker, Traffic::Both),
+        (Some(broker), _) => (broker, Traffic::Writes),
+        (None, broker) => (broker?, Traffic::Reads),
+    };
+    Some(Finding::OutageAtRefresh {
+        broker,
+        traffic,
+        limit: Limit::METADATA_MAX_AGE,
+    })
 }
 
 /// The service outages and record waits from which one [`Availability`] is computed.
@@ -91,14 +119,17 @@ impl<'a> ServiceDelays<'a> {
         waits: Vec<RecordWait<'a>>,
         explain: impl Fn(RecordWait<'a>) -> Vec<WaitCause>,
     ) -> ServiceDelays<'a> {
-        let (outage, wait) = (
-            outages::longest(outages),
-            delay::longest(waits.iter().copied()),
-        );
+        let service = if part == Part::Writes {
+            Service::Writes
+        } else {
+            Service::Reads
+        };
+        let outage = outages::longest(outages);
+        let wait = delay::longest(waits.iter().copied());
+
         let recovery = match outage.filter(|outage| outage.period.end.is_none()) {
             Some(outage) if outage.endless => None,
-            Some(_) if part == Part::Writes => Some(Service::Writes.recovery(facts)),
-            Some(_) => Some(Service::Reads.recovery(facts)),
+            Some(_) => Some(service.recovery(facts)),
             None => wait
                 .filter(|wait| part == Part::Reads && wait.period.end.is_none())
                 .map(|_| facts.run.outlook().records),
@@ -111,8 +142,13 @@ impl<'a> ServiceDelays<'a> {
             count: outages.iter().filter(|s| s.length() >= LONG_WAIT).count(),
             longest_wait: wait.map(|wait| wait.period),
             is_wait_unbatched: wait.is_some_and(|wait| wait.is_due_to_no_batching(facts)),
+            stale_leader: None,
             limit: None,
         };
+        if !availability.has_ongoing_outage() {
+            availability.stale_leader = outages::last_leader_before_outage(facts, service);
+        }
+
         let late = (availability.wait_longer_than_outage().and(wait))
             .map(|wait| (wait.period, explain(wait)));
         let interrupted = outage.map(|outage| (outage.period, outage.causes.clone()));

@@ -1,25 +1,28 @@
-//! Finds the times in which a fenced or replaced leader went on serving a client. The partition may have no leader then, but
-//! the application notices no stop.
+//! Finds the times in which a client goes on using a fenced or replaced leader. While that broker serves it, the application
+//! notices no outage, even if the partition has no leader. That lasts until the client gets newer metadata.
 
+use highwater_core::kafka::cluster::Cluster;
+use highwater_core::kafka::context::Context;
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::kafka::message::Node;
-use highwater_core::kafka::settings::Acks;
-use highwater_core::sim::RecordVerdict;
+use highwater_core::kafka::settings::{Acks, ProducerMetadata};
 use highwater_core::sim::impact::Blocker;
+use highwater_core::sim::{RecordVerdict, Recovery};
 
+use super::Service;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::index::ReplicaRole;
 use crate::interval::{Interval, remove_overlaps};
 
-/// The times in which a deposed leader completed sends at once.
+/// Tells whether a record that was sent during a term was served. `None` if the record does not count.
+type IsServed<'a> = &'a dyn Fn(&RecordVerdict, &Interval) -> Option<bool>;
+
+/// The times in which a deposed leader completed sends at once, or would have.
 pub fn serving_writes(facts: Facts<'_>) -> Vec<Interval> {
     let waits_for_isr = facts.uses_acks_all();
-    serving(facts, Node::Producer, &|record, term| {
+    serving(facts, Service::Writes, &|record, _| {
         let done = match facts.acks(record)? {
             Acks::All => record.acknowledged,
             _ if waits_for_isr => return None,
-            // Neither an ack nor a commit shows that writes still work when the run ends.
-            Acks::None if term.end.is_none() && record.committed.is_none() => None,
             Acks::None => record.appended.first().map(|append| append.since),
             Acks::Leader => record.acknowledged,
         };
@@ -27,18 +30,36 @@ pub fn serving_writes(facts: Facts<'_>) -> Vec<Interval> {
     })
 }
 
-/// The times in which the consumer received the records that a deposed leader took.
+/// The times in which the consumer received the records that a deposed leader took, or would have.
 pub fn serving_reads(facts: Facts<'_>) -> Vec<Interval> {
-    let mut received = Vec::from_iter(facts.final_cluster().consumer.received());
-    received.sort();
+    let received = facts.received_records();
     let reads = &facts.index.read_times;
-    serving(facts, Node::Consumer, &|record, term| {
-        let visible = record
+    serving(facts, Service::Reads, &|record, term| {
+        // A send that no broker took says nothing about the consumer.
+        record.appended.first()?;
+        if received.binary_search(&record.record).is_err() {
+            return Some(false);
+        }
+
+        let read = record
             .visible
-            .filter(|_| received.binary_search(&record.record).is_ok());
-        let read = visible.and_then(|since| reads.get(reads.partition_point(|at| *at < since.at)));
+            .and_then(|since| reads.get(reads.partition_point(|at| *at < since.at)));
         Some(read.is_some_and(|at| at.since(term.end_or_forever()) <= prompt_response(facts)))
     })
+}
+
+/// The deposed leader that the client uses when the run ends, if its next metadata refresh leaves it without service for good.
+pub fn last_leader_before_outage(facts: Facts<'_>, service: Service) -> Option<BrokerId> {
+    let cluster = facts.final_cluster();
+    let broker = cached_leader(cluster, service)?;
+    let refreshed = match service {
+        Service::Writes => cluster.producer_lookup(),
+        Service::Reads => cluster.lookup(Some(broker)),
+    };
+
+    let will_leave = facts.index.last().role_of(broker) == ReplicaRole::Deposed
+        && refreshed.leader != Some(broker);
+    (will_leave && service.recovery(facts) == Recovery::NeedsRepair).then_some(broker)
 }
 
 /// The longest time in which a response counts as immediate.
@@ -47,41 +68,123 @@ fn prompt_response(facts: Facts<'_>) -> Millis {
     NOTICEABLE.plus(latency).plus(latency)
 }
 
-/// Judges each moment of a deposed leader's term by the latest send, and the time before the first send by that one. A term
-/// without a send serves nobody. `is_served` returns `None` for a record that does not count.
-fn serving(
-    facts: Facts<'_>,
-    client: Node,
-    is_served: &dyn Fn(&RecordVerdict, &Interval) -> Option<bool>,
-) -> Vec<Interval> {
-    let (records, mut served) = (&facts.verdict.records, Vec::new());
+fn serving(facts: Facts<'_>, service: Service, is_served: IsServed<'_>) -> Vec<Interval> {
+    let mut served = Vec::new();
     for broker in facts.run.scenario.all_replicas() {
-        for term in terms(facts, client, broker) {
-            let sent = (records.iter()).filter(|record| term.period().contains(record.sent.at));
-            let mut sent = sent
-                .filter_map(|record| Some((record, is_served(record, &term)?)))
-                .peekable();
-            let mut from = term.start;
-            while let Some((record, is_served)) = sent.next() {
-                let to = sent
-                    .peek()
-                    .map_or(term.end_or_forever(), |(next, _)| next.sent.at);
-                if is_served && record.appended.iter().any(|append| append.broker == broker) {
-                    served.extend(term.clipped(from, to));
-                }
-                from = to;
-            }
+        for term in terms(facts, service, broker) {
+            served.extend(served_parts(facts, service, broker, &term, is_served));
         }
     }
     remove_overlaps(served)
 }
 
-/// The periods in which `broker` acts as leader although it no longer is, and `client` can reach it.
-fn terms(facts: Facts<'_>, client: Node, broker: BrokerId) -> Vec<Interval> {
+/// The periods in which `broker` acts as leader although it no longer is, and the client can reach it.
+fn terms(facts: Facts<'_>, service: Service, broker: BrokerId) -> Vec<Interval> {
     facts.blocked_intervals(&|status| {
         let is_reachable =
-            !status.is_unresponsive(broker) && !status.is_link_blocked(client, broker);
+            !status.is_unresponsive(broker) && !status.is_link_blocked(service.client(), broker);
         (is_reachable && status.role_of(broker) == ReplicaRole::Deposed)
             .then_some(Blocker::WrongLeader(broker))
     })
+}
+
+/// The parts of `term` in which `broker` serves the client. Service lasts from a send that succeeds until one fails, or until
+/// the client drops the broker.
+fn served_parts(
+    facts: Facts<'_>,
+    service: Service,
+    broker: BrokerId,
+    term: &Interval,
+    is_served: IsServed<'_>,
+) -> Vec<Interval> {
+    let mut sends: Vec<(Millis, bool)> = Vec::new();
+    for record in &facts.verdict.records {
+        if term.period().contains(record.sent.at)
+            && let Some(is_served) = is_served(record, term)
+        {
+            let is_own = record.appended.iter().any(|append| append.broker == broker);
+            sends.push((record.sent.at, is_served && is_own));
+        }
+    }
+
+    let mut parts = Vec::new();
+    let mut from = term.start;
+    let mut was_served =
+        matches!(sends.first(), Some((_, true))) || would_serve(facts, service, broker, term);
+    for (to, is_served) in sends.into_iter().chain([(term.end_or_forever(), false)]) {
+        if was_served && let Some(part) = term.clipped(from, to) {
+            if is_served {
+                parts.push(part);
+            } else {
+                parts.extend(while_cached(facts, service, broker, part));
+            }
+        }
+        from = to;
+        was_served = is_served;
+    }
+    parts
+}
+
+/// Whether `broker` can serve the client without any follower when `term` begins. The moment that every leader needs to learn
+/// of its successor does not count.
+fn would_serve(facts: Facts<'_>, service: Service, broker: BrokerId, term: &Interval) -> bool {
+    if term.length() < NOTICEABLE {
+        return false;
+    }
+    if service == Service::Writes && !facts.uses_acks_all() {
+        return true;
+    }
+
+    let context = Context {
+        settings: facts.settings(),
+        now: term.start,
+    };
+    let state = facts.state_at(term.start);
+    state.cluster().broker(broker).is_some_and(|broker| {
+        let is_whole_isr = broker
+            .leader()
+            .is_some_and(|leader| leader.maximal_isr(&context).len() == 1);
+        is_whole_isr && broker.effective_min_isr(&context) <= 1
+    })
+}
+
+/// Ends `interval` when the client stops taking `broker` for the leader. `None` if it has done so before.
+fn while_cached(
+    facts: Facts<'_>,
+    service: Service,
+    broker: BrokerId,
+    interval: Interval,
+) -> Option<Interval> {
+    let is_cached = |at| cached_leader(facts.state_at(at).cluster(), service) == Some(broker);
+    let mut cached_at = interval.start;
+    let mut dropped_at = interval
+        .end_or_forever()
+        .since(Millis(1))
+        .min(facts.run.end);
+    if !is_cached(cached_at) {
+        return None;
+    }
+    if is_cached(dropped_at) {
+        return Some(interval);
+    }
+
+    // A metadata refresh has no event, so bisect the states.
+    while dropped_at.since(cached_at) > Millis(1) {
+        let middle = Millis(cached_at.0.midpoint(dropped_at.0));
+        if is_cached(middle) {
+            cached_at = middle;
+        } else {
+            dropped_at = middle;
+        }
+    }
+    interval.clipped(interval.start, dropped_at)
+}
+
+/// The broker that the client would use without asking for metadata.
+fn cached_leader(cluster: &Cluster, service: Service) -> Option<BrokerId> {
+    match service {
+        Service::Writes if cluster.settings.producer_metadata == ProducerMetadata::Fresh => None,
+        Service::Writes => cluster.producer.known_leader,
+        Service::Reads => cluster.consumer.asks,
+    }
 }

@@ -100,13 +100,32 @@ fn a_second_fault_does_not_shorten_an_outage_of_reads() {
 }
 
 #[test]
-fn an_outage_is_not_endless_while_a_deposed_leader_takes_writes() {
-    for fault in ["kill 2", "freeze 2"] {
+fn a_deposed_leader_serves_for_good_if_no_broker_has_newer_metadata() {
+    for script in [
+        "set acks=0 rf=2 / at 1s isolate 1 / at 15s produce / at 16s kill-controller / at 17s kill 2",
+        "set acks=0 rf=2 / at 1s isolate 1 / at 15s produce / at 16s kill-controller / at 17s freeze 2",
+        "set rf=1 / at 1s isolate 1 / at 15s produce / at 6m check",
+        "set rf=1 / at 1s isolate 1 / at 6m check",
+    ] {
+        assert_eq!(outages(script).0.writes, [], "{script}");
+    }
+}
+
+#[test]
+fn a_deposed_leader_serves_until_the_clients_refresh_their_metadata() {
+    for steps in [
+        "at 6m check",
+        "at 15s produce / at 20m check",
+        "at 15s produce / at 6m produce",
+        "at 6m produce",
+    ] {
         let (outages, _) = outages(&format!(
-            "set acks=0 rf=2 / at 1s isolate 1 / at 15s produce / at 16s kill-controller / at 17s {fault}"
+            "set client=java min.isr=1 / start leader=1 isr=1 / at 0 isolate 1 / {steps}"
         ));
-        let outage = outages.writes.last().unwrap();
-        assert!(outage.period.end.is_none() && !outage.endless, "{fault}");
+        for outage in [only(&outages.writes), only(&outages.reads)] {
+            assert_eq!(outage.period.start.0 / 1_000, 300, "{steps}");
+            assert!(outage.endless, "{steps}");
+        }
     }
 }
 

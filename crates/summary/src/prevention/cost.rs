@@ -241,7 +241,9 @@ pub(super) fn sort_key(costs: &[ChangeCost]) -> impl Ord + use<> {
         ChangeCost::Duplicated(_) | ChangeCost::Reordered(_) | ChangeCost::Skipped(_) => {
             (Rank::Misdelivered, 0)
         }
-        ChangeCost::Slower(_, Slowdown::Endless) => (Rank::EndlessOutage, 0),
+        ChangeCost::Slower(_, Slowdown::Endless | Slowdown::EndlessAfterRun) => {
+            (Rank::EndlessOutage, 0)
+        }
         ChangeCost::UnreadableRecords | ChangeCost::NewRecordsHidden => (Rank::Hidden, 0),
         ChangeCost::Refused(records)
         | ChangeCost::FailureReported(records)

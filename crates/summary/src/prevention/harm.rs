@@ -5,7 +5,7 @@ use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use crate::Records;
-use crate::answer::{Answer, Data};
+use crate::answer::{Answer, Availability, Data};
 use crate::trial::AnalyzedRun;
 
 /// Damage that remains when the run ends: to records, or to availability. The variants are in order from worst to mildest.
@@ -41,7 +41,8 @@ impl Harm {
             Data::Skipped(_) if !skipped.is_empty() => Some(Harm::Skip(skipped)),
             _ if answer.cut_off => None,
             _ => {
-                let (writes, reads) = (answer.writes.endless, answer.reads.endless);
+                let writes = answer.writes.needs_repair();
+                let reads = answer.reads.needs_repair();
                 let hidden = answer.records_stay_hidden;
                 (writes || reads || hidden).then_some(Harm::Stall {
                     writes,
@@ -89,8 +90,8 @@ impl Harm {
                 },
                 _,
             ) => {
-                !((writes && other.writes.has_ongoing_outage())
-                    || (reads && other.reads.has_ongoing_outage())
+                !((writes && ends_in_outage(other.writes))
+                    || (reads && ends_in_outage(other.reads))
                     || (hidden && has_unreadable_records(other)))
             }
             (_, Data::Lost { .. })
@@ -100,6 +101,11 @@ impl Harm {
             _ => true,
         }
     }
+}
+
+/// Whether an outage outlasts the run, or begins after it.
+pub(super) fn ends_in_outage(service: Availability) -> bool {
+    service.has_ongoing_outage() || service.has_outage_ahead()
 }
 
 /// Whether `before` loses a record that the producer had reason to count as written, and `after` loses only records that were

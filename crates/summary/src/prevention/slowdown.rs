@@ -21,6 +21,8 @@ pub enum Traffic {
 pub enum Slowdown {
     /// Writes or reads stay unavailable until an operator acts.
     Endless,
+    /// Like `Endless`, but the outage begins after the run, when the clients refresh their metadata.
+    EndlessAfterRun,
     /// Writes or reads are unavailable when the run ends, but a timer would end the outage later.
     Unfinished,
     /// The longest outage grows. `before` is zero if there was none.
@@ -46,7 +48,7 @@ impl Slowdown {
     pub(super) fn length(self) -> Millis {
         use Slowdown::*;
         match self {
-            Endless | Unfinished => FOREVER,
+            Endless | EndlessAfterRun | Unfinished => FOREVER,
             Outage { after: time, .. }
             | MoreOutages { total: time, .. }
             | Total(time)
@@ -135,6 +137,9 @@ fn worst(runs: &[Outages<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {
 }
 
 fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
+    if new.availability.has_outage_ahead() && !old.availability.needs_repair() {
+        return Some(Slowdown::EndlessAfterRun);
+    }
     // Of two outages without an end, the one that starts earlier is worse.
     if let Some(last) = new.ongoing
         && old.ongoing.is_none_or(|old| {

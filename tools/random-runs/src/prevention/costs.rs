@@ -44,6 +44,7 @@ struct Service {
     outages: Vec<u64>,
     is_stopped_at_end: bool,
     is_endless: bool,
+    has_outage_ahead: bool,
     longest_wait: u64,
     is_wait_unbatched: bool,
 }
@@ -60,6 +61,7 @@ impl Service {
             outages: outages.iter().filter_map(length).collect(),
             is_stopped_at_end: outages.iter().any(|outage| outage.period.end.is_none()),
             is_endless: outages.iter().any(|outage| outage.endless),
+            has_outage_ahead: waits.has_outage_ahead(),
             longest_wait: waits.longest_wait.map_or(Millis(0), Period::length).0,
             is_wait_unbatched: waits.is_wait_unbatched,
         }
@@ -88,6 +90,7 @@ fn find_unstated_delay([old, new]: &[Service; 2], stated: &[Slowdown]) -> Option
     let (is_true, said) = match *stated {
         [] => (true, 0),
         [Endless] => (new.is_endless, u64::MAX),
+        [EndlessAfterRun] => (new.has_outage_ahead, u64::MAX),
         [Unfinished] => (new.is_stopped_at_end, u64::MAX),
         [Outage { before, after }] => (
             is_about(before, old.longest()) && is_about(after, new.longest()),
