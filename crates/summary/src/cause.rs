@@ -111,6 +111,8 @@ pub enum WaitReason {
         broker: BrokerId,
         timed_out: bool,
     },
+    /// An `acks=0` producer kept using this former leader, because it could not notice that the broker was silent.
+    ProducerAtSilentBroker(BrokerId),
     /// The producer could not reach this leader.
     Unreachable(BrokerId),
     /// The producer was connecting to this former leader, which did not answer connection attempts.
@@ -203,6 +205,7 @@ impl WaitCause {
         let is_client = matches!(
             self.cause,
             WaitReason::WrongLeader { .. }
+                | WaitReason::ProducerAtSilentBroker(_)
                 | WaitReason::Connecting(_)
                 | WaitReason::ConsumerUnanswered { .. }
                 | WaitReason::ConsumerConnecting(_)

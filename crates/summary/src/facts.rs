@@ -114,6 +114,11 @@ impl<'a> Facts<'a> {
         self.settings().acks == Acks::All || self.calls().iter().any(|call| call.acks == Acks::All)
     }
 
+    /// Whether outages of writes are judged by `acks=0` sends.
+    pub fn expects_no_acks(self) -> bool {
+        self.settings().acks == Acks::None && !self.uses_acks_all()
+    }
+
     /// The number of copies to report for the duplicated `records`, which must be sorted. Takes the record with the most
     /// appends, and returns its highest count in any replica's final log, but at least 2.
     pub fn duplicate_copy_count(self, records: &[u64]) -> usize {

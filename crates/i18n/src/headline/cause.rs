@@ -170,6 +170,9 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
         } => say!(text, CauseRequestTimeout, broker),
         &WaitReason::WrongLeader { broker, .. } => say!(text, CauseWrongLeader, broker),
         WaitReason::Unreachable(broker) => say!(text, CauseUnreachable, broker),
+        WaitReason::ProducerAtSilentBroker(broker) => {
+            say!(text, CauseProducerAtSilentBroker, broker)
+        }
         WaitReason::ConsumerAtDeposed(broker) => say!(text, CauseConsumerAtDeposed, broker),
         &WaitReason::ConsumerUnanswered {
             broker,

@@ -125,6 +125,12 @@ impl ClusterStatus {
             || self.held.contains(&(broker, client))
     }
 
+    /// Whether requests of `client` to a broker go unanswered, without the connection being refused.
+    pub(crate) fn is_silent_for(&self, client: Node, broker: BrokerId) -> bool {
+        let refuses = self.down.contains(broker) || self.is_cut(client, Node::Broker(broker));
+        !refuses && (self.is_unresponsive(broker) || self.is_link_blocked(client, broker))
+    }
+
     /// Whether a follower is down, unregistered, frozen, blackholed or cut off from the elected leader.
     pub(crate) fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
         let is_cut = |leader| self.is_cut(Node::Broker(follower), Node::Broker(leader));

@@ -4,6 +4,7 @@
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::context::Context;
 use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, ProducerMetadata};
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{RecordVerdict, Recovery};
@@ -46,6 +47,27 @@ pub fn serving_reads(facts: Facts<'_>) -> Vec<Interval> {
             .and_then(|since| reads.get(reads.partition_point(|at| *at < since.at)));
         Some(read.is_some_and(|at| at.since(term.end_or_forever()) <= prompt_response(facts)))
     })
+}
+
+/// The times in which an `acks=0` producer sends to a former leader that does not respond. It expects no response, so no
+/// timeout makes it look for the new leader.
+pub fn sending_to_silent_broker(facts: Facts<'_>) -> Vec<Interval> {
+    if !facts.expects_no_acks() {
+        return Vec::new();
+    }
+
+    let mut intervals = Vec::new();
+    for broker in facts.run.scenario.all_replicas() {
+        let silences = facts.blocked_intervals(&|status| {
+            (status.is_silent_for(Node::Producer, broker)
+                && status.partition.leader != Some(broker))
+            .then_some(Blocker::WrongLeader(broker))
+        });
+        for silence in silences {
+            intervals.extend(while_cached(facts, Service::Writes, broker, silence));
+        }
+    }
+    remove_overlaps(intervals)
 }
 
 /// The deposed leader that the client uses when the run ends, if its next metadata refresh leaves it without service for good.

@@ -240,3 +240,23 @@ fn outages_are_in_order_and_no_client_is_served_during_one() {
     }
     assert!(checked > 100, "only {checked} stops");
 }
+
+#[test]
+fn an_outage_with_acks_0_lasts_until_a_send_is_appended_promptly() {
+    for (fault, repair, end) in [
+        ("blackhole 1", "at 40s heal 1", 40_000),
+        ("freeze 1", "at 12s thaw 1", 12_000),
+        ("blackhole 1", "at 300s check", 300_000),
+    ] {
+        let (outages, verdict) = outages(&format!(
+            "set acks=0 / at 0 produce / at 1s {fault} / at 11s produce / {repair} / after 1s produce"
+        ));
+        let period = only(&outages.writes).period;
+        assert_eq!(
+            (period.start, period.end),
+            (Millis(1_000), Some(Millis(end))),
+            "{repair}"
+        );
+        assert!(!verdict.records[1].in_final_log, "{repair}");
+    }
+}
