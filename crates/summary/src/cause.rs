@@ -119,6 +119,8 @@ pub enum WaitReason {
     Connecting(BrokerId),
     /// The consumer was connecting to this broker, which did not answer connection attempts.
     ConsumerConnecting(BrokerId),
+    /// The leader rejects the sequence numbers of a producer that never resets them (`producer.metadata=fresh`).
+    SequenceGap,
     /// The producer waited before a retry.
     RetryBackoff,
     /// The consumer kept polling this broker, which did not know that it had been replaced as leader.

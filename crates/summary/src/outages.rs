@@ -4,6 +4,7 @@
 
 mod deposed;
 mod reads;
+mod sequence_gap;
 #[cfg(test)]
 mod tests;
 mod writes;
@@ -45,7 +46,7 @@ pub struct ServiceOutage {
     /// What would have happened to a send during the outage. `None` for reads, or if a real send was in progress. In a
     /// run with `acks=all`, a real send with weaker `acks` is ignored.
     pub hypothetical: Option<HypotheticalSend>,
-    /// The condition that blocked the client longest without a break. `None` if a hanging transaction stops reads.
+    /// The condition that blocked the client longest without a break. `None` for a hanging transaction or a sequence gap.
     pub blocker: Option<Blocker>,
     /// The outage's causes, the most important first. An outage that outlasts the run has only the cause that applies at
     /// the end of the run.
@@ -131,10 +132,31 @@ impl ServiceOutage {
         }
     }
 
+    /// An outage without an end that the state of the log causes, although the partition is available.
+    fn endless_from(start: Millis, cause: WaitCause) -> ServiceOutage {
+        ServiceOutage {
+            period: Period { start, end: None },
+            endless: true,
+            hypothetical: None,
+            blocker: None,
+            causes: vec![cause],
+        }
+    }
+
     /// The outage's duration, or `u64::MAX` ms if it outlasts the run, so that it compares as the longest.
     pub fn length(&self) -> Millis {
         self.period.length()
     }
+}
+
+/// Appends an outage without an end, which absorbs the outages that it touches.
+fn push_endless(outages: &mut Vec<ServiceOutage>, mut endless: ServiceOutage) {
+    while let Some(outage) =
+        outages.pop_if(|outage| outage.period.end_or_forever() >= endless.period.start)
+    {
+        endless.period.start = endless.period.start.min(outage.period.start);
+    }
+    outages.push(endless);
 }
 
 /// The longest outage. The earliest one wins a tie.

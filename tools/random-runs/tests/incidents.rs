@@ -20,6 +20,7 @@ fn outages_without_an_end_are_reported() {
         "set client=java voters=1,2,3 / then produce / then kill 2,3 / then produce",
         "set client=java / then cut producer 1 / then produce",
         "then cut consumer 1 / then produce",
+        "set producer.metadata=fresh enable.idempotence=true retries=1 / then produce / then produce to=2 / then produce",
         "at 3s restart-consumer 0 epoch=2",
         "set client=java rf=2 min.insync.replicas=1 unclean.leader.election.enable=true isolation.level=read_committed \
          / then begin-transaction / then produce transactional / then stop 2 / then cut consumer 1 \
@@ -166,7 +167,7 @@ fn seeds_that_once_refuted_a_claim_pass() {
     let mut tally = Tally::default();
     for seed in [
         945_340, 946_105, 417_469, 1_244_166, 1_238_705, 560_142, 2_417_272, 2_428_965, 17_792,
-        10_719, 17_649,
+        10_719, 17_649, 2_429_878, 1_944, 2_072,
     ] {
         run_seed(seed, &mut tally);
     }

@@ -173,6 +173,7 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
         WaitReason::ProducerAtSilentBroker(broker) => {
             say!(text, CauseProducerAtSilentBroker, broker)
         }
+        WaitReason::SequenceGap => say!(text, CauseSequenceGap),
         WaitReason::ConsumerAtDeposed(broker) => say!(text, CauseConsumerAtDeposed, broker),
         &WaitReason::ConsumerUnanswered {
             broker,

@@ -7,11 +7,11 @@ use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::{Blocker, OutageKind};
 
-use super::{Service, ServiceOutage, deposed};
+use super::{Service, ServiceOutage, deposed, push_endless};
 use crate::cause::{HangingTransaction, WaitReason, explain_read_outage};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::interval::{
-    FOREVER, Gap, Interval, Period, intervals_of_waits, remove_overlaps, subtract_intervals,
+    FOREVER, Gap, Interval, intervals_of_waits, remove_overlaps, subtract_intervals,
 };
 
 /// How much longer than `fetch.max.wait.ms` a fetch may take before it counts as unanswered.
@@ -35,13 +35,8 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
         .filter(|gap| gap.period().length() >= NOTICEABLE)
         .map(|gap| ServiceOutage::new(facts, Service::Reads, gap, explain_read_outage))
         .collect();
-    if let Some(mut hanging) = hanging_transaction_outage(facts, reads.last().copied()) {
-        while let Some(outage) =
-            outages.pop_if(|outage| outage.period.end_or_forever() >= hanging.period.start)
-        {
-            hanging.period.start = hanging.period.start.min(outage.period.start);
-        }
-        outages.push(hanging);
+    if let Some(hanging) = hanging_transaction_outage(facts, reads.last().copied()) {
+        push_endless(&mut outages, hanging);
     }
     outages
 }
@@ -69,16 +64,8 @@ fn hanging_transaction_outage(
             )
         }
     };
-    Some(ServiceOutage {
-        period: Period {
-            start: since.max(last_read.unwrap_or_default()),
-            end: None,
-        },
-        endless: true,
-        hypothetical: None,
-        blocker: None,
-        causes: vec![cause],
-    })
+    let start = since.max(last_read.unwrap_or_default());
+    Some(ServiceOutage::endless_from(start, cause))
 }
 
 /// The periods in which the consumer was waiting for a response that was overdue, was fetching from a replaced leader, or

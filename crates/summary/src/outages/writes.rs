@@ -8,7 +8,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode, ProducerMetadata};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
-use super::{HypotheticalSend, Service, ServiceOutage, deposed};
+use super::{HypotheticalSend, Service, ServiceOutage, deposed, push_endless, sequence_gap};
 use crate::cause::explain;
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
 use crate::index::ClusterStatus;
@@ -44,10 +44,15 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
             ..ServiceOutage::new(facts, Service::Writes, gap, explain)
         }
     };
-    outage_gaps(facts, &writes, &faults)
+
+    let mut outages = outage_gaps(facts, &writes, &faults)
         .iter()
         .map(outage)
-        .collect()
+        .collect();
+    if let Some(endless) = sequence_gap::find_outage(facts) {
+        push_endless(&mut outages, endless);
+    }
+    outages
 }
 
 /// The periods without an ack that are worth reporting as outages. `stalls` are the [`stalled_follower_intervals`].

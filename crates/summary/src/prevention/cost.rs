@@ -90,7 +90,7 @@ impl Harm {
         if after.failed > explained {
             costs.push(ChangeCost::FailedSends(after.failed - explained));
         }
-        if self.leaves_hw_blocked(settings, runs[0].verdict) && !has_unreadable_records(after) {
+        if self.leaves_hw_blocked(settings, runs[0]) && !has_unreadable_records(after) {
             costs.push(ChangeCost::NewRecordsHidden);
         }
         let risks = risks(runs.map(|run| run.script));
@@ -151,11 +151,21 @@ impl Harm {
 
     /// Whether an outage of writes ends only because the producer no longer waits for the HW. In a partition that was
     /// available, a follower holds the HW back. Otherwise min ISR does, but only since Kafka 3.7.
-    fn leaves_hw_blocked(&self, [before, after]: [&Settings; 2], original: &Verdict) -> bool {
+    fn leaves_hw_blocked(
+        &self,
+        [before, after]: [&Settings; 2],
+        original: AnalyzedRun<'_>,
+    ) -> bool {
+        let is_hw_blocked = if original.verdict.unavailable.is_some() {
+            after.rules.hw_gated_by_min_isr
+        } else {
+            // An outage without a blocker is due to the producer's sequence numbers.
+            original.answer().writes_blocked_by.is_some()
+        };
         matches!(self, Harm::Stall { writes: true, .. })
             && before.acks == Acks::All
             && after.acks != Acks::All
-            && (after.rules.hw_gated_by_min_isr || original.unavailable.is_none())
+            && is_hw_blocked
     }
 }
 

@@ -1,0 +1,66 @@
+//! Finds the outage of an idempotent producer whose sequence numbers the leader no longer accepts. The Java producer starts
+//! a new sequence then, but the low-level client of `producer.metadata=fresh` never does.
+
+use highwater_core::kafka::error::KafkaError;
+use highwater_core::kafka::event::Outcome;
+use highwater_core::kafka::producer::{Call, CallState};
+use highwater_core::kafka::record::ProducerStamp;
+use highwater_core::kafka::settings::ProducerMetadata;
+
+use super::ServiceOutage;
+use crate::cause::WaitReason;
+use crate::facts::Facts;
+
+/// The endless outage of writes that begins with the first failed send after the last ack, if it left such a gap.
+pub fn find_outage(facts: Facts<'_>) -> Option<ServiceOutage> {
+    let settings = facts.settings();
+    if settings.producer_metadata != ProducerMetadata::Fresh || !settings.idempotence_in_force() {
+        return None;
+    }
+
+    let cluster = facts.final_cluster();
+    let identity = cluster.producer.identities.first()?;
+    let is_own = |call: &&Call| {
+        !call.own_sequence
+            && call
+                .batch
+                .producer
+                .is_some_and(|stamp| stamp.id == identity.id)
+    };
+    let has_failed = |call: &&Call| matches!(call.state, CallState::Done(outcome) if !matches!(outcome, Outcome::Ok(_)));
+    let mut failures = facts
+        .calls()
+        .iter()
+        .rev()
+        .filter(is_own)
+        .take_while(has_failed);
+    let latest = failures.next()?;
+    let first = failures.last().unwrap_or(latest);
+
+    let next = ProducerStamp {
+        first_sequence: identity.next_sequence,
+        ..latest.batch.producer?
+    };
+    let is_out_of_order = cluster
+        .acting_leader()?
+        .log
+        .producers()
+        .validate(&next)
+        .is_err();
+    let is_unknown =
+        latest.state == CallState::Done(Outcome::Refused(KafkaError::UnknownProducerId));
+    if !is_out_of_order && !is_unknown {
+        return None;
+    }
+
+    let acks = facts
+        .verdict
+        .records
+        .iter()
+        .filter_map(|record| Some(record.acknowledged?.at));
+    let start = acks.fold(first.called_at, Ord::max);
+    Some(ServiceOutage::endless_from(
+        start,
+        WaitReason::SequenceGap.into(),
+    ))
+}
