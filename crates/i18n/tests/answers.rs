@@ -654,6 +654,16 @@ fn an_outage_that_begins_after_the_run_is_a_warning_without_a_duration() {
 }
 
 #[test]
+fn a_record_that_the_consumer_never_received_is_hidden() {
+    assert_answer(
+        "never-received",
+        "",
+        "Reads: records still hidden … follower 3",
+    );
+    assert!(Answer::of(&run("never-received", "")).records_stay_hidden);
+}
+
+#[test]
 fn no_fetch_timeout_is_blamed_for_a_follower_that_stays_paused() {
     assert_answer(
         "set replicas=3,1,2 brokers=1,2,3,4 / at 45ms pause-fetch 2 / then reassign 3,1,4",

@@ -37,29 +37,55 @@ pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     facts.impact.writes.iter().filter_map(wait).collect()
 }
 
-/// How long each send took from its first append to the read that could deliver it. Without such a read, the wait ends when
-/// the records become readable. Omits discarded and skipped records.
+/// How long each send took from its first append to the read that could deliver it. The wait has no end if the consumer has
+/// yet to receive the records. If it never will, the wait ends when they become readable. Omits discarded and skipped records.
 pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     let reads = &facts.index.read_times;
     let skipped = facts.records(&|record| record.skipped).unwrap_or_default();
+    let unread = unread_records(facts);
     let next_read = |readable| {
         let next = reads.get(reads.partition_point(|at| *at < readable));
         next.copied().unwrap_or(readable)
     };
+
     let wait = |write: &'a Write| {
-        let is_skipped = skipped.binary_search(&write.records.start).is_ok();
-        let wait =
-            (write.hidden.as_ref()).filter(|_| write.discarded_at().is_none() && !is_skipped)?;
+        let record = write.records.start;
+        if write.discarded_at().is_some() || skipped.binary_search(&record).is_ok() {
+            return None;
+        }
+
+        let wait = write.hidden.as_ref()?;
+        let end = if unread.binary_search(&record).is_ok() {
+            None
+        } else {
+            wait.end.map(next_read)
+        };
         Some(RecordWait {
-            record: write.records.start,
+            record,
             period: Period {
                 start: wait.start,
-                end: wait.end.map(next_read),
+                end,
             },
             wait,
         })
     };
     facts.impact.writes.iter().filter_map(wait).collect()
+}
+
+/// The records that the consumer never received, and that still lie ahead of it in the log.
+fn unread_records(facts: Facts<'_>) -> Vec<u64> {
+    let received = facts.received_records();
+    let position = facts.final_cluster().consumer.position;
+    let unread = facts.records(&|record| {
+        record.in_final_log
+            && received.binary_search(&record.record).is_err()
+            && !facts.is_aborted(record)
+            && record
+                .appended
+                .iter()
+                .any(|append| append.offset >= position)
+    });
+    unread.unwrap_or_default()
 }
 
 /// The longest wait. The earliest in `waits` wins a tie.
@@ -177,6 +203,12 @@ impl RecordWait<'_> {
 
     /// The causes of a wait for the consumer, the most important first. `outages` are those of reads.
     pub fn read_causes(&self, facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<WaitCause> {
+        if let (Some(readable_at), None) = (self.wait.end, self.period.end) {
+            return explain_unread_record(facts, outages, readable_at)
+                .into_iter()
+                .collect();
+        }
+
         let mut causes = causes_of(
             facts,
             &self.hidden_intervals(facts),
@@ -254,6 +286,29 @@ fn total_length(intervals: &[Interval]) -> Millis {
         .iter()
         .map(Interval::length)
         .fold(Millis(0), Millis::plus)
+}
+
+/// Explains why the consumer has not received a record that the leader would have given it since `readable_at`.
+fn explain_unread_record(
+    facts: Facts<'_>,
+    outages: &[ServiceOutage],
+    readable_at: Millis,
+) -> Option<WaitCause> {
+    if let Some(ongoing) = outages.iter().find(|outage| outage.period.end.is_none()) {
+        return ongoing.causes.first().cloned();
+    }
+
+    let mut since = facts
+        .run
+        .events
+        .iter()
+        .rev()
+        .take_while(|event| event.at >= readable_at);
+    let follower = since.find_map(|event| match event.kind {
+        EventKind::ConsumerSentTo { broker, .. } => Some(broker),
+        _ => None,
+    })?;
+    Some(WaitReason::FollowerHw(follower).into())
 }
 
 /// Explains the time between a record becoming readable and the consumer receiving it.
