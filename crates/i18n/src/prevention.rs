@@ -63,6 +63,7 @@ pub fn safeguards_heading(text: &Text, harm: &Harm) -> String {
     let harm = Arg::Said(match harm {
         Harm::Loss(_) | Harm::LostMarker => Key::PreventedLoss,
         Harm::Duplicate(_) => Key::PreventedDuplicate,
+        Harm::Reorder(_) => Key::PreventedReorder,
         Harm::Skip(_) => Key::PreventedSkip,
         Harm::Stall { .. } if harm.is_outage() => Key::PreventedOutage,
         Harm::Stall { .. } => Key::PreventedHidden,
@@ -74,6 +75,7 @@ fn describe_lack_of_safeguards(text: &Text, harm: &Harm) -> String {
     match harm {
         Harm::Loss(_) | Harm::LostMarker => say!(text, NoSafeguardForLoss),
         Harm::Duplicate(_) => say!(text, NoSafeguardForDuplicate),
+        Harm::Reorder(_) => say!(text, NoSafeguardForReorder),
         Harm::Skip(_) => say!(text, NoSafeguardForSkip),
         Harm::Stall { .. } if harm.is_outage() => say!(text, NoSafeguardForOutage),
         Harm::Stall { .. } => say!(text, NoSafeguardForHidden),
@@ -157,6 +159,7 @@ pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -
         Harm::Loss(_) => Some(say!(text, RemarkSaved, records)),
         Harm::LostMarker => Some(say!(text, RemarkMarkerKept)),
         Harm::Duplicate(_) => Some(say!(text, RemarkNoDuplicate, records)),
+        Harm::Reorder(_) => Some(say!(text, RemarkNoReorder, records)),
         Harm::Skip(_) => Some(say!(text, RemarkNoSkip, records)),
         Harm::Stall { writes: true, .. } => Some(say!(text, RemarkWritesResume)),
         Harm::Stall { reads: true, .. } => Some(say!(text, RemarkReadsResume)),

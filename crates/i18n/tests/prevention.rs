@@ -257,8 +257,24 @@ fn a_trade_is_offered_only_if_it_loses_nothing_in_this_run() {
 fn hidden_records_get_no_trade() {
     assert_lines(&[(
         "set acks=1 / then stop 2,3 / then produce",
-        "Hidden records prevented by: acks=all (writes stay stopped, 1 more send fails)",
+        "Hidden records prevented by: replication factor 4 (1 more broker is needed) · \
+         acks=all (writes stay stopped, 1 more send fails)",
     )]);
+}
+
+#[test]
+fn each_harm_gets_its_standard_cure() {
+    assert_lines(&[
+        (
+            "remedy-untried",
+            "Hidden records prevented by: replication factor 3 (1 more broker is needed) · \
+             acks=all (writes stay stopped, 1 more send fails)",
+        ),
+        (
+            "set retries=5 / at 1s produce lose=request / after 0 produce",
+            "Reordering prevented by: enable.idempotence=true",
+        ),
+    ]);
 }
 
 #[test]

@@ -96,7 +96,7 @@ impl PreventionSearch {
                 impact: original.impact.clone(),
                 summary: original.summary.clone(),
             },
-            pending: candidates::against_harm(original.script, &harm).into(),
+            pending: candidates::against_harm(original, &harm).into(),
             events_left: MAX_SEARCH_EVENTS,
             found: Prevention {
                 harm,

@@ -42,7 +42,11 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
         Some(Harm::Loss(_)) => before.has_lost_record(),
         Some(Harm::LostMarker) => !before.has_lost_record(),
         Some(Harm::Duplicate(_)) => !before.has_lost_record() && before.has_duplicate(),
-        _ => !before.has_lost_record() && !before.has_duplicate(),
+        _ => {
+            !before.has_lost_record()
+                && !before.has_duplicate()
+                && before.has_reordering() == matches!(harm, Some(Harm::Reorder(_)))
+        }
     };
     if !is_ranked_right {
         return Err(format!("the worst harm is not {harm:?}"));
@@ -177,6 +181,7 @@ impl SummarizedRun {
             Harm::Loss(_) => self.has_lost_record(),
             Harm::LostMarker => self.has_hanging_transaction(),
             Harm::Duplicate(_) => self.has_duplicate(),
+            Harm::Reorder(_) => self.has_reordering(),
             Harm::Skip(_) => (self.verdict.records.iter())
                 .any(|record| record.skipped && record.deleted.is_none()),
             Harm::Stall {
@@ -224,6 +229,10 @@ impl SummarizedRun {
 
     fn has_duplicate(&self) -> bool {
         self.verdict.records.iter().any(|record| record.duplicated)
+    }
+
+    fn has_reordering(&self) -> bool {
+        self.verdict.records.iter().any(|record| record.reordered)
     }
 
     fn lacks_leader(&self) -> bool {

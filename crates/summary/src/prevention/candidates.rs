@@ -2,11 +2,12 @@
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Script, names};
+use highwater_core::sim::impact::OutageKind;
 
 use super::release::{self, is_upgrade};
 use super::{Harm, Safeguard, reassignment};
 use crate::setting_names::{ACKS, MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
-use crate::trial::{SettingsChange, config_steps};
+use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
 
 /// The most replicas that a remedy adds.
 const MAX_ADDED_REPLICAS: usize = 3;
@@ -45,8 +46,9 @@ impl Candidate {
 
 /// The safeguards against `harm`, alone and then together, followed by the trades in the same order. If a `config` step would
 /// undo a change, the change is tried a second time with that step edited.
-pub(super) fn against_harm(script: &Script, harm: &Harm) -> Vec<Candidate> {
-    let safeguards = combinations(&safeguards(script, harm), false);
+pub(super) fn against_harm(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Candidate> {
+    let script = original.script;
+    let safeguards = combinations(&safeguards(original, harm), false);
     let trades = combinations(&trades(script, harm), true);
     let mut all = Vec::new();
     for candidate in safeguards.into_iter().chain(trades) {
@@ -95,9 +97,10 @@ fn measure(script: &Script, safeguards: impl IntoIterator<Item = Safeguard>) -> 
 }
 
 /// Kafka's safeguards against `harm`. A newer release comes last.
-fn safeguards(script: &Script, harm: &Harm) -> Vec<Measure> {
+fn safeguards(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Measure> {
+    let script = original.script;
     let factor = script.settings().replicas.len();
-    if matches!(harm, Harm::Duplicate(_)) {
+    if matches!(harm, Harm::Duplicate(_) | Harm::Reorder(_)) {
         return vec![measure(script, [Safeguard::Idempotence])];
     }
     let mut measures = vec![measure(script, [Safeguard::Elr])];
@@ -111,7 +114,12 @@ fn safeguards(script: &Script, harm: &Harm) -> Vec<Measure> {
     if matches!(harm, Harm::Skip(_) | Harm::Stall { hidden: true, .. }) {
         measures.push(measure(script, [Safeguard::ResetToEarliest]));
     }
-    if harm.is_outage() {
+    let is_below_min_isr = original
+        .impact
+        .outages
+        .last()
+        .is_some_and(|last| last.kind == OutageKind::BelowMinIsr && last.wait.end.is_none());
+    if harm.is_outage() || (matches!(harm, Harm::Stall { .. }) && is_below_min_isr) {
         let more = (factor + 1..=names::MAX_REPLICAS).take(MAX_ADDED_REPLICAS);
         measures.push(more.map(|more| reassignment(script, more, None)).collect());
     }

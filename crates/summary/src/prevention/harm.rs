@@ -17,6 +17,8 @@ pub enum Harm {
     LostMarker,
     /// These records are in the log more than once.
     Duplicate(Records),
+    /// These records are in the log after a record that was sent later.
+    Reorder(Records),
     /// The consumer passed these records without reading them, and retention has not deleted them.
     Skip(Records),
     /// Writes or reads do not resume. The fields are symptoms that usually share a cause, so a remedy must clear them all.
@@ -31,13 +33,14 @@ pub enum Harm {
 }
 
 impl Harm {
-    /// The worst damage that remains when a run ends, if any. Reordering is not a `Harm`, and a cut-off run has no `Stall`.
+    /// The worst damage that remains when a run ends, if any. A cut-off run has no `Stall`.
     pub fn of(answer: &Answer, verdict: &Verdict) -> Option<Harm> {
         let skipped = skipped_and_retained(verdict);
         match &answer.data {
             Data::Lost { records, .. } => Some(Harm::Loss(records.clone())),
             Data::MarkerLost { .. } => Some(Harm::LostMarker),
             Data::Duplicated(records, _) => Some(Harm::Duplicate(records.clone())),
+            Data::Reordered(records) => Some(Harm::Reorder(records.clone())),
             Data::Skipped(_) if !skipped.is_empty() => Some(Harm::Skip(skipped)),
             _ if answer.cut_off => None,
             _ => {
@@ -58,10 +61,14 @@ impl Harm {
         matches!(self, Harm::Stall { writes, reads, .. } if *writes || *reads)
     }
 
-    /// The numbers of the lost, duplicated or skipped records, such as 2 for m2. Records that predate the script have none.
+    /// The numbers of the lost, duplicated, reordered or skipped records, such as 2 for m2. Records that predate the script
+    /// have none.
     pub fn records(&self) -> &[u64] {
         match self {
-            Harm::Loss(records) | Harm::Duplicate(records) | Harm::Skip(records) => records,
+            Harm::Loss(records)
+            | Harm::Duplicate(records)
+            | Harm::Reorder(records)
+            | Harm::Skip(records) => records,
             Harm::LostMarker | Harm::Stall { .. } => &[],
         }
     }
@@ -95,8 +102,12 @@ impl Harm {
                     || (hidden && has_unreadable_records(other)))
             }
             (_, Data::Lost { .. })
-            | (Harm::LostMarker | Harm::Duplicate(_) | Harm::Skip(_), Data::MarkerLost { .. })
-            | (Harm::Duplicate(_) | Harm::Skip(_), Data::Duplicated(..)) => false,
+            | (
+                Harm::LostMarker | Harm::Duplicate(_) | Harm::Reorder(_) | Harm::Skip(_),
+                Data::MarkerLost { .. },
+            )
+            | (Harm::Duplicate(_) | Harm::Reorder(_) | Harm::Skip(_), Data::Duplicated(..))
+            | (Harm::Reorder(_), Data::Reordered(_)) => false,
             (Harm::Skip(_), _) => skipped_and_retained(verdict).is_empty(),
             _ => true,
         }
