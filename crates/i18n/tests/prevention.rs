@@ -190,6 +190,13 @@ fn safeguards_are_combined_only_if_none_helps_alone() {
 }
 
 #[test]
+fn a_single_setting_with_a_long_run_is_not_passed_over_for_a_combination() {
+    let remedies = search("remedy-dropped").unwrap().remedies;
+    let changes: Vec<_> = remedies.iter().flat_map(|it| it.change.pairs()).collect();
+    assert_eq!(changes, [("min.insync.replicas", "2")]);
+}
+
+#[test]
 fn idempotence_comes_with_its_prerequisites() {
     let retry = "at 0 produce id=p lose=response / at 600 produce retry-of=p";
     assert_lines(&[

@@ -12,7 +12,7 @@ mod slowdown;
 use std::collections::VecDeque;
 
 use highwater_core::scenario::Script;
-use highwater_core::sim;
+use highwater_core::sim::{self, Impact, Run, Verdict};
 
 pub use candidates::against_any_loss;
 pub use cost::ChangeCost;
@@ -23,11 +23,16 @@ pub use safeguards::{Safeguard, required_for_startup};
 pub use slowdown::{Slowdown, Traffic};
 
 use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
-use crate::{Analysis, Answer, Severity};
+use crate::{Analysis, Answer, Severity, Summary};
 use candidates::Candidate;
 
+/// The event limit that trials begin with. After a loss, a consumer that is ahead of the HW can poll in a busy loop, which
+/// would use up any limit to no purpose.
+const SHORT_RUN_EVENTS: u32 = 10_000;
 /// The event limit for one run in the search for remedies. It is low because a run blocks the browser page.
 const MAX_RUN_EVENTS: u32 = 60_000;
+/// The event limit for the second trial of a single setting, if the first was undecided.
+const MAX_SECOND_TRIAL_EVENTS: u32 = 200_000;
 /// The search for remedies starts no further run once its runs have produced this many events in total.
 const MAX_SEARCH_EVENTS: usize = 600_000;
 
@@ -39,7 +44,7 @@ pub struct Prevention {
     /// The smallest changes of settings that prevent the damage. Safeguards come before trades, and within each
     /// the one with the mildest side effects is first.
     pub remedies: Vec<Remedy>,
-    /// False if an event limit cut off a rerun or ended the search early, in which case more remedies may exist.
+    /// False if an event limit left a trial undecided or ended the search early, in which case more remedies may exist.
     pub is_complete: bool,
 }
 
@@ -62,6 +67,23 @@ impl Remedy {
     fn leaves_loss(&self) -> bool {
         self.answer.data.severity() == Severity::Loss
     }
+
+    fn causes_endless_outage(&self) -> bool {
+        self.costs.iter().any(|cost| {
+            matches!(
+                cost,
+                ChangeCost::Slower(_, Slowdown::Endless | Slowdown::EndlessAfterRun)
+            )
+        })
+    }
+}
+
+/// The reason that a trial yields no remedy.
+enum TrialFailure {
+    /// The change is invalid, or its run shows that it does not help.
+    Refuted,
+    /// The run was cut off before it showed the harm.
+    Undecided,
 }
 
 impl Prevention {
@@ -82,6 +104,8 @@ pub struct PreventionSearch {
     analysis: Analysis,
     pending: VecDeque<Candidate>,
     events_left: usize,
+    /// Whether [`SHORT_RUN_EVENTS`] has proved too few for this script.
+    has_long_runs: bool,
     found: Prevention,
 }
 
@@ -97,6 +121,7 @@ impl PreventionSearch {
                 summary: original.summary.clone(),
             },
             pending: candidates::against_harm(original, &harm).into(),
+            has_long_runs: false,
             events_left: MAX_SEARCH_EVENTS,
             found: Prevention {
                 harm,
@@ -113,27 +138,47 @@ impl PreventionSearch {
 
     /// Reruns the script with the next candidate change of settings. Does nothing once the search has finished.
     pub fn step(&mut self) {
-        let Some(candidate) = self.pending.pop_front() else {
+        let Some(mut candidate) = self.pending.pop_front() else {
             return;
         };
-        if let Some(remedy) = self.try_candidate(&candidate) {
-            self.add_remedy(&candidate, remedy);
+
+        match self.try_candidate(&candidate) {
+            Ok(remedy) => {
+                self.narrow_search(&candidate, &remedy);
+                self.add_remedy(&candidate, remedy);
+            }
+            Err(TrialFailure::Refuted) => {}
+            Err(TrialFailure::Undecided) if candidate.is_single() && !candidate.is_second_trial => {
+                candidate.is_second_trial = true;
+                self.pending.push_front(candidate);
+            }
+            Err(TrialFailure::Undecided) => self.found.is_complete = false,
         }
+
         if self.events_left == 0 && !self.pending.is_empty() {
             self.pending.clear();
             self.found.is_complete = false;
         }
     }
 
-    fn add_remedy(&mut self, candidate: &Candidate, remedy: Remedy) {
-        if remedy.leaves_loss() {
-            for next in &mut self.pending {
-                next.must_end_harm |= !next.is_alternative_to(candidate);
+    /// Drops the larger candidates that `found` makes needless. Those that remain must do better than its `remedy`.
+    fn narrow_search(&mut self, found: &Candidate, remedy: &Remedy) {
+        self.pending.retain_mut(|next| {
+            if next.is_alternative_to(found) {
+                return true;
             }
-        } else {
-            self.pending
-                .retain(|next| next.is_alternative_to(candidate));
-        }
+
+            next.must_end_harm = true;
+            if remedy.leaves_loss() {
+                return true;
+            }
+
+            next.must_stay_available = true;
+            found.is_single() && next.is_pair() && remedy.causes_endless_outage()
+        });
+    }
+
+    fn add_remedy(&mut self, candidate: &Candidate, remedy: Remedy) {
         let remedies = &mut self.found.remedies;
         if candidate.is_single() && release::is_upgrade(&remedy.change) {
             // An upgrade that does as well alone shows that an upgrade for ELR owed nothing to ELR.
@@ -146,21 +191,17 @@ impl PreventionSearch {
         remedies.sort_by_key(|remedy| (remedy.is_trade, cost::sort_key(&remedy.costs)));
     }
 
-    fn try_candidate(&mut self, candidate: &Candidate) -> Option<Remedy> {
-        let mut base = self.script.clone();
-        if candidate.edits_config_steps {
-            let text = config_steps::rewrite(&base.to_string(), &candidate.change)?;
-            base = Script::parse(&text).ok()?;
-        }
-        let required = required_for_startup(&base, &candidate.change.apply(&base)?)?;
-        let change = candidate.change.with(&required);
-        let script = change.apply(&base)?;
+    fn try_candidate(&mut self, candidate: &Candidate) -> Result<Remedy, TrialFailure> {
+        let (base, change) = self.prepare(candidate).ok_or(TrialFailure::Refuted)?;
+        let script = change.apply(&base).ok_or(TrialFailure::Refuted)?;
+
         // A release can weaken a safeguard too: since 3.7, min ISR is capped at the replication factor.
         let is_weaker = !cost::risks([&self.script, &script]).is_empty();
         if is_weaker != candidate.is_trade || release::ignores_more(&base, &script) {
-            return None;
+            return Err(TrialFailure::Refuted);
         }
-        let analysis = self.rerun_without_harm(&script, !candidate.must_end_harm)?;
+
+        let analysis = self.rerun_without_harm(&script, candidate, !candidate.must_end_harm)?;
         let runs = [self.original(), AnalyzedRun::new(&script, &analysis)];
         let remedy = Remedy {
             costs: self.found.harm.prevention_costs(runs),
@@ -169,10 +210,27 @@ impl PreventionSearch {
             answer: analysis.summary.answer,
             change,
         };
-        for check in release::cross_checks(&base, &remedy.change) {
-            self.rerun_without_harm(&check.apply(&base)?, remedy.leaves_loss())?;
+        if candidate.must_stay_available && remedy.causes_endless_outage() {
+            return Err(TrialFailure::Refuted);
         }
-        Some(remedy)
+
+        for check in release::cross_checks(&base, &remedy.change) {
+            let script = check.apply(&base).ok_or(TrialFailure::Refuted)?;
+            self.rerun_without_harm(&script, candidate, remedy.leaves_loss())?;
+        }
+        Ok(remedy)
+    }
+
+    /// Returns the script with the candidate's edits of `config` steps, and its change with what Kafka needs to accept it.
+    fn prepare(&self, candidate: &Candidate) -> Option<(Script, SettingsChange)> {
+        let mut base = self.script.clone();
+        if candidate.edits_config_steps {
+            let text = config_steps::rewrite(&base.to_string(), &candidate.change)?;
+            base = Script::parse(&text).ok()?;
+        }
+
+        let required = required_for_startup(&base, &candidate.change.apply(&base)?)?;
+        Some((base, candidate.change.with(&required)))
     }
 
     fn original(&self) -> AnalyzedRun<'_> {
@@ -184,15 +242,27 @@ impl PreventionSearch {
     fn rerun_without_harm(
         &mut self,
         script: &Script,
+        candidate: &Candidate,
         accepts_lesser_loss: bool,
-    ) -> Option<Analysis> {
-        let run = sim::run_watched(script.scenario(), MAX_RUN_EVENTS, &mut |_, _| {});
-        self.events_left = self.events_left.saturating_sub(run.events.len());
-        if run.cut_off {
-            self.found.is_complete = false;
-            return None;
+    ) -> Result<Analysis, TrialFailure> {
+        let (run, verdict) = self.run_trial(script, candidate)?;
+        let impact = Impact::new(&run, &verdict);
+        if candidate.must_stay_available
+            && impact
+                .outages
+                .iter()
+                .any(|outage| outage.wait.end.is_none())
+        {
+            return Err(TrialFailure::Refuted);
         }
-        let analysis = Analysis::of(&run);
+
+        // The summary comes last, because it may simulate minutes past the end of the run.
+        let summary = Summary::new(&run, &verdict, &impact);
+        let analysis = Analysis {
+            verdict,
+            impact,
+            summary,
+        };
         let rerun = AnalyzedRun::new(script, &analysis);
         let is_harmless = rerun.answer().data.severity() < Severity::Loss
             && self
@@ -200,6 +270,47 @@ impl PreventionSearch {
                 .harm
                 .is_absent_from(rerun.answer(), rerun.verdict);
         let is_lesser = accepts_lesser_loss && harm::is_lesser_loss([self.original(), rerun]);
-        (is_harmless || is_lesser).then_some(analysis)
+        if is_harmless || is_lesser {
+            Ok(analysis)
+        } else {
+            Err(TrialFailure::Refuted)
+        }
+    }
+
+    fn run_trial(
+        &mut self,
+        script: &Script,
+        candidate: &Candidate,
+    ) -> Result<(Run, Verdict), TrialFailure> {
+        if !self.has_long_runs {
+            match self.run_up_to(script, SHORT_RUN_EVENTS) {
+                Err(TrialFailure::Undecided) => self.has_long_runs = true,
+                decided => return decided,
+            }
+        }
+
+        let limit = if candidate.is_second_trial {
+            MAX_SECOND_TRIAL_EVENTS
+        } else {
+            MAX_RUN_EVENTS
+        };
+        self.run_up_to(script, limit)
+    }
+
+    /// Runs `script` for at most `limit` events. Succeeds if the run finishes, and its records do not show the harm.
+    fn run_up_to(&mut self, script: &Script, limit: u32) -> Result<(Run, Verdict), TrialFailure> {
+        let run = sim::run_watched(script.scenario(), limit, &mut |_, _| {});
+        self.events_left = self.events_left.saturating_sub(run.events.len());
+
+        let verdict = sim::verdict(&run);
+        // The next election could still bring a missing record back.
+        let awaits_election = run.cut_off && run.last().cluster().acting_leader().is_none();
+        if !awaits_election && self.found.harm.is_evident_in(&verdict) {
+            Err(TrialFailure::Refuted)
+        } else if run.cut_off {
+            Err(TrialFailure::Undecided)
+        } else {
+            Ok((run, verdict))
+        }
     }
 }

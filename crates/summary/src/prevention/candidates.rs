@@ -26,6 +26,10 @@ pub(super) struct Candidate {
     pub edits_config_steps: bool,
     /// Whether the change is of no use unless it ends the whole harm, because a smaller one already lessens it.
     pub must_end_harm: bool,
+    /// Whether the change is of no use unless writes and reads go on, because a smaller one works by stopping them for good.
+    pub must_stay_available: bool,
+    /// Whether a first trial was undecided, so that this one gets a higher event limit.
+    pub is_second_trial: bool,
     /// The indices of the [`Measure`]s that the change combines.
     measures: Vec<usize>,
 }
@@ -34,6 +38,10 @@ impl Candidate {
     /// Whether the change is one measure, and not a combination.
     pub fn is_single(&self) -> bool {
         self.measures.len() == 1
+    }
+
+    pub fn is_pair(&self) -> bool {
+        self.measures.len() == 2
     }
 
     /// Whether this is still worth trying once `found` has worked. Only the smallest remedies are listed, so larger

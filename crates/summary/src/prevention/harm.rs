@@ -1,11 +1,13 @@
 //! Classifies the damage that remains when a run ends.
 
+use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use crate::Records;
 use crate::answer::{Answer, Availability, Data};
+use crate::facts::is_missing;
 use crate::trial::AnalyzedRun;
 
 /// Damage that remains when the run ends: to records, or to availability. The variants are in order from worst to mildest.
@@ -78,6 +80,26 @@ impl Harm {
         self.is_absent_from(after.answer(), after.verdict) || is_lesser_loss([before, after])
     }
 
+    /// Whether a rerun's records show this damage, or a loss that no remedy may have. The rerun need not have finished.
+    pub(super) fn is_evident_in(&self, verdict: &Verdict) -> bool {
+        let is_lost_unnoticed = |record: &RecordVerdict| {
+            let is_unconfirmed =
+                matches!(record.last_outcome, Some((Outcome::NoAnswerExpected, _)));
+            (record.acknowledged.is_some() || (is_unconfirmed && !record.appended.is_empty()))
+                && is_missing(record)
+        };
+        if verdict.lost_initial_count() > 0 || verdict.records.iter().any(is_lost_unnoticed) {
+            return true;
+        }
+
+        match self {
+            Harm::Duplicate(_) => verdict.records.iter().any(|record| record.duplicated),
+            Harm::Reorder(_) => verdict.records.iter().any(|record| record.reordered),
+            Harm::Skip(_) => !skipped_and_retained(verdict).is_empty(),
+            Harm::Loss(_) | Harm::LostMarker | Harm::Stall { .. } => false,
+        }
+    }
+
     /// Whether the rerun with outcome `other` is certainly free of this damage. [`Answer::data`] reports only the worst
     /// problem, so a rerun that loses records, for example, does not prove that duplicates are gone.
     pub(super) fn is_absent_from(&self, other: &Answer, verdict: &Verdict) -> bool {
@@ -115,7 +137,7 @@ impl Harm {
 }
 
 /// Whether an outage outlasts the run, or begins after it.
-pub(super) fn ends_in_outage(service: Availability) -> bool {
+fn ends_in_outage(service: Availability) -> bool {
     service.has_ongoing_outage() || service.has_outage_ahead()
 }
 
