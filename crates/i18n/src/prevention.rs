@@ -2,7 +2,9 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::Data;
-use highwater_summary::prevention::{ChangeCost, Harm, Prevention, Remedy, Slowdown, Traffic};
+use highwater_summary::prevention::{
+    ChangeCost, Harm, Prevention, Remedy, Slowdown, Traffic, main_costs,
+};
 use highwater_summary::setting_names::{ELR, RETRIES, UNCLEAN};
 use highwater_summary::trial::RecordChange;
 
@@ -37,11 +39,10 @@ pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     }
 }
 
-/// Formats a remedy's side effects in brackets, to follow [`describe_remedy_settings`]. Empty if none was found.
+/// Formats a remedy's main side effects in brackets, to follow [`describe_remedy_settings`]. Empty if none was found.
 pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
-    let costs = remedy
-        .costs
-        .iter()
+    let costs = main_costs(&remedy.costs)
+        .into_iter()
         .map(|each| describe_side_effect(text, each));
     let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a, b));
     costs.map_or_else(String::new, |note| {
@@ -137,7 +138,7 @@ pub fn format_remedy_lines(text: &Text, prevention: &Prevention) -> Vec<String> 
 /// A previously lost record that is now rejected or unacknowledged does not count as saved.
 pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
     let (mut saved, mut withheld, mut others) = (harm.records().to_vec(), Vec::new(), Vec::new());
-    for each in costs {
+    for each in main_costs(costs) {
         let failed = each.failed_records();
         if failed.is_empty() || !matches!(harm, Harm::Loss(_)) {
             others.push(describe_side_effect(text, each));

@@ -77,7 +77,7 @@ fn costs_cover_every_outage_of_the_run() {
             "second-stop-is-a-cost",
             "Loss prevented by: Unclean election off (writes stop 2 times for up to 13.7 s each, reads stop for 5.8 s) · \
              min.insync.replicas=2 (m2 is readable and then lost without an ack, \
-             m3–m5 are refused instead, writes stop for 27.2 s instead of 13.7 s)",
+             m3–m5 are refused instead)",
         ),
         (
             &format!("{two_isolations} / at 65s heal 1 / at 66.9s heal 2"),

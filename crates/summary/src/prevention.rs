@@ -5,6 +5,7 @@ mod cost;
 mod harm;
 mod json;
 mod placement;
+mod ranking;
 mod release;
 mod safeguards;
 mod slowdown;
@@ -19,6 +20,7 @@ pub use cost::ChangeCost;
 pub use harm::Harm;
 pub use json::PreventionJson;
 pub use placement::reassignment;
+pub use ranking::main_costs;
 pub use safeguards::{Safeguard, required_for_startup};
 pub use slowdown::{Slowdown, Traffic};
 
@@ -58,7 +60,7 @@ pub struct Remedy {
     pub is_trade: bool,
     /// The outcome of the rerun with the changed settings.
     pub answer: Answer,
-    /// The side effects of the change, compared with the original run.
+    /// The side effects of the change, compared with the original run. Readers see the [`main_costs`].
     pub costs: Vec<ChangeCost>,
 }
 
@@ -188,7 +190,7 @@ impl PreventionSearch {
             });
         }
         remedies.push(remedy);
-        remedies.sort_by_key(|remedy| (remedy.is_trade, cost::sort_key(&remedy.costs)));
+        remedies.sort_by_key(|remedy| (remedy.is_trade, ranking::sort_key(&remedy.costs)));
     }
 
     fn try_candidate(&mut self, candidate: &Candidate) -> Result<Remedy, TrialFailure> {

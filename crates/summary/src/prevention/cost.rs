@@ -1,7 +1,5 @@
 //! The side effects of a change of settings that prevents a [`Harm`].
 
-use std::cmp::Reverse;
-
 use highwater_core::clients::Client;
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::Script;
@@ -223,52 +221,4 @@ fn new_record_problems([before, after]: [&Verdict; 2]) -> impl Iterator<Item = C
 fn find_record(verdict: &Verdict, record: u64) -> Option<&RecordVerdict> {
     let index = verdict.records.binary_search_by_key(&record, |r| r.record);
     verdict.records.get(index.ok()?)
-}
-
-/// The kinds of side effect, from the mildest to the most serious.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
-    /// The run itself is no worse.
-    OutsideRun,
-    Delay,
-    FewerCopies,
-    /// Other sends fail, or another failure could lose committed records.
-    OtherFailures,
-    /// The harmed records are not saved, but only no longer acknowledged.
-    NotSaved,
-    Hidden,
-    EndlessOutage,
-    /// Records are duplicated, reordered or skipped.
-    Misdelivered,
-    Loss,
-}
-
-/// Returns a key that sorts remedies by their most serious side effect, then by the next, the mildest remedy first.
-pub(super) fn sort_key(costs: &[ChangeCost]) -> impl Ord + use<> {
-    let weight = |cost: &ChangeCost| match cost {
-        ChangeCost::Lost(data) => (Rank::Loss, data.lost_records().len() as u64),
-        ChangeCost::LostUnacknowledged(records) => (Rank::Loss, records.len() as u64),
-        ChangeCost::Duplicated(_) | ChangeCost::Reordered(_) | ChangeCost::Skipped(_) => {
-            (Rank::Misdelivered, 0)
-        }
-        ChangeCost::Slower(_, Slowdown::Endless | Slowdown::EndlessAfterRun) => {
-            (Rank::EndlessOutage, 0)
-        }
-        ChangeCost::UnreadableRecords | ChangeCost::NewRecordsHidden => (Rank::Hidden, 0),
-        ChangeCost::Refused(records)
-        | ChangeCost::FailureReported(records)
-        | ChangeCost::Unacknowledged(records) => (Rank::NotSaved, records.len() as u64),
-        ChangeCost::FailedSends(count) => (Rank::OtherFailures, *count),
-        ChangeCost::MayElectStaleReplica => (Rank::OtherFailures, 0),
-        ChangeCost::MayHaveCopies(copies) => (Rank::FewerCopies, u64::from(u32::MAX - copies)),
-        ChangeCost::FewerCopies(copies) => {
-            (Rank::FewerCopies, (copies.replicas - copies.fewest) as u64)
-        }
-        ChangeCost::Slower(_, how) => (Rank::Delay, how.length().0),
-        ChangeCost::MoreBrokers(count) => (Rank::OutsideRun, *count as u64),
-        ChangeCost::WeakerDurability | ChangeCost::AnotherClient(_) => (Rank::OutsideRun, 0),
-    };
-    let mut weights = Vec::from_iter(costs.iter().map(weight));
-    weights.sort_by_key(|weight| Reverse(*weight));
-    weights
 }

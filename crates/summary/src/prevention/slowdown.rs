@@ -27,7 +27,8 @@ pub enum Slowdown {
     Unfinished,
     /// The longest outage grows. `before` is zero if there was none.
     Outage { before: Millis, after: Millis },
-    /// The number of outages of a second or more grows to `count`. There is no `longest` if the last one outlasts the run.
+    /// There are `count` outages of a second or more, and either their number or several of them grow. There is no `longest`
+    /// if the last one outlasts the run.
     MoreOutages {
         count: usize,
         longest: Option<Millis>,
@@ -81,20 +82,23 @@ impl Slowdown {
     }
 }
 
-/// Finds the worst way in which writes are slower in the second run, and the worst for reads.
+/// Finds the ways in which writes and reads are slower in the second run.
 pub(super) fn slowdowns(runs: [AnalyzedRun<'_>; 2]) -> Vec<(Traffic, Slowdown)> {
     let timeout = runs[1].script.settings().delivery_timeout;
     let expiry = (runs[1].answer().failed > 0).then_some(timeout);
     let writes = runs.map(|run| Outages::new(&run.summary.outages.writes, run.answer().writes));
     let reads = runs.map(|run| Outages::new(&run.summary.outages.reads, run.answer().reads));
-    let (writes, reads) = (worst(&writes, expiry), worst(&reads, None));
-    match (writes, reads) {
-        (Some(a), Some(b)) if a.is_similar_to(b) => vec![(Traffic::Both, a)],
-        _ => [(Traffic::Writes, writes), (Traffic::Reads, reads)]
-            .into_iter()
-            .filter_map(|(traffic, how)| Some((traffic, how?)))
-            .collect(),
+
+    let mut all: Vec<_> = compare(&writes, expiry)
+        .map(|how| (Traffic::Writes, how))
+        .collect();
+    for how in compare(&reads, None) {
+        match all.iter_mut().find(|(_, other)| other.is_similar_to(how)) {
+            Some((traffic, _)) => *traffic = Traffic::Both,
+            None => all.push((Traffic::Reads, how)),
+        }
     }
+    all
 }
 
 /// The outages of either writes or reads in one run.
@@ -123,17 +127,12 @@ fn grows(before: Millis, after: Millis) -> bool {
     RelativeOutcome::compare_durations(before, after) == RelativeOutcome::Worse
 }
 
-/// Prefers a change of the outages, unless a record waits for longer than they last. `expiry` is the delivery timeout, if sends fail.
-fn worst(runs: &[Outages<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {
-    use Slowdown::*;
-    match (compare_outages(runs), compare_waits(runs, expiry)) {
-        (Some(outages), late @ Some(Late(wait) | UnbatchedExpiry(wait)))
-            if grows(outages.length(), wait) =>
-        {
-            late
-        }
-        (outages, wait) => outages.or(wait),
-    }
+/// Compares the outages, and the longest wait if the outages do not account for it. `expiry` is the delivery timeout, if sends fail.
+fn compare(runs: &[Outages<'_>; 2], expiry: Option<Millis>) -> impl Iterator<Item = Slowdown> {
+    let outages = compare_outages(runs);
+    let explained = outages.map_or(Millis(0), Slowdown::length);
+    let wait = compare_waits(runs, expiry).filter(|wait| grows(explained, wait.length()));
+    outages.into_iter().chain(wait)
 }
 
 fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
@@ -151,24 +150,33 @@ fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
             false => Slowdown::Unfinished,
         });
     }
-    let (count, have_ended) = (new.availability.count, new.ongoing.is_none());
+
+    let count = new.availability.count;
+    let have_ended = new.ongoing.is_none();
+    let several = Slowdown::MoreOutages {
+        count,
+        longest: have_ended.then_some(new.longest),
+        total: new.total,
+    };
     if count > old.availability.count.max(1) {
-        Some(Slowdown::MoreOutages {
-            count,
-            longest: have_ended.then_some(new.longest),
-            total: new.total,
-        })
-    } else if have_ended && old.ongoing.is_some() {
-        // An outage that ends is shorter than one that outlasts the run.
-        None
-    } else if have_ended && grows(old.longest, new.longest) {
-        Some(Slowdown::Outage {
-            before: old.longest,
-            after: new.longest,
-        })
-    } else {
-        grows(old.total, new.total).then_some(Slowdown::Total(new.total))
+        return Some(several);
     }
+    // An outage that ends is shorter than one that outlasts the run.
+    if have_ended && old.ongoing.is_some() {
+        return None;
+    }
+    if !have_ended || !grows(old.longest, new.longest) {
+        return grows(old.total, new.total).then_some(Slowdown::Total(new.total));
+    }
+
+    let others_grow_too = grows(old.total.plus(new.longest.since(old.longest)), new.total);
+    if others_grow_too && count > 1 {
+        return Some(several);
+    }
+    Some(Slowdown::Outage {
+        before: old.longest,
+        after: new.longest,
+    })
 }
 
 fn compare_waits([old, new]: &[Outages<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {

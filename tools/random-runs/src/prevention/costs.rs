@@ -81,75 +81,128 @@ impl Service {
     }
 }
 
-/// Checks that a service that is worse in any way has exactly one clause, and that this is true and the worst.
-fn find_unstated_delay([old, new]: &[Service; 2], stated: &[Slowdown]) -> Option<&'static str> {
+/// Whether the figures of `clause` are the measured ones.
+fn is_true(clause: Slowdown, [old, new]: &[Service; 2]) -> bool {
     use Slowdown::*;
-    let is_worse = |old: u64, new: u64| new.saturating_sub(old) > (new / 10).max(1_000);
     // A phrase for both writes and reads has the time of the writes, and that of the reads may differ a little.
     let is_about = |said: Millis, time: u64| said.0.abs_diff(time) <= said.0.max(time) / 10;
-    let (is_true, said) = match *stated {
-        [] => (true, 0),
-        [Endless] => (new.is_endless, u64::MAX),
-        [EndlessAfterRun] => (new.has_outage_ahead, u64::MAX),
-        [Unfinished] => (new.is_stopped_at_end, u64::MAX),
-        [Outage { before, after }] => (
-            is_about(before, old.longest()) && is_about(after, new.longest()),
-            after.0,
-        ),
-        [
-            MoreOutages {
-                count,
-                longest,
-                total,
-            },
-        ] => (
-            count == new.count() && longest.is_none_or(|time| is_about(time, new.longest())),
-            total.0,
-        ),
-        [Total(total)] => (new.total() > old.total(), total.0),
-        [Late(wait)] => (
-            is_about(wait, new.longest_wait) && !new.is_wait_unbatched,
-            wait.0,
-        ),
-        [Unbatched(wait) | UnbatchedExpiry(wait)] => (new.longest_wait > old.longest_wait, wait.0),
-        _ => return Some("only one clause"),
-    };
-    let covers = |time: u64| said >= time - time / 5;
+    match clause {
+        Endless => new.is_endless,
+        EndlessAfterRun => new.has_outage_ahead,
+        Unfinished => new.is_stopped_at_end,
+        Outage { before, after } => {
+            is_about(before, old.longest()) && is_about(after, new.longest())
+        }
+        MoreOutages {
+            count,
+            longest,
+            total,
+        } => {
+            count == new.count()
+                && longest.is_none_or(|time| is_about(time, new.longest()))
+                && is_about(total, new.total())
+        }
+        Total(total) => new.total() > old.total() && is_about(total, new.total()),
+        Late(wait) => is_about(wait, new.longest_wait) && !new.is_wait_unbatched,
+        Unbatched(wait) | UnbatchedExpiry(wait) => {
+            is_about(wait, new.longest_wait) && new.is_wait_unbatched
+        }
+    }
+}
+
+/// The most that a service's clauses lead a reader to expect, with times in milliseconds.
+#[derive(Default)]
+struct Expectation {
+    count: usize,
+    longest: u64,
+    total: u64,
+    wait: u64,
+}
+
+impl Expectation {
+    fn new(stated: &[Slowdown], old: &Service) -> Expectation {
+        use Slowdown::*;
+        let mut expected = Expectation::default();
+        for clause in stated {
+            match *clause {
+                Endless | EndlessAfterRun | Unfinished => {
+                    expected.count = usize::MAX;
+                    expected.longest = u64::MAX;
+                    expected.total = u64::MAX;
+                }
+                Outage { before, after } => {
+                    expected.longest = after.0;
+                    expected.total = old.total() + after.since(before).0;
+                }
+                MoreOutages {
+                    count,
+                    longest,
+                    total,
+                } => {
+                    expected.count = count;
+                    expected.longest = longest.unwrap_or_default().0;
+                    expected.total = total.0;
+                }
+                Total(total) => expected.total = total.0,
+                Late(wait) | Unbatched(wait) | UnbatchedExpiry(wait) => expected.wait = wait.0,
+            }
+        }
+        expected
+    }
+}
+
+/// Checks that every clause is true, and that each way in which the service is worse has a clause of its kind.
+fn find_unstated_delay(
+    measured @ [old, new]: &[Service; 2],
+    stated: &[Slowdown],
+) -> Option<&'static str> {
+    if !stated.iter().all(|clause| is_true(*clause, measured)) {
+        return Some("the measured delay");
+    }
+
+    let expected = Expectation::new(stated, old);
+    let is_worse = |old: u64, new: u64| new.saturating_sub(old) > (new / 10).max(1_000);
+    let covers = |said: u64, time: u64| said >= time - time / 5;
     // An outage that now ends has become shorter, however long it is.
     let now_ends = old.is_stopped_at_end && !new.is_stopped_at_end;
     let checks = [
-        ("the measured delay", true, is_true),
         (
             "the endless outage",
             new.is_endless && !old.is_endless,
-            stated == [Endless],
+            stated.contains(&Slowdown::Endless),
+        ),
+        (
+            "the outage after the run",
+            new.has_outage_ahead && !old.has_outage_ahead && !old.is_endless,
+            stated.contains(&Slowdown::EndlessAfterRun),
         ),
         (
             "the unfinished outage",
             new.is_stopped_at_end && !old.is_stopped_at_end,
-            said == u64::MAX,
+            expected.longest == u64::MAX,
         ),
         (
             "the number of outages",
             new.count() > old.count().max(1),
-            covers(new.total()),
+            expected.count >= new.count(),
         ),
         (
             "the total of the outages",
             !now_ends && is_worse(old.total(), new.total()),
-            covers(new.longest()),
+            covers(expected.total, new.total()),
         ),
         (
             "the longest outage",
             !now_ends && !new.is_stopped_at_end && is_worse(old.longest(), new.longest()),
-            covers(new.longest()),
+            covers(expected.longest, new.longest()),
         ),
         (
             "the longest wait",
             new.longest_wait < u64::MAX && is_worse(old.longest_wait, new.longest_wait),
-            covers(new.longest_wait) || (new.is_wait_unbatched && said > 0),
+            covers(expected.wait.max(expected.total), new.longest_wait),
         ),
     ];
+
     let unstated = checks
         .into_iter()
         .find(|(_, is_worse, is_stated)| *is_worse && !is_stated);
