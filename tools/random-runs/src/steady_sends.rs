@@ -7,6 +7,8 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Scenario, When};
 use highwater_core::sim::{self, Run};
+use highwater_summary::ServiceOutage;
+use highwater_summary::answer::Period;
 
 use crate::{MOST_EVENTS, SummarizedRun};
 
@@ -33,8 +35,8 @@ impl ObservedSend {
 ///
 /// # Errors
 ///
-/// Fails if an outage of writes lies between them, or an outage of reads although the consumer received both at once. A
-/// outage of writes is accepted if it does hold up a send, as when an earlier step takes effect between the two.
+/// Fails if an outage of writes lies between them, or an outage of reads although the consumer received both at once. An
+/// outage of writes is accepted only if it holds up sends throughout, as when an earlier step takes effect between the two.
 pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
     let (mut received_at, mut seen) = (BTreeMap::new(), 0);
     let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
@@ -60,40 +62,64 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
             continue;
         }
         let read_at = [0, 1].map(|index| received_at.get(&records[index].record).copied());
-        let acked_at = pair.map(|send| send.acked_at);
-        for (name, outages, done, is_probed) in [
-            ("writes", &summary.outages.writes, acked_at, true),
-            ("reads", &summary.outages.reads, read_at, false),
-        ] {
-            let mut periods = outages.iter().map(|outage| outage.period);
-            if first.is_prompt(done[0])
-                && second.is_prompt(done[1])
-                && let Some(outage) = periods.find(|outage| {
-                    let from = outage.start.max(first.at);
-                    let to = outage.end.map_or(second.at, |end| end.min(second.at));
-                    let middle = Millis(from.0.midpoint(to.0));
-                    outage.start < second.at
-                        && (outage.end.is_none() || outage.end > done[0])
-                        && (!is_probed || is_acked_at_once(scenario, second, middle))
+        let between = |outages: &[ServiceOutage], served_at: Option<Millis>| -> Vec<Period> {
+            let periods = outages.iter().map(|outage| outage.period);
+            periods
+                .filter(|period| {
+                    period.start < second.at && (period.end.is_none() || period.end > served_at)
                 })
-            {
+                .collect()
+        };
+
+        for outage in between(&summary.outages.writes, first.acked_at) {
+            if !holds_up_sends(scenario, pair, outage) {
                 return Err(format!(
-                    "{name} stop between two sends that were served at once: {outage:?}"
+                    "writes stop between two sends that were served at once: {outage:?}"
                 ));
             }
+        }
+        if first.is_prompt(read_at[0])
+            && second.is_prompt(read_at[1])
+            && let Some(outage) = between(&summary.outages.reads, read_at[0]).first()
+        {
+            return Err(format!(
+                "reads stop between two sends that were served at once: {outage:?}"
+            ));
         }
         checked += 1;
     }
     Ok(checked)
 }
 
-/// Whether `send` is still acknowledged at once if its step runs at the earlier time `at`.
-fn is_acked_at_once(scenario: &Scenario, send: &ObservedSend, at: Millis) -> bool {
-    let mut probe = scenario.clone();
-    probe.steps.truncate(send.step as usize + 1);
-    probe.steps[send.step as usize].when = When::At(at);
-    let sends = observe_sends(&sim::run(&probe));
-    (sends.iter()).any(|moved| moved.step == send.step && moved.is_prompt(moved.acked_at))
+/// Whether `outage` is real: it lies wholly between the two acks, and the second send, moved to its start or its middle, gets
+/// no ack until it ends.
+fn holds_up_sends(
+    scenario: &Scenario,
+    [first, second]: [&ObservedSend; 2],
+    outage: Period,
+) -> bool {
+    let Period {
+        start,
+        end: Some(end),
+    } = outage
+    else {
+        return false;
+    };
+    if Some(start) < first.acked_at || Some(end) > second.acked_at {
+        return false;
+    }
+
+    let times = [start.plus(Millis(1)), Millis(start.0.midpoint(end.0))];
+    times.into_iter().all(|at| {
+        let mut probe = scenario.clone();
+        probe.steps.truncate(second.step as usize + 1);
+        probe.steps[second.step as usize].when = When::At(at);
+
+        let sends = observe_sends(&sim::run(&probe));
+        sends.last().is_some_and(|moved| {
+            moved.step == second.step && moved.acked_at.is_none_or(|acked| acked >= end)
+        })
+    })
 }
 
 /// The run's sends, indexed by their ids.

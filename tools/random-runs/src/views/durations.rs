@@ -31,7 +31,7 @@ pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
     let steps = steps_of(&views, None);
     let whole_charts = chart_labels(&views, None);
     let mut checked = check_hw_waits(&views, &lags.waits)?
-        + check_story_lags(&views.story(), &lags.waits)?
+        + check_story_lags(&views.story(), &views.run, &lags.waits)?
         + check_story_acks(&views.story(), &views.run)?
         + check_steps(&steps, &views.run, &lags.periods)?
         + check_charts(&whole_charts, &steps, &lags)?
@@ -105,7 +105,7 @@ fn check_hw_waits(views: &ViewInputs, waits: &[Lag]) -> Result<u64, String> {
 }
 
 /// Checks that each label gives the follower's longest wait for a HW of that scene.
-fn check_story_lags(story: &Story, waits: &[Lag]) -> Result<u64, String> {
+fn check_story_lags(story: &Story, run: &Run, waits: &[Lag]) -> Result<u64, String> {
     let (mut checked, mut previous_end) = (0, Millis(0));
     let length = |wait: &Lag| wait.end.map_or(u64::MAX, |end| end.since(wait.start).0);
     for row in &story.rows {
@@ -118,11 +118,16 @@ fn check_story_lags(story: &Story, waits: &[Lag]) -> Result<u64, String> {
             let inside = own
                 .clone()
                 .filter(|wait| (row.start.at..row.end.at).contains(&wait.start));
-            // An amber bar shows the wait that led to a loss instead.
-            let longest = inside
-                .map(length)
-                .max()
-                .filter(|_| !bar.contributes_to_loss);
+            // An amber bar shows the wait that led to a loss instead, so the follower must truncate afterwards.
+            let longest = if !bar.contributes_to_loss {
+                inside.map(length).max()
+            } else if truncates_after(run, broker, *times.start()) {
+                None
+            } else {
+                return Err(format!(
+                    "a late HW is blamed for a loss, but broker {broker} truncates nothing"
+                ));
+            };
             check_lag_label(
                 &plain(&bar.text),
                 own.filter(|wait| Some(length(wait)) >= longest),
@@ -132,6 +137,13 @@ fn check_story_lags(story: &Story, waits: &[Lag]) -> Result<u64, String> {
         previous_end = row.end.at;
     }
     Ok(checked)
+}
+
+fn truncates_after(run: &Run, follower: BrokerId, since: Millis) -> bool {
+    run.events.iter().any(|event| {
+        event.at >= since
+            && matches!(event.kind, EventKind::Truncated { broker, .. } if broker == follower)
+    })
 }
 
 /// The time and the latency of each ack that the producer received.
