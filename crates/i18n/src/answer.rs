@@ -93,6 +93,10 @@ pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
         (true, None) => {
             (words.value, words.note) = (say!(text, TableUnavailable), why.unwrap_or_default())
         }
+        // Beside rows that are "unavailable", the point is that writes resume.
+        _ if let Some(time) = idle_outage_length(answer.writes) => {
+            words.value = say!(text, TableResumed, time = duration(time));
+        }
         _ if why.is_some() => {
             words.note = join_notes(
                 text,
@@ -112,6 +116,15 @@ pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
         words.value = say!(text, AnswerLine, name = words.name, value = words.value);
     }
     words
+}
+
+/// The length of the longest outage, if nothing was sent during it and nothing worse happened to writes.
+fn idle_outage_length(writes: Availability) -> Option<Millis> {
+    let has_worse = writes.wait_longer_than_outage().is_some() || writes.has_outage_ahead();
+    if has_worse || writes.hypothetical != Some(HypotheticalSend::Waits) {
+        return None;
+    }
+    writes.longest_outage?.duration()
 }
 
 /// Formats a line such as "Writes: stopped for 10.1 s" for the grid that compares combinations of settings. The Writes line

@@ -664,6 +664,13 @@ fn a_record_that_the_consumer_never_received_is_hidden() {
 }
 
 #[test]
+fn a_table_says_that_writes_resumed() {
+    let answer = Answer::of(&run("at 1s kill 1 / at 20s produce", ""));
+    let cell = highwater_i18n::answer::format_table_cell(&Text::english(), &answer, Part::Writes);
+    assert_eq!(cell.value, "resumed after 9.1 s");
+}
+
+#[test]
 fn no_fetch_timeout_is_blamed_for_a_follower_that_stays_paused() {
     assert_answer(
         "set replicas=3,1,2 brokers=1,2,3,4 / at 45ms pause-fetch 2 / then reassign 3,1,4",
