@@ -81,17 +81,8 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
             excluded,
             is_unclean_ignored,
         } => {
-            let cause = describe_missing_candidate(text, awaited, out_of_sync, *excluded);
-            if out_of_sync.is_empty() || *is_unclean_ignored {
-                cause
-            } else {
-                say!(
-                    text,
-                    CauseWithLimit,
-                    cause,
-                    limit = "unclean.leader.election.enable=false"
-                )
-            }
+            let is_unclean_off = !out_of_sync.is_empty() && !is_unclean_ignored;
+            describe_missing_candidate(text, awaited, out_of_sync, *excluded, is_unclean_off)
         }
         WaitReason::ControllerElection => say!(text, CauseControllerElection),
         WaitReason::Connecting(broker) => say!(text, CauseConnecting, broker),
@@ -201,19 +192,15 @@ fn describe_missing_candidate(
     awaited: &BrokerSet,
     out_of_sync: &BrokerSet,
     excluded: Option<Exclusion>,
+    is_unclean_off: bool,
 ) -> String {
     let brokers = broker_list(awaited);
-    if let Some(Exclusion { broker, reason }) = excluded {
-        let why = exclusion_clause(text, reason);
-        if brokers.is_empty() {
-            say!(text, CauseAllExcluded, broker, why)
-        } else {
-            say!(text, CauseExcluded, brokers, broker, why)
-        }
-    } else if brokers.is_empty() {
+    let mut cause = if brokers.is_empty() {
         say!(text, CauseNoCandidate)
     } else if out_of_sync.is_empty() {
         say!(text, CauseAwaited, brokers)
+    } else if excluded.is_some() {
+        say!(text, CauseControllerWaited, brokers)
     } else {
         say!(
             text,
@@ -221,7 +208,17 @@ fn describe_missing_candidate(
             brokers,
             others = broker_list(out_of_sync)
         )
+    };
+
+    if is_unclean_off {
+        let limit = "unclean.leader.election.enable=false";
+        cause = say!(text, CauseWithLimit, cause, limit);
     }
+    if let Some(Exclusion { broker, reason }) = excluded {
+        let why = exclusion_clause(text, reason);
+        cause = say!(text, CauseExcluded, cause, broker, why);
+    }
+    cause
 }
 
 /// Says why a broker that the sentence has already named could not win a clean election.
