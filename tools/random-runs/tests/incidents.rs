@@ -6,6 +6,7 @@ use highwater_summary::{Answer, WaitReason};
 use random_runs::claims::{
     check_hypothetical_waits, check_recovery_claims, check_settings_named_as_cause,
 };
+use random_runs::findings::check_findings;
 use random_runs::prevention::check_prevention_advice;
 use random_runs::{Tally, run_seed};
 
@@ -159,6 +160,24 @@ fn writes_stay_stopped_while_a_follower_is_slower_than_the_producer_waits() {
         );
         let checked = check_recovery_claims(&scenario);
         assert!(checked.is_ok(), "{settings}{repair}: {checked:?}");
+    }
+}
+
+#[test]
+fn the_events_support_the_findings_of_rare_incidents() {
+    for text in [
+        // The old leader appends the record after the new one has acknowledged it.
+        "set client=java / at 1s freeze 1 / at 2s produce / at 41s thaw 1",
+        // The followers have the first append, but not the acknowledged one.
+        "set acks=1 / at 0 produce id=p lose=response / at 600ms produce retry-of=p",
+        "set elr=off unclean=true / then stop 2 / then produce / then stop 3 / then kill 1 / after 0 start 2,3",
+        "then stop 3 / then stop 2 / then config min.insync.replicas=3 / then kill 1 / then await-fenced 1 / then start 2",
+    ] {
+        let checked = check_findings(&script(text));
+        assert!(
+            checked.as_ref().is_ok_and(|n| *n > 0),
+            "{text}: {checked:?}"
+        );
     }
 }
 

@@ -396,3 +396,16 @@ fn a_script_that_pauses_its_traffic_gets_a_warning() {
     let json = highwater("run", &["-", "--json"], script);
     assert!(String::from_utf8_lossy(&json.stderr).contains(warning));
 }
+
+#[test]
+fn a_story_says_that_a_new_leader_lacks_only_earlier_appends() {
+    let story = |file| success(highwater("run", &[file, "--story", "--set", "acks=0"], ""));
+
+    let sent_later = story("scenarios/crash-or-shutdown.hw");
+    assert!(
+        sent_later.contains("m13 lost") && !sent_later.contains("without m13"),
+        "{sent_later}"
+    );
+    let unreplicated = story("scenarios/acks-with-retries.hw");
+    assert!(unreplicated.contains("leader without m2"), "{unreplicated}");
+}
