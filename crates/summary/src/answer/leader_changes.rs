@@ -1,6 +1,6 @@
 //! Distinguishes planned leader changes from those that a failure forced.
 
-use highwater_core::kafka::event::{Election, Event, EventKind};
+use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::RecordVerdict;
@@ -38,20 +38,29 @@ fn leader_expired_at_outage_start(facts: Facts<'_>, outage: &Outage) -> Option<B
         .then_some(leader)
 }
 
-/// Whether an outage counts as a planned leader change: a brief one, with no expired leader session or unclean election.
+/// Whether an outage counts as a planned leader change: a brief one, in which a clean election replaced a leader whose session
+/// had not expired.
 pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
-    let is_unclean = |event: &Event| {
-        matches!(
-            event.kind,
-            EventKind::PartitionChanged {
-                election: Election::Unclean,
-                ..
+    let mut has_election = false;
+    for event in events_at_outage_start(facts, outage) {
+        if let EventKind::PartitionChanged {
+            before,
+            reason,
+            election,
+            ..
+        } = &event.kind
+            && *election != Election::None
+        {
+            let is_clean = matches!(election, Election::FromIsr | Election::FromElr);
+            let is_forced =
+                before.leader.is_none() || matches!(reason, ChangeReason::SessionExpired(_));
+            if is_forced || !is_clean {
+                return false;
             }
-        )
-    };
-    is_brief_leader_change(outage)
-        && leader_expired_at_outage_start(facts, outage).is_none()
-        && !events_at_outage_start(facts, outage).iter().any(is_unclean)
+            has_election = true;
+        }
+    }
+    has_election && is_brief_leader_change(outage)
 }
 
 /// Reports the first leader that was replaced on session expiry while still serving clients, so the outage was brief. A second
