@@ -170,6 +170,8 @@ fn the_events_support_the_findings_of_rare_incidents() {
         "set client=java / at 1s freeze 1 / at 2s produce / at 41s thaw 1",
         // A fenced leader hands nothing over.
         "at 0 fence 1 / at 1s produce",
+        // An old client reports its timeout as NETWORK_EXCEPTION.
+        "set version=0.10 retries=1 request.timeout.ms=2000 / at 279ms kill 2 / after 0 produce",
         // The followers have the first append, but not the acknowledged one.
         "set acks=1 / at 0 produce id=p lose=response / at 600ms produce retry-of=p",
         "set elr=off unclean=true / then stop 2 / then produce / then stop 3 / then kill 1 / after 0 start 2,3",

@@ -172,12 +172,15 @@ fn describe_failure(facts: Facts<'_>, group: &FailureGroup<'_>) -> Option<Vec<Fi
                 after,
                 setting,
             });
-            findings.extend(
-                group
-                    .first
-                    .refused
-                    .map(|(error, _)| Finding::OnlyRetried(error)),
-            );
+
+            if let Some((error, refusal)) = group.first.refused
+                && matches!(
+                    facts.event(refusal.event).kind,
+                    EventKind::ProduceAnswered { retry: true, .. }
+                )
+            {
+                findings.push(Finding::OnlyRetried(error));
+            }
         }
         _ => return None,
     }

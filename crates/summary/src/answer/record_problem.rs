@@ -1,10 +1,11 @@
 //! Finds the problems with records, such as losses and duplicates, for both `Answer::data` and `Answer::full`.
 
+use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::settings::OffsetReset;
 use highwater_core::sim::RecordVerdict;
-use highwater_core::sim::impact::Blocker;
+use highwater_core::sim::impact::{Blocker, Write};
 
 use super::{Data, loss};
 
@@ -99,10 +100,10 @@ fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
         uses_idempotence(facts),
     );
     let timeout = facts.settings().request_timeout;
-    let wait = (facts.impact.record(records[0])).and_then(|write| write.ack.as_ref());
-    let outlasted_timeout = wait.is_some_and(|wait| {
-        wait.length() >= timeout && matches!(wait.held_by(), Some(Blocker::Followers(_)))
-    });
+    let outlasted_timeout = facts
+        .impact
+        .record(records[0])
+        .is_some_and(|write| timed_out_waiting_for_followers(facts, write));
 
     let is_scripted = facts
         .records(&|r| r.duplicated && was_retried_by_producer(facts, r))
@@ -119,6 +120,22 @@ fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
         Data::Duplicated(records, copies),
         [cause],
     ))
+}
+
+/// Whether a send mainly waited for followers, and was retried because `request.timeout.ms` ran out.
+fn timed_out_waiting_for_followers(facts: Facts<'_>, write: &Write) -> bool {
+    let blocker = write.ack.as_ref().and_then(|wait| wait.held_by());
+    // A produce step can have a timeout of its own.
+    let uses_setting =
+        facts.calls()[write.send.0 as usize].timeout == facts.settings().request_timeout;
+    if !uses_setting || !matches!(blocker, Some(Blocker::Followers(_))) {
+        return false;
+    }
+
+    facts.run.events.iter().any(|event| {
+        event.cause.rule == Rule::ProducerRequestTimeout
+            && matches!(event.kind, EventKind::ProduceAnswered { send, retry: true, .. } if send == write.send)
+    })
 }
 
 /// Whether one send of the record was appended twice. A `retry-of` step is a send of its own.

@@ -1,7 +1,6 @@
 //! Queries about the acks, appends and failures of sends.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
-use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{EventKind, Incident, Outcome, Stop};
 use highwater_core::kafka::ids::{BrokerSet, SendId};
 use highwater_core::kafka::settings::Acks;
@@ -100,14 +99,12 @@ impl History<'_> {
         })
     }
 
+    /// Whether the producer or a leader gave up on a request. The error that the producer reports depends on the release.
     pub fn has_request_timeout(&self) -> bool {
-        self.has(|kind| {
+        self.run.events.iter().any(|event| {
             matches!(
-                kind,
-                EventKind::ProduceAnswered {
-                    outcome: Outcome::NoAnswer | Outcome::Refused(KafkaError::RequestTimedOut),
-                    ..
-                }
+                event.cause.rule,
+                Rule::ProducerRequestTimeout | Rule::DelayedProduceExpired
             )
         })
     }
