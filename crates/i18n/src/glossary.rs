@@ -39,4 +39,13 @@ glossary! {
     "min-isr" => GlossaryMinIsr,
     "unclean-election" => GlossaryUncleanElection,
     "idempotence" => GlossaryIdempotence,
+    "purgatory" => GlossaryPurgatory,
+    "isr-metrics" => GlossaryIsrMetrics,
+    "fetch-size" => GlossaryFetchSize,
+    "read-committed" => GlossaryReadCommitted,
+    "kraft" => GlossaryKraft,
+    "lag-limit" => GlossaryLagLimit,
+    "leader-and-isr" => GlossaryLeaderAndIsr,
+    "split-brain" => GlossarySplitBrain,
+    "follower-reads" => GlossaryFollowerReads,
 }

@@ -118,3 +118,17 @@ fn the_table_of_clients_names_the_releases_that_the_model_uses() {
         assert!(table.contains(client.name()), "{}", client.name());
     }
 }
+
+#[test]
+fn the_course_uses_each_glossary_entry() {
+    const TOO_COMMON_TO_MARK: [&str; 4] = ["broker", "leader", "partition", "replica"];
+    let html: String = lessons(&PAGES)
+        .flat_map(|lesson| &lesson.steps)
+        .map(prose)
+        .collect();
+
+    for id in highwater_i18n::glossary::IDS {
+        let is_marked = html.contains(&format!("data-term=\"{id}\""));
+        assert!(is_marked || TOO_COMMON_TO_MARK.contains(id), "{id}");
+    }
+}
