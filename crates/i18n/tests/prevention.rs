@@ -285,6 +285,20 @@ fn each_harm_gets_its_standard_cure() {
 }
 
 #[test]
+fn a_remedy_may_leave_an_outage_that_ends_at_the_next_metadata_refresh() {
+    let found = search("set rf=1 brokers=1,2,3 / at 1s isolate 1 / at 15s produce").unwrap();
+    let line = prevention::format_remedy_lines(&Text::english(), &found).concat();
+    assert!(
+        line.starts_with("Outage prevented by: replication factor 3"),
+        "{line}"
+    );
+    assert!(
+        line.contains("reads are still stopped when the run ends"),
+        "{line}"
+    );
+}
+
+#[test]
 fn a_lost_marker_is_a_loss() {
     let script = "set defaults=kafka rf=2 unclean=true isolation.level=read_committed / then begin-transaction / \
                   then produce transactional / then stop 2 / then commit-transaction / then stop 1 / then start 2";

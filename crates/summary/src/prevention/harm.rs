@@ -119,8 +119,8 @@ impl Harm {
                 },
                 _,
             ) => {
-                !((writes && ends_in_outage(other.writes))
-                    || (reads && ends_in_outage(other.reads))
+                !((writes && may_stay_stopped(other.writes, verdict))
+                    || (reads && may_stay_stopped(other.reads, verdict))
                     || (hidden && has_unreadable_records(other)))
             }
             (_, Data::Lost { .. })
@@ -136,9 +136,10 @@ impl Harm {
     }
 }
 
-/// Whether an outage outlasts the run, or begins after it.
-fn ends_in_outage(service: Availability) -> bool {
-    service.has_ongoing_outage() || service.has_outage_ahead()
+/// Whether the client may be left without service. One that has only yet to find an available partition's leader is not.
+fn may_stay_stopped(service: Availability, verdict: &Verdict) -> bool {
+    let will_resume = service.ends_by_itself && verdict.unavailable.is_none();
+    (service.has_ongoing_outage() && !will_resume) || service.has_outage_ahead()
 }
 
 /// Whether `before` loses a record that the producer had reason to count as written, and `after` loses only records that were

@@ -139,10 +139,11 @@ fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
     if new.availability.has_outage_ahead() && !old.availability.needs_repair() {
         return Some(Slowdown::EndlessAfterRun);
     }
-    // Of two outages without an end, the one that starts earlier is worse.
+    // Of two outages without an end, the one that starts earlier is worse. One that is no longer endless is stated too,
+    // because the rerun still ends in it.
     if let Some(last) = new.ongoing
         && old.ongoing.is_none_or(|old| {
-            (last.endless && !old.endless) || grows(last.period.start, old.period.start)
+            last.endless != old.endless || grows(last.period.start, old.period.start)
         })
     {
         return Some(match last.endless {
