@@ -58,8 +58,21 @@ pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
                 cell.line == Some(Line::Leader),
             );
             let (is_down, leads) = state.is_down_and_is_leader(id);
-            let expected = (is_down, leads && state.elected == Some(id));
-            check_shown_role("Story", id, row.end.at, shown, expected)?;
+            check_shown_role("Story", id, row.end.at, shown, (is_down, leads))?;
+
+            // A deposed leader has a leader's line, so only its label tells it from the elected one.
+            let is_deposed = leads && state.elected != Some(id);
+            let wrong_label = if is_deposed {
+                "leader"
+            } else {
+                "thinks it still leads"
+            };
+            if cell.role.starts_with(wrong_label) {
+                return Err(format!(
+                    "Story calls broker {id} \"{}\" at {}",
+                    cell.role, row.end.at
+                ));
+            }
         }
     }
     for row in Steps::new(&[views.source()], &options, &text).rows() {
