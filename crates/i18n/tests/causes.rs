@@ -145,3 +145,12 @@ fn a_dead_follower_delays_only_the_consumer_with_acks_1() {
          (broker.session.timeout.ms = 9 s from the last heartbeat, checked every 1.1 s).",
     );
 }
+
+#[test]
+fn a_new_disk_is_not_blamed_for_the_time_before_its_broker_returned() {
+    assert_cause(
+        "set unclean=true / then produce / then stop 3 / then stop 2 / then wipe 1 / then await-fenced 1 / then start 1 / then start 2",
+        "ELR let broker 2 take over with every committed record. Every replica was down, and the controller waited for \
+         any of them to return.",
+    );
+}

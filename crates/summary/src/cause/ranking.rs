@@ -220,7 +220,7 @@ fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> V
         let absorbed = irreplaceable.or_else(|| {
             deciding.pop_if(|previous| {
                 followers::have_some_caught_up(facts, previous, interval)
-                    || have_candidates_changed(previous, interval)
+                    || have_candidates_changed(facts, previous, interval)
             })
         });
         deciding.push(Interval {
@@ -231,10 +231,13 @@ fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> V
     deciding
 }
 
-fn have_candidates_changed(previous: &Interval, next: &Interval) -> bool {
+/// Whether `next` continues a wait for a candidate. A wait for a timer, or one that a new disk caused, keeps its own share.
+fn have_candidates_changed(facts: Facts<'_>, previous: &Interval, next: &Interval) -> bool {
     previous.end == Some(next.start)
         && matches!(
             (&previous.by, &next.by),
             (Blocker::NoEligibleLeader(_), Blocker::NoEligibleLeader(_))
         )
+        && explain(facts, next)
+            .is_some_and(|found| matches!(found.cause, WaitReason::NoCandidate { .. }))
 }
