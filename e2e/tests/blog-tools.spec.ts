@@ -131,7 +131,7 @@ test("a figure, a table and a lesson show their own runs behind `serve`, which d
       await ready(widget(page, nth));
       return widget(page, nth);
     };
-    const expectTable = (inside: Pick<Locator, "getByRole">) => expect(inside.getByRole("row", { name: /^Mine .* min.insync.replicas=1/ })).toContainText("2 committed records lost");
+    const expectTable = (inside: Pick<Locator, "getByRole">) => expect(inside.getByRole("row", { name: /^Mine .* min.insync.replicas=1/ })).toContainText("2 records lost");
     await expect(verdict(await reach(0))).toContainText("lost: m1");
     await expectTable(await reach(1));
     await expect((await reach(2)).locator("#heading-3")).toHaveText(heading);
