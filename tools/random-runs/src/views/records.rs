@@ -38,8 +38,8 @@ fn entry_at(broker: &Broker, offset: Offset) -> Option<Batch> {
 }
 
 /// Checks each record of Story and of the cluster view at the end of each scene. It is "not committed" only if no leader's HW
-/// has passed it, "committed" only if some HW has, and "differs" exactly if the leader has another record there. Only a
-/// release whose logs have epochs shows them. Returns the number of marks checked.
+/// has passed it, "committed" only if some HW has, and "differs" if the leader has another record there or lacks this
+/// committed one. Only a release whose logs have epochs shows them. Returns the number of marks checked.
 ///
 /// # Errors
 ///
@@ -165,9 +165,14 @@ impl Oracle<'_> {
             .passed
             .iter()
             .filter(|pass| self.is_same(pass.entry, entry));
+        let shorter_leader = leader.filter(|leader| leader.leo() <= offset);
+        let is_lost =
+            offset < broker.hw() && shorter_leader.is_some_and(|it| it.leader().is_some());
         let is_right = match mark {
-            _ if differs => mark == RecordMark::Diverged,
-            RecordMark::Diverged => false,
+            _ if differs || is_lost => mark == RecordMark::Diverged,
+            RecordMark::Diverged => {
+                shorter_leader.is_some() && passes.any(|pass| pass.events <= self.events[1])
+            }
             RecordMark::Uncommitted => {
                 !passes.any(|pass| pass.by_leader && pass.events <= self.events[0])
             }
