@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::Data;
 use highwater_summary::prevention::{
-    ChangeCost, Harm, Prevention, Remedy, Slowdown, Traffic, main_costs,
+    ChangeCost, Harm, Prevention, RemainingDelay, Remedy, Slowdown, Traffic, main_costs,
 };
 use highwater_summary::setting_names::{ELR, RETRIES, UNCLEAN};
 use highwater_summary::trial::RecordChange;
@@ -39,15 +39,38 @@ pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     }
 }
 
-/// Formats a remedy's main side effects in brackets, to follow [`describe_remedy_settings`]. Empty if none was found.
+/// Formats a remedy's remaining delays and main side effects in brackets, to follow [`describe_remedy_settings`].
+/// Empty if none was found.
 pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
+    let remaining = remedy
+        .remaining
+        .iter()
+        .map(|delay| describe_remaining_delay(text, *delay));
     let costs = main_costs(&remedy.costs)
         .into_iter()
         .map(|each| describe_side_effect(text, each));
-    let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a, b));
-    costs.map_or_else(String::new, |note| {
+
+    let notes = remaining
+        .chain(costs)
+        .reduce(|a, b| say!(text, AnswerNotes, a, b));
+    notes.map_or_else(String::new, |note| {
         say!(text, AnswerWithNote, value = "", note)
     })
+}
+
+fn describe_remaining_delay(text: &Text, delay: RemainingDelay) -> String {
+    match delay {
+        RemainingDelay::Outage(traffic, Some(time)) => say!(
+            text,
+            RemainingOutage,
+            traffic = traffic_name(traffic),
+            time = duration(time)
+        ),
+        RemainingDelay::Outage(traffic, None) => {
+            describe_slowdown(text, traffic, Slowdown::Unfinished)
+        }
+        RemainingDelay::Hidden(time) => say!(text, RemainingHidden, time = duration(time)),
+    }
 }
 
 /// A heading, such as "Loss prevented by", with its remedies.

@@ -122,7 +122,7 @@ fn remedies_start_from_the_values_of_config_steps() {
     assert_lines(&[
         (
             "min-isr-set-by-a-step",
-            "Outage prevented by: replication factor 2 (1 more broker is needed) / \
+            "Lasting outage prevented by: replication factor 2 (1 more broker is needed) / \
              To keep writing at a risk: min.insync.replicas=1, also in the script's config steps (a record may then have one copy) · \
              acks=1 (a record may then have one copy)",
         ),
@@ -220,14 +220,14 @@ fn an_outage_gets_more_replicas_first_and_weaker_settings_as_trades() {
         (
             "third-replica-not-offered",
             &format!(
-                "Outage prevented by: replication factor 3 / \
+                "Lasting outage prevented by: replication factor 3 / \
                  {TRADES} (records stay hidden, a record may then have one copy)"
             ),
         ),
         (
             "acks-1-hides-records",
             &format!(
-                "Outage prevented by: replication factor 4 (1 more broker is needed) / \
+                "Lasting outage prevented by: replication factor 4 (1 more broker is needed) / \
                  {TRADES} (new records stay hidden, a record may then have one copy)"
             ),
         ),
@@ -235,7 +235,7 @@ fn an_outage_gets_more_replicas_first_and_weaker_settings_as_trades() {
         (
             "set version=3.6 broker.rack=1:a,2:b,3:b / then produce / then stop zone:b",
             &format!(
-                "Outage prevented by: replication factor 4 + racks 1:a,2:b,3:b,4:a (1 more broker is needed) / \
+                "Lasting outage prevented by: replication factor 4 + racks 1:a,2:b,3:b,4:a (1 more broker is needed) / \
                  {TRADES} (a record may then have one copy)"
             ),
         ),
@@ -247,7 +247,7 @@ fn a_trade_is_offered_only_if_it_loses_nothing_in_this_run() {
     let script = |send| {
         format!("set elr=off min.isr=1 / then stop 2,3 / then {send} / then kill 1 / then start 2")
     };
-    let safeguard = "Outage prevented by: replication factor 4 (1 more broker is needed)";
+    let safeguard = "Lasting outage prevented by: replication factor 4 (1 more broker is needed)";
     assert_lines(&[
         (&script("produce"), safeguard),
         (
@@ -289,7 +289,7 @@ fn a_remedy_may_leave_an_outage_that_ends_at_the_next_metadata_refresh() {
     let found = search("set rf=1 brokers=1,2,3 / at 1s isolate 1 / at 15s produce").unwrap();
     let line = prevention::format_remedy_lines(&Text::english(), &found).concat();
     assert!(
-        line.starts_with("Outage prevented by: replication factor 3"),
+        line.starts_with("Lasting outage prevented by: replication factor 3"),
         "{line}"
     );
     assert!(

@@ -7,6 +7,7 @@ mod json;
 mod placement;
 mod ranking;
 mod release;
+mod remaining;
 mod safeguards;
 mod slowdown;
 
@@ -21,6 +22,7 @@ pub use harm::Harm;
 pub use json::PreventionJson;
 pub use placement::reassignment;
 pub use ranking::main_costs;
+pub use remaining::RemainingDelay;
 pub use safeguards::{Safeguard, required_for_startup};
 pub use slowdown::{Slowdown, Traffic};
 
@@ -62,6 +64,8 @@ pub struct Remedy {
     pub answer: Answer,
     /// The side effects of the change, compared with the original run. Readers see the [`main_costs`].
     pub costs: Vec<ChangeCost>,
+    /// What is left of a [`Harm::Stall`], such as the outage of a failover.
+    pub remaining: Vec<RemainingDelay>,
 }
 
 impl Remedy {
@@ -205,8 +209,10 @@ impl PreventionSearch {
 
         let analysis = self.rerun_without_harm(&script, candidate, !candidate.must_end_harm)?;
         let runs = [self.original(), AnalyzedRun::new(&script, &analysis)];
+        let costs = self.found.harm.prevention_costs(runs);
         let remedy = Remedy {
-            costs: self.found.harm.prevention_costs(runs),
+            remaining: remaining::find(&self.found.harm, &analysis.summary.answer, &costs),
+            costs,
             edits_config_steps: candidate.edits_config_steps,
             is_trade: candidate.is_trade,
             answer: analysis.summary.answer,

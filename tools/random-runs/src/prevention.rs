@@ -93,6 +93,12 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
                     remedy.costs
                 ));
             }
+            if harm.is_some_and(|harm| !costs::states_remaining_delays(harm, &after, remedy)) {
+                return Err(format!(
+                    "{pairs:?} misstates the delay that it leaves: {:?}",
+                    remedy.remaining
+                ));
+            }
             if remedy.costs.contains(&ChangeCost::NewRecordsHidden) {
                 check_new_record_stays_hidden(&changed, after.run.end)?;
             }

@@ -121,6 +121,21 @@ fn a_remedy_for_a_missing_leader_hides_no_records_before_3_7() {
 }
 
 #[test]
+fn a_remedy_states_the_delay_that_it_leaves() {
+    for text in [
+        "set elr=off min.isr=1 / then stop 2,3 / then produce / then kill 1 / then start 2",
+        "set acks=1 min.isr=3 / then kill 3 / after 0 produce",
+        "set rf=1 brokers=1,2,3 / at 1s isolate 1 / at 15s produce",
+    ] {
+        let checked = check_prevention_advice(&script(text));
+        assert!(
+            checked.as_ref().is_ok_and(|n| *n > 0),
+            "{text}: {checked:?}"
+        );
+    }
+}
+
+#[test]
 fn a_timer_that_ran_beside_the_real_obstacle_is_not_named() {
     for text in [
         // The producer backs off while its first attempt waits for the slow follower.

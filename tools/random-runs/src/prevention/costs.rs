@@ -3,7 +3,9 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::ServiceOutage;
 use highwater_summary::answer::Period;
-use highwater_summary::prevention::{ChangeCost, Slowdown, Traffic};
+use highwater_summary::prevention::{
+    ChangeCost, Harm, RemainingDelay, Remedy, Slowdown, Traffic, main_costs,
+};
 
 use crate::SummarizedRun;
 
@@ -35,6 +37,49 @@ pub fn find_unstated(runs: [&SummarizedRun; 2], costs: &[ChangeCost]) -> Option<
             let missing = find_unstated_delay(&measured, &Vec::from_iter(stated))?;
             Some(format!("{missing} of {traffic:?}, {measured:?}"))
         })
+}
+
+/// Whether a remedy for a lasting outage, or for hidden records, tells the reader how much of that its `rerun` still has.
+pub fn states_remaining_delays(harm: &Harm, rerun: &SummarizedRun, remedy: &Remedy) -> bool {
+    if harm.is_outage() {
+        return [Traffic::Writes, Traffic::Reads]
+            .into_iter()
+            .all(|traffic| states_remaining_outage(rerun, traffic, remedy));
+    }
+
+    let wait = Service::measure(rerun, Traffic::Reads).longest_wait;
+    if remedy.remaining.is_empty() {
+        !matches!(harm, Harm::Stall { .. }) || wait < 1_000
+    } else {
+        remedy.remaining == [RemainingDelay::Hidden(Millis(wait))]
+    }
+}
+
+fn states_remaining_outage(rerun: &SummarizedRun, traffic: Traffic, remedy: &Remedy) -> bool {
+    let service = Service::measure(rerun, traffic);
+    let applies = |of: Traffic| of == traffic || of == Traffic::Both;
+
+    for delay in &remedy.remaining {
+        match *delay {
+            RemainingDelay::Outage(of, None) if applies(of) => return service.is_stopped_at_end,
+            RemainingDelay::Outage(of, Some(Millis(time))) if applies(of) => {
+                return !service.is_stopped_at_end
+                    && !service.outages.is_empty()
+                    && service.longest() <= time;
+            }
+            _ => {}
+        }
+    }
+
+    let shown: Vec<Slowdown> = main_costs(&remedy.costs)
+        .into_iter()
+        .filter_map(|cost| match *cost {
+            ChangeCost::Slower(of, how) if applies(of) => Some(how),
+            _ => None,
+        })
+        .collect();
+    let expected = Expectation::new(&shown, &service);
+    service.count() == 0 || expected.count > 0 || expected.longest > 0
 }
 
 /// Writes or reads in one run, with times in milliseconds.
