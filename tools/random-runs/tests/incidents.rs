@@ -183,6 +183,8 @@ fn the_events_support_the_findings_of_rare_incidents() {
     for text in [
         // The old leader appends the record after the new one has acknowledged it.
         "set client=java / at 1s freeze 1 / at 2s produce / at 41s thaw 1",
+        // The last ISR member returns with a new disk.
+        "set elr=off / then produce / then stop 2,3 / then wipe 1 / then await-fenced 1 / then start 1",
         // A fenced leader hands nothing over.
         "at 0 fence 1 / at 1s produce",
         // An old client reports its timeout as NETWORK_EXCEPTION.

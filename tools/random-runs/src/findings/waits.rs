@@ -60,11 +60,10 @@ pub fn is_supported(history: &History<'_>, cause: &WaitReason) -> Option<bool> {
         | WaitReason::RemovalNeededController(_) => {
             history.has(|kind| *kind == EventKind::ControllerStopped)
         }
-        &WaitReason::NewDisk(broker) => history
-            .run
-            .events
-            .iter()
-            .any(|event| event.skips_new_disk() == Some(broker)),
+        &WaitReason::NewDisk(broker) => history.run.events.iter().any(|event| {
+            event.skips_new_disk() == Some(broker)
+                && history.partition_at(event.id).leader.is_none()
+        }),
         WaitReason::SmallIsr { missing, min } => history.partitions().any(|partition| {
             partition.isr.len() < *min as usize && missing.minus(&partition.isr) == *missing
         }),
