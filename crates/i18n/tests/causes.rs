@@ -128,12 +128,11 @@ fn elr_is_not_blamed_where_it_would_not_have_helped() {
 }
 
 #[test]
-fn a_member_of_the_elr_cannot_win_while_it_is_fenced() {
+fn a_member_of_the_elr_cannot_win_while_it_is_down() {
     assert_cause(
         "set unclean=true min.isr=2 / then stop 3 / then produce / then stop 2 / then stop 1 / then start 3 / then \
          start 2",
-        "Unclean election made broker 3 the leader although it did not have m1. Broker 1 had m1, but the controller \
-         had marked it unavailable.",
+        "Unclean election made broker 3 the leader although it did not have m1. Broker 1 had m1, but it was down.",
     );
 }
 

@@ -185,6 +185,9 @@ fn the_events_support_the_findings_of_rare_incidents() {
         "set client=java / at 1s freeze 1 / at 2s produce / at 41s thaw 1",
         // The last ISR member returns with a new disk.
         "set elr=off / then produce / then stop 2,3 / then wipe 1 / then await-fenced 1 / then start 1",
+        // The only broker with the record is down at the election, or running but fenced.
+        "set unclean=true min.isr=1 / then stop 2,3 / then produce / then kill 1 / then start 2",
+        "set unclean=true min.isr=1 / then stop 2,3 / then produce / then isolate 1 / then start 2",
         // A fenced leader hands nothing over.
         "at 0 fence 1 / at 1s produce",
         // An old client reports its timeout as NETWORK_EXCEPTION.

@@ -224,6 +224,7 @@ fn describe_missing_candidate(
 /// Says why a broker that the sentence has already named could not win a clean election.
 pub fn exclusion_clause(text: &Text, reason: ExclusionReason) -> String {
     match reason {
+        ExclusionReason::Down => say!(text, ExcludedDown),
         ExclusionReason::Fenced => say!(text, ExcludedFenced),
         ExclusionReason::ElrOff => say!(text, ExcludedElrOff),
         ExclusionReason::ElrUnavailable => say!(text, ExcludedElrUnavailable),

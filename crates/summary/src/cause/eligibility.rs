@@ -16,7 +16,9 @@ pub struct Exclusion {
 /// Why a replica could not win a clean election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExclusionReason {
-    /// It was in the ISR or the ELR, but fenced or shutting down.
+    /// It was in the ISR or the ELR, but not running.
+    Down,
+    /// It was running and in the ISR or the ELR, but fenced or shutting down.
     Fenced,
     /// It would have been in the ELR, but ELR was off.
     ElrOff,
@@ -100,10 +102,13 @@ impl Exclusion {
         let broker = brokers
             .iter()
             .find(|id| eligible.contains(*id) && !is_available(*id))?;
-        Some(Exclusion {
-            broker,
-            reason: ExclusionReason::Fenced,
-        })
+        let status = facts.index.status_after_events(election.id.0);
+        let reason = if status.down.contains(broker) {
+            ExclusionReason::Down
+        } else {
+            ExclusionReason::Fenced
+        };
+        Some(Exclusion { broker, reason })
     }
 }
 

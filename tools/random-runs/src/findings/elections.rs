@@ -188,7 +188,12 @@ impl<'a> History<'a> {
     /// Whether the exclusion applied just before `event`.
     pub fn was_excluded(&self, Exclusion { broker, reason }: Exclusion, event: EventId) -> bool {
         if is_eligible(self.partition_at(event), broker) {
-            return reason == ExclusionReason::Fenced && self.was_fenced(broker, event);
+            let expected = if self.was_down_at(broker, event) {
+                ExclusionReason::Down
+            } else {
+                ExclusionReason::Fenced
+            };
+            return reason == expected && self.was_fenced(broker, event);
         }
         let exit = self
             .changes
@@ -201,7 +206,7 @@ impl<'a> History<'a> {
         let settings = &self.run.scenario.settings;
         let is_below_min = (exit.after.isr.len() as u64) < exit.min_isr();
         match reason {
-            ExclusionReason::Fenced => false,
+            ExclusionReason::Down | ExclusionReason::Fenced => false,
             ExclusionReason::ElrOff => {
                 is_below_min && settings.rules.elr_available && !settings.elr_enabled()
             }
@@ -216,6 +221,19 @@ impl<'a> History<'a> {
             }
             ExclusionReason::ElrCleared => exit.event.cause.rule == Rule::ClearElr,
         }
+    }
+
+    fn was_down_at(&self, id: BrokerId, event: EventId) -> bool {
+        let latest = self
+            .before(event)
+            .iter()
+            .rev()
+            .find_map(|event| match event.kind {
+                EventKind::BrokerStopped { broker, .. } if broker == id => Some(true),
+                EventKind::BrokerStarted { broker, .. } if broker == id => Some(false),
+                _ => None,
+            });
+        latest.unwrap_or_else(|| self.starts_down(id))
     }
 
     fn was_fenced(&self, id: BrokerId, event: EventId) -> bool {
