@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::BrokerSet;
 use highwater_summary::{Exclusion, ExclusionReason, FollowerFault, Limit, WaitCause, WaitReason};
 
-use crate::arg::broker_list;
+use crate::arg::{broker_list, either};
 use crate::impact::duration;
 use crate::{Text, kafka_names, say};
 
@@ -194,8 +194,8 @@ fn describe_missing_candidate(
     excluded: Option<Exclusion>,
     is_unclean_off: bool,
 ) -> String {
-    let brokers = broker_list(awaited);
-    let mut cause = if brokers.is_empty() {
+    let brokers = either(text, awaited.iter().map(|id| id.to_string()).collect());
+    let mut cause = if awaited.is_empty() {
         say!(text, CauseNoCandidate)
     } else if out_of_sync.is_empty() {
         say!(text, CauseAwaited, brokers)
