@@ -129,6 +129,10 @@ fn a_stall_that_ends_below_min_isr_is_one_outage() {
 fn a_silent_loss_has_its_own_cause() {
     assert_verdict(
         "set acks=0 / then produce / at 1s stop 1 / at 1.1s produce",
+        "silently lost: m2. m2 went to a former leader, which rejected it, and",
+    );
+    assert_verdict(
+        "set acks=0 / then produce / at 1.1s produce to=2",
         "silently lost: m2. No leader appended m2, sent at 1.1 s, and",
     );
     assert_verdict(

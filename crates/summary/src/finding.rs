@@ -61,6 +61,8 @@ pub enum Finding {
     UnconfirmedMissing(Records),
     /// These `acks=0` records, the first of them sent at this time, were never appended.
     UnconfirmedNotAppended { records: Records, at: Millis },
+    /// These `acks=0` records went to a former leader, which rejected them.
+    UnconfirmedRejected(Records),
     /// These `acks=0` records were appended, but the next leader did not have them.
     UnconfirmedNotReplicated(Records),
     /// Acknowledged records were lost.

@@ -84,6 +84,9 @@ fn is_supported(history: &History<'_>, finding: &Finding) -> Option<bool> {
         Finding::UnconfirmedInLog => history.records().all(|record| !is_unconfirmed(record) || history.is_kept(record)),
         Finding::UnconfirmedMissing(records) => each(records, &|record| is_unconfirmed(record) && history.is_gone(record)),
         Finding::UnconfirmedNotAppended { records, .. } => each(records, &|record| is_unconfirmed(record) && !is_appended(record)),
+        Finding::UnconfirmedRejected(records) => each(records, &|record| {
+            is_unconfirmed(record) && !is_appended(record) && history.rejected_by_former_leader(record)
+        }),
         Finding::UnconfirmedNotReplicated(records) => each(records, &|record| history.later_leader_lacked(record)),
         Finding::DeposedLeaderAppend { broker, records } => each(records, &|record| {
             history.appends_of(record).any(|append| append.broker == *broker && history.was_replaced(*broker, append.event))

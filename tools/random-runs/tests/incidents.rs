@@ -188,6 +188,8 @@ fn the_events_support_the_findings_of_rare_incidents() {
         // The only broker with the record is down at the election, or running but fenced.
         "set unclean=true min.isr=1 / then stop 2,3 / then produce / then kill 1 / then start 2",
         "set unclean=true min.isr=1 / then stop 2,3 / then produce / then isolate 1 / then start 2",
+        // The former leader rejects a send that expects no response.
+        "set acks=0 / then produce / at 1s stop 1 / at 1.1s produce",
         // A fenced leader hands nothing over.
         "at 0 fence 1 / at 1s produce",
         // An old client reports its timeout as NETWORK_EXCEPTION.

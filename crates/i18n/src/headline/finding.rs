@@ -34,6 +34,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             records = names(records),
             at = duration(*at)
         ),
+        Finding::UnconfirmedRejected(records) => {
+            say!(text, NoPromiseRejected, records = names(records))
+        }
         Finding::UnconfirmedNotReplicated(records) => {
             say!(text, NoPromiseNotReplicated, records = names(records))
         }

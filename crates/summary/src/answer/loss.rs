@@ -2,8 +2,8 @@
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Election, Event, EventKind, Incident, Stop};
-use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
-use highwater_core::kafka::map::Map;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset};
+use highwater_core::kafka::map::{Map, Set};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::RecordVerdict;
 
@@ -32,8 +32,12 @@ pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
     let never_appended = |r: &RecordVerdict| has_vanished(r) && r.appended.is_empty();
     let first = facts.verdict.records.iter().find(|r| never_appended(r));
     if let Some((records, first)) = facts.records(&never_appended).zip(first) {
-        let at = first.sent.at;
-        causes.push(Finding::UnconfirmedNotAppended { records, at });
+        if were_rejected_by_former_leaders(facts, &records) {
+            causes.push(Finding::UnconfirmedRejected(records));
+        } else {
+            let at = first.sent.at;
+            causes.push(Finding::UnconfirmedNotAppended { records, at });
+        }
     }
     let last_takeover = facts
         .run
@@ -61,6 +65,37 @@ pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
     // This comes last, so that the short answer first has a cause for each record.
     causes.extend(passed_over_finding(facts));
     causes
+}
+
+/// Whether each of `records` was rejected by a broker that another had replaced as leader.
+fn were_rejected_by_former_leaders(facts: Facts<'_>, records: &[u64]) -> bool {
+    let mut leaders = BrokerSet::new();
+    let mut rejected = Set::new();
+    for event in &facts.run.events {
+        match event.kind {
+            EventKind::PartitionChanged { ref before, .. } => {
+                if let Some(leader) = before.leader {
+                    leaders.insert(leader);
+                }
+            }
+            EventKind::AppendRefused {
+                broker,
+                send,
+                error,
+            } if error.is_not_leader()
+                && leaders.contains(broker)
+                && was_replaced(facts, broker, event.id) =>
+            {
+                rejected.insert(send);
+            }
+            _ => {}
+        }
+    }
+
+    records.iter().all(|record| {
+        let write = facts.impact.record(*record);
+        write.is_some_and(|write| rejected.contains(&write.send))
+    })
 }
 
 /// The broker that last appended a record, if it had been replaced as leader by then.

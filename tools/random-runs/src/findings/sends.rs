@@ -143,6 +143,19 @@ impl History<'_> {
         })
     }
 
+    pub fn rejected_by_former_leader(&self, record: u64) -> bool {
+        self.run.events.iter().any(|event| {
+            let EventKind::AppendRefused { broker, send, .. } = event.kind else {
+                return false;
+            };
+            let has_led = self
+                .changes
+                .iter()
+                .any(|change| change.event.id < event.id && change.before.leader == Some(broker));
+            self.sends[&send].0.contains(&record) && has_led && self.was_replaced(broker, event.id)
+        })
+    }
+
     pub fn expired(&self, record: u64) -> bool {
         let send = self.first_send(record);
         self.has(|kind| *kind == EventKind::DeliveryTimedOut { send })
