@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 
 use highwater_core::kafka::event::Outcome;
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_core::kafka::settings::Acks;
 
 use super::copies::WeakestAck;
@@ -168,7 +168,7 @@ fn explain_delay(
     let causes = main_causes(causes, period.length(), max_causes);
     let mut reasons: Vec<Finding> = causes
         .iter()
-        .map(|cause| Finding::of_delay(first.part, cause.clone()))
+        .map(|cause| Finding::of_delay(first.part, widen_to_all_outages(cause, first)))
         .collect();
     if let [only] = &causes[..]
         && max_causes > 1
@@ -176,6 +176,25 @@ fn explain_delay(
         reasons.extend(second_reason(facts, only, second));
     }
     reasons
+}
+
+/// Names no broker as missing from the ISR if other outages lacked other brokers, as in a rolling restart. An ongoing outage
+/// keeps its brokers, because those need the repair.
+fn widen_to_all_outages(cause: &WaitCause, service: &ServiceDelays<'_>) -> WaitCause {
+    let mut widened = cause.clone();
+    if service.availability.count < 2 || service.availability.has_ongoing_outage() {
+        return widened;
+    }
+
+    if let WaitReason::SmallIsr { missing, .. } = &mut widened.cause {
+        let mut causes = service.outages.iter().flat_map(|outage| &outage.causes);
+        if causes.any(|other| {
+            matches!(other.cause, WaitReason::SmallIsr { .. }) && other.cause != cause.cause
+        }) {
+            *missing = BrokerSet::new();
+        }
+    }
+    widened
 }
 
 /// Keeps at most `max_causes` causes. One that took 75 % of the `total` wait is reported alone, unless a setting decided a
