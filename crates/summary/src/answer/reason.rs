@@ -45,6 +45,12 @@ pub(super) fn choose_reasons(
         }
     };
 
+    if let [Finding::Deleted(_)] = reasons[..]
+        && let Some(cut_link) = explain_unread_deletion(facts, services)
+    {
+        reasons.insert(0, cut_link);
+    }
+
     // After a loss, the short answer omits failed sends, because a reader would take them for part of its cause.
     let has_loss = problem.is_some_and(|problem| matches!(problem.data, Data::Lost { .. }));
     if !has_loss {
@@ -77,6 +83,22 @@ pub(super) fn choose_reasons(
     reasons.extend(unwritten.map(Finding::MarkerRejected));
     reasons.extend(outlook_finding(facts, services));
     reasons
+}
+
+/// Names the consumer's cut link, if retention deleted an unread record during that outage.
+fn explain_unread_deletion(
+    facts: Facts<'_>,
+    [_, reads]: &[ServiceDelays<'_>; 2],
+) -> Option<Finding> {
+    let mut skipped = facts.verdict.records.iter().filter(|record| record.skipped);
+    let deletion = skipped.find_map(|record| record.deleted)?;
+    let outage = reads
+        .outages
+        .iter()
+        .find(|outage| outage.period.contains(deletion.at))?;
+
+    let main = outage.causes.first()?;
+    matches!(main.cause, WaitReason::ConsumerCutOff(_)).then(|| Finding::Because(main.clone()))
 }
 
 /// Names a broker's reason for refusing sends, and the limit that ran out, each kind once. Other failures, such as a closed
