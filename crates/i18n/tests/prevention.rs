@@ -247,15 +247,16 @@ fn a_trade_is_offered_only_if_it_loses_nothing_in_this_run() {
     let script = |send| {
         format!("set elr=off min.isr=1 / then stop 2,3 / then {send} / then kill 1 / then start 2")
     };
-    let safeguard = "Lasting outage prevented by: replication factor 4 (1 more broker is needed)";
     assert_lines(&[
-        (&script("produce"), safeguard),
+        (
+            &script("produce"),
+            "Lasting outage prevented by: replication factor 4 (writes and reads still stop for up to 9.1 s, 1 more broker is needed)",
+        ),
         (
             &script("check"),
-            &format!(
-                "{safeguard} / To keep writing at a risk: Unclean election on \
-                 (an out-of-date replica may then lead and lose committed records)"
-            ),
+            "Lasting outage prevented by: replication factor 4 (writes and reads still stop for up to 8.5 s, 1 more broker is needed) / \
+             To keep writing at a risk: Unclean election on (writes and reads still stop for up to 8.5 s, \
+             an out-of-date replica may then lead and lose committed records)",
         ),
     ]);
 }
