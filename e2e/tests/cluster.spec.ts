@@ -260,7 +260,8 @@ test("a lost message's cross goes once its retry arrives", async ({ page }) => {
   const dropped = page.getByText(/ack of m1 dropped$/).filter({ visible: true });
   await button(page, "Watch it happen").click();
   await expect(dropped).toHaveCount(1);
-  await page.locator(".question-actions .plain").first().click();
+  await button(page, "Continue").click();
+  await button(page, "Show me").click();
   await expect(log(page, 1)).toHaveAccessibleName(/LEO 2/);
   await expect(dropped).toHaveCount(0);
 });
