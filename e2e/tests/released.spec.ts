@@ -63,6 +63,7 @@ test("storage of 13d9045a opens a half-taken walkthrough as answered", async ({ 
 test("the walkthrough link of 13d9045a shows one step, a sentence at a time", async ({ page }) => {
   const lines = fixture("lab/tests/released/13d9045a/links.txt").split("\n");
   await open(page, lines[lines.indexOf("a walkthrough in a frame") + 1]);
+  await page.getByRole("button", { name: "Watch it happen" }).click();
   await expect(page.getByRole("button", { name: "Continue" })).toBeVisible();
   await expect(page.locator("#step-2")).toBeHidden();
 });
