@@ -99,7 +99,7 @@ fn row_heights(scroller: &Element) -> Vec<i32> {
     rows.iter().map(|row| row.client_height() + 1).collect()
 }
 
-/// Returns how many rows to fold, taken in `order`, to make the story `excess` px shorter. Each line that
+/// Returns how many rows to fold first, taken in `order`, to make the story `excess` px shorter. Each line that
 /// folding adds counts against the saving. At least one row stays visible.
 fn count_rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
     let mut folded = vec![false; order.len()];
@@ -111,5 +111,8 @@ fn count_rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
         saved - groups.map(|_| FOLDED_ROWS_LINE_HEIGHT).sum::<i32>() >= excess
     };
     let last = order.iter().position(saves_enough).unwrap_or(order.len());
-    (last + 1).min(order.len() - 1)
+    let estimate = (last + 1).min(order.len() - 1);
+
+    // The legend shrinks with the rows, so one row fewer may be enough.
+    estimate.saturating_sub(1).max(1)
 }
