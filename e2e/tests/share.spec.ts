@@ -144,7 +144,7 @@ test("a ready figure is four clicks from the front page, and its results open th
 });
 
 test("Share shows the kind that it marks, says when scenes are folded, and keeps the draft for the gallery", async ({ page }) => {
-  const dialog = await openShare(page, "?scenario=four-toggles&view=steps&lang=en&v=1");
+  const dialog = await openShare(page, "?scenario=four-toggles&b.elr=on&view=steps&lang=en&v=1");
   const story = dialog.getByRole("radio", { name: "Story" });
   await expect(story).toBeChecked();
   expect(await snippetOf(dialog)).toContain("view=story");
