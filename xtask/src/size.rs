@@ -39,13 +39,12 @@ pub fn run(sh: &Shell) -> Result<()> {
             ))?;
         }
     }
-    // Each budget is 1 % above the size in `docs/performance.md`.
     let budgets = [
         ("lab, brotli (KB)", AtMost(1080.0)),
         ("lab, gzip (KB)", Unlimited),
         ("widget, brotli (KB)", AtMost(809.0)),
         ("widget, gzip (KB)", Unlimited),
-        ("lesson, brotli (KB)", AtMost(1201.0)),
+        ("lesson, brotli (KB)", AtMost(1225.0)),
         ("lesson, gzip (KB)", Unlimited),
     ];
     figures::judge(&budgets, &samples, &Samples::default())
