@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::Motion;
@@ -43,30 +44,32 @@ impl Lab {
     /// Wraps a session. Provide the handle as context for [`use_lab`].
     pub fn new(session: Session) -> Lab {
         let session = RwSignal::new(session);
-        let (content_changed, mode_changed) = (Trigger::new(), Trigger::new());
-        let on = move |trigger: Trigger| {
+        let content_changed = Trigger::new();
+        let mode_changed = Trigger::new();
+        let read_tracking = move |trigger: Trigger| {
             trigger.track();
             session.read_untracked()
         };
-        let run = shared_memo(move || on(content_changed).result().clone());
+        let run = shared_memo(move || read_tracking(content_changed).result().clone());
+
         Lab {
             session,
             content_changed,
             mode_changed,
             frame_passed: Trigger::new(),
-            script: shared_memo(move || on(content_changed).text().clone()),
+            script: shared_memo(move || read_tracking(content_changed).text().clone()),
             run,
             run_b: Memo::new_with_compare(
-                move |_| on(content_changed).compared().cloned(),
+                move |_| read_tracking(content_changed).compared().cloned(),
                 |old, new| {
                     let address = |run: &Option<Arc<ComparedRun>>| run.as_ref().map(Arc::as_ptr);
                     old.map(address) != new.map(address)
                 },
             ),
             settings: Memo::new(move |_| run.read().run.scenario.settings.clone()),
-            selected: Memo::new(move |_| on(mode_changed).selected()),
+            selected: Memo::new(move |_| read_tracking(mode_changed).selected()),
             playhead: Memo::new(move |_| session.read().playhead()),
-            playing: Memo::new(move |_| on(mode_changed).playing()),
+            playing: Memo::new(move |_| read_tracking(mode_changed).playing()),
             hovered: RwSignal::new(None),
             legends: RwSignal::new(Vec::new()),
         }
@@ -105,7 +108,9 @@ impl Lab {
         if self.is_disposed() {
             return;
         }
-        let (old_content, old_mode) = (self.peek(ContentSnapshot::of), self.peek(mode));
+
+        let old_content = self.peek(ContentSnapshot::of);
+        let old_mode = self.peek(mode);
         change();
         if !old_content.ptr_eq(&self.peek(ContentSnapshot::of)) {
             self.content_changed.notify();
@@ -126,10 +131,21 @@ impl Lab {
         self.with(Session::motion)
     }
 
+    /// The simulated time that an animation shows, which runs ahead of the playhead between two
+    /// scenes. Tracks each frame of playback.
+    pub fn animated_time(self) -> Millis {
+        let at = self.playhead.get().at;
+        let ahead = self.motion().map_or(0.0, |motion| motion.ms_ahead_of(at));
+        at.plus(Millis(ahead as u64))
+    }
+
     /// The result of run B if `is_b` and there is one, else that of run A. Reactive.
     pub fn result(self, is_b: bool) -> Arc<RunResult> {
-        let b = is_b.then(|| self.run_b.get()).flatten();
-        b.map_or_else(|| self.run.get(), |b| b.result.clone())
+        if is_b && let Some(b) = self.run_b.get() {
+            b.result.clone()
+        } else {
+            self.run.get()
+        }
     }
 
     /// Subscribes to the script and the two runs.
