@@ -1,17 +1,19 @@
 //! The Charts view. The lines for the playhead and the pointer are elements behind the SVG, so moving them does not
 //! redraw it.
 
+mod input;
+
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{self, ChartDrawing, ChartSize, Charts, PlotSize};
 use highwater_diagram::view::TimelineOptions;
-use highwater_i18n::say;
-use highwater_lab::session::{Command, views};
-use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
+use highwater_i18n::{Text, say};
+use highwater_lab::session::views;
 use leptos::html::Div;
 use leptos::prelude::*;
 
+use self::input::ChartInput;
 use super::RunTimelines;
 use super::run_choice::RunChoice;
 use crate::browser::fit::shrink_to_fit;
@@ -29,15 +31,20 @@ pub fn ChartsView(
     compact: Signal<bool>,
     on_expand: Option<Callback<()>>,
 ) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let charts = shared_memo(move || {
-        let (timelines, options) = (timelines.get(), options.get());
+        let timelines = timelines.get();
+        let options = options.get();
         Arc::new(
             lab.peek(|session| views::charts_from_timelines(text, session, &timelines, &options)),
         )
     });
-    let (scroller, resized) = (NodeRef::<Div>::new(), Trigger::new());
-    let (size, is_unfolded) = (RwSignal::new(ChartSize::default()), RwSignal::new(false));
+
+    let scroller = NodeRef::<Div>::new();
+    let resized = Trigger::new();
+    let size = RwSignal::new(ChartSize::default());
+    let is_unfolded = RwSignal::new(false);
     let restore = move || {
         charts.track();
         resized.track();
@@ -53,12 +60,17 @@ pub fn ChartsView(
         let smaller = charts
             .get_untracked()
             .smaller_size(size.get_untracked(), excess);
-        smaller.map(|smaller| size.set(smaller)).is_some()
+        if let Some(smaller) = smaller {
+            size.set(smaller);
+        }
+        smaller.is_some()
     });
+
     let size = Memo::new(move |_| size.get());
     let on_unfold = on_expand.unwrap_or_else(|| Callback::new(move |()| is_unfolded.set(true)));
     let pointer = RwSignal::new(None);
     let shows_b = RwSignal::new(false);
+
     view! {
         <Show when=move || timelines.read().len() == 2><RunChoice shows_b /></Show>
         <div class="timelines-scroll tl-charts" class:tl-shows-b=shows_b role="group" aria-label=say!(text, TabTimelines) node_ref=scroller>
@@ -90,7 +102,10 @@ pub fn RunCharts(
     is_still: Signal<bool>,
     #[prop(default = STATIC_WIDTH)] static_width: u32,
 ) -> impl IntoView {
-    let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());
+    let lab = use_lab();
+    let text = use_text();
+    let node = NodeRef::<Div>::new();
+
     let measured = use_width(node);
     let width = move || {
         if measured.get() == 0 {
@@ -105,6 +120,7 @@ pub fn RunCharts(
         false,
     );
     let drawing = Memo::new(move |_| charts.get().svg_at_size(side, width(), size.get()));
+
     let playhead = move || lab.playhead.get().at;
     let values = Memo::new(move |_| {
         let at = pointer.get().unwrap_or_else(playhead);
@@ -119,114 +135,41 @@ pub fn RunCharts(
         )
     });
 
-    let time_of = move |event: &MouseEvent| {
-        let plot = node.get_untracked().filter(|_| !is_still.get_untracked())?;
-        let area = plot.get_bounding_client_rect();
-        // A lesson enlarges its lanes with CSS, so the area can be wider than the drawing.
-        let drawing = drawing.read_untracked();
-        let x =
-            (f64::from(event.client_x()) - area.left()) / area.width() * f64::from(drawing.width);
-        Some(charts.read_untracked().time(drawing.fraction(x)))
-    };
-    let highlight = move |at: Option<Millis>| {
-        let record = at.and_then(|at| {
-            Some(
-                charts::send_at(timelines.get_untracked().get(side)?, at)?
-                    .records
-                    .first,
-            )
-        });
-        if lab.hovered.get_untracked() != record {
-            lab.hovered.set(record);
-        }
-    };
-    let point = move |at| {
-        pointer.set(at);
-        highlight(at);
-    };
-    let seek = move |at: Option<Millis>| {
-        if let Some(at) = at {
-            lab.dispatch(Command::Seek(
-                lab.peek(|session| session.instant_after_events_at(at)),
-            ));
-        }
-    };
-    // With the pointer captured, a drag goes on outside the charts, and so reaches their ends.
-    let grab = move |event: PointerEvent| {
-        if let Some(plot) = node.get_untracked().filter(|_| !is_still.get_untracked()) {
-            let _ = plot.set_pointer_capture(event.pointer_id());
-        }
-    };
-    let drag = move |event: PointerEvent| {
-        let at = time_of(&event);
-        point(at);
-        seek(at.filter(|_| event.buttons() == 1));
-    };
-    let keydown = move |event: KeyboardEvent| {
-        let (timelines, (from, to), now) = (timelines.get(), charts.get().range, playhead());
-        let sends = timelines
-            .get(side)
-            .into_iter()
-            .flat_map(|timeline| &timeline.sends);
-        let stops = (sends.map(|send| send.at))
-            .chain(charts.read().bar_edges())
-            .filter(|at| (from..=to).contains(at));
-        let at = match event.key().as_str() {
-            _ if event.alt_key() || event.ctrl_key() || event.meta_key() => return,
-            "ArrowRight" | "ArrowUp" => stops.filter(|at| *at > now).min().unwrap_or(to),
-            "ArrowLeft" | "ArrowDown" => stops.filter(|at| *at < now).max().unwrap_or(from),
-            "Home" => from,
-            "End" => to,
-            _ => return,
-        };
-        event.prevent_default();
-        pointer.set(None);
-        highlight(Some(at));
-        seek(Some(at));
-    };
-    let record_sent = move || {
-        let (record, timelines) = (lab.hovered.get().or(lab.selected.get())?, timelines.get());
-        Some(
-            timelines
-                .get(side)?
-                .sends
-                .iter()
-                .find(|send| send.records.contains(record))?
-                .at,
-        )
+    let input = ChartInput {
+        lab,
+        side,
+        charts,
+        timelines,
+        drawing,
+        plot: node,
+        pointer,
+        is_still,
     };
     let x_of = move |at| drawing.read().x(charts.read().fraction(at));
     let playhead_x =
         Memo::new(move |_| (measured.get() != 0 && !is_still.get()).then(|| x_of(playhead())));
     let pointer_x = Memo::new(move |_| {
-        let at = pointer.get().or_else(record_sent);
-        at.filter(|_| !is_still.get()).map(x_of)
+        let at = pointer.get().or_else(|| input.highlighted_send_time())?;
+        (!is_still.get()).then(|| x_of(at))
     });
+
+    // The handle shows the playhead's time on the bottom axis, whose labels make room for it.
     let time = Memo::new(move |_| charts.read().time_label(playhead()));
     let handle =
         Memo::new(move |_| Some(drawing.read().handle_at(playhead_x.get()?, &time.read())));
     let handle_style = move || {
-        let (x, top) = (
-            handle.get().unwrap_or_default(),
-            drawing.read().bottom_axis(),
-        );
+        let x = handle.get().unwrap_or_default();
+        let top = drawing.read().bottom_axis();
         format!("top:{top}px;translate:{}px;width:{}px", x.start, x.len())
     };
     let bottom_labels = Memo::new(move |_| {
         let handle = handle.get();
         drawing.read().bottom_labels_beside(handle.as_ref())
     });
-    let label = move || {
-        let charts = charts.get();
-        let name = format!("{} {}", say!(text, TimelineCharts), charts.name(side));
-        say!(
-            text,
-            TimelineDetail,
-            a = name.trim_end().to_owned(),
-            b = charts.describe(side)
-        )
-    };
+
+    let label = move || accessible_label(text, &charts.get(), side);
     let if_slider = move |value: Millis| (!is_still.get()).then_some(value.0);
+
     view! {
         <div class="tl-chart">
             <p class="tl-values">
@@ -248,12 +191,12 @@ pub fn RunCharts(
                 aria-valuemax=move || if_slider(charts.read().range.1)
                 aria-valuenow=move || if_slider(playhead().min(charts.read().range.1).max(charts.read().range.0))
                 aria-valuetext=move || (!is_still.get()).then(|| values.get())
-                on:pointerdown=grab
-                on:pointermove=drag
-                on:pointerleave=move |_| point(None)
-                on:blur=move |_| highlight(None)
-                on:click=move |event| seek(time_of(&event))
-                on:keydown=keydown
+                on:pointerdown=move |event| input.capture_pointer(&event)
+                on:pointermove=move |event| input.handle_pointer_move(&event)
+                on:pointerleave=move |_| input.point_at(None)
+                on:blur=move |_| input.highlight_send_at(None)
+                on:click=move |event| input.handle_click(&event)
+                on:keydown=move |event| input.handle_key(&event)
             >
                 <svg
                     aria-hidden="true"
@@ -273,6 +216,16 @@ pub fn RunCharts(
     }
 }
 
+fn accessible_label(text: &Text, charts: &Charts, side: usize) -> String {
+    let name = format!("{} {}", say!(text, TimelineCharts), charts.name(side));
+    say!(
+        text,
+        TimelineDetail,
+        a = name.trim_end().to_owned(),
+        b = charts.describe(side)
+    )
+}
+
 /// A line across the charts at `x`, which breaks at every text.
 #[component]
 fn VerticalLine(
@@ -282,8 +235,10 @@ fn VerticalLine(
 ) -> impl IntoView {
     let pieces = Memo::new(move |_| x.get().map_or_else(Vec::new, |x| drawing.read().line_at(x)));
     let elements = move || {
-        let styles =
-            (pieces.get().into_iter()).map(|y| format!("top:{}px;height:{}px", y.start, y.len()));
+        let styles = pieces
+            .get()
+            .into_iter()
+            .map(|y| format!("top:{}px;height:{}px", y.start, y.len()));
         styles
             .map(|style| view! { <b style=style /> })
             .collect_view()

@@ -1,0 +1,136 @@
+//! Handles the pointer and the keyboard on one run's charts, which act as a playhead slider.
+
+use std::sync::Arc;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_diagram::charts::{self, ChartDrawing, Charts};
+use highwater_lab::session::Command;
+use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
+use leptos::html::Div;
+use leptos::prelude::*;
+use web_sys::HtmlDivElement;
+
+use crate::components::timelines::RunTimelines;
+use crate::store::Lab;
+
+/// The value of `MouseEvent::buttons` while only the primary button is pressed.
+const PRIMARY_BUTTON: u16 = 1;
+
+/// The state of a [`RunCharts`](super::RunCharts) that its event handlers share.
+#[derive(Clone, Copy)]
+pub struct ChartInput {
+    pub lab: Lab,
+    /// 0 for run A, and 1 for run B.
+    pub side: usize,
+    pub charts: Memo<Arc<Charts>>,
+    pub timelines: RunTimelines,
+    pub drawing: Memo<ChartDrawing>,
+    pub plot: NodeRef<Div>,
+    /// The simulated time at the pointer's position.
+    pub pointer: RwSignal<Option<Millis>>,
+    /// Whether the charts are a plain picture, which ignores the pointer.
+    pub is_still: Signal<bool>,
+}
+
+impl ChartInput {
+    /// Lets a drag go on outside the charts, so that it can reach their ends.
+    pub fn capture_pointer(self, event: &PointerEvent) {
+        if let Some(plot) = self.interactive_plot() {
+            let _ = plot.set_pointer_capture(event.pointer_id());
+        }
+    }
+
+    /// Marks the time under the pointer. A drag also moves the playhead there.
+    pub fn handle_pointer_move(self, event: &PointerEvent) {
+        let at = self.time_under_pointer(event);
+        self.point_at(at);
+        if let Some(at) = at
+            && event.buttons() == PRIMARY_BUTTON
+        {
+            self.seek(at);
+        }
+    }
+
+    pub fn handle_click(self, event: &MouseEvent) {
+        if let Some(at) = self.time_under_pointer(event) {
+            self.seek(at);
+        }
+    }
+
+    /// Moves the playhead to the adjacent send or edge of a bar, or to either end of the charts.
+    pub fn handle_key(self, event: &KeyboardEvent) {
+        if event.alt_key() || event.ctrl_key() || event.meta_key() {
+            return;
+        }
+
+        let timelines = self.timelines.get();
+        let (from, to) = self.charts.get().range;
+        let stops = timelines
+            .get(self.side)
+            .into_iter()
+            .flat_map(|timeline| &timeline.sends)
+            .map(|send| send.at)
+            .chain(self.charts.read().bar_edges())
+            .filter(|at| (from..=to).contains(at));
+
+        let now = self.lab.playhead.get().at;
+        let at = match event.key().as_str() {
+            "ArrowRight" | "ArrowUp" => stops.filter(|at| *at > now).min().unwrap_or(to),
+            "ArrowLeft" | "ArrowDown" => stops.filter(|at| *at < now).max().unwrap_or(from),
+            "Home" => from,
+            "End" => to,
+            _ => return,
+        };
+
+        event.prevent_default();
+        self.pointer.set(None);
+        self.highlight_send_at(Some(at));
+        self.seek(at);
+    }
+
+    pub fn point_at(self, at: Option<Millis>) {
+        self.pointer.set(at);
+        self.highlight_send_at(at);
+    }
+
+    /// Highlights the first record of the send at `at` in every view, or clears the highlight.
+    pub fn highlight_send_at(self, at: Option<Millis>) {
+        let record = at.and_then(|at| {
+            let timelines = self.timelines.get_untracked();
+            let send = charts::send_at(timelines.get(self.side)?, at)?;
+            Some(send.records.first)
+        });
+        if self.lab.hovered.get_untracked() != record {
+            self.lab.hovered.set(record);
+        }
+    }
+
+    /// The time at which the hovered record, or else the selected one, was sent. Reactive.
+    pub fn highlighted_send_time(self) -> Option<Millis> {
+        let record = self.lab.hovered.get().or(self.lab.selected.get())?;
+        let timelines = self.timelines.get();
+        let sends = &timelines.get(self.side)?.sends;
+        let send = sends.iter().find(|send| send.records.contains(record))?;
+        Some(send.at)
+    }
+
+    fn interactive_plot(self) -> Option<HtmlDivElement> {
+        let plot = self.plot.get_untracked()?;
+        (!self.is_still.get_untracked()).then_some(plot)
+    }
+
+    fn time_under_pointer(self, event: &MouseEvent) -> Option<Millis> {
+        let area = self.interactive_plot()?.get_bounding_client_rect();
+        let drawing = self.drawing.read_untracked();
+
+        // A lesson enlarges its charts with CSS, so the area can be wider than the drawing.
+        let share_of_width = (f64::from(event.client_x()) - area.left()) / area.width();
+        let x = share_of_width * f64::from(drawing.width);
+        Some(self.charts.read_untracked().time(drawing.fraction(x)))
+    }
+
+    fn seek(self, at: Millis) {
+        let instant = self.lab.peek(|session| session.instant_after_events_at(at));
+        self.lab.dispatch(Command::Seek(instant));
+    }
+}
