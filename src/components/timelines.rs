@@ -56,9 +56,11 @@ pub fn Timelines(
     #[prop(into, default = Signal::stored(true))]
     has_switch: Signal<bool>,
 ) -> impl IntoView {
-    let (lab, timelines) = (use_lab(), use_timelines());
+    let lab = use_lab();
+    let timelines = use_timelines();
     let options = lab.select(move |session| views::timeline_options(session, panels.get()));
     let timeline_view = lab.select(views::timeline_view);
+
     view! {
         <div class="timelines">
             <Show when=move || has_switch.get()><div class="timelines-bar"><TimelineStyleSwitch /></div></Show>
@@ -73,13 +75,15 @@ pub fn Timelines(
 
 #[component]
 pub fn TimelineStyleSwitch() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let timeline_view = lab.select(views::timeline_view);
     let timeline_views = Signal::stored(
         TimelineView::ALL
             .map(|timeline_view| (timeline_view, timeline_view.label(text)))
             .to_vec(),
     );
+
     let choose =
         Callback::new(move |timeline_view| lab.dispatch(Command::SetTimelineView(timeline_view)));
     view! { <Segmented label=say!(text, TimelineStyle) options=timeline_views value=timeline_view.into() on_change=choose /> }

@@ -12,7 +12,10 @@ use crate::i18n::use_text;
 
 #[component]
 pub fn RowExplanation(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
-    let (text, at, sides) = (use_text(), row.at, row.sides.len());
+    let text = use_text();
+    let at = row.at;
+    let sides = row.sides.len();
+
     let sentences = move || {
         let timelines = table.timelines.get();
         let sentences = table.lab.peek(|session| {
@@ -23,6 +26,7 @@ pub fn RowExplanation(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
             .map(|sentence| view! { <p>{sentence}</p> })
             .collect_view()
     };
+
     view! {
         <div class="tl-explanation" role="row">
             <div role="cell">

@@ -15,7 +15,8 @@ use super::table::StepsState;
 
 #[component]
 pub fn StepsRowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
-    let (at, time) = (row.at, row.time());
+    let at = row.at;
+    let time = row.time();
     let toggle = move |_| {
         if table.explained.get_untracked() == Some(at) {
             table.close()
@@ -23,6 +24,7 @@ pub fn StepsRowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
             table.explain(at)
         }
     };
+
     let gap = row
         .gap
         .clone()
@@ -32,6 +34,7 @@ pub fn StepsRowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
         .iter()
         .map(|side| run_cells_view(table, side))
         .collect_view();
+
     view! {
         {gap}
         <div class="tl-row" class:tl-explained=move || table.explained.get() == Some(at) class:tl-current=move || table.current.get() == Some(at) role="row" on:click=toggle>
@@ -71,6 +74,7 @@ fn run_cells_view(table: StepsState, side: &RunCells) -> impl IntoView + use<> {
         let content = (!cell.labels.is_empty()).then(|| view! { <p>{labels(&cell.labels)}</p> });
         view! { <div class=class role="cell">{content}</div> }
     };
+
     view! {
         <div class="tl-side">
             <div class="tl-story" role="cell">{labels(&side.story)}</div>
@@ -86,6 +90,7 @@ fn label_view(table: StepsState, label: Label) -> AnyView {
             .then(|| view! { <span class=tone_class(label.tone)>{label.strong}</span> }),
         format!(" {} ", label.rest),
     );
+
     let Some(records) = label.records else {
         return view! { <span class="tl-label">{content}</span> }.into_any();
     };
@@ -124,5 +129,8 @@ pub fn tone_class(tone: Tone) -> String {
         Tone::Severe => "tl-harm",
         _ => "tl-strong",
     };
-    (tone.box_class()).map_or_else(|| text_class.to_owned(), |class| format!("tl-chip {class}"))
+    match tone.box_class() {
+        Some(class) => format!("tl-chip {class}"),
+        None => text_class.to_owned(),
+    }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use highwater_diagram::steps::{StepsHeading, StepsSection};
+use highwater_diagram::steps::{StepsHeading, StepsRow, StepsSection};
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::arg::millis;
 use highwater_i18n::say;
@@ -23,8 +23,10 @@ pub fn StepsView(
     #[prop(optional)]
     is_nested: bool,
 ) -> impl IntoView {
-    let (text, table) = (use_text(), StepsState::new(timelines, options));
+    let text = use_text();
+    let table = StepsState::new(timelines, options);
     table.follow_playhead();
+
     let announcement = RwSignal::new(String::new());
     let keydown = move |event| {
         if let Some(row) = table.handle_key(&event) {
@@ -37,7 +39,8 @@ pub fn StepsView(
             ));
         }
     };
-    let lanes = Memo::new(move |_| {
+
+    let lane_count = Memo::new(move |_| {
         table
             .steps
             .get()
@@ -45,6 +48,7 @@ pub fn StepsView(
             .next()
             .map_or(0, |row| row.sides[0].cells.len())
     });
+    // A section is identified by the number of runs that it shows side by side.
     let sections = move || {
         table
             .steps
@@ -54,13 +58,14 @@ pub fn StepsView(
             .map(|section| section.headings.len())
             .collect::<Vec<_>>()
     };
+
     view! {
         <div
             class="timelines-scroll tl-steps"
             class:tl-long=move || table.is_virtualized()
-            class:tl-many={move || lanes.get() > 5}
-            class:tl-single=move || lanes.get() == 1
-            style=move || format!("--lanes:{}", lanes.get())
+            class:tl-many={move || lane_count.get() > 5}
+            class:tl-single=move || lane_count.get() == 1
+            style=move || format!("--lanes:{}", lane_count.get())
             node_ref=table.scroller
             tabindex="0"
             role="group"
@@ -80,6 +85,34 @@ pub fn StepsView(
     }
 }
 
+/// The rows of a section that are in the DOM. Spacers take the place of the others.
+#[derive(PartialEq)]
+struct RenderedRows {
+    omitted_above: usize,
+    rows: Vec<Arc<StepsRow>>,
+    omitted_below: usize,
+}
+
+impl RenderedRows {
+    /// Selects those of a section's `rows` that are in the table's window. Reactive.
+    fn select(table: StepsState, rows: &[Arc<StepsRow>]) -> RenderedRows {
+        let offset = rows.first().map_or(0, |row| table.row_index_at(row.at));
+        let (from, to) = if table.is_virtualized() {
+            table.window.get()
+        } else {
+            (0, usize::MAX)
+        };
+
+        // The window counts rows from the top of the table, and not of the section.
+        let [from, to] = [from, to].map(|index| index.saturating_sub(offset).min(rows.len()));
+        RenderedRows {
+            omitted_above: from,
+            rows: rows[from..to].to_vec(),
+            omitted_below: rows.len() - to,
+        }
+    }
+}
+
 /// Renders one section of the Steps view. `sides` is 1 for a single run or for the rows that runs A and B have in common,
 /// and 2 for the rows from their first difference on, where A and B appear side by side.
 #[component]
@@ -96,35 +129,30 @@ fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
             .map(|section| section.headings.clone())
             .unwrap_or_default()
     });
-    // A tuple of (row count of the top spacer, rows to render, row count of the bottom spacer).
-    let parts = Memo::new(move |_| {
+
+    let rendered = Memo::new(move |_| {
         let steps = table.steps.get();
         let rows = steps
             .sections
             .iter()
             .find(is_own)
             .map_or(&[][..], |section| &section.rows);
-        let offset = rows.first().map_or(0, |row| table.row_index_at(row.at));
-        let (from, to) = if table.is_virtualized() {
-            table.window.get()
-        } else {
-            (0, usize::MAX)
-        };
-        let [from, to] = [from, to].map(|index| index.saturating_sub(offset).min(rows.len()));
-        (from, rows[from..to].to_vec(), rows.len() - to)
+        RenderedRows::select(table, rows)
     });
+
     let height = |rows: usize| format!("{}px", rows * ROW_HEIGHT);
     let shows_b = RwSignal::new(false);
     let run_choice = (sides > 1).then(|| view! { <RunChoice shows_b /> });
+
     view! {
         <div class="tl-section" class:tl-pair={sides > 1} class:tl-shows-b=shows_b role="table" aria-label=say!(text, TimelineSteps)>
             <div class="tl-head" role="row">
                 <div class="tl-time" role="columnheader"><span class="unseen">{say!(text, TimelineTime)}</span>{run_choice}</div>
                 {move || headings.get().into_iter().map(|heading| view! { <ColumnHeadings heading /> }).collect_view()}
             </div>
-            <div class="tl-spacer" style:height=move || height(parts.read().0) />
-            <For each=move || parts.read().1.clone() key=Arc::clone let:row><StepsRowView table row /></For>
-            <div class="tl-spacer" style:height=move || height(parts.read().2) />
+            <div class="tl-spacer" style:height=move || height(rendered.read().omitted_above) />
+            <For each=move || rendered.read().rows.clone() key=Arc::clone let:row><StepsRowView table row /></For>
+            <div class="tl-spacer" style:height=move || height(rendered.read().omitted_below) />
         </div>
     }
 }
@@ -143,6 +171,7 @@ fn ColumnHeadings(heading: StepsHeading) -> impl IntoView {
             });
         }
     }
+
     view! {
         <div class="tl-side">
             <div class="tl-story" role="columnheader">

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use highwater_diagram::part::Parts;
 use highwater_diagram::story::{Role, Story};
 use highwater_diagram::view::{Panel, TimelineOptions};
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 use highwater_lab::session::playback::Progress;
 use highwater_lab::session::{Command, views};
 use leptos::html::Div;
@@ -26,7 +26,10 @@ use row::{FoldedRowsLine, SceneRow};
 
 /// Up to this width in px the story has its phone layout, and is read from the top.
 const PHONE_WIDTH: u32 = 560;
+/// With more broker columns than this, CSS may put a scene's title on a line of its own.
+const MAX_LOGS_BESIDE_TITLE: usize = 4;
 
+/// The signals that the Story view shares with its rows.
 #[derive(Clone, Copy)]
 struct StoryState {
     lab: Lab,
@@ -47,15 +50,74 @@ struct StoryState {
     width: Memo<u32>,
 }
 
+impl StoryState {
+    fn new(
+        timelines: RunTimelines,
+        options: Memo<TimelineOptions>,
+        scroller: NodeRef<Div>,
+        compact: Signal<bool>,
+    ) -> StoryState {
+        let story = use_story(timelines, options);
+        let opened = RwSignal::new(None);
+        StoryState {
+            lab: use_lab(),
+            timelines,
+            options,
+            story,
+            panels: Memo::new(move |_| options.read().panels),
+            log_names: Memo::new(move |_| story.read().log_names.clone()),
+            current: use_current_scene(story),
+            opened,
+            folding: FoldedRows::new(story, scroller, compact, opened),
+            deciding: Memo::new(move |_| deciding_row(&story.read())),
+            width: use_width(scroller),
+        }
+    }
+
+    /// Whether the story has the columns of `panel`. Reactive.
+    fn shows(self, panel: Panel) -> bool {
+        self.panels.get().has(panel)
+    }
+}
+
 /// Derives the story of the [`Lab`] in context. Moving the playhead does not recompute it.
 fn use_story(timelines: RunTimelines, options: Memo<TimelineOptions>) -> Memo<Arc<Story>> {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let range = Memo::new(move |_| options.read().range);
     let parts = use_context::<Parts>().unwrap_or_default();
     shared_memo(move || {
-        let (timelines, _) = (timelines.get(), range.get());
+        let timelines = timelines.get();
+        // The story depends on the session's time range, which `peek` does not track.
+        let _ = range.get();
         Arc::new(lab.peek(|session| views::story_from_timelines(text, session, &timelines, parts)))
     })
+}
+
+/// Derives [`StoryState::current`] from the playhead.
+fn use_current_scene(story: Memo<Arc<Story>>) -> Memo<Option<usize>> {
+    let lab = use_lab();
+    let is_midway = lab.select(|session| {
+        session.is_playhead_placed()
+            && session.progress() != Progress::Finished
+            && session.until() != Some(session.playhead())
+    });
+
+    Memo::new(move |_| {
+        if !is_midway.get() {
+            return None;
+        }
+        let playhead = lab.playhead.get();
+        let story = story.get();
+        let begun = story.rows.iter().filter(|row| row.start <= playhead);
+        Some(begun.map(|row| row.heading.number).max().unwrap_or(0))
+    })
+}
+
+fn deciding_row(story: &Story) -> Option<usize> {
+    let rows = &story.rows;
+    let loss = rows.iter().position(|row| row.heading.role == Role::Loss);
+    loss.or_else(|| rows.iter().rposition(|row| row.heading.is_cause))
 }
 
 #[component]
@@ -65,91 +127,45 @@ pub fn StoryView(
     /// Whether to hide the less important rows until the story fits the height that CSS allows.
     compact: Signal<bool>,
 ) -> impl IntoView {
-    let (lab, text, scroller) = (use_lab(), use_text(), NodeRef::<Div>::new());
-    let story = use_story(timelines, options);
-    let is_midway = lab.select(|session| {
-        session.is_playhead_placed()
-            && session.progress() != Progress::Finished
-            && session.until() != Some(session.playhead())
-    });
-    let current = Memo::new(move |_| {
-        let playhead = is_midway.get().then(|| lab.playhead.get())?;
-        let story = story.get();
-        let begun = story.rows.iter().filter(|row| row.start <= playhead);
-        Some(begun.map(|row| row.heading.number).max().unwrap_or(0))
-    });
-    let opened = RwSignal::new(None);
-    let logs = Memo::new(move |_| story.read().log_names.clone());
-    let state = StoryState {
-        lab,
-        timelines,
-        options,
-        story,
-        panels: Memo::new(move |_| options.read().panels),
-        log_names: logs,
-        current,
-        opened,
-        folding: FoldedRows::new(story, scroller, compact, opened),
-        deciding: Memo::new(move |_| {
-            let rows = &story.read().rows;
-            let loss = rows.iter().position(|row| row.heading.role == Role::Loss);
-            loss.or_else(|| rows.iter().rposition(|row| row.heading.is_cause))
-        }),
-        width: use_width(scroller),
-    };
-    Effect::watch(
-        move || opened.get().is_some(),
-        move |is_open, _, _| lab.dispatch(Command::ShowHops(*is_open)),
-        false,
-    );
-    on_cleanup(move || {
-        if opened.try_get_untracked().flatten().is_some() {
-            lab.dispatch(Command::ShowHops(false));
-        }
-    });
+    let text = use_text();
+    let scroller = NodeRef::<Div>::new();
+    let state = StoryState::new(timelines, options, scroller, compact);
+    let StoryState {
+        story, log_names, ..
+    } = state;
+
+    play_by_event_while_expanded(state);
     follow_playhead(state, scroller);
     reveal_deciding_row(state, scroller);
+
     let count = Memo::new(move |_| story.read().rows.len());
-    let shown = move |panel: Panel| state.panels.get().has(panel);
     let columns = move || {
-        let count = if shown(Panel::Lag) {
-            logs.read().len()
+        let log_count = if state.shows(Panel::Lag) {
+            log_names.read().len()
         } else {
             0
         };
-        format!("--logs:{count}")
-    };
-    let client_heading = move |panel: Panel| {
-        move || {
-            shown(panel).then(
-                || view! { <div class="st-client" role="columnheader"><b>{panel.title(text)}</b></div> },
-            )
-        }
+        format!("--logs:{log_count}")
     };
     let logs_title = Memo::new(move |_| story.read().logs_title.clone());
-    let log_headings = move || {
-        let heading = |(index, name): (usize, String)| {
-            let title = (index == 0).then(|| view! { <b>{logs_title.get()}</b>" " });
-            view! { <div class="st-log" role="columnheader">{title}<span>{name}</span></div> }
-        };
-        shown(Panel::Lag).then(|| {
-            logs.get()
-                .into_iter()
-                .enumerate()
-                .map(heading)
-                .collect_view()
-        })
-    };
     let is_folded = move |index| state.folding.is_folded(index);
     let legend = Memo::new(move |_| story.read().legend(text, state.panels.get(), &is_folded));
+
     view! {
-        <div class="timelines-scroll story" class:st-tight=state.folding.is_tight class:st-logs=move || shown(Panel::Lag) class:st-many={move || logs.read().len() > 4} style=columns node_ref=scroller>
+        <div
+            class="timelines-scroll story"
+            class:st-tight=state.folding.is_tight
+            class:st-logs=move || state.shows(Panel::Lag)
+            class:st-many={move || log_names.read().len() > MAX_LOGS_BESIDE_TITLE}
+            style=columns
+            node_ref=scroller
+        >
             <div role="table" aria-label=say!(text, StoryName)>
                 <div class="st-row st-head" role="row">
                     <div class="st-title" role="columnheader"><span class="unseen">{say!(text, TimelineStory)}</span></div>
-                    {client_heading(Panel::Acks)}
-                    {log_headings}
-                    {client_heading(Panel::Visibility)}
+                    {move || client_heading(text, state, Panel::Acks)}
+                    {move || state.shows(Panel::Lag).then(|| log_headings(log_names.get(), logs_title))}
+                    {move || client_heading(text, state, Panel::Visibility)}
                 </div>
                 // Rows are keyed by position, so that changing a setting updates their cells in place.
                 <For each=move || 0..count.get() key=|index| *index let:index><SceneRow state index /></For>
@@ -160,12 +176,47 @@ pub fn StoryView(
     }
 }
 
+/// The heading of the producer's or the consumer's column, if that is shown. Reactive.
+fn client_heading(text: &Text, state: StoryState, panel: Panel) -> Option<impl IntoView + use<>> {
+    if !state.shows(panel) {
+        return None;
+    }
+    Some(view! { <div class="st-client" role="columnheader"><b>{panel.title(text)}</b></div> })
+}
+
+/// A heading for each broker's column. The first also carries the title of them all. Reactive.
+fn log_headings(names: Vec<String>, logs_title: Memo<String>) -> impl IntoView {
+    let heading = |(index, name): (usize, String)| {
+        let title = (index == 0).then(|| view! { <b>{logs_title.get()}</b>" " });
+        view! { <div class="st-log" role="columnheader">{title}<span>{name}</span></div> }
+    };
+    names.into_iter().enumerate().map(heading).collect_view()
+}
+
+/// Switches playback from whole scenes to single events while a row shows its Steps view.
+fn play_by_event_while_expanded(state: StoryState) {
+    let StoryState { lab, opened, .. } = state;
+    Effect::watch(
+        move || opened.get().is_some(),
+        move |is_open, _, _| lab.dispatch(Command::ShowHops(*is_open)),
+        false,
+    );
+    on_cleanup(move || {
+        if opened.try_get_untracked().flatten().is_some() {
+            lab.dispatch(Command::ShowHops(false));
+        }
+    });
+}
+
 /// Scrolls to the row that decides the result when the run changes, unless the user is following another row.
 fn reveal_deciding_row(state: StoryState, scroller: NodeRef<Div>) {
     let is_wide = Memo::new(move |_| state.width.get() > PHONE_WIDTH);
     Effect::new(move || {
         state.story.track();
-        let followed = (state.current.get_untracked()).or(state.opened.get_untracked());
+        let followed = state
+            .current
+            .get_untracked()
+            .or(state.opened.get_untracked());
         if is_wide.get() && followed.is_none() {
             scroll::reveal_as_last(scroller, "[data-deciding]");
         }
@@ -180,7 +231,10 @@ fn follow_playhead(state: StoryState, scroller: NodeRef<Div>) {
             Some(_) => Some(".st-row[aria-current]"),
             None => (was_playing == Some(true)).then_some(".st-row:last-of-type"),
         };
-        if let Some(row) = row.filter(|_| state.opened.get_untracked().is_none()) {
+
+        if let Some(row) = row
+            && state.opened.get_untracked().is_none()
+        {
             scroll::reveal(scroller, row);
             // Do not scroll the page on the effect's first run, so that a newly loaded page stays at its top.
             if playing || was_playing.is_some() {

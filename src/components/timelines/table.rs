@@ -43,13 +43,16 @@ pub struct StepsState {
 
 impl StepsState {
     pub fn new(timelines: RunTimelines, options: Memo<TimelineOptions>) -> StepsState {
-        let (lab, text) = (use_lab(), use_text());
+        let lab = use_lab();
+        let text = use_text();
         let steps = shared_memo(move || {
-            let (timelines, options) = (timelines.get(), options.get());
+            let timelines = timelines.get();
+            let options = options.get();
             Arc::new(lab.peek(|session| {
                 Steps::new(&views::sources(text, session, &timelines), &options, text)
             }))
         });
+
         StepsState {
             lab,
             timelines,

@@ -43,6 +43,7 @@ pub fn ClientCellView(
             "st-client {} {empty} {flash}",
             cell_class(cell.line, cell.fill())
         );
+
         let label = |(index, label): (usize, Label)| {
             let Label {
                 tone, strong, rest, ..
@@ -61,6 +62,7 @@ pub fn ClientCellView(
             .enumerate()
             .map(label)
             .collect_view();
+
         view! { <div class=class role="cell" inert=is_pending>{labels}</div> }
     }
 }
@@ -73,7 +75,8 @@ pub fn ReplicaCellView(
     folded_role: Signal<Option<String>>,
     is_pending: Memo<bool>,
 ) -> impl IntoView {
-    let (cell, text) = (with_flash_class(cell), use_text());
+    let cell = with_flash_class(cell);
+    let text = use_text();
     move || {
         let (mut cell, flash) = cell.get();
         if let Some(role) = folded_role.get() {
@@ -85,6 +88,7 @@ pub fn ReplicaCellView(
         let blocks = cell.blocks.into_iter().map(
             |LogBlock { name, mark, .. }| view! { <i class=mark.map(RecordMark::class)>{name}</i> },
         );
+
         view! {
             <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description inert=is_pending>
                 {column_label_view(name.get())}

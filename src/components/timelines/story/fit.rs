@@ -32,6 +32,7 @@ impl FoldedRows {
         let count = RwSignal::new(0);
         let is_tight = RwSignal::new(false);
         let has_tried_tight = StoredValue::new(false);
+
         let restore = move || {
             story.track();
             // Keep the current folding while a row is open. The widget grows then, and unfolding other rows would move
@@ -46,6 +47,7 @@ impl FoldedRows {
         };
 
         shrink_to_fit(scroller, restore, move |element, excess| {
+            // Try without padding first. If that is not enough, restore the padding and fold rows.
             if !has_tried_tight.get_value() {
                 has_tried_tight.set_value(true);
                 is_tight.set(true);
@@ -57,7 +59,8 @@ impl FoldedRows {
             }
 
             // Fold an estimated number of rows, then one more at a time.
-            let (story, folded) = (story.get_untracked(), count.get_untracked());
+            let story = story.get_untracked();
+            let folded = count.get_untracked();
             if folded + 1 >= story.rows.len() {
                 return false;
             }
@@ -73,13 +76,14 @@ impl FoldedRows {
         });
 
         let folded = Memo::new(move |_| {
-            let (story, count) = (story.get(), count.get());
+            let story = story.get();
+            let count = count.get();
             let mut folded = vec![false; story.rows.len()];
-            let order = story.rows_by_ascending_importance().into_iter();
-            for index in order
-                .filter(|index| count > 0 && Some(*index) != opened.get())
-                .take(count)
-            {
+            let foldable = story
+                .rows_by_ascending_importance()
+                .into_iter()
+                .filter(|index| Some(*index) != opened.get());
+            for index in foldable.take(count) {
                 folded[index] = true;
             }
             folded

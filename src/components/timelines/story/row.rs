@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use highwater_diagram::story::{Role, StoryRow};
+use highwater_diagram::story::{Role, SceneHeading, StoryRow};
 use highwater_diagram::view::{Panel, TimelineOptions};
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 use highwater_lab::session::Command;
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
@@ -34,6 +34,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     });
     let heading = Memo::new(move |_| row.read().heading.clone());
     let is_open = Memo::new(move |_| state.opened.get() == Some(index));
+
     let is_later = move || {
         state
             .current
@@ -45,6 +46,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
         let is_playing = state.lab.playing.get() && !is_open.get();
         is_later() || (is_playing && state.lab.playhead.get() < row.read().end)
     });
+
     let class = move || {
         let heading = heading.get();
         let outcome = match heading.role {
@@ -57,26 +59,18 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
         format!("st-row {outcome}")
     };
     let is_current = move || state.current.get() == Some(heading.read().number);
+
     let toggle = move |_| {
         state
             .opened
             .set((!is_open.get_untracked()).then_some(index));
         state.lab.dispatch(Command::Seek(row.read_untracked().end));
     };
-    let words = move || {
-        let heading = heading.get();
-        view! {
-            <span class="st-number">{heading.number}{heading.run}</span>
-            <span>
-                <time>{heading.pause}</time>" "<b>{heading.title}</b>" "<small class:st-harm=heading.shows_data_loss>{heading.consequences}</small>
-                {(!heading.isr.is_empty()).then(|| view! { " "<small class="st-isr mark mark-info">{heading.isr}</small> })}
-                <span class="unseen">{heading.is_cause.then(|| format!(" ({})", say!(text, StoryKeyCause)))}</span>
-            </span>
-        }
-    };
-    let shown = move |panel: Panel| state.panels.get().has(panel);
-    let logs = Memo::new(move |_| {
-        if shown(Panel::Lag) {
+
+    let title = move || scene_title(text, heading.get());
+
+    let log_count = Memo::new(move |_| {
+        if state.shows(Panel::Lag) {
             row.read().replicas.len()
         } else {
             0
@@ -91,16 +85,17 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
                 .map(str::to_owned)
         })
     };
+
     view! {
         <FoldedRowsLine state index />
         <div class=class role="row" data-later=say!(text, StoryLater) aria-current=move || is_current().then_some("step") data-deciding=move || state.deciding.get() == Some(index) hidden=move || state.folding.is_folded(index) on:click=toggle>
             <div class="st-title" role="rowheader">
-                <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=focus_adjacent_scene>{words}</button>
+                <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=focus_adjacent_scene>{title}</button>
             </div>
-            <Show when=move || shown(Panel::Acks)>
+            <Show when=move || state.shows(Panel::Acks)>
                 <ClientCellView name=say!(text, ClusterProducer) cell=Signal::derive(move || row.read().producer.clone()) is_pending />
             </Show>
-            <For each=move || 0..logs.get() key=|column| *column let:column>
+            <For each=move || 0..log_count.get() key=|column| *column let:column>
                 <ReplicaCellView
                     name=Signal::derive(move || state.log_names.read().get(column).cloned().unwrap_or_default())
                     cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default())
@@ -108,11 +103,22 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
                     is_pending
                 />
             </For>
-            <Show when=move || shown(Panel::Visibility)>
+            <Show when=move || state.shows(Panel::Visibility)>
                 <ClientCellView name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) is_pending />
             </Show>
         </div>
         <Show when=move || is_open.get()><SceneSteps state row /></Show>
+    }
+}
+
+fn scene_title(text: &Text, heading: SceneHeading) -> impl IntoView + use<> {
+    view! {
+        <span class="st-number">{heading.number}{heading.run}</span>
+        <span>
+            <time>{heading.pause}</time>" "<b>{heading.title}</b>" "<small class:st-harm=heading.shows_data_loss>{heading.consequences}</small>
+            {(!heading.isr.is_empty()).then(|| view! { " "<small class="st-isr mark mark-info">{heading.isr}</small> })}
+            <span class="unseen">{heading.is_cause.then(|| format!(" ({})", say!(text, StoryKeyCause)))}</span>
+        </span>
     }
 }
 
@@ -124,10 +130,18 @@ pub(super) fn FoldedRowsLine(
 ) -> impl IntoView {
     let text = use_text();
     let line = Memo::new(move |_| {
-        let index = Some(index.get()).filter(|index| !state.folding.is_folded(*index))?;
+        let index = index.get();
+        if state.folding.is_folded(index) {
+            return None;
+        }
         let width = state.width.get().saturating_sub(FOLD_INDENT);
-        (state.story.read()).describe_fold(text, index, |row| state.folding.is_folded(row), width)
+        let is_folded = |row| state.folding.is_folded(row);
+        state
+            .story
+            .read()
+            .describe_fold(text, index, is_folded, width)
     });
+
     move || {
         let line = line.get()?;
         Some(view! { <div class="st-more" role="row"><div role="cell">{line}</div></div> })
@@ -154,6 +168,7 @@ fn focus_adjacent_scene(event: KeyboardEvent) {
         "ArrowUp" => Element::previous_element_sibling,
         _ => return,
     };
+
     let row = event_target::<Element>(&event)
         .closest(".st-row")
         .ok()
@@ -163,6 +178,7 @@ fn focus_adjacent_scene(event: KeyboardEvent) {
         row.query_selector(".st-row:not([hidden]) > .st-title > button")
             .ok()?
     });
+
     if let Some(button) = button {
         event.prevent_default();
         let _ = button.unchecked_ref::<HtmlElement>().focus();

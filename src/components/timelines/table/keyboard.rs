@@ -13,10 +13,12 @@ impl StepsState {
     /// Moves the playhead on Up, Down, Home and End, opens the row's explanation on Enter, and closes it on Escape.
     /// Returns the row that the playhead was placed on, if any, and highlights that row's first record.
     pub fn handle_key(self, event: &KeyboardEvent) -> Option<Arc<StepsRow>> {
-        let (key, is_open) = (event.key(), self.explained.get_untracked().is_some());
+        let key = event.key();
+        let is_open = self.explained.get_untracked().is_some();
         if key == "Escape" && is_open {
             self.close();
         }
+
         let scroller: Element = self.scroller.get_untracked()?.into();
         if event_target::<Element>(event) != scroller
             || event.alt_key()
@@ -25,6 +27,7 @@ impl StepsState {
         {
             return None;
         }
+
         let steps = self.steps.get_untracked();
         let index = self.current.get_untracked().map(|at| self.row_index_at(at));
         let row = match key.as_str() {
@@ -35,12 +38,14 @@ impl StepsState {
             "Enter" => steps.rows().nth(index?),
             _ => None,
         }?;
+
         event.prevent_default();
         if is_open || key == "Enter" {
             self.explain(row.at)
         } else {
             self.seek(row.at)
         }
+
         let records = row
             .sides
             .iter()

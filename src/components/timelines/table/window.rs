@@ -43,34 +43,32 @@ impl StepsState {
     /// Renders the rows that have scrolled into view in a virtualized table, and re-estimates `capacity`. The return value
     /// exists only to allow `?`.
     pub fn fill_viewport(self) -> Option<()> {
-        let scroller = self
-            .scroller
-            .try_get_untracked()?
-            .filter(|_| untrack(|| self.is_virtualized()))?;
-        let (view, rows) = (
-            scroller.get_bounding_client_rect(),
-            scroller.query_selector_all(".tl-row").ok()?,
-        );
+        let scroller = self.scroller.try_get_untracked()??;
+        if !untrack(|| self.is_virtualized()) {
+            return None;
+        }
+
+        let view = scroller.get_bounding_client_rect();
+        let rows = scroller.query_selector_all(".tl-row").ok()?;
         let area = |index| {
-            Some(
-                rows.get(index)?
-                    .unchecked_into::<Element>()
-                    .get_bounding_client_rect(),
-            )
+            let row: Element = rows.get(index)?.unchecked_into();
+            Some(row.get_bounding_client_rect())
         };
-        let (top, bottom) = (area(0)?.top(), area(rows.length() - 1)?.bottom());
+        let top = area(0)?.top();
+        let bottom = area(rows.length() - 1)?.bottom();
         let row_height = ((bottom - top) / f64::from(rows.length())).max(ROW_HEIGHT as f64);
         self.capacity
             .set_value((view.height() / row_height).ceil() as usize);
+
         // The table is about to scroll to the playhead's row. Moving `window` now could remove that row from the DOM.
         if self.pending_scrolls.get_value() > 0 {
             return None;
         }
-        let ((from, to), count) = (
-            self.window.get_untracked(),
-            self.times.read_untracked().len(),
-        );
+
+        let (from, to) = self.window.get_untracked();
+        let count = self.times.read_untracked().len();
         let rows_in = |height: f64| height as usize / ROW_HEIGHT;
+        // If a spacer is in view above or below the rendered rows, move the window towards it.
         if top > view.top() && from > 0 {
             self.move_window_to(from.saturating_sub(rows_in(top - view.top())));
         } else if bottom < view.bottom() && to < count {
@@ -81,6 +79,7 @@ impl StepsState {
                 (from + passed.count() + rows_in(view.top() - bottom)).min(count - 1),
             );
         }
+
         // Spacer heights are only estimates, so the new rows may still not cover the viewport. Check again in the next frame.
         if self.window.get_untracked() != (from, to) {
             request_animation_frame(move || {
@@ -96,8 +95,9 @@ impl StepsState {
             let current = self.current.get();
             let index = self.row_index_at(current.unwrap_or_default());
             let steps = self.steps.get_untracked();
-            let fork = steps.sections.get(1).map(|section| section.rows[0].at);
+            let first_difference = steps.sections.get(1).map(|section| section.rows[0].at);
             let was_clicked = current.is_some() && self.explained.get_untracked() == current;
+
             // While the user drags the playback slider, move `window` with every change. Waiting until the playhead leaves
             // `window` would render a whole page of new rows in one frame.
             let is_scrubbing =
@@ -106,15 +106,17 @@ impl StepsState {
             if self.is_virtualized() && (is_scrubbing || !(from..to).contains(&index)) {
                 self.move_window_to(index.saturating_sub(self.capacity.get_value() * 2 / 3));
             }
+
             if was_clicked {
                 // Do not scroll, so that the clicked row stays under the pointer.
-            } else if fork.is_some() && fork == current {
+            } else if first_difference.is_some() && first_difference == current {
                 scroll::to_top(self.scroller, ".tl-pair");
             } else if self.is_virtualized() && is_scrubbing {
                 scroll::align(self.scroller, ".tl-current");
             } else {
                 scroll::reveal(self.scroller, ".tl-current");
             }
+
             self.pending_scrolls.update_value(|count| *count += 1);
             request_animation_frame(move || {
                 self.pending_scrolls.try_update_value(|count| *count -= 1);
