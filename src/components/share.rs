@@ -91,6 +91,7 @@ pub fn ShareDialog(
     children: Option<Children>,
 ) -> impl IntoView {
     let text = use_text();
+
     // Treat an overlong link as missing, so that the builder opens. It explains the limit and can still save a picture.
     let link = link.filter(|url| url.len() <= LONGEST);
     let is_building = RwSignal::new(starts_in_builder || link.is_none());
@@ -98,14 +99,18 @@ pub fn ShareDialog(
         is_building.set(true);
         focus::after_render(FIGURE_BUILDER_ID);
     };
+
     // Leaving the page would lose the draft.
     let gallery_target = with_drafts(|drafts| drafts.get(&draft_key).map(|_| "_blank"));
+    let gallery = use_route().href(&Route::Gallery, text.locale());
+
+    // The builder is created only once, when it is first shown, so it can take ownership of these.
     let mut props = Some((session, form, draft_key, ready, children));
     let builder = move || {
         let (session, form, draft_key, ready, more) = props.take_if(|_| is_building.get())?;
         Some(view! { <FigureBuilder session form draft_key ready more /> })
     };
-    let gallery = use_route().href(&Route::Gallery, text.locale());
+
     view! {
         <Dialog title=say!(text, ShareButton) kind="share" on_close>
             {link.map(|url| view! { <LinkField url /> })}
@@ -126,23 +131,28 @@ pub fn ShareDialog(
 #[component]
 fn FigureBuilder(
     session: Session,
-    form: EmbedForm,
+    mut form: EmbedForm,
     draft_key: String,
     ready: Option<ReadyFigure>,
     more: Option<Children>,
 ) -> impl IntoView {
-    let (destination, site, mut form) = (use_destination(), site_url(), form);
+    let destination = use_destination();
+    let site = site_url();
     let (id, translations) = ready.map(|ready| (ready.id, ready.translations)).unzip();
     let original = id.map(|id| (id, Embed::new(&session, use_text(), &site, form.clone())));
+
     let draft = with_drafts(|drafts| drafts.get(&draft_key).cloned());
     if let Some(draft) = &draft {
         form = draft.resume(&session, use_text());
     }
     let is_reopened = draft.is_some_and(|draft| draft.is_reopened);
     form.set_platform(destination.platform.get_untracked());
-    let (session, form) = (StoredValue::new(session), RwSignal::new(form));
+
+    let session = StoredValue::new(session);
+    let form = RwSignal::new(form);
     keep_draft(draft_key, session, form, is_reopened);
     Effect::new(move || form.write().set_platform(destination.platform.get()));
+
     let text = use_figure_text(form);
     let embed = Memo::new(move |_| {
         let embed = Embed::new(&session.read_value(), text.get(), &site, form.get());
@@ -154,6 +164,7 @@ fn FigureBuilder(
             _ => embed,
         }
     });
+
     provide_context(ShareState {
         session,
         form,
@@ -165,6 +176,7 @@ fn FigureBuilder(
         measuring: RwSignal::new(false),
         errors: RwSignal::new(Vec::new()),
     });
+
     view! {
         <div class="share-builder" id=FIGURE_BUILDER_ID tabindex="-1">
             <FigureKindPicker />
@@ -190,8 +202,10 @@ fn keep_draft(
     form: RwSignal<EmbedForm>,
     is_reopened: bool,
 ) {
-    let (mut opened, page_locale) = (form.get_untracked(), use_text().locale());
+    let mut opened = form.get_untracked();
+    let page_locale = use_text().locale();
     let mut is_changed = false;
+
     Effect::new(move || {
         let form = form.get();
         opened.set_platform(form.platform);

@@ -82,6 +82,7 @@ pub fn PlatformField() -> impl IntoView {
         platform.set(Platform::ALL[index]);
         storage::write(PLATFORM_STORAGE_KEY, Some(Platform::ALL[index].name()));
     };
+
     view! {
         <Dropdown
             label=say!(use_text(), EmbedPlatform)
@@ -99,36 +100,41 @@ pub fn PublicAddressField(
     #[prop(optional, into)]
     is_optional: Signal<bool>,
 ) -> impl IntoView {
-    let (destination, text) = (use_destination(), use_text());
+    let destination = use_destination();
+    let text = use_text();
     let error = Signal::derive(move || destination.public_site_url().err());
     let is_needed = move || !is_optional.get() && destination.public_site_url() == Ok(None);
-    hosting::is_loopback(&site_url()).then(|| {
-        view! {
-            <div class="share-address">
-                <UrlField label=say!(text, EmbedAddress) field=|hosting| &mut hosting.address placeholder=EXAMPLE_ADDRESS error />
-                <p class="share-warning" role="note" hidden=move || !is_needed()>{say!(text, EmbedAddressNeeded)}</p>
-                <p class="quiet" hidden=move || !is_optional.get()>{say!(text, EmbedAddressOptional)}</p>
-            </div>
-        }
+
+    if !hosting::is_loopback(&site_url()) {
+        return None;
+    }
+    Some(view! {
+        <div class="share-address">
+            <UrlField label=say!(text, EmbedAddress) field=|hosting| &mut hosting.address placeholder=EXAMPLE_ADDRESS error />
+            <p class="share-warning" role="note" hidden=move || !is_needed()>{say!(text, EmbedAddressNeeded)}</p>
+            <p class="quiet" hidden=move || !is_optional.get()>{say!(text, EmbedAddressOptional)}</p>
+        </div>
     })
 }
 
 /// Offers the widget files for self-hosting, and asks for their URL on the author's site.
 #[component]
 pub fn SelfHostingField() -> impl IntoView {
-    let (destination, text) = (use_destination(), use_text());
+    let destination = use_destination();
+    let text = use_text();
     let checked = Signal::derive(move || destination.hosting.read().own_files);
     let choose = move |on| destination.update_and_save_hosting(|hosting| hosting.own_files = on);
     let error = Signal::derive(move || destination.hosting.read().self_hosted_url().err());
-    let unpack = move || match destination
-        .platform
-        .get()
-        .source_folder(ARCHIVE_FOLDER_NAME)
-    {
-        Some(folder) => say!(text, EmbedUnpackAs, folder),
-        None => say!(text, EmbedUnpack),
+
+    let unpack = move || {
+        let platform = destination.platform.get();
+        match platform.source_folder(ARCHIVE_FOLDER_NAME) {
+            Some(folder) => say!(text, EmbedUnpackAs, folder),
+            None => say!(text, EmbedUnpack),
+        }
     };
     let archive = format!("{}{ARCHIVE_FILE_NAME}", use_route().root());
+
     view! {
         <div class="share-files">
             <Checkbox label=say!(text, EmbedOwnFiles) checked on_change=choose />
@@ -148,12 +154,14 @@ fn UrlField(
     placeholder: &'static str,
     error: Signal<Option<AddressError>>,
 ) -> impl IntoView {
-    let (destination, text) = (use_destination(), use_text());
+    let destination = use_destination();
+    let text = use_text();
     let value = move || field(&mut destination.hosting.get()).clone();
     let input = move |event| {
         destination.update_and_save_hosting(|hosting| *field(hosting) = event_target_value(&event))
     };
     let message = move |error: AddressError| view! { <p class="share-error" role="alert">{error.message(text)}</p> };
+
     view! {
         <label class="share-field">
             {label}

@@ -61,6 +61,7 @@ pub fn Dropdown(
             on_change.run((index,));
         }
     };
+
     view! {
         <label class="share-field">
             {label}

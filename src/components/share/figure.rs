@@ -28,7 +28,10 @@ fn icon_path(kind: FigureKind) -> &'static str {
 
 #[component]
 pub fn FigureKindPicker() -> impl IntoView {
-    let (share, text, route) = (use_share(), use_text(), use_route());
+    let share = use_share();
+    let text = use_text();
+    let route = use_route();
+
     let card = move |kind: FigureKind| {
         let choose = move |_| {
             share
@@ -44,6 +47,7 @@ pub fn FigureKindPicker() -> impl IntoView {
             </label>
         }
     };
+
     let kinds = share.form.read_untracked().kinds();
     view! {
         <div class="share-heading">
@@ -57,10 +61,12 @@ pub fn FigureKindPicker() -> impl IntoView {
 
 #[component]
 pub fn FigureOptions() -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
+    let share = use_share();
+    let text = use_text();
     let kind = Memo::new(move |_| share.form.read().kind);
     let locale = Memo::new(move |_| share.form.read().locale);
     let name = Signal::derive(move || naming::name(share.text.get(), &share.session.read_value()));
+
     view! {
         <div class="share-fields" hidden=move || kind.get().is_lesson()>
             <EmbedFormTextField label=say!(text, EmbedHeading) field=|form| &mut form.figure.heading placeholder=name />
@@ -79,7 +85,8 @@ pub fn FigureOptions() -> impl IntoView {
 
 #[component]
 fn ClusterFigureOptions() -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
+    let share = use_share();
+    let text = use_text();
     let (moments, options): (Vec<_>, _) = kind::playhead_choices(text, &share.session.read_value())
         .into_iter()
         .unzip();
@@ -90,9 +97,11 @@ fn ClusterFigureOptions() -> impl IntoView {
     });
     let on_change =
         move |index: usize| share.form.write().playhead = Some(moments.read_value()[index]);
+
     let mut parts = Parts::ALL;
     parts.tree = true;
     let can_be_tree = views::cluster_parts(&share.session.read_value(), parts).tree;
+
     view! {
         <Dropdown label=say!(text, EmbedMoment) options selected on_change />
         {can_be_tree.then(|| view! { <EmbedFormCheckbox label=say!(text, EmbedTree) field=|form| &mut form.figure.parts.tree /> })}

@@ -14,14 +14,20 @@ use crate::i18n::use_text;
 #[component]
 pub fn LinkField(url: String) -> impl IntoView {
     let text = use_text();
-    let (destination, site) = (use_destination(), site_url());
-    let url =
-        Signal::derive(
-            move || match (destination.public_site_url(), url.strip_prefix(&site)) {
-                (Ok(Some(public)), Some(path)) => public + path,
-                _ => url.clone(),
-            },
-        );
+    let destination = use_destination();
+    let site = site_url();
+
+    // Other people need the link at the site's public address, which may differ from this copy's.
+    let url = Signal::derive(move || {
+        if let Ok(Some(public)) = destination.public_site_url()
+            && let Some(path) = url.strip_prefix(&site)
+        {
+            public + path
+        } else {
+            url.clone()
+        }
+    });
+
     let can_share = js_sys::Reflect::has(&window().navigator(), &"share".into()).unwrap_or(false);
     let share = move |_| {
         let data = ShareData::new();
@@ -33,6 +39,7 @@ pub fn LinkField(url: String) -> impl IntoView {
         spawn_local(async move { drop(shared.await) });
     };
     let select = |event: web_sys::FocusEvent| event_target::<HtmlInputElement>(&event).select();
+
     view! {
         <fieldset class="share-link" role="none" disabled=move || destination.public_site_url().is_err()>
             <input class="field" readonly aria-label=say!(text, LinkLabel) prop:value=url on:focus=select />

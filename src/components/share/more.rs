@@ -16,13 +16,15 @@ use crate::i18n::use_text;
 
 #[component]
 pub fn MoreOptions() -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
+    let share = use_share();
+    let text = use_text();
     let form = share.form;
     let themes = [
         say!(text, EmbedThemeAuto),
         say!(text, ThemeLight),
         say!(text, ThemeDark),
     ];
+
     view! {
         <div class="share-fields" hidden=move || form.read().kind.is_lesson()>
             <EmbedFormTextField label=say!(text, EmbedCaption) field=|form| &mut form.figure.caption />
@@ -70,7 +72,8 @@ fn figure_part_checkbox(part: FigurePart) -> impl IntoView {
 
 #[component]
 fn FigurePartCheckboxes() -> impl IntoView {
-    let (form, text) = (use_share().form, use_text());
+    let form = use_share().form;
+    let text = use_text();
     let parts = Memo::new(move |_| form.read().hideable_parts());
     view! {
         <div class="share-fields" hidden=move || parts.read().is_empty()>
@@ -81,24 +84,31 @@ fn FigurePartCheckboxes() -> impl IntoView {
 
 #[component]
 fn DiagramOptions() -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
+    let share = use_share();
+    let text = use_text();
     let form = share.form;
     let views = FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).map(figure_part_checkbox);
+
     let toggles = Toggle::ALL.map(|toggle| {
         let checked = Signal::derive(move || form.read().figure.controls.contains(&toggle));
         let on_change = move |on: bool| {
             let controls = &mut form.write().figure.controls;
             controls.retain(|other| *other != toggle);
-            controls.extend(on.then_some(toggle));
+            if on {
+                controls.push(toggle);
+            }
         };
         view! { <Checkbox label=toggle.label(text) checked on_change /> }
     });
+
     let timeline_views = TimelineView::ALL.map(|timeline_view| timeline_view.label(text));
     let choose_view = move |index: usize| {
         let mut form = form.write();
         form.timeline_view = TimelineView::ALL[index];
         form.match_kind_to_diagrams(&share.session.read_value());
     };
+
+    // The first option is "no question", so each kind's option is at its index plus one.
     let mut questions = vec![say!(text, EmbedNoQuestion)];
     questions.extend(PredictionKind::ALL.map(|asks| default_prompt(asks, text)));
     let question = Signal::derive(move || {
@@ -109,6 +119,7 @@ fn DiagramOptions() -> impl IntoView {
         let asks = index.checked_sub(1).map(|place| PredictionKind::ALL[place]);
         form.write().figure.question = asks.map(|asks| (asks, String::new()));
     };
+
     view! {
         <fieldset><legend>{say!(text, EmbedViews)}</legend>{views.collect_view()}</fieldset>
         <Dropdown

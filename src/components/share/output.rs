@@ -15,14 +15,12 @@ use crate::i18n::use_text;
 /// widget's URL is too long, an error replaces the snippet.
 #[component]
 pub fn SnippetPanel() -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
-    let (form, embed) = (share.form, share.embed);
-    let draw = move || {
-        let session = share.session.read_value();
-        embed.read().picture(&session, share.text.get())
-    };
-    let has_picture = Memo::new(move |_| embed.read().needs_published_picture());
-    let described = Memo::new(move |_| {
+    let share = use_share();
+    let text = use_text();
+    let form = share.form;
+    let embed = share.embed;
+
+    let with_fallback = Memo::new(move |_| {
         embed
             .get()
             .with_fallback_text(&share.session.read_value(), share.text.get())
@@ -30,11 +28,18 @@ pub fn SnippetPanel() -> impl IntoView {
     let code = Memo::new(move |_| {
         let [wide, narrow] = share.heights.get();
         let heights = wide.zip(narrow).map(<[u32; 2]>::from);
-        described.get().with_measured_heights(heights).code()
+        with_fallback.get().with_measured_heights(heights).code()
     });
+
+    let draw = move || {
+        let session = share.session.read_value();
+        embed.read().picture(&session, share.text.get())
+    };
+    let has_picture = Memo::new(move |_| embed.read().needs_published_picture());
     let file_name = move || embed.read_untracked().picture_file_name();
     let export = Callback::new(move |()| {
-        let (name, picture) = (file_name(), untrack(draw));
+        let name = file_name();
+        let picture = untrack(draw);
         form.write().saved_picture = Some(name.clone());
         (name, picture)
     });
@@ -44,11 +49,13 @@ pub fn SnippetPanel() -> impl IntoView {
             .set_picture_url(event_target_value(&event), current);
     };
     let outdated = Memo::new(move |_| embed.read().outdated_picture_warning(text));
+
     let too_long = Memo::new(move |_| {
         let error = embed.read().validate_url_length().err()?;
         Some(say!(text, EmbedTooLong, n = error.length, max = LONGEST))
     });
     let has_code = move || too_long.read().is_none();
+
     let setup = Memo::new(move |_| embed.read().setup_file());
     let destination = use_destination();
     let can_self_host = Memo::new(move |_| embed.read().can_self_host());
@@ -56,6 +63,7 @@ pub fn SnippetPanel() -> impl IntoView {
         Signal::derive(move || can_self_host.get() && destination.hosting.read().own_files);
     let is_invalid =
         move || !share.errors.read().is_empty() || !destination.has_valid_urls(can_self_host.get());
+
     view! {
         <PlatformField />
         <div hidden=move || !can_self_host.get()><SelfHostingField /></div>

@@ -39,15 +39,21 @@ pub fn SavePictureButton(
 ) -> impl IntoView {
     let text = use_text();
     let error = RwSignal::new(None);
+
     let save = move |_| {
         let (name, export) = export.run(());
         spawn_local(async move {
-            let saved = encode_picture(&name, &export).await;
-            let saved = saved.map(|(mime, bytes)| download::save(&name, mime, &bytes));
-            let failure = saved.err();
-            error.try_set(failure.map(|why| say!(text, ExportFailed, reason = why.to_string())));
+            let failure = match encode_picture(&name, &export).await {
+                Ok((mime, bytes)) => {
+                    download::save(&name, mime, &bytes);
+                    None
+                }
+                Err(why) => Some(say!(text, ExportFailed, reason = why.to_string())),
+            };
+            error.try_set(failure);
         });
     };
+
     view! {
         <button type="button" class="btn" on:click=save>{label}</button>
         {move || error.get().map(|message| view! { <p class="share-error" role="alert">{message}</p> })}

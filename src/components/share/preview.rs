@@ -23,26 +23,40 @@ const HEIGHT_TIMEOUT_MS: u32 = 15_000;
 const FOLDING_DELAY_MS: u32 = 400;
 /// Selects the line that stands for a story's folded scenes, and a diagram that is cut off.
 const HIDDEN_PARTS: &str = ".st-more, [data-cut]";
+/// The indexes of the two widths in [`TEXT_COLUMN_WIDTHS`].
+const BLOG_COLUMN: usize = 0;
+const PHONE_COLUMN: usize = 1;
 
 #[component]
 pub fn Preview() -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
+    let share = use_share();
+    let text = use_text();
+
     let is_live = Memo::new(move |_| {
         let embed = share.embed.read();
         embed.shows_live_figure() && embed.validate_url_length().is_ok()
     });
     let wants_picture = RwSignal::new(false);
     let shows_picture = Memo::new(move |_| wants_picture.get() || !is_live.get());
+
     // The widget's preview has its own width, so that a look at it does not rename the picture in the snippet.
     let is_widget_narrow = RwSignal::new(false);
-    let is_narrow = Memo::new(move |_| match shows_picture.get() {
-        true => share.form.read().narrow,
-        false => is_widget_narrow.get(),
+    let is_narrow = Memo::new(move |_| {
+        if shows_picture.get() {
+            share.form.read().narrow
+        } else {
+            is_widget_narrow.get()
+        }
     });
-    let set_narrow = move |on| match shows_picture.get_untracked() {
-        true => share.form.write().narrow = on,
-        false => is_widget_narrow.set(on),
+    let set_narrow = move |on| {
+        if shows_picture.get_untracked() {
+            share.form.write().narrow = on;
+        } else {
+            is_widget_narrow.set(on);
+        }
     };
+
+    // Whether the widget hides some content, at the blog's width and at the phone's.
     let folds = [RwSignal::new(false), RwSignal::new(false)];
     let fold_notice = move || match folds.map(|folds| folds.get()) {
         _ if shows_picture.get() => None,
@@ -50,12 +64,14 @@ pub fn Preview() -> impl IntoView {
         [false, true] => Some(say!(text, EmbedFoldedOnPhone)),
         [false, false] => None,
     };
+
     let choice = |off, on| Signal::stored(vec![(false, off), (true, on)]);
     let status = RwSignal::new(String::new());
     let height = move || match share.heights.get()[usize::from(is_narrow.get())] {
         Some(height) => say!(text, EmbedHeight, height),
         None => say!(text, WidgetLoading),
     };
+
     let url = Memo::new(move |_| {
         let theme = root::attribute("data-theme");
         is_live
@@ -67,13 +83,16 @@ pub fn Preview() -> impl IntoView {
         share.measuring.set(url.read().is_some());
         Timeout::new(HEIGHT_TIMEOUT_MS, move || share.measuring.set(false))
     });
+
     let stage = NodeRef::<html::Div>::new();
     let available = use_width(stage);
     let frame = move |column: usize| {
-        let shown =
-            Signal::derive(move || !shows_picture.get() && is_narrow.get() == (column == 1));
+        let shown = Signal::derive(move || {
+            !shows_picture.get() && is_narrow.get() == (column == PHONE_COLUMN)
+        });
         view! { <WidgetPreview column url shown available folds=folds[column] /> }
     };
+
     view! {
         <div class="share-preview">
             <OptionErrors />
@@ -97,7 +116,7 @@ pub fn Preview() -> impl IntoView {
             {move || fold_notice().map(|notice| view! { <p class="share-warning">{notice}</p> })}
             <div class="share-stage" tabindex="0" role="group" aria-label=say!(text, EmbedPreview)>
                 <div node_ref=stage>
-                    {[0, 1].map(frame)}
+                    {[BLOG_COLUMN, PHONE_COLUMN].map(frame)}
                     <Show when=move || shows_picture.get()><PicturePreview status /></Show>
                 </div>
             </div>
@@ -108,7 +127,8 @@ pub fn Preview() -> impl IntoView {
 /// Lists the errors in the author's figure options. The list stays empty while `SnippetPanel` reports a URL that is too long.
 #[component]
 fn OptionErrors() -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
+    let share = use_share();
+    let text = use_text();
     Effect::new(move |_| {
         let embed = share.embed.get();
         Timeout::new(DEBOUNCE_MS, move || {
@@ -118,8 +138,12 @@ fn OptionErrors() -> impl IntoView {
             })
         })
     });
+
     move || {
-        let lines = Some(share.errors.get()).filter(|lines| !lines.is_empty())?;
+        let lines = share.errors.get();
+        if lines.is_empty() {
+            return None;
+        }
         let lines = lines.into_iter().map(|line| view! { <p>{line}</p> });
         Some(
             view! { <div class="share-error" role="alert" tabindex="0">{lines.collect_view()}</div> },
@@ -138,8 +162,11 @@ fn WidgetPreview(
     /// Set to whether the widget folds scenes or cuts off a diagram at this width.
     folds: RwSignal<bool>,
 ) -> impl IntoView {
-    let (share, frame) = (use_share(), NodeRef::<html::Iframe>::new());
+    let share = use_share();
+    let frame = NodeRef::<html::Iframe>::new();
     let frame_window = move || frame.try_get_untracked()??.content_window();
+
+    // False until the frame goes to the latest URL. Earlier heights are those of the old figure.
     let is_current = StoredValue::new(false);
     Effect::new(move |_| {
         is_current.set_value(false);
@@ -147,16 +174,12 @@ fn WidgetPreview(
         let url = url.get()?;
         Some(Timeout::new(DEBOUNCE_MS, move || {
             is_current.set_value(true);
-            let Some(location) = frame_window().map(|frame| frame.location()) else {
-                return;
-            };
-            // Setting `src` would add an entry to the page's history. Replacing a URL with itself only goes to its fragment.
-            let _ = match location.href() {
-                Ok(current) if current == url => location.reload(),
-                _ => location.replace(&url),
-            };
+            if let Some(frame) = frame_window() {
+                load_in_frame(&frame, &url);
+            }
         }))
     });
+
     Effect::new(move |_| {
         share.heights.read()[column]?;
         Some(Timeout::new(FOLDING_DELAY_MS, move || {
@@ -165,6 +188,7 @@ fn WidgetPreview(
             folds.try_set(line.is_some());
         }))
     });
+
     let is_focused = move || {
         let frame = frame.get_untracked().map(web_sys::Element::from);
         frame.is_some() && frame == document().active_element()
@@ -173,11 +197,14 @@ fn WidgetPreview(
     let height = RwSignal::new(320);
     on_window(ev::message, move |event| {
         let message = frame_window().and_then(|frame| host::text_from(&frame, &event));
-        let reported = message.as_deref().and_then(message::read_height);
-        let Some(reported) = reported.filter(|_| is_current.get_value()) else {
+        let Some(reported) = message.as_deref().and_then(message::read_height) else {
             return;
         };
+        if !is_current.get_value() {
+            return;
+        }
         height.set(reported);
+
         let mut heights = share.heights.get_untracked();
         // Choose the height for the snippet. A lesson changes height during playback, so it needs its maximum. Any other
         // figure needs its initial height, so ignore resizes that the author causes by clicking in the preview.
@@ -193,6 +220,7 @@ fn WidgetPreview(
             share.measuring.set(false);
         }
     });
+
     // Scale a wide frame down to fit the preview area, because narrowing it would change the widget's layout.
     let width = TEXT_COLUMN_WIDTHS[column];
     let percent = move || (100 * available.get() / width).min(100);
@@ -209,21 +237,35 @@ fn WidgetPreview(
     }
 }
 
+/// Loads `url` afresh. Setting the frame's `src` instead would add an entry to the page's history.
+fn load_in_frame(frame: &web_sys::Window, url: &str) {
+    let location = frame.location();
+    // Replacing a URL with itself only goes to its fragment.
+    let _ = match location.href() {
+        Ok(current) if current == url => location.reload(),
+        _ => location.replace(url),
+    };
+}
+
 /// Shows the file that "Save picture" would write, at the selected width: blog column or phone.
 #[component]
 fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
+    let share = use_share();
+    let text = use_text();
     let shown = RwSignal::new((None::<String>, String::new()));
     // Keep the `ObjectUrl` alive while the `<img>` uses it, because dropping it revokes the URL.
     let object_url = StoredValue::new_local(None::<ObjectUrl>);
+
     let draw = move || async move {
         let embed = share.embed.try_get_untracked()?;
         let export = embed.picture(&share.session.read_value(), share.text.get_untracked());
         let name = embed.picture_file_name();
         let file = picture::encode_picture(&name, &export).await;
+        // The preview may have closed, or the figure changed, while the picture was being encoded.
         if shown.is_disposed() || share.embed.try_get_untracked()? != embed {
             return None;
         }
+
         status.set(match &file {
             Ok((_, bytes)) => say!(
                 text,
@@ -235,12 +277,14 @@ fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
             ),
             Err(error) => say!(text, ExportFailed, reason = error.to_string()),
         });
+
         let blob = |(mime, bytes): (&str, Vec<u8>)| Blob::new_with_options(&bytes[..], Some(mime));
         let url = file.ok().map(blob).map(ObjectUrl::from);
         shown.set((url.as_deref().map(str::to_owned), export.alt));
         object_url.set_value(url);
         Some(())
     };
+
     Effect::new(move |_| {
         share.embed.track();
         status.set(say!(text, WidgetLoading));
@@ -250,6 +294,7 @@ fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
             })
         })
     });
+
     move || {
         let (url, alt) = shown.get();
         let width = TEXT_COLUMN_WIDTHS[usize::from(share.form.read().narrow)];

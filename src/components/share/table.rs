@@ -11,7 +11,7 @@ use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 
 use super::fields::Dropdown;
-use super::use_share;
+use super::{ShareState, use_share};
 use crate::browser::{focus, storage};
 use crate::i18n::use_text;
 
@@ -31,6 +31,42 @@ struct TableDraft {
 }
 
 impl TableDraft {
+    /// Starts with the author's own rows if there are any, and otherwise with the figure's.
+    /// Rows that are restored from storage bring their title, unless the figure has one.
+    fn restore(share: ShareState, suggested: &[Vec<TableEntry>]) -> TableDraft {
+        let this_run = TableEntry::of_session(&share.session.read_value());
+        let of_figure = TableEntry::parse_all(&share.form.read_untracked().figure.rows);
+
+        // Rows that came with the figure take precedence over the rows in storage. A suggested
+        // table is only a default, so it does not, unless a link or a picture brought it.
+        let own = if !suggested.contains(&of_figure) {
+            of_figure.clone()
+        } else if share.is_reopened {
+            Vec::new()
+        } else {
+            let stored = storage::read(ROWS_STORAGE_KEY).unwrap_or_default();
+            TableEntry::restore(&stored, &this_run)
+        };
+
+        let is_from_storage = !own.is_empty() && own != of_figure;
+        if is_from_storage && share.form.read_untracked().figure.heading.is_empty() {
+            share.form.write().figure.heading =
+                storage::read(TITLE_STORAGE_KEY).unwrap_or_default();
+        }
+
+        let shown = if own.is_empty() {
+            of_figure
+        } else {
+            own.clone()
+        };
+        TableDraft {
+            shown: RwSignal::new(shown),
+            own: StoredValue::new(own),
+            this_run: StoredValue::new(this_run),
+            is_reopened: share.is_reopened,
+        }
+    }
+
     fn store(self, key: &str, value: Option<&str>) {
         if !self.is_reopened {
             storage::write(key, value);
@@ -56,9 +92,10 @@ impl TableDraft {
     /// Adds a row to the author's own table. A row without a scenario, such as `acks=1`, is a variation of the figure's run,
     /// so it extends the table on screen instead, even a suggested one. That table then becomes the author's own.
     fn add_and_save(self, row: TableEntry) {
-        let mut rows = match row.has_own_scenario() {
-            true => self.own.get_value(),
-            false => self.shown.get_untracked(),
+        let mut rows = if row.has_own_scenario() {
+            self.own.get_value()
+        } else {
+            self.shown.get_untracked()
         };
         rows.push(row);
         self.save_as_own_rows(rows);
@@ -67,39 +104,25 @@ impl TableDraft {
 
 #[component]
 pub fn TableRowsEditor() -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
-    let this_run = TableEntry::of_session(&share.session.read_value());
-    let (mut suggested, mut options) = (Vec::new(), vec![say!(text, TableOwnRows)]);
+    let share = use_share();
+    let text = use_text();
+
+    // The menu lists the author's own table first, and then the suggested ones.
+    let mut suggested = Vec::new();
+    let mut options = vec![say!(text, TableOwnRows)];
     for (rows, name) in kind::suggested_tables(text, &share.session.read_value()) {
         suggested.push(TableEntry::parse_all(&rows));
         options.push(name);
     }
-    let first = TableEntry::parse_all(&share.form.read_untracked().figure.rows);
-    // Rows that came with the figure take precedence over the rows in storage. A suggested table is only a default, so it
-    // does not, unless a link or a picture brought it.
-    let own = match suggested.contains(&first) {
-        true if share.is_reopened => Vec::new(),
-        true => TableEntry::restore(
-            &storage::read(ROWS_STORAGE_KEY).unwrap_or_default(),
-            &this_run,
-        ),
-        false => first.clone(),
-    };
-    if !own.is_empty() && own != first && share.form.read_untracked().figure.heading.is_empty() {
-        share.form.write().figure.heading = storage::read(TITLE_STORAGE_KEY).unwrap_or_default();
-    }
-    let draft = TableDraft {
-        shown: RwSignal::new(if own.is_empty() { first } else { own.clone() }),
-        own: StoredValue::new(own),
-        this_run: StoredValue::new(this_run),
-        is_reopened: share.is_reopened,
-    };
+
+    let draft = TableDraft::restore(share, &suggested);
     let title = Memo::new(move |_| share.form.read().figure.heading.clone());
     Effect::new(move || draft.store(TITLE_STORAGE_KEY, Some(&title.get())));
     Effect::new(move || {
         let rows = TableEntry::format_all(&draft.shown.read());
         share.form.write().figure.rows = rows;
     });
+
     let suggested = StoredValue::new(suggested);
     let selected = Signal::derive(move || {
         let shown = draft.shown.get();
@@ -116,6 +139,7 @@ pub fn TableRowsEditor() -> impl IntoView {
         }
         None => draft.save_as_own_rows(draft.own.get_value()),
     };
+
     let indexes = move || 0..draft.shown.read().len();
     view! {
         <Dropdown label=say!(text, EmbedCompare) options selected on_change />
@@ -128,7 +152,10 @@ pub fn TableRowsEditor() -> impl IntoView {
 
 #[component]
 fn TableRowInput(draft: TableDraft, index: usize) -> impl IntoView {
-    let (share, text, n) = (use_share(), use_text(), index + 1);
+    let share = use_share();
+    let text = use_text();
+    let n = index + 1;
+
     let row = move || draft.shown.read().get(index).cloned().unwrap_or_default();
     let run = Memo::new(move |_| row().run);
     let default_label = Memo::new(move |_| {
@@ -140,6 +167,7 @@ fn TableRowInput(draft: TableDraft, index: usize) -> impl IntoView {
         );
         checked.map_or_else(|_| run.get(), |(_, label)| label)
     });
+
     let rename =
         move |event| draft.edit_and_save(|rows| rows[index].label = event_target_value(&event));
     let remove = move |_| {
@@ -148,6 +176,7 @@ fn TableRowInput(draft: TableDraft, index: usize) -> impl IntoView {
             focus::after_render(ADD_RUN_BUTTON_ID);
         }
     };
+
     view! {
         <div class="share-row">
             <span class="quiet" aria-hidden="true">{n}</span>
@@ -168,16 +197,20 @@ fn TableRowInput(draft: TableDraft, index: usize) -> impl IntoView {
 /// The controls that add a row. The row can come from the current run, a pasted link or typed settings.
 #[component]
 fn AddRowControls(draft: TableDraft) -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
-    let (typed, error) = (RwSignal::new(String::new()), RwSignal::new(None::<String>));
+    let share = use_share();
+    let text = use_text();
+    let typed = RwSignal::new(String::new());
+    let error = RwSignal::new(None::<String>);
+
     let add = move |written: &str| {
         let place = say!(text, TableNewRow);
         let check = |one| validate_table_row(text, &share.session.read_value(), &place, one);
         let written = written.split('|').filter(|one| !one.trim().is_empty());
         match written.map(check).collect::<Result<Vec<_>, _>>() {
             Ok(rows) => {
-                rows.into_iter()
-                    .for_each(|(row, _)| draft.add_and_save(row));
+                for (row, _) in rows {
+                    draft.add_and_save(row);
+                }
                 typed.set(String::new());
                 error.set(None);
             }
@@ -188,6 +221,7 @@ fn AddRowControls(draft: TableDraft) -> impl IntoView {
         event.prevent_default();
         add(&typed.get_untracked());
     };
+
     view! {
         <button type="button" class="btn" id=ADD_RUN_BUTTON_ID on:click=move |_| add(&draft.this_run.get_value().run)>{say!(text, TableAddRun)}</button>
         <form class="share-row" on:submit=submit>
