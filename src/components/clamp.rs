@@ -47,16 +47,21 @@ fn next_to_fold(clamp: &Element) -> Option<Element> {
 /// when the user asks for them, or if the rest does not fit either.
 #[component]
 pub fn Clamp(children: Children) -> impl IntoView {
-    let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());
+    let lab = use_lab();
+    let text = use_text();
+    let node = NodeRef::<Div>::new();
     // The number of `FOLDED_PARTS`, or `None` while nothing is folded.
     let folded = RwSignal::new(None::<usize>);
     let is_open = RwSignal::new(false);
     let overflows = RwSignal::new(false);
-    let (remeasure, progress) = (Trigger::new(), lab.select(Session::progress));
+    let remeasure = Trigger::new();
+    let progress = lab.select(Session::progress);
+
     let restore = move || {
         lab.track_content();
         remeasure.track();
         progress.track();
+
         let parts = node.get().map(|node| select_all(&node, "[data-folded]"));
         for part in parts.unwrap_or_default() {
             let _ = part.remove_attribute(FOLDED_ATTRIBUTE);
@@ -65,6 +70,7 @@ pub fn Clamp(children: Children) -> impl IntoView {
         overflows.set(false);
         !is_open.get()
     };
+
     let fold_last = move |element: &Element, _| {
         let Some(part) = next_to_fold(element) else {
             overflows.set(true);
@@ -75,6 +81,7 @@ pub fn Clamp(children: Children) -> impl IntoView {
         is_folded
     };
     shrink_to_fit(node, restore, fold_last);
+
     let label = move || {
         if is_open.get() {
             say!(text, VerdictCollapse)
@@ -84,6 +91,7 @@ pub fn Clamp(children: Children) -> impl IntoView {
             say!(text, MoreCosts)
         }
     };
+
     view! {
         <div class="clamp" class:clamp-open=move || is_open.get() || overflows.get() node_ref=node>
             <Provider value=Remeasure(remeasure)>{children()}</Provider>

@@ -63,13 +63,15 @@ pub fn ClusterView(
     #[prop(optional)]
     extras: Option<Arc<dyn ClusterExtras>>,
 ) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
-    let compared = Memo::new(move |_| lab.run_b.read().is_some());
+    let lab = use_lab();
+    let text = use_text();
+    let is_comparing = Memo::new(move |_| lab.run_b.read().is_some());
     let shows_messages = lab.select(Session::shows_messages_in_transit);
     let extras = StoredValue::new(extras);
-    let board = move |is_b: bool| {
+
+    let board = move |is_b: bool, hw_guess| {
         let snapshot = Memo::new(move |_| {
-            let is_half_width = compared.get() || parts.get().tree;
+            let is_half_width = is_comparing.get() || parts.get().tree;
             let mut snapshot = lab
                 .result(is_b)
                 .cluster_snapshot(lab.playhead.get(), is_half_width);
@@ -79,6 +81,7 @@ pub fn ClusterView(
             snapshot
         });
         let rows = Memo::new(move |_| snapshot.read().rows_grouped_by_zone(parts.get()));
+
         Board {
             is_b,
             snapshot,
@@ -86,16 +89,21 @@ pub fn ClusterView(
             wires: Memo::new(move |_| wires(&snapshot.read().links, &rows.read())),
             parts,
             controls,
-            hw_guess: hw_guess.filter(|_| !is_b),
+            hw_guess,
             extras,
         }
     };
-    let (a, b) = (board(false), board(true));
+    let a = board(false, hw_guess);
+    let b = board(true, None);
+
     // During playback, legend entries are added but never removed, so that the legend does not flicker.
     let entries = Memo::new(move |previous: Option<&Vec<LegendEntry>>| {
-        let is_playing = lab.playing.get();
-        let kept = previous.filter(|_| is_playing).cloned().unwrap_or_default();
-        let boards = std::iter::once(a).chain(compared.get().then_some(b));
+        let kept = if lab.playing.get() {
+            previous.cloned().unwrap_or_default()
+        } else {
+            Vec::new()
+        };
+        let boards = std::iter::once(a).chain(is_comparing.get().then_some(b));
         let legend = |board: Board| {
             let own = labels::legend_entries(text, &board.snapshot.read(), parts.get());
             own.into_iter()
@@ -103,6 +111,7 @@ pub fn ClusterView(
         };
         LegendEntry::merge(kept.into_iter().chain(boards.flat_map(legend)))
     });
+
     view! {
         <div
             class="cluster-view"
@@ -112,7 +121,7 @@ pub fn ClusterView(
         >
             <div class="cl-boards">
                 <Show when=move || !parts.get().tree fallback=move || view! { <ClusterTree board=a /> }><Nodes board=a /></Show>
-                <Show when=move || compared.get()><Nodes board=b /></Show>
+                <Show when=move || is_comparing.get()><Nodes board=b /></Show>
             </div>
             <Show when=move || parts.get().has(FigurePart::Legend)><Legend entries /></Show>
         </div>
@@ -132,10 +141,13 @@ fn setting_label(text: &Text, name: &str, value: &str) -> String {
 /// The cluster of one run.
 #[component]
 fn Nodes(board: Board) -> impl IntoView {
-    let (lab, text, is_b) = (use_lab(), use_text(), board.is_b);
+    let lab = use_lab();
+    let text = use_text();
+    let is_b = board.is_b;
     let names = use_context::<ClusterOverrides>().and_then(|overrides| overrides.run_names);
     let name = names.map(|[a, b]| if is_b { b } else { a });
     let letter = if is_b { 'B' } else { 'A' };
+
     let heading = move || {
         let compared = lab.run_b.get()?;
         let changed = compared.changed_settings(&lab.run.read().script);
@@ -148,11 +160,13 @@ fn Nodes(board: Board) -> impl IntoView {
             view! { <p class="cl-run" title=settings.clone()><b>{letter}</b>" "{settings.clone()}</p> },
         )
     };
+
     let row = move |row| match row {
         Row::Node(node) => view! { <Card board node /> }.into_any(),
         Row::Zone(index) => view! { <ZoneBox board index /> }.into_any(),
     };
     let shows_network = move || board.parts.get().has(FigurePart::Messages);
+
     view! {
         <div class="cl-board" role="group" aria-label=move || lab.run_b.read().is_some().then_some(letter)>
             {heading}

@@ -23,6 +23,7 @@ pub fn CopyButton(
     let text = use_text();
     let label = label.unwrap_or_else(|| say!(text, Copy));
     let feedback = RwSignal::new(None);
+
     let copy = move |_| {
         let content = content.get_untracked();
         spawn_local(async move {
@@ -35,6 +36,7 @@ pub fn CopyButton(
             feedback.try_set(None);
         });
     };
+
     view! {
         <button type="button" class="btn" aria-live="polite" on:click=copy>
             {move || feedback.get().unwrap_or_else(|| label.clone())}

@@ -26,6 +26,7 @@ pub fn Dialog(
             let _ = dialog.show_modal();
         }
     });
+
     let close = move || on_close.run(());
     let press = move |event: MouseEvent| {
         // Close on a press on the backdrop. Only such a press targets the `<dialog>` itself, because its children fill it.
@@ -33,6 +34,7 @@ pub fn Dialog(
             close();
         }
     };
+
     view! {
         <dialog
             class=format!("lab-dialog lab-{kind}")

@@ -29,7 +29,9 @@ pub fn Header() -> impl IntoView {
 
 #[component]
 fn Navigation() -> impl IntoView {
-    let (text, route) = (use_text(), use_route());
+    let text = use_text();
+    let route = use_route();
+
     let links = [
         (Route::Course, say!(text, NavLessons)),
         (Route::Lab, say!(text, NavLab)),
@@ -51,6 +53,7 @@ fn Navigation() -> impl IntoView {
         };
         view! { <a href=href aria-current=current>{label}</a> }
     });
+
     view! {
         <a class="skip" href="#main">{say!(text, SkipToContent)}</a>
         <a class="word" href=route.href(&Route::Lab, text.locale())>
@@ -70,6 +73,7 @@ fn Preferences() -> impl IntoView {
     let language = use_language();
     let menu = NodeRef::<html::Div>::new();
     let name = move || language.text().locale().name();
+
     view! {
         <button
             class="btn plain"
@@ -91,8 +95,10 @@ fn Preferences() -> impl IntoView {
 
 #[component]
 fn LanguageLink(locale: Locale, menu: NodeRef<html::Div>) -> impl IntoView {
-    let (language, route) = (use_language(), use_route());
+    let language = use_language();
+    let route = use_route();
     let href = route.href(&route, locale);
+
     let choose = move |event: ev::MouseEvent| {
         if !route.has_language_folder() {
             event.prevent_default();
@@ -103,6 +109,7 @@ fn LanguageLink(locale: Locale, menu: NodeRef<html::Div>) -> impl IntoView {
         }
     };
     let current = move || (language.text().locale() == locale).then_some("true");
+
     view! {
         <a href=href hreflang=locale.tag() lang=locale.tag() aria-current=current on:click=choose>
             {locale.name()}
@@ -126,6 +133,7 @@ fn ThemePicker() -> impl IntoView {
             </label>
         }
     });
+
     view! {
         <fieldset class="choice">
             <legend>{say!(text, Theme)}</legend>

@@ -9,6 +9,7 @@ pub fn inline(line: &str) -> AnyView {
         .map(str::to_owned)
         .enumerate()
         .filter(|(_, part)| !part.is_empty());
+    // Every second part lies between two backticks.
     let parts = parts.map(|(index, part)| match index % 2 {
         0 => part.into_any(),
         _ => view! { <code>{part}</code> }.into_any(),

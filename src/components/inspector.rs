@@ -20,21 +20,24 @@ const REFRESH_INTERVAL: Duration = Duration::from_millis(100);
 /// Shows run A or B at the playhead: either the nodes' internal state, or what an operator's tools would report.
 #[component]
 pub fn Inspector() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
-    let (operator, in_b) = (RwSignal::new(false), RwSignal::new(false));
+    let lab = use_lab();
+    let text = use_text();
+    let shows_operator = RwSignal::new(false);
+    let in_b = RwSignal::new(false);
     let instant = use_throttled_playhead();
     let result = shared_memo(move || lab.result(in_b.get()));
     let views = [say!(text, InspectorState), say!(text, InspectorOperator)];
+
     view! {
         <div class="inspector">
             <div class="inspector-tools">
-                {bool_switch(say!(text, InspectorView), views, operator)}
+                {bool_switch(say!(text, InspectorView), views, shows_operator)}
                 <Show when=move || lab.run_b.read().is_some()>
                     {bool_switch(say!(text, InspectorRun), ["A", "B"].map(String::from), in_b)}
                 </Show>
                 <h2>{move || say!(text, InspectorAt, at = instant.get().at)}</h2>
             </div>
-            <Show when=move || operator.get() fallback=move || view! { <InternalState result instant /> }>
+            <Show when=move || shows_operator.get() fallback=move || view! { <InternalState result instant /> }>
                 <OperatorView result instant />
             </Show>
         </div>
@@ -47,6 +50,7 @@ fn use_throttled_playhead() -> ReadSignal<Instant> {
     let playhead = use_lab().playhead;
     let (instant, set_instant) = signal(playhead.get_untracked());
     let scheduled = StoredValue::new(false);
+
     let refresh = move || {
         if !scheduled.is_disposed() {
             scheduled.set_value(false);
@@ -59,5 +63,6 @@ fn use_throttled_playhead() -> ReadSignal<Instant> {
             set_timeout(refresh, REFRESH_INTERVAL);
         }
     });
+
     instant
 }

@@ -30,12 +30,14 @@ pub fn use_job(
         failed: RwSignal::new(false),
         retry: Trigger::new(),
     };
+
     // Dropping the previous handle cancels its job.
     Effect::new(move |_: Option<Option<RemoteHandle<()>>>| {
         job.retry.track();
         let request = request();
         job.failed.set(false);
         job.running.set(request.is_some());
+
         let (task, handle) = worker::run(request?, on_update)
             .map(move |result| {
                 job.failed.try_set(result.is_err());

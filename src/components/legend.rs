@@ -18,11 +18,14 @@ pub fn Legend(
     #[prop(optional)]
     is_main: bool,
 ) -> impl IntoView {
-    let (legends, text) = (use_lab().legends, use_text());
+    let legends = use_lab().legends;
+    let text = use_text();
+
     legends.update(|all| all.insert(if is_main { 0 } else { all.len() }, entries));
     on_cleanup(move || {
         legends.try_update(|all| all.retain(|other| *other != entries));
     });
+
     let shown = Memo::new(move |_| {
         let all = legends.get();
         if all.first() != Some(&entries) {
@@ -30,6 +33,7 @@ pub fn Legend(
         }
         LegendEntry::merge(all.iter().filter_map(|view| view.try_get()).flatten())
     });
+
     move || {
         let items: Vec<_> = shown.get().into_iter().map(entry_view).collect();
         (!items.is_empty())
@@ -53,6 +57,7 @@ fn entry_view(entry: LegendEntry) -> impl IntoView {
         LegendSample::Ring => Some("legend-ring".to_owned()),
         LegendSample::Notation => None,
     };
+
     let meaning = match term {
         Some(id) => view! { <Term id>{meaning}</Term> }.into_any(),
         None => meaning.into_any(),

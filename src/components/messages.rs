@@ -23,7 +23,10 @@ use state::MessagesState;
 /// Draws every request and response as a sequence diagram.
 #[component]
 pub fn MessagesView() -> impl IntoView {
-    let (lab, text, state) = (use_lab(), use_text(), MessagesState::new());
+    let lab = use_lab();
+    let text = use_text();
+    let state = MessagesState::new();
+
     let announcement = move || {
         let result = state.active_run_messages().result.get();
         let record = messages::find(&result.run, state.selected.get()?)?;
@@ -36,6 +39,7 @@ pub fn MessagesView() -> impl IntoView {
         }
     };
     let overlay = Callback::new(move |drawing| view! { <Arrows state drawing /> }.into_any());
+
     view! {
         <div class="messages-view" class:messages-open=move || state.selected.get().is_some() on:keydown=close_on_escape>
             <div class="messages-tools">

@@ -14,7 +14,7 @@ use leptos::prelude::*;
 
 use crate::browser::focus;
 use crate::i18n::use_text;
-use crate::store::use_lab;
+use crate::store::{Lab, use_lab};
 
 /// The element id that lets a page focus its Play button. Only a player with `space_key` has it, so a page may have only one.
 pub const PLAY_BUTTON_ID: &str = "play";
@@ -33,6 +33,7 @@ pub fn use_frame_loop() {
         if !lab.playing.get() {
             return;
         }
+
         let requested = js_sys::Date::now();
         let request = request_animation_frame_with_handle(move || {
             frame.notify();
@@ -54,8 +55,10 @@ pub fn Playback(
     #[prop(optional)]
     space_key: bool,
 ) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     use_frame_loop();
+
     // Turn announcements off during playback, because captions change faster than a screen reader can speak them.
     let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
@@ -72,7 +75,8 @@ pub fn Playback(
 /// Continues playback that has stopped before a timeout.
 #[component]
 fn LetTimePassButton() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let wait = lab.select(Session::time_to_timeout);
     let pass = move |_| {
         focus::without_scrolling(PLAY_BUTTON_ID);
@@ -90,7 +94,9 @@ pub fn PlaybackControls(
     /// Whether the Play button declares Space as its shortcut and gets [`PLAY_BUTTON_ID`].
     space_key: bool,
 ) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
+
     let speed = lab.select(Session::speed);
     let set_speed = move |event| {
         if let Ok(speed) = event_target_value(&event).parse() {
@@ -100,6 +106,7 @@ pub fn PlaybackControls(
     let option = move |value: f64| {
         view! { <option value=value selected=move || speed.get() == value>{format!("{value}×")}</option> }
     };
+
     view! {
         <div class="player-controls">
             <StepButton label=say!(text, PlayerPrevious) icon=PREVIOUS_ICON target=Session::previous_button_target />
@@ -138,11 +145,13 @@ fn StepButton(label: String, icon: &'static str, target: fn(&Session) -> Instant
 
 #[component]
 fn Scrubber() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let position = lab.select(|session| match session.next_button_target() {
         next if next <= session.playhead() => SCRUBBER_STEPS,
         _ => session.slider_position(session.playhead().at, SCRUBBER_STEPS),
     });
+
     let on_input = move |event| {
         lab.dispatch(match event_target_value(&event).parse().unwrap_or(0) {
             0 => Command::First,
@@ -152,6 +161,7 @@ fn Scrubber() -> impl IntoView {
             ),
         });
     };
+
     let on_key = move |event: ev::KeyboardEvent| {
         lab.dispatch(match event.key().as_str() {
             _ if event.alt_key() || event.meta_key() => return,
@@ -165,6 +175,7 @@ fn Scrubber() -> impl IntoView {
         event.prevent_default();
         event.stop_propagation();
     };
+
     view! {
         <input
             type="range"
@@ -182,25 +193,9 @@ fn Scrubber() -> impl IntoView {
 /// The text that describes the scene or the event at the playhead.
 #[component]
 pub fn CaptionView() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let caption = lab.select(Session::caption);
-    let sentence = move || {
-        let (caption, a, b) = (caption.get(), lab.run.get(), lab.run_b.get());
-        let limit = lab.peek(Session::until).unwrap_or(a.end());
-        let in_b = b
-            .as_ref()
-            .and_then(|b| caption_for_run(text, &b.result, caption, 1, limit));
-        match (caption_for_run(text, &a, caption, 0, limit), in_b) {
-            (None, None) if a.run.steps.is_empty() => say!(text, PlayerEmpty),
-            (None, None) => say!(text, PlayerStart),
-            (Some(in_a), in_b) if b.is_none() || in_b.as_ref() == Some(&in_a) => in_a,
-            (in_a, in_b) => text.sentences(
-                [("A", in_a), ("B", in_b)]
-                    .into_iter()
-                    .filter_map(|(run, words)| Some(say!(text, InRun, run, text = words?))),
-            ),
-        }
-    };
     let time = move || match caption.get() {
         Caption::Scenes(_) => None,
         Caption::Hop { skipped, .. } => Some(view! {
@@ -208,7 +203,30 @@ pub fn CaptionView() -> impl IntoView {
             {skipped.map(|time| view! { <span class="player-skipped">{say!(text, PlayerLater, time)}</span>" " })}
         }),
     };
-    view! { {time}{move || with_non_breaking_durations(&sentence())} }
+
+    view! { {time}{move || with_non_breaking_durations(&caption_text(text, lab, caption.get()))} }
+}
+
+/// The caption for all runs. It names A and B only if their captions differ. Reactive.
+fn caption_text(text: &Text, lab: Lab, caption: Caption) -> String {
+    let a = lab.run.get();
+    let b = lab.run_b.get();
+    let limit = lab.peek(Session::until).unwrap_or(a.end());
+    let in_a = caption_for_run(text, &a, caption, 0, limit);
+    let in_b = b
+        .as_ref()
+        .and_then(|b| caption_for_run(text, &b.result, caption, 1, limit));
+
+    match (in_a, in_b) {
+        (None, None) if a.run.steps.is_empty() => say!(text, PlayerEmpty),
+        (None, None) => say!(text, PlayerStart),
+        (Some(in_a), in_b) if b.is_none() || in_b.as_ref() == Some(&in_a) => in_a,
+        (in_a, in_b) => text.sentences(
+            [("A", in_a), ("B", in_b)]
+                .into_iter()
+                .filter_map(|(run, words)| Some(say!(text, InRun, run, text = words?))),
+        ),
+    }
 }
 
 /// The caption of run A (`side` 0) or run B (`side` 1), if it has one. Script steps after `limit` are left out of the title.
@@ -222,20 +240,26 @@ fn caption_for_run(
     let run = &result.run;
     match caption {
         Caption::Scenes(scenes) => {
-            let (index, is_over) = scenes[side].filter(|_| !run.steps.is_empty())?;
+            if run.steps.is_empty() {
+                return None;
+            }
+            let (index, is_over) = scenes[side]?;
             let scene = result.scenes.all().get(index)?;
+
             let effect =
                 is_over.then(|| story::describe_consequences(text, run, result.index(), scene));
-            let parts = [story::scene_title(text, run, result.index(), scene, limit)]
+            let title = story::scene_title(text, run, result.index(), scene, limit);
+            let parts = [title]
                 .into_iter()
-                .chain(effect);
-            let parts = parts.filter(|part| !part.is_empty());
+                .chain(effect)
+                .filter(|part| !part.is_empty());
             Some(text.sentences(parts.map(|part| say!(text, FullStop, sentence = part))))
         }
         Caption::Hop {
             events, explained, ..
         } => {
-            let (narrator, event) = (Narrator::new(text, run), result.event(events[side]?)?);
+            let narrator = Narrator::new(text, run);
+            let event = result.event(events[side]?)?;
             Some(if explained {
                 narrator.because(event).text
             } else {

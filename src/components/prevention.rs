@@ -17,12 +17,15 @@ use crate::store::{Lab, use_lab};
 /// Its space is reserved during the search and during playback, so that the layout does not shift.
 #[component]
 pub fn PreventedByLine() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
+
     let is_allowed =
         lab.select(|session| session.until().is_none() && session.compared().is_none());
     let harm = Memo::new(move |_| lab.run.with(|run| Harm::of(run.answer(), &run.verdict)));
     let is_shown = Memo::new(move |_| is_allowed.get() && harm.read().is_some());
     let progress = lab.select(Session::progress);
+
     let found = use_prevention_search(lab, is_shown);
     let lines = move || match (found.get(), harm.get()) {
         (Some(found), _) => {
@@ -33,6 +36,7 @@ pub fn PreventedByLine() -> impl IntoView {
             .map(|harm| view! { <b>{prevention::safeguards_heading(text, &harm)}</b> })
             .into_any(),
     };
+
     view! {
         <p
             class="prevention"
@@ -66,6 +70,7 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
         // search starts from a timeout, which fires after that frame is painted.
         request_animation_frame(move || _ = is_painted.try_set(true));
     });
+
     let advance = move |search: &mut Option<PreventionSearch>| match search {
         Some(search) => search.step(),
         None => {
@@ -75,11 +80,16 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
     };
     let found = Memo::new(move |_| search.with(|search| search.as_ref()?.result().cloned()));
     super::clamp::remeasure_on(move || found.track());
+
     // Each step changes `search`, which reruns this effect to schedule the next step. Dropping the timeout cancels it.
     Effect::new(move |_: Option<Option<Timeout>>| {
         search.track();
         let is_due = is_painted.get() && is_wanted.get() && !lab.playing.get();
-        (is_due && found.read().is_none()).then(|| Timeout::new(0, move || search.update(advance)))
+        if is_due && found.read().is_none() {
+            Some(Timeout::new(0, move || search.update(advance)))
+        } else {
+            None
+        }
     });
     found
 }
@@ -87,11 +97,11 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
 /// Shows a button that applies a suggested setting change, followed by the drawbacks of that change.
 #[component]
 fn RemedyItem(remedy: Remedy) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
-    let (label, costs) = (
-        prevention::describe_remedy_settings(text, &remedy),
-        prevention::side_effects_note(text, &remedy),
-    );
+    let lab = use_lab();
+    let text = use_text();
+    let label = prevention::describe_remedy_settings(text, &remedy);
+    let costs = prevention::side_effects_note(text, &remedy);
+
     let change = remedy.change;
     let title = say!(
         text,
@@ -106,6 +116,7 @@ fn RemedyItem(remedy: Remedy) -> impl IntoView {
         });
         focus::after_render(UNDO_BUTTON_ID);
     };
+
     let costs = (!costs.is_empty()).then(|| view! { <span class="prevention-cost">{costs}</span> });
     view! { <span><button type="button" class="link" title=title on:click=apply>{label}</button>{costs}</span>" " }
 }

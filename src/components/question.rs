@@ -54,12 +54,17 @@ impl QuestionForm {
     /// Lists the labels of `picks` for use in a sentence.
     fn describe(self, picks: &[usize], text: &Text) -> String {
         let question = self.question.read_value();
-        let picked =
-            (question.choices.iter().enumerate()).filter(|(index, _)| picks.contains(index));
-        let labels = Vec::from_iter(picked.map(|(_, choice)| choice.label.clone()));
-        match labels.is_empty() {
-            true => say!(text, QuestionNone),
-            false => list(text, labels),
+        let labels: Vec<_> = question
+            .choices
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| picks.contains(index))
+            .map(|(_, choice)| choice.label.clone())
+            .collect();
+        if labels.is_empty() {
+            say!(text, QuestionNone)
+        } else {
+            list(text, labels)
         }
     }
 
@@ -134,6 +139,7 @@ pub fn Question(
         status: NodeRef::new(),
         outcome,
     };
+
     let graded = Memo::new(move |_| form.shows_feedback());
     let reveal = move |graded: &bool, _: Option<&bool>, _| {
         if *graded && !grades_only {
@@ -141,6 +147,7 @@ pub fn Question(
         }
     };
     Effect::watch(move || graded.get(), reveal, false);
+
     let hint = hint.unwrap_or_else(|| match mode {
         Mode::One => say!(text, QuestionHintOne),
         Mode::Many => say!(text, QuestionHintMany),
@@ -151,6 +158,7 @@ pub fn Question(
         Mode::Order => view! { <StaticOrderChoices form /> }.into_any(),
         Mode::One | Mode::Many => view! { <ChoiceInputs form name=id.clone() /> }.into_any(),
     };
+
     let choices_id = format!("{id}-choices");
     let fieldset = NodeRef::<html::Fieldset>::new();
     let explanation = move || children.as_ref().map(|children| children());
@@ -164,6 +172,7 @@ pub fn Question(
     } else {
         view! { <StaticFeedback form>{explanation()}</StaticFeedback> }.into_any()
     };
+
     view! {
         <div class="question" class:question-graded=graded class:question-scriptless=!IS_IN_BROWSER id=id>
             <fieldset id=choices_id node_ref=fieldset tabindex="-1" disabled=move || form.is_answered()>
@@ -184,12 +193,14 @@ fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
         choices,
         solution,
     } = form.question.get_value();
+
     // Not a <form>: a sandbox without allow-forms blocks submission.
     let submit_on_enter = move |event: ev::KeyboardEvent| {
         if event.key() == "Enter" {
             form.submit();
         }
     };
+
     let choices = choices.into_iter().enumerate().map(|(index, choice)| {
         let choose = move |event: ev::Event| {
             let mut picks = form.picks.write();
@@ -198,12 +209,10 @@ fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
         };
         let is_correct = solution.contains(&index);
         let is_picked = move || form.picks.read().contains(&index);
+
         // The style sheet shows this paragraph if the choice was a mistake.
-        let static_feedback = (!IS_IN_BROWSER).then(|| {
-            let chosen = (mode == Mode::One).then(|| say!(text, QuestionChosen, answer = choice.label));
-            let feedback = text.sentences(chosen.into_iter().chain([choice.reason.clone()]));
-            view! { <p class="question-reason">{inline(feedback.trim_end())}</p> }
-        });
+        let static_feedback = (!IS_IN_BROWSER).then(|| static_reason(text, mode, &choice));
+
         view! {
             <label class:question-picked=is_picked class:question-solution=move || is_correct && form.shows_feedback()>
                 <input
@@ -220,7 +229,15 @@ fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
             {static_feedback}
         }
     });
+
     view! { <div class="question-choices">{choices.collect_view()}</div> }
+}
+
+/// The feedback on one choice, for a page without scripts.
+fn static_reason(text: &Text, mode: Mode, choice: &model::Choice) -> impl IntoView + use<> {
+    let chosen = (mode == Mode::One).then(|| say!(text, QuestionChosen, answer = choice.label));
+    let feedback = text.sentences(chosen.into_iter().chain([choice.reason.clone()]));
+    view! { <p class="question-reason">{inline(feedback.trim_end())}</p> }
 }
 
 #[component]
@@ -228,6 +245,7 @@ fn SortableChoices(form: QuestionForm) -> impl IntoView {
     let text = use_text();
     let announcement = RwSignal::new(String::new());
     let label = move |index: usize| form.plain_label(index);
+
     let shift = move |index: usize, by: isize, button: web_sys::HtmlElement| {
         let mut picks = form.picks.write();
         if let Some(from) = picks.iter().position(|pick| *pick == index) {
@@ -238,6 +256,7 @@ fn SortableChoices(form: QuestionForm) -> impl IntoView {
         // Moving an element drops its focus.
         request_animation_frame(move || drop(button.focus()));
     };
+
     let button = move |index: usize, by: isize, name: String| {
         let on_key = move |event: ev::KeyboardEvent| {
             let by = match event.key().as_str() {
@@ -255,6 +274,7 @@ fn SortableChoices(form: QuestionForm) -> impl IntoView {
             </button>
         }
     };
+
     let sortable = move || {
         view! {
             <ol class="question-order">
@@ -268,6 +288,7 @@ fn SortableChoices(form: QuestionForm) -> impl IntoView {
             </ol>
         }
     };
+
     view! {
         <Show when=move || form.shows_feedback() fallback=sortable><CorrectOrder form /></Show>
         <p class="unseen" aria-live="polite">{announcement}</p>
@@ -277,11 +298,13 @@ fn SortableChoices(form: QuestionForm) -> impl IntoView {
 /// Replaces the reader's list once it is graded, and says where the reader put each misplaced event.
 #[component]
 fn CorrectOrder(form: QuestionForm) -> impl IntoView {
-    let (text, question) = (use_text(), form.question.get_value());
+    let text = use_text();
+    let question = form.question.get_value();
     let picks = match form.response.get_untracked() {
         Some(Response::Picked(picks)) => picks,
         _ => Vec::new(),
     };
+
     let rows = question
         .solution
         .iter()
@@ -304,6 +327,7 @@ fn StaticOrderChoices(form: QuestionForm) -> impl IntoView {
         choices, solution, ..
     } = form.question.get_value();
     let shown = form.question.read_value().initial_picks();
+
     let rows = shown.into_iter().enumerate().map(|(row, index)| {
         let choice = &choices[index];
         let positions = solution.iter().enumerate().map(|(position, right)| {
@@ -318,6 +342,7 @@ fn StaticOrderChoices(form: QuestionForm) -> impl IntoView {
             </li>
         }
     });
+
     view! { <ol class="question-order">{rows.collect_view()}</ol> }
 }
 
@@ -330,6 +355,7 @@ fn QuestionButtons(
 ) -> impl IntoView {
     let text = use_text();
     let check = action.unwrap_or_else(|| say!(text, QuestionCheck));
+
     let retry = move |_| {
         form.response.set(None);
         if let Some(fieldset) = fieldset.get() {
@@ -342,6 +368,7 @@ fn QuestionButtons(
             outcome.skip.run(());
         }
     };
+
     view! {
         <div class="question-actions" hidden=move || form.is_answered()>
             <button class="btn main" on:click=move |_| form.submit()>{check}</button>
@@ -369,31 +396,44 @@ fn AnswerStatus(form: QuestionForm) -> impl IntoView {
             .into_any(),
         Some(_) if form.is_playing_outcome() => say!(text, QuestionPlaying).into_any(),
         Some(Response::Revealed) => view! { <SolutionText form /> }.into_any(),
-        Some(Response::Picked(picks)) => {
-            let question = form.question.get_value();
-            let mistakes = question.mistakes(&picks).into_iter();
-            let reasons = mistakes
-                .filter_map(|index| question.choices.get(index))
-                .map(|choice| choice.reason.clone())
-                .filter(|reason| !reason.is_empty());
-            let reasons = Vec::from_iter(reasons);
-            let correct = question.is_correct(&picks);
-            let chosen = (!correct && question.mode != Mode::Order)
-                .then(|| say!(text, QuestionChosen, answer = form.describe(&picks, text)));
-            if reasons.is_empty() {
-                return view! { <Grade correct /><SolutionText form chosen /> }.into_any();
-            }
-            // After the solution, a reply such as "That is the offset of m3" would seem to describe the solution.
-            let reply = text.sentences(chosen.into_iter().chain(reasons));
-            view! {
-                <Grade correct />
-                <span>{inline(&reply)}" "</span>
-                <p class="question-reason"><SolutionText form /></p>
-            }
-            .into_any()
-        }
+        Some(Response::Picked(picks)) => graded_answer(text, form, &picks),
     };
     view! { <div class="question-status" role="status" tabindex="-1" node_ref=form.status>{content}</div> }
+}
+
+/// The grade for `picks`, the reason for each mistake, and the solution.
+fn graded_answer(text: &Text, form: QuestionForm, picks: &[usize]) -> AnyView {
+    let question = form.question.get_value();
+    let reasons: Vec<_> = question
+        .mistakes(picks)
+        .into_iter()
+        .filter_map(|index| question.choices.get(index))
+        .map(|choice| choice.reason.clone())
+        .filter(|reason| !reason.is_empty())
+        .collect();
+
+    let correct = question.is_correct(picks);
+    let chosen = if correct || question.mode == Mode::Order {
+        None
+    } else {
+        Some(say!(
+            text,
+            QuestionChosen,
+            answer = form.describe(picks, text)
+        ))
+    };
+    if reasons.is_empty() {
+        return view! { <Grade correct /><SolutionText form chosen /> }.into_any();
+    }
+
+    // After the solution, a reply such as "That is the offset of m3" would seem to describe the solution.
+    let reply = text.sentences(chosen.into_iter().chain(reasons));
+    view! {
+        <Grade correct />
+        <span>{inline(&reply)}" "</span>
+        <p class="question-reason"><SolutionText form /></p>
+    }
+    .into_any()
 }
 
 #[component]
@@ -429,7 +469,8 @@ fn SolutionText(
     #[prop(optional_no_strip)]
     chosen: Option<String>,
 ) -> impl IntoView {
-    let (text, question) = (use_text(), form.question.get_value());
+    let text = use_text();
+    let question = form.question.get_value();
     let solution = match question.mode {
         Mode::Order => say!(text, QuestionOrder),
         Mode::One | Mode::Many => say!(

@@ -16,7 +16,8 @@ const PAGE_SIZE: usize = 100;
 /// Shows a table of record outcomes for each run. It is hidden during a prediction question, whose answer it would reveal.
 #[component]
 pub fn RecordsTable() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let revealed = lab.select(|session| session.until().is_none());
     let limit = RwSignal::new(PAGE_SIZE);
     let remaining = move || {
@@ -27,17 +28,17 @@ pub fn RecordsTable() -> impl IntoView {
             .len()
             .saturating_sub(limit.get())
     };
+
     let tables = move || {
-        let (a, b, limit) = (
-            lab.run.get(),
-            lab.run_b.get().map(|b| b.result.clone()),
-            limit.get(),
-        );
+        let a = lab.run.get();
+        let b = lab.run_b.get().map(|b| b.result.clone());
+        let limit = limit.get();
         view! {
             <RunRecordsTable result=a.clone() other=b.clone() limit is_b=false />
             {b.map(|b| view! { <RunRecordsTable result=b other=Some(a) limit is_b=true /> })}
         }
     };
+
     view! {
         <Show when=move || revealed.get()>
             {tables}
@@ -69,6 +70,7 @@ fn RunRecordsTable(
     };
     let rows = (0..result.verdict.records.len().min(limit))
         .map(|index| view! { <RecordRow result=result.clone() other=other.clone() index is_b /> });
+
     view! {
         <div class="data-table" tabindex="0" role="region" aria-label=title.clone()>
             <table>
@@ -93,15 +95,21 @@ fn RecordRow(
     index: usize,
     is_b: bool,
 ) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let record = result.verdict.records[index].clone();
+    let number = record.record;
+    let selected = move || lab.selected.get() == Some(number);
+
     // Both runs send the same records in the same order.
     let other = other
         .as_ref()
         .and_then(|other| Some((other.verdict.records.get(index)?, &other.impact)));
-    let baseline = other.filter(|_| is_b).map(|(record, _)| record);
-    let number = record.record;
-    let selected = move || lab.selected.get() == Some(number);
+    let baseline = if is_b {
+        other.map(|(record, _)| record)
+    } else {
+        None
+    };
     let other_cells = other.map(|(record, impact)| cells(text, record, impact, None));
     let cells = cells(text, &record, &result.impact, baseline).into_iter().enumerate().map(|(column, cell)| {
         let differs = other_cells.as_ref().is_some_and(|other| other[column].value != cell.value);
@@ -112,6 +120,7 @@ fn RecordRow(
             </td>
         }
     });
+
     view! {
         <tr
             class:selected=selected

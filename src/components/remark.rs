@@ -18,8 +18,10 @@ pub const UNDO_BUTTON_ID: &str = "undo-change";
 /// waiting time, or why it changed nothing.
 #[component]
 pub fn SettingChangeRemark() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let remark = lab.select(|session| session.remark().cloned());
+
     let words = move |remark| {
         match remark {
         ChangeRemark::Prevented(harm, costs) => view! {
@@ -33,13 +35,19 @@ pub fn SettingChangeRemark() -> impl IntoView {
         ChangeRemark::NoEffect(no_effect) => view! { <NoEffectNote no_effect /> }.into_any(),
     }
     };
-    move || (remark.get()).map(|remark| view! { <p class="verdict-note">{words(remark)}</p> })
+    move || {
+        let remark = remark.get()?;
+        Some(view! { <p class="verdict-note">{words(remark)}</p> })
+    }
 }
 
 #[component]
 fn NoEffectNote(no_effect: NoEffect) -> impl IntoView {
-    let (lab, text, route) = (use_lab(), use_text(), use_route());
+    let lab = use_lab();
+    let text = use_text();
+    let route = use_route();
     let example = no_effect.toggle.example();
+
     let label = say!(text, NoEffectExample);
     let offer = if route == Route::Lab {
         let open = move |_| lab.dispatch(Command::LoadScenario(example.to_owned()));
@@ -53,5 +61,6 @@ fn NoEffectNote(no_effect: NoEffect) -> impl IntoView {
         let link = |href: String| view! { <a href=href target="_blank" rel="noopener">{label}</a> };
         assets::lab_link(&query).map(link).into_any()
     };
+
     view! { <b>{say!(text, NoEffectTitle)}</b>" "{text.fill(no_effect.reason, &[])}" "{offer} }
 }

@@ -15,7 +15,8 @@ pub fn RunWarnings(
     #[prop(optional)]
     only: Option<WarningSeverity>,
 ) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     move || {
         let warnings_of = |result: &RunResult| script_warnings(text, &result.script, &result.run);
         let mut all = warnings_of(&lab.run.read());
@@ -25,6 +26,7 @@ pub fn RunWarnings(
                 all.push(warning);
             }
         }
+
         all.into_iter()
             .filter(|warning| only.is_none_or(|only| warning.severity == only))
             .map(|warning| {

@@ -36,6 +36,7 @@ pub fn ScriptLink(
         playhead: at_end.then_some(Playhead::End),
         ..View::default()
     });
+
     // On the import page, open the lab in a new tab, because leaving the page would discard what the user entered.
     let target = (route == Route::Import).then_some("_blank");
     let fragment = if plays { AUTOPLAY_FRAGMENT } else { "" };

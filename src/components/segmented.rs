@@ -38,6 +38,7 @@ pub fn Segmented<T: Clone + std::hash::Hash + Eq + Send + Sync + 'static>(
             </label>
         }
     };
+
     view! {
         <div class="seg" role="radiogroup" aria-label=label>
             <For each=move || options.get() key=|(value, _)| value.clone() children=option />

@@ -30,6 +30,7 @@ pub fn Term(
 pub fn TermTooltip(language: Language) -> impl IntoView {
     let tooltip = NodeRef::<html::Aside>::new();
     let anchor = RwSignal::new_local(None::<Element>);
+
     let follow = move |event: &Event| {
         let target = event
             .target()
@@ -50,6 +51,7 @@ pub fn TermTooltip(language: Language) -> impl IntoView {
             anchor.set(None);
         }
     });
+
     // Reposition the tooltip on any scroll. Scroll events do not bubble, so listen in the capture phase.
     let capture = EventListenerOptions::run_in_capture_phase();
     EventListener::new_with_options(&window(), "scroll", capture, move |_| anchor.notify())
@@ -59,10 +61,9 @@ pub fn TermTooltip(language: Language) -> impl IntoView {
         if let Some(previous) = previous.flatten() {
             let _ = previous.remove_attribute("aria-describedby");
         }
-        let (current, tooltip) = (
-            anchor.get().filter(|term| term.is_connected()),
-            tooltip.get()?,
-        );
+
+        let current = anchor.get().filter(|term| term.is_connected());
+        let tooltip = tooltip.get()?;
         if let Some(term) = &current {
             let _ = term.set_attribute("aria-describedby", TOOLTIP_ID);
             let _ = tooltip.set_attribute("style", &popover::style_near(term, TOOLTIP_WIDTH));
@@ -70,6 +71,7 @@ pub fn TermTooltip(language: Language) -> impl IntoView {
         let _ = tooltip.toggle_popover_with_force(current.is_some());
         current
     });
+
     let definition =
         move || glossary::definition(language.text(), &anchor.get()?.get_attribute("data-term")?);
     let name = move || say!(language.text(), GlossaryName);

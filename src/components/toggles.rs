@@ -34,7 +34,9 @@ pub fn Toggles(
 
 #[component]
 fn ToggleControl(toggle: Toggle, b: bool, in_full: bool) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
+
     let value = Signal::from(Memo::new(move |_| {
         toggle.value(&lab.result(b).run.scenario.settings)
     }));
@@ -46,6 +48,7 @@ fn ToggleControl(toggle: Toggle, b: bool, in_full: bool) -> impl IntoView {
             .map(|value| (value.clone(), value_label(text, &value)))
             .collect()
     });
+
     let on_change = Callback::new(move |value| {
         let name = toggle.name().to_owned();
         lab.dispatch(if b {
@@ -54,6 +57,7 @@ fn ToggleControl(toggle: Toggle, b: bool, in_full: bool) -> impl IntoView {
             Command::SetSetting { name, value }
         });
     });
+
     let term = match toggle {
         Toggle::Acks => "acks",
         Toggle::MinIsr => "min-isr",
@@ -69,6 +73,7 @@ fn ToggleControl(toggle: Toggle, b: bool, in_full: bool) -> impl IntoView {
     } else {
         name.clone()
     };
+
     view! {
         <div class="toggle" hidden=move || !toggle.exists_in(&lab.result(b).run.scenario.settings) class:toggle-differs=move || b && value.get() != toggle.value(&lab.settings.read())>
             <Term id=term>{name}</Term>

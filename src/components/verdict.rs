@@ -19,10 +19,12 @@ pub fn Verdict(
     #[prop(optional)]
     looks_ahead: bool,
 ) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let revealed = lab.select(|session| session.until().is_none());
     let progress = lab.select(Session::progress);
     let is_comparing = Memo::new(move |_| lab.run_b.read().is_some());
+
     let content = move || {
         let label = if looks_ahead {
             say!(text, EndResultAhead)
@@ -40,6 +42,7 @@ pub fn Verdict(
             <SettingChangeRemark />
         }
     };
+
     view! {
         <div
             class="verdict"
@@ -68,7 +71,9 @@ pub fn severity_class(severity: Severity) -> &'static str {
 /// or worse.
 #[component]
 pub fn AnswerTile(part: Part) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
+
     let a = Memo::new(move |_| answer::format_part(text, lab.run.read().answer(), part));
     let b = Memo::new(move |_| {
         let compared = lab.run_b.get()?;
@@ -76,6 +81,7 @@ pub fn AnswerTile(part: Part) -> impl IntoView {
         b.differs(lab.run.read().answer(), part)
             .then(|| answer::format_part(text, b, part))
     });
+
     let value = move |words: PartText, letter: Option<&'static str>| {
         view! {
             <dd class=severity_class(words.severity)>
@@ -84,6 +90,7 @@ pub fn AnswerTile(part: Part) -> impl IntoView {
             </dd>
         }
     };
+
     let differs = move || b.read().is_some();
     let is_shared = move || !differs() && lab.run_b.read().is_some();
     view! {
@@ -101,9 +108,11 @@ pub fn AnswerTile(part: Part) -> impl IntoView {
 
 #[component]
 fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let cause = move |is_b| answer::explain_cause(text, lab.result(is_b).answer());
     let is_shared = Memo::new(move |_| !is_comparing.get() || cause(false) == cause(true));
+
     view! {
         <p class="verdict-cause" class:verdict-own-line=move || !is_b && !is_shared.get() hidden=move || is_b && is_shared.get()>
             {move || (!is_shared.get()).then(|| view! { <b class="run-letter">{if is_b { "B" } else { "A" }}</b>" " })}
@@ -114,8 +123,10 @@ fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
 
 #[component]
 fn ExpandableVerdict() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let open = RwSignal::new(false);
+
     let verdict = move |is_b: bool| {
         let headline = lab.result(is_b).headline(text);
         let letter = lab
@@ -130,6 +141,7 @@ fn ExpandableVerdict() -> impl IntoView {
             </p>
         }
     };
+
     view! {
         <button
             type="button"

@@ -6,13 +6,14 @@ mod row;
 use highwater_checker::Query;
 use highwater_checker::what_if::text::{self as words, RowText};
 use highwater_checker::what_if::{self, Incident, WhatIfReport};
+use highwater_core::scenario::Script;
 use highwater_i18n::{Text, say};
 use highwater_jobs::{Request, Update};
 use leptos::prelude::*;
 
 use self::advice::AdviceList;
 use self::row::{AddZonesRow, FailureRow};
-use super::job::{JobError, use_job};
+use super::job::{JobError, JobState, use_job};
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
@@ -29,35 +30,13 @@ pub fn WhatIfTable(
 ) -> impl IntoView {
     let text = use_text();
     let cluster = Memo::new(move |_| what_if::cluster(&settings.read()).unwrap_or_default());
-    let report = RwSignal::new(WhatIfReport::default());
-    let row_texts = RwSignal::new(Vec::<RowText>::new());
-    let last_finished = StoredValue::new(None::<(Query, WhatIfReport)>);
-    let change = RwSignal::new(None::<String>);
-    let job = use_job(
-        move || {
-            report.set(WhatIfReport::default());
-            row_texts.set(Vec::new());
-            change.set(None);
-            Some(Request::WhatIf(settings.get()))
-        },
-        move |update| {
-            let Update::WhatIf(update) = update else {
-                return;
-            };
-            let known = report.read_untracked().rows.len();
-            for row in update.rows.iter().skip(known) {
-                let words = RowText::new(text, &cluster.read_untracked(), row);
-                row_texts.write().extend(words);
-            }
-            if update.done {
-                let finished = (settings.get_untracked(), (*update).clone());
-                let last = last_finished.get_value();
-                change.set(last.and_then(|last| describe_change_effects(text, &last, &finished)));
-                last_finished.set_value(Some(finished));
-            }
-            report.set(*update);
-        },
-    );
+    let Simulation {
+        job,
+        report,
+        row_texts,
+        change,
+    } = use_simulation(settings, cluster);
+
     let table = NodeRef::<leptos::html::Table>::new();
     let on_apply = Callback::new(move |change| {
         // Move the focus to the table, because applying the change removes the pressed button.
@@ -66,6 +45,7 @@ pub fn WhatIfTable(
         }
         on_apply.run(change);
     });
+
     let headline = Memo::new(move |_| words::headline(text, &cluster.read(), &report.read()));
     let zones =
         Memo::new(move |_| words::describe_critical_zones(text, &cluster.read(), &report.read()));
@@ -75,7 +55,8 @@ pub fn WhatIfTable(
         warnings.into_iter().map(warning).collect_view()
     };
     let caveats = Memo::new(move |_| {
-        let (cluster, report) = (cluster.read(), report.read());
+        let cluster = cluster.read();
+        let report = report.read();
         let mut all = words::caveats(text, &cluster, &row_texts.read(), &report.ladder);
         all.insert(
             0,
@@ -83,35 +64,29 @@ pub fn WhatIfTable(
         );
         all
     });
+
     let headings = [
         say!(text, WhatIfFailure),
         say!(text, AnswerData),
         say!(text, AnswerWrites),
         say!(text, AnswerReads),
     ];
-    // Pair each listed failure with whether it can be simulated. A zone failure needs racks, so in a cluster without
-    // them its row offers to add zones.
-    let rows = move || {
-        let cluster = cluster.read();
-        let possible = Incident::possible_in(&cluster);
-        let has_racks = !cluster.settings().broker_racks.is_empty();
-        let listed = Incident::ALL.map(|incident| (incident, possible.contains(&incident)));
-        let is_offered = |incident: Incident| incident.is_zone_failure() && !has_racks;
-        Vec::from_iter(
-            listed
-                .into_iter()
-                .filter(|(of, runs)| *runs || is_offered(*of)),
-        )
-    };
-    let row = move |(incident, runs)| {
-        match runs {
-            true => view! { <FailureRow incident cluster report=report.read_only() row_texts=row_texts.read_only() /> }.into_any(),
-            false => view! { <AddZonesRow incident cluster on_apply /> }.into_any(),
+    let rows = move || listed_failures(&cluster.read());
+    let row = move |listed| match listed {
+        ListedFailure::Simulated(incident) => {
+            let report = report.read_only();
+            let row_texts = row_texts.read_only();
+            view! { <FailureRow incident cluster report row_texts /> }.into_any()
+        }
+        ListedFailure::NeedsZones(incident) => {
+            view! { <AddZonesRow incident cluster on_apply /> }.into_any()
         }
     };
+
     let has_durations =
         move || row_texts.read().len() == Incident::possible_in(&cluster.read()).len();
     let evidence = use_route().href(&Route::Evidence, text.locale()) + "#failover";
+
     view! {
         <div class="what-if" class:what-if-failed=job.failed data-durations=has_durations>
             <JobError job />
@@ -132,20 +107,94 @@ pub fn WhatIfTable(
     }
 }
 
+/// A row of the table.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum ListedFailure {
+    Simulated(Incident),
+    /// A zone failure in a cluster without racks. Its row offers to add zones.
+    NeedsZones(Incident),
+}
+
+fn listed_failures(cluster: &Script) -> Vec<ListedFailure> {
+    let possible = Incident::possible_in(cluster);
+    let has_racks = !cluster.settings().broker_racks.is_empty();
+
+    let mut listed = Vec::new();
+    for incident in Incident::ALL {
+        if possible.contains(&incident) {
+            listed.push(ListedFailure::Simulated(incident));
+        } else if incident.is_zone_failure() && !has_racks {
+            listed.push(ListedFailure::NeedsZones(incident));
+        }
+    }
+    listed
+}
+
+/// The worker's job, and its results so far.
+struct Simulation {
+    job: JobState,
+    report: RwSignal<WhatIfReport>,
+    row_texts: RwSignal<Vec<RowText>>,
+    /// A sentence that compares the finished report with the previous one.
+    change: RwSignal<Option<String>>,
+}
+
+/// Simulates the failures, and starts over whenever `settings` change.
+fn use_simulation(settings: Signal<Query>, cluster: Memo<Script>) -> Simulation {
+    let text = use_text();
+    let report = RwSignal::new(WhatIfReport::default());
+    let row_texts = RwSignal::new(Vec::<RowText>::new());
+    let last_finished = StoredValue::new(None::<(Query, WhatIfReport)>);
+    let change = RwSignal::new(None::<String>);
+
+    let request = move || {
+        report.set(WhatIfReport::default());
+        row_texts.set(Vec::new());
+        change.set(None);
+        Some(Request::WhatIf(settings.get()))
+    };
+    let on_update = move |update| {
+        let Update::WhatIf(update) = update else {
+            return;
+        };
+
+        let known = report.read_untracked().rows.len();
+        for row in update.rows.iter().skip(known) {
+            let words = RowText::new(text, &cluster.read_untracked(), row);
+            row_texts.write().extend(words);
+        }
+
+        if update.done {
+            let finished = (settings.get_untracked(), (*update).clone());
+            let last = last_finished.get_value();
+            change.set(last.and_then(|last| describe_change_effects(text, &last, &finished)));
+            last_finished.set_value(Some(finished));
+        }
+        report.set(*update);
+    };
+
+    Simulation {
+        job: use_job(request, on_update),
+        report,
+        row_texts,
+        change,
+    }
+}
+
 /// Describes which settings differ between two finished reports, and how the results changed. `None` if no setting differs
 /// or either query is invalid.
 fn describe_change_effects(
     text: &Text,
-    old: &(Query, WhatIfReport),
-    new: &(Query, WhatIfReport),
+    (old_query, old_report): &(Query, WhatIfReport),
+    (new_query, new_report): &(Query, WhatIfReport),
 ) -> Option<String> {
-    let [before, after] = [&old.0, &new.0].map(|query| what_if::cluster(query).ok());
-    let either = old.0.with(&new.0);
+    let [before, after] = [old_query, new_query].map(|query| what_if::cluster(query).ok());
+    let either = old_query.with(new_query);
     let names = either.pairs().map(|(name, _)| name);
     words::describe_settings_change(
         text,
         names,
         [&before?, &after?],
-        &what_if::effects(&old.1, &new.1),
+        &what_if::effects(old_report, new_report),
     )
 }

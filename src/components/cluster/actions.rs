@@ -19,14 +19,15 @@ const MENU_WIDTH: f64 = 290.0;
 /// The action buttons, such as Crash, and the "⋯" menu of the node or zone called `name`.
 #[component]
 pub fn ActionBar(
-    offer: Memo<ControlSet>,
+    controls: Memo<ControlSet>,
     #[prop(into)] name: Signal<String>,
     #[prop(optional)] node: Option<Node>,
 ) -> impl IntoView {
     let lab = use_lab();
+
     // Buttons are keyed by position from the right, so that the Crash button keeps the focus when it turns into Restart.
     let button = move |slot: usize| {
-        let control = move || offer.read().buttons.iter().nth_back(slot).cloned();
+        let control = move || controls.read().buttons.iter().nth_back(slot).cloned();
         let act = move |_| {
             if let Some(control) = control() {
                 lab.dispatch(control.command);
@@ -38,38 +39,42 @@ pub fn ActionBar(
             </button>
         }
     };
-    let added = use_context::<ClusterOverrides>()
+
+    let page_buttons = use_context::<ClusterOverrides>()
         .unwrap_or_default()
         .buttons;
     view! {
         <div class="cl-actions">
-            {added.iter().find(|(owner, _)| Some(*owner) == node).map(|(_, buttons)| buttons.run())}
-            <For each=move || (0..offer.read().buttons.len()).rev() key=|slot| *slot children=button />
-            <Show when=move || !offer.read().menu.is_empty()><ActionMenu offer name /></Show>
+            {page_buttons.iter().find(|(owner, _)| Some(*owner) == node).map(|(_, buttons)| buttons.run())}
+            <For each=move || (0..controls.read().buttons.len()).rev() key=|slot| *slot children=button />
+            <Show when=move || !controls.read().menu.is_empty()><ActionMenu controls name /></Show>
         </div>
     }
 }
 
 #[component]
-fn ActionMenu(offer: Memo<ControlSet>, name: Signal<String>) -> impl IntoView {
+fn ActionMenu(controls: Memo<ControlSet>, name: Signal<String>) -> impl IntoView {
     static NEXT_ID: AtomicUsize = AtomicUsize::new(0);
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let id = format!("cluster-menu-{}", NEXT_ID.fetch_add(1, Ordering::Relaxed));
     let menu = NodeRef::<html::Div>::new();
     let position = RwSignal::new(String::new());
     let is_open = RwSignal::new(false);
+
     let open = move |event: ev::MouseEvent| {
         // Pause playback, so that the menu's items stay valid while the user chooses.
         lab.dispatch(Command::Pause);
         is_open.set(true);
         position.set(popover::style_near(&event_target(&event), MENU_WIDTH));
     };
-    let toggled = move |_| {
+    let on_toggle = move |_| {
         is_open.set(
             menu.get()
                 .is_some_and(|menu| menu.matches(":popover-open") == Ok(true)),
         )
     };
+
     let item = move |control: Control| {
         let label = control.label.clone();
         let act = move |_| {
@@ -80,14 +85,17 @@ fn ActionMenu(offer: Memo<ControlSet>, name: Signal<String>) -> impl IntoView {
         };
         view! { <button type="button" on:click=act>{label}</button> }
     };
+
     // Listen on the wrapper `<div>`, because the "⋯" button keeps the focus on opening, so its keys never reach the menu.
     let keydown = move |event: ev::KeyboardEvent| {
-        if let Some(menu) = menu.get().filter(|_| is_open.get())
+        if let Some(menu) = menu.get()
+            && is_open.get()
             && focus::move_with_arrow_keys(&menu, &event.key())
         {
             event.prevent_default();
         }
     };
+
     let label = move || say!(text, ControlMore, node = name.get());
     view! {
         <div class="contents" on:keydown=keydown>
@@ -98,10 +106,10 @@ fn ActionMenu(offer: Memo<ControlSet>, name: Signal<String>) -> impl IntoView {
                 popover="auto"
                 node_ref=menu
                 style=move || position.get()
-                on:toggle=toggled
+                on:toggle=on_toggle
             >
                 {move || {
-                    is_open.get().then(|| view! { <p>{name}</p> {offer.get().menu.into_iter().map(item).collect_view()} })
+                    is_open.get().then(|| view! { <p>{name}</p> {controls.get().menu.into_iter().map(item).collect_view()} })
                 }}
             </div>
         </div>

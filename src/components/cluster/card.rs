@@ -15,11 +15,13 @@ use super::log::ReplicaLog;
 use super::timer::TimeoutCountdown;
 use crate::i18n::use_text;
 
+/// A node's name, roles, status and buttons, with its log if it has one.
 #[component]
 pub fn Card(board: Board, node: Node) -> impl IntoView {
     let text = use_text();
     let roles =
         board.select(move |snapshot, parts| labels::role_labels(text, snapshot, node, parts));
+
     let detail = move |sent: &Sent| board.extra(|extras| extras.send_detail(sent)).flatten();
     let status = board.select(move |snapshot, parts| match node {
         Node::Producer => labels::send_labels(text, snapshot, parts, &detail),
@@ -29,31 +31,37 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         }
         _ => labels::status_labels(text, snapshot, node, parts),
     });
-    let offer =
+
+    let controls =
         board.select(move |snapshot, _| board.controls.get().node_controls(text, snapshot, node));
     let is_broker = matches!(node, Node::Broker(_));
     let has_log =
         board.select(move |snapshot, _| snapshot.replica(node).is_some_and(Replica::has_log));
+
     let overrides = use_context::<ClusterOverrides>().unwrap_or_default();
     let has_added_button = overrides.buttons.iter().any(|(owner, _)| *owner == node);
-    let name = (overrides.producer_name)
-        .filter(|_| node == Node::Producer)
-        .unwrap_or_else(|| labels::name(text, node));
+    let name = match overrides.producer_name {
+        Some(name) if node == Node::Producer => name,
+        _ => labels::name(text, node),
+    };
     let has_status_line = move || match node {
         Node::Controller => true,
         Node::Consumer => false,
         _ => board.controls.get() != Controls::NONE || has_added_button,
     };
+
     let is_leader =
         board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
     // Take the followers' role badges out of the tab order, because they would repeat the same glossary terms.
     let focusable = Signal::derive(move || is_leader.get() || !is_broker);
+
     let class = board.select(move |snapshot, parts| {
         let log = if has_log.get() { " cl-broker" } else { "" };
         let tall = if has_status_line() { " cl-tall" } else { "" };
         format!("{}{log}{tall}", labels::card_class(snapshot, node, parts))
     });
     let is_subject = move || board.extra(|extras| extras.is_subject(board, node)) == Some(true);
+
     view! {
         <div class=class data-subject=is_subject role="group" aria-label=name.clone()>
             <div class="cl-head">
@@ -67,7 +75,7 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
                 <Badges labels=status focusable=is_broker />
                 <Show when=move || has_status_line() || !has_log.get()><TimeoutCountdown board node /></Show>
             </div>
-            <ActionBar offer name=labels::name(text, node) node />
+            <ActionBar controls name=labels::name(text, node) node />
             {board.extra(|extras| extras.card_footer(board, node))}
         </div>
     }

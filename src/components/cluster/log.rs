@@ -17,23 +17,25 @@ use crate::store::use_lab;
 /// Renders the HW, LSO and LEO lines and their labels. Each line reuses its element, so that CSS can animate its move.
 fn offset_marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
     let line = |term| {
-        let style = format!(
-            "--at:{}",
-            marks.iter().find(|mark| mark.term == term)?.column?
-        );
+        let column = marks.iter().find(|mark| mark.term == term)?.column?;
+        let style = format!("--at:{column}");
         Some(view! { <i class=format!("cl-line cl-{term}") style=style /> })
     };
+
     let label = |mark: &OffsetMark| {
         view! { <span class=format!("cl-{}", mark.term) data-term=mark.term tabindex=focusable.then_some("0")>{mark.label()}</span> }
     };
     let labels = (!marks.is_empty())
         .then(|| view! { <div class="cl-marks" aria-hidden=(!focusable).then_some("true")>{marks.iter().map(label).collect_view()}</div> });
+
     view! { <div class="cl-lines">{line("leo")}{line("lso")}{line("hw")}</div>{labels} }
 }
 
 #[component]
 pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
+
     let cells = board.select(move |snapshot, parts| {
         snapshot.replica(node).map_or_else(Vec::new, |replica| {
             labels::cell_labels(text, replica, parts)
@@ -48,11 +50,13 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
             rows
         })
     });
+
     let style = move || {
         let snapshot = board.snapshot.read();
         let longest = snapshot.brokers.iter().map(|replica| replica.leo).max();
         let digits = longest.unwrap_or_default().to_string().len();
-        let (columns, bands) = (cells.read().len(), bands.read().len());
+        let columns = cells.read().len();
+        let bands = bands.read().len();
         format!("--columns:{columns};--digits:{digits};--bands:{bands}")
     };
     let description = move || {
@@ -60,6 +64,7 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
             labels::describe_log(text, replica, board.parts.get())
         })
     };
+
     // One effect for the whole row is much cheaper than several for each cell.
     let row = move || {
         let highlighted = lab.hovered.get().or(lab.selected.get());
@@ -72,6 +77,7 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
             .map(|cell| cell_view(cell, highlighted, &subjects))
             .collect_view()
     };
+
     let select = move |event| {
         let record = record_at(&event).filter(|record| lab.selected.get() != Some(*record));
         lab.dispatch(Command::Select(record));
@@ -81,6 +87,7 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
             lab.hovered.set(record);
         }
     };
+
     view! {
         <div class="cl-log" class:cl-banded=move || !bands.read().is_empty() style=style>
             <div class="cl-row">
@@ -144,19 +151,19 @@ fn HwGuess(board: Board, node: Node, on_guess: Callback<Offset>) -> impl IntoVie
             .or_else(|| board.replica(node, |replica| replica.hw))
             .unwrap_or_default()
     };
+
     let on_input = move |event| {
         let column: usize = event_target_value(&event).parse().unwrap_or(0);
-        if let Some(offset) = board
-            .replica(node, |replica| {
-                Some(replica.cells.get(column)?.offsets.start)
-            })
-            .flatten()
-        {
+        let cell_offset = board.replica(node, |replica| {
+            Some(replica.cells.get(column)?.offsets.start)
+        });
+        if let Some(offset) = cell_offset.flatten() {
             guess.set(Some(offset));
             on_guess.run(offset);
         }
     };
     let column = move || board.replica(node, |replica| replica.column(offset()));
+
     view! {
         <input
             type="range"

@@ -12,7 +12,8 @@ use crate::store::use_lab;
 #[component]
 pub fn Network(board: Board) -> impl IntoView {
     let text = use_text();
-    let flights = select_flights(board, false);
+    let flights = select_flights(board, |flight| flight.state != FlightState::Held);
+
     let wire = move |wire: Wire| {
         let class = format!("cl-wire cl-link {}", labels::link_class(wire.link.state));
         let style = connection_style(wire.rows, Some(&wire));
@@ -22,6 +23,7 @@ pub fn Network(board: Board) -> impl IntoView {
         let connection_style = board.connection_style(flight.message.from, flight.message.to)?;
         Some(view! { <MessageInFlight board flight connection_style /> })
     };
+
     (
         move || flights.get().into_iter().filter_map(message).collect_view(),
         move || board.wires.get().into_iter().map(wire).collect_view(),
@@ -31,7 +33,9 @@ pub fn Network(board: Board) -> impl IntoView {
 /// The messages that a fault holds back, in a row under the nodes.
 #[component]
 pub fn HeldMessages(board: Board) -> impl IntoView {
-    let (text, flights) = (use_text(), select_flights(board, true));
+    let text = use_text();
+    let flights = select_flights(board, |flight| flight.state == FlightState::Held);
+
     let line = move |flight: Flight| {
         let label = labels::in_flight_message_label(text, &flight, board.parts.get());
         let route = say!(
@@ -45,10 +49,10 @@ pub fn HeldMessages(board: Board) -> impl IntoView {
     move || flights.get().into_iter().map(line).collect_view()
 }
 
-fn select_flights(board: Board, held: bool) -> Memo<Vec<Flight>> {
+fn select_flights(board: Board, keep: fn(&Flight) -> bool) -> Memo<Vec<Flight>> {
     board.select(move |snapshot, parts| {
         let mut flights = snapshot.shown_flights(parts);
-        flights.retain(|flight| (flight.state == FlightState::Held) == held);
+        flights.retain(keep);
         flights
     })
 }
@@ -56,7 +60,8 @@ fn select_flights(board: Board, held: bool) -> Memo<Vec<Flight>> {
 impl Board {
     /// The inline style of a `.cl-wire` from one node to another. `None` unless both are drawn. Reactive.
     pub fn connection_style(self, from: Node, to: Node) -> Option<String> {
-        let (rows, wires) = (self.rows.get(), self.wires.get());
+        let rows = self.rows.get();
+        let wires = self.wires.get();
         let row = |node| rows.iter().position(|row| *row == Row::Node(node));
         let wire = wires.iter().find(|wire| wire.joins(from, to));
         Some(connection_style([row(from)?, row(to)?], wire))
@@ -65,7 +70,10 @@ impl Board {
 
 /// The inline style that stretches a connection from one row to another, along `wire` if the two nodes have one.
 fn connection_style([from, to]: [usize; 2], wire: Option<&Wire>) -> String {
-    let (top, span, upwards) = (from.min(to) + 1, from.abs_diff(to), u8::from(to < from));
+    let top = from.min(to) + 1;
+    let span = from.abs_diff(to);
+    let upwards = u8::from(to < from);
+
     let place = wire.map(|wire| {
         let Wire {
             track, depth, port, ..
@@ -81,21 +89,22 @@ fn connection_style([from, to]: [usize; 2], wire: Option<&Wire>) -> String {
 
 #[component]
 fn MessageInFlight(board: Board, flight: Flight, connection_style: String) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let label = labels::in_flight_message_label(text, &flight, board.parts.get_untracked());
     let (from, to) = (flight.message.from, flight.message.to);
+
     let position = move || {
         let now = lab.playhead.get().at;
-        let (moving, still) = (
-            flight.progress(now, lab.motion()),
-            flight.progress(now, None),
-        );
+        let moving = flight.progress(now, lab.motion());
+        let still = flight.progress(now, None);
         let visibility = if moving > 1.0 { "hidden" } else { "inherit" };
         format!(
             "{connection_style};--moving:{:.3};--still:{still:.3};visibility:{visibility}",
             moving.min(1.0)
         )
     };
+
     view! {
         <div class="cl-wire cl-route" style=position>
             <div class="cl-carrier">

@@ -1,6 +1,5 @@
 //! A countdown of the time left until a timeout expires.
 
-use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::labels;
 use leptos::prelude::*;
@@ -12,19 +11,15 @@ use crate::store::use_lab;
 /// Shows the time left until a broker's session timeout or a follower's replica lag timeout expires, on the card of `node`.
 #[component]
 pub fn TimeoutCountdown(board: Board, node: Node) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let timer = board.select(move |snapshot, parts| snapshot.timer_shown_on(node, parts));
-    let now = move || {
-        let at = lab.playhead.get().at;
-        at.plus(Millis(
-            lab.motion().map_or(0.0, |motion| motion.ms_ahead_of(at)) as u64,
-        ))
-    };
+
     move || {
         let timer = timer.get()?;
         Some(view! {
-            <span class="cl-timer" role="timer" style=move || format!("--left:{:.3}", timer.fraction_left(now()))>
-                {move || labels::timer_label(text, timer, node, now()).text}
+            <span class="cl-timer" role="timer" style=move || format!("--left:{:.3}", timer.fraction_left(lab.animated_time()))>
+                {move || labels::timer_label(text, timer, node, lab.animated_time()).text}
             </span>
         })
     }

@@ -12,6 +12,7 @@ use crate::i18n::use_text;
 pub fn ClusterTree(board: Board) -> impl IntoView {
     let text = use_text();
     let levels = board.select(move |snapshot, parts| tree_levels(text, snapshot, parts));
+
     let branch = move |TreeBox { node, arrow }| {
         let card = match node {
             Some(node) => view! { <Card board node /> }.into_any(),
@@ -22,6 +23,7 @@ pub fn ClusterTree(board: Board) -> impl IntoView {
         view! { <div>{card}<p class="cl-branch" aria-hidden="true">{arrow}</p></div> }
     };
     let level = move |branches: Vec<TreeBox>| view! { <div>{branches.into_iter().map(branch).collect_view()}</div> };
+
     view! { <div class="cl-tree">{move || levels.get().map(level)}</div> }
 }
 

@@ -19,22 +19,29 @@ pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
             labels::zone_voter_labels(text, zone, parts)
         })
     });
-    let offer = board.select(move |snapshot, _| {
-        let offer = |zone| board.controls.get().zone_controls(text, snapshot, zone);
-        snapshot.zones.all.get(index).map(offer).unwrap_or_default()
+    let controls = board.select(move |snapshot, _| {
+        let controls_of = |zone| board.controls.get().zone_controls(text, snapshot, zone);
+        snapshot
+            .zones
+            .all
+            .get(index)
+            .map(controls_of)
+            .unwrap_or_default()
     });
+
     let rows = Memo::new(move |_| board.rows_in_zone(Some(index)));
     let card = move |row| match row {
         Row::Node(node) => Some(view! { <Card board node /> }),
         Row::Zone(_) => None,
     };
     let style = move || format!("grid-row:span {}", rows.read().len() + 1);
+
     view! {
         <div class="cl-zone" style=style role="group" aria-label=name>
             <div class="cl-zone-head">
                 <b>{name}</b>
                 <span><Badges labels=voters /></span>
-                <ActionBar offer name />
+                <ActionBar controls name />
             </div>
             <For each=move || rows.get() key=|row| *row children=card />
         </div>

@@ -38,6 +38,7 @@ fn OutputBlock(title: String, outputs: Memo<Vec<Output>>) -> impl IntoView {
             .map(|output| output.content)
             .unwrap_or_default()
     });
+
     view! {
         <section class="inspector-output" role="group" aria-label=title.clone()>
             <h3 translate="no">{title.clone()}</h3>

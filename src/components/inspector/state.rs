@@ -17,6 +17,7 @@ pub fn InternalState(result: Memo<Arc<RunResult>>, instant: ReadSignal<Instant>)
     let text = use_text();
     let tables = Memo::new(move |_| inspector::tables(text, &result.get().run, instant.get()));
     let messages = Memo::new(move |_| inspector::recent_messages(&result.get().run, instant.get()));
+
     view! {
         <For each=move || tables.get() key=|table| table.name.clone() let:table><StateTable table tables /></For>
         <section class="inspector-messages">
@@ -30,7 +31,8 @@ pub fn InternalState(result: Memo<Arc<RunResult>>, instant: ReadSignal<Instant>)
 
 #[component]
 fn StateTable(table: InspectorTable, tables: Memo<Vec<InspectorTable>>) -> impl IntoView {
-    let (text, name) = (use_text(), table.name.clone());
+    let text = use_text();
+    let name = table.name.clone();
     let rows = Memo::new(move |_| {
         let tables = tables.read();
         tables
@@ -39,6 +41,7 @@ fn StateTable(table: InspectorTable, tables: Memo<Vec<InspectorTable>>) -> impl 
             .map(|table| table.rows.clone())
             .unwrap_or_default()
     });
+
     let row = |cells: Vec<String>| {
         let mut cells = cells.into_iter();
         let first = cells.next();
@@ -51,20 +54,21 @@ fn StateTable(table: InspectorTable, tables: Memo<Vec<InspectorTable>>) -> impl 
     let legend = table.legend.into_iter().map(|(name, meaning)| {
         view! { <div><dt translate="no">{name}</dt><dd>{text.fill(meaning, &[])}</dd></div> }
     });
-    let empty = move || rows.read().is_empty();
+    let is_empty = move || rows.read().is_empty();
+
     view! {
         <section>
             <h3 translate="no">{table.name.clone()}</h3>
             <p class="quiet">
-                {text.fill(table.description, &[])}" "{move || empty().then(|| say!(text, InspectorEmpty))}
+                {text.fill(table.description, &[])}" "{move || is_empty().then(|| say!(text, InspectorEmpty))}
             </p>
-            <div class="data-table" tabindex="0" hidden=empty>
+            <div class="data-table" tabindex="0" hidden=is_empty>
                 <table translate="no" aria-label=table.name.clone()>
                     <thead><tr>{columns.collect_view()}</tr></thead>
                     <tbody>{move || rows.get().into_iter().map(row).collect_view()}</tbody>
                 </table>
             </div>
-            <details hidden=empty>
+            <details hidden=is_empty>
                 <summary>{say!(text, InspectorLegend)}</summary>
                 <dl class="field-list">{legend.collect_view()}</dl>
             </details>

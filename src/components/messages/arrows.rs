@@ -19,19 +19,28 @@ pub fn Arrows(state: MessagesState, drawing: DiagramOverlayInput) -> impl IntoVi
         diagram,
         window,
     } = drawing;
-    let (lab, text, side) = (use_lab(), use_text(), state.run_messages(is_b));
+    let lab = use_lab();
+    let text = use_text();
+    let side = state.run_messages(is_b);
+
     let targets = move || {
-        let (diagram, (top, bottom)) = (diagram.get(), window.get());
+        let diagram = diagram.get();
+        let (top, bottom) = window.get();
         let rows = diagram.rows_between(top, bottom).iter();
         rows.filter_map(|row| Some((row.arrow()?.message, row_outline_path(&diagram, row))))
             .collect::<Vec<_>>()
     };
-    let selected = move || state.selected.get().filter(|_| state.in_b.get() == is_b);
+
+    let selected = move || {
+        let id = state.selected.get()?;
+        (state.in_b.get() == is_b).then_some(id)
+    };
     let paired = move || counterpart(&side.result.get().run, selected()?).map(|other| other.id);
     let highlight = move |id: Option<MessageId>| {
         let diagram = diagram.get();
         Some(row_outline_path(&diagram, diagram.row_of_message(id?)?))
     };
+
     let select = move |id| {
         state.in_b.set(is_b);
         state.select(id);
@@ -49,6 +58,7 @@ pub fn Arrows(state: MessagesState, drawing: DiagramOverlayInput) -> impl IntoVi
             select(id);
         }
     };
+
     let label = move || {
         let diagram = diagram.get();
         say!(
@@ -58,6 +68,7 @@ pub fn Arrows(state: MessagesState, drawing: DiagramOverlayInput) -> impl IntoVi
             lanes = diagram.node_names(text)
         )
     };
+
     view! {
         <g id=side.id class="arrows" tabindex="0" role="group" aria-label=label on:keydown=navigate>
             <path class="arrow-paired" d=move || highlight(paired()) />

@@ -20,8 +20,10 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
     let text = use_text();
     let panel = move |(is_b, id)| {
         let result = state.run_messages(is_b).result.get_untracked();
-        let (run, record) = (&result.run, messages::find(&result.run, id)?);
+        let run = &result.run;
+        let record = messages::find(&result.run, id)?;
         let body = &record.message.body;
+
         let parked = match body {
             Body::FetchResponse(response) if response.parked.0 > 0 => {
                 Some(say!(text, MessageParked, time = response.parked))
@@ -29,6 +31,7 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
             _ => None,
         };
         let about = text.sentences([text.fill(purpose(body), &[])].into_iter().chain(parked));
+
         Some(view! {
             <section id=PANEL_ID class="message-details" tabindex="0" aria-label=say!(text, MessageDetails)>
                 <div class="message-title">
@@ -44,6 +47,7 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
             </section>
         })
     };
+
     // Recreate the panel for each selected message, so that it starts scrolled to the top.
     let selection = move || state.selected.get().map(|id| (state.in_b.get(), id));
     view! { <For each=selection key=|selection| *selection children=panel /> }
@@ -58,9 +62,11 @@ fn counterpart(state: MessagesState, run: &Run, record: &MessageRecord) -> Optio
         }
         None => say!(text, MessageResponse),
     };
+
     let content = match messages::counterpart(run, record.id) {
         Some(other) => {
-            let (id, summary) = (other.id, messages::summary(text, run, other));
+            let id = other.id;
+            let summary = messages::summary(text, run, other);
             let follow = move |_| {
                 state.select(id);
                 focus::after_render(PANEL_ID);
@@ -70,6 +76,7 @@ fn counterpart(state: MessagesState, run: &Run, record: &MessageRecord) -> Optio
         }
         None => say!(text, MessageNoResponse).into_any(),
     };
+
     Some(view! { <h3>{heading}</h3><p>{content}</p> }.into_any())
 }
 
@@ -80,9 +87,11 @@ fn effects(state: MessagesState, run: &Run, record: &MessageRecord) -> AnyView {
         Some(events) if events.is_empty() => return say!(text, MessageNoEffects).into_any(),
         Some(events) => events,
     };
+
     let narrator = Narrator::new(text, run);
     let items = events.into_iter().map(|event| {
-        let (id, caption) = (event.id, narrator.caption(event));
+        let id = event.id;
+        let caption = narrator.caption(event);
         view! { <li><button type="button" class="link" on:click=move |_| state.seek(id)>{caption}</button></li> }
     });
     view! { <ul>{items.collect_view()}</ul> }.into_any()

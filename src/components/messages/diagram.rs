@@ -14,7 +14,7 @@ use crate::browser::fit::shrink_to_fit;
 use crate::browser::observe::use_width;
 use crate::components::timelines::{RunTimelines, scroll, use_timelines};
 use crate::i18n::use_text;
-use crate::store::{shared_memo, use_lab};
+use crate::store::{Lab, shared_memo, use_lab};
 
 /// The rendered rows change only once per this many px of scrolling. At least this many px are rendered above the viewport.
 const RENDER_SCROLL_STEP_PX: u32 = 600;
@@ -31,7 +31,8 @@ pub struct DiagramOverlayInput {
     pub window: Memo<(u32, u32)>,
 }
 
-/// Draws a sequence diagram for each run of the [`Lab`](crate::store::Lab) context, and scrolls it to follow the playhead.
+/// Draws a sequence diagram for each run of the [`Lab`] context, and scrolls it to follow the
+/// playhead.
 #[component]
 pub fn SequenceDiagrams(
     /// Adds SVG elements that make the rows selectable. Without it the diagram is an image.
@@ -41,7 +42,8 @@ pub fn SequenceDiagrams(
     #[prop(optional, into)]
     compact: Signal<bool>,
 ) -> impl IntoView {
-    let (lab, timelines) = (use_lab(), use_timelines());
+    let lab = use_lab();
+    let timelines = use_timelines();
     view! {
         <div class="messages-runs">
             <RunDiagram is_b=false timelines overlay compact />
@@ -57,7 +59,10 @@ fn RunDiagram(
     overlay: Option<Callback<DiagramOverlayInput, AnyView>>,
     compact: Signal<bool>,
 ) -> impl IntoView {
-    let (lab, text, scroller) = (use_lab(), use_text(), NodeRef::<Div>::new());
+    let lab = use_lab();
+    let text = use_text();
+    let scroller = NodeRef::<Div>::new();
+
     let brief = RwSignal::new(false);
     let diagram = use_diagram(is_b, timelines, use_width(scroller), brief);
     let restore = move || {
@@ -65,17 +70,17 @@ fn RunDiagram(
         brief.set(false);
         compact.get() && !lab.peek(|session| session.idle)
     };
-    shrink_to_fit(scroller, restore, move |_, _| {
+    let shrink = move |_: &web_sys::Element, _| {
         brief.set(diagram.get_untracked().has_retry());
+        // There is no shorter form to try after this one.
         false
-    });
+    };
+    shrink_to_fit(scroller, restore, shrink);
+
     let scrolled = RwSignal::new(0);
-    let measure = move |_| {
-        scrolled.set(
-            scroller
-                .get_untracked()
-                .map_or(0, |area| area.scroll_top().unsigned_abs()),
-        )
+    let on_scroll = move |_| {
+        let area = scroller.get_untracked();
+        scrolled.set(area.map_or(0, |area| area.scroll_top().unsigned_abs()));
     };
     let window = Memo::new(move |_| {
         let top = scrolled.get() / RENDER_SCROLL_STEP_PX * RENDER_SCROLL_STEP_PX;
@@ -84,38 +89,27 @@ fn RunDiagram(
             top + MAX_RENDERED_HEIGHT + RENDER_SCROLL_STEP_PX,
         )
     });
-    let playhead = Memo::new(move |_| {
+
+    let playhead_y = Memo::new(move |_| {
         diagram
             .get()
             .y_after_events(lab.result(is_b).run.events_before(lab.playhead.get()))
     });
     Effect::new(move || {
-        let _ = (playhead.get(), lab.playhead.get());
+        let _ = (playhead_y.get(), lab.playhead.get());
         scroll::reveal(scroller, ".messages-playhead");
     });
-    let pause_button = move |row: &MessageRow| {
-        let RowKind::Pause(Some(fold)) = row.kind else {
-            return None;
-        };
-        Some(view! {
-            <button
-                type="button"
-                class="messages-pause"
-                style=format!("top:{}px;height:{}px", row.top, row.bottom - row.top)
-                aria-label=row.label.clone()
-                aria-expanded=(fold.kind == SegmentKind::Opened).to_string()
-                on:click=move |_| lab.dispatch(Command::ToggleFold(fold.from))
-            />
-        })
-    };
+
     let pause_buttons = move || {
-        let (diagram, (top, bottom)) = (diagram.get(), window.get());
+        let diagram = diagram.get();
+        let (top, bottom) = window.get();
         diagram
             .rows_between(top, bottom)
             .iter()
-            .filter_map(pause_button)
+            .filter_map(|row| pause_button(lab, row))
             .collect_view()
     };
+
     let is_image = overlay.is_none();
     view! {
         <div
@@ -123,7 +117,7 @@ fn RunDiagram(
             class:messages-long=move || { diagram.read().height() > MAX_RENDERED_HEIGHT }
             tabindex=is_image.then_some(0)
             node_ref=scroller
-            on:scroll=measure
+            on:scroll=on_scroll
         >
             <div class="messages-head">
                 <b>{move || lab.with_content(|session| views::run_name(text, session, usize::from(is_b)))}</b>
@@ -139,10 +133,27 @@ fn RunDiagram(
                     {overlay.map(|overlay| overlay.run(DiagramOverlayInput { is_b, diagram, window }))}
                 </svg>
                 {pause_buttons}
-                <div class="messages-playhead" style:top=move || format!("{}px", playhead.get() + 1) />
+                <div class="messages-playhead" style:top=move || format!("{}px", playhead_y.get() + 1) />
             </div>
         </div>
     }
+}
+
+/// The button that expands or collapses `row`, if the row is a pause that can be expanded.
+fn pause_button(lab: Lab, row: &MessageRow) -> Option<impl IntoView + use<>> {
+    let RowKind::Pause(Some(fold)) = row.kind else {
+        return None;
+    };
+    Some(view! {
+        <button
+            type="button"
+            class="messages-pause"
+            style=format!("top:{}px;height:{}px", row.top, row.bottom - row.top)
+            aria-label=row.label.clone()
+            aria-expanded=(fold.kind == SegmentKind::Opened).to_string()
+            on:click=move |_| lab.dispatch(Command::ToggleFold(fold.from))
+        />
+    })
 }
 
 fn use_diagram(
@@ -151,15 +162,19 @@ fn use_diagram(
     width: Memo<u32>,
     brief: RwSignal<bool>,
 ) -> Memo<Arc<Diagram>> {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let parts = use_context::<Parts>().unwrap_or_default();
     let layout = lab.select(move |session| Layout {
         brief: brief.get(),
         ..views::message_layout(session, width.get(), parts)
     });
     let clock = shared_memo(move || lab.with(|session| session.clock().clone()));
+
     shared_memo(move || {
-        let (timelines, clock, layout) = (timelines.get(), clock.get(), layout.get());
+        let timelines = timelines.get();
+        let clock = clock.get();
+        let layout = layout.get();
         lab.peek(|session| {
             let sources = views::sources(text, session, &timelines);
             let source = sources.get(usize::from(is_b)).unwrap_or(&sources[0]);

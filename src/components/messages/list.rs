@@ -27,10 +27,14 @@ pub fn MessageList(state: MessagesState) -> impl IntoView {
 
 #[component]
 fn PagedMessageList(state: MessagesState) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
+
     let listed = Memo::new(move |_| {
-        let (side, idle) = (state.active_run_messages(), state.show_idle.get());
-        let (result, index) = (side.result.get(), side.index.get());
+        let side = state.active_run_messages();
+        let idle = state.show_idle.get();
+        let result = side.result.get();
+        let index = side.index.get();
         let shown = result
             .run
             .messages
@@ -42,15 +46,18 @@ fn PagedMessageList(state: MessagesState) -> impl IntoView {
     });
     let total = move || listed.read().len();
     let last_page = move || total().saturating_sub(1) / PAGE_SIZE;
+
     let page = RwSignal::new(0);
     // Turn to the page with the selected message, or else to the page at the playhead.
     Effect::new(move || {
-        let (selected, now) = (state.selected.get(), lab.playhead.get().at);
+        let selected = state.selected.get();
+        let now = lab.playhead.get().at;
         let index = listed
             .read()
             .partition_point(|(id, sent)| selected.map_or(*sent < now, |selected| *id < selected));
         page.set((index / PAGE_SIZE).min(last_page()));
     });
+
     let start = Memo::new(move |_| page.get() * PAGE_SIZE);
     let rows = move || {
         listed
@@ -68,11 +75,13 @@ fn PagedMessageList(state: MessagesState) -> impl IntoView {
         );
         say!(text, MessageListRange, first, last, total = total())
     };
+
     let page_button = move |label: String, by: isize| {
         let target = move || page.get().saturating_add_signed(by).min(last_page());
         let at_end = move || (target() == page.get()).to_string();
         view! { <button type="button" class="btn" aria-disabled=at_end on:click=move |_| page.set(target())>{label}</button> }
     };
+
     view! {
         <p class="message-pages">
             {page_button(say!(text, MessageListEarlier), -1)}

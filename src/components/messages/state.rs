@@ -39,13 +39,16 @@ impl MessagesState {
                 result,
                 index: shared_memo(move || Arc::new(MessageIndex::new(&result.get().run))),
             });
-        let (in_b, selected) = (RwSignal::new(false), RwSignal::new(None));
+
+        let in_b = RwSignal::new(false);
+        let selected = RwSignal::new(None);
         // Clear the selection when the script or either run changes, because message ids are valid only within one run.
         Effect::new(move || {
             lab.track_content();
             in_b.set(false);
             selected.set(None);
         });
+
         MessagesState {
             lab,
             sides,

@@ -16,15 +16,19 @@ pub fn AdviceList(
 ) -> impl IntoView {
     let text = use_text();
     let advice = Memo::new(move |_| {
-        let (report, settings) = (report.read(), settings.read_untracked());
-        Vec::from_iter(report.advice.iter().filter_map(|advice| {
-            Some((
-                words::describe_advice(text, &settings, advice)?,
-                advice.change.clone(),
-            ))
-        }))
+        let report = report.read();
+        let settings = settings.read_untracked();
+        report
+            .advice
+            .iter()
+            .filter_map(|advice| {
+                let words = words::describe_advice(text, &settings, advice)?;
+                Some((words, advice.change.clone()))
+            })
+            .collect::<Vec<_>>()
     });
     let no_fix = Memo::new(move |_| words::describe_no_fix(text, &report.read()));
+
     let card = move |(words, change): (AdviceText, Query)| {
         let states = words.states.into_iter();
         let states = states.map(|state| view! { <li>{state}</li> });
@@ -38,6 +42,7 @@ pub fn AdviceList(
             </div>
         }
     };
+
     view! {
         {move || advice.get().into_iter().map(card).collect_view()}
         {move || no_fix.get().map(|words| view! { <p class="what-if-advice">{words}</p> })}

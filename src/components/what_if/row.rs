@@ -31,10 +31,14 @@ pub fn FailureRow(
         let notes = row.notes(text, &report.read());
         (!row.timeouts.is_empty() || !notes.is_empty()).then_some((row.timeouts, notes))
     });
+
     let link = move |script, label| view! { <ScriptLink script title=words::incident_name(text, incident) label plays=true /> };
     let cell = move |cell: Signal<Option<CellText>>, label: String| {
-        let severity =
-            move || (cell.get().and_then(|cell| cell.severity)).map_or("pending", severity_class);
+        let severity = move || {
+            cell.get()
+                .and_then(|cell| cell.severity)
+                .map_or("pending", severity_class)
+        };
         let content = move || {
             let cell = cell.get()?;
             let watch = cell.script.map(|script| link(script, label.clone()));
@@ -42,7 +46,8 @@ pub fn FailureRow(
         };
         view! { <td data-severity=severity>{content}</td> }
     };
-    let notes = move || {
+
+    let notes_row = move || {
         let (timeouts, notes) = notes.get()?;
         let note = |note: NoteText| {
             view! { <p>{note.text}" "{note.script.map(|script| link(script, say!(text, WhatIfWatch)))}</p> }
@@ -53,6 +58,7 @@ pub fn FailureRow(
             </tr>
         })
     };
+
     view! {
         <tbody>
             <tr>
@@ -65,7 +71,7 @@ pub fn FailureRow(
                 {cell(Signal::derive(move || Some(row.get()?.writes)), say!(text, WhatIfWatch))}
                 {cell(Signal::derive(move || Some(row.get()?.reads)), say!(text, WhatIfWatch))}
             </tr>
-            {notes}
+            {notes_row}
         </tbody>
     }
 }
@@ -79,7 +85,7 @@ pub fn AddZonesRow(
 ) -> impl IntoView {
     let text = use_text();
     let button = move |(racks, label): (String, String)| {
-        let apply = move |_| on_apply.run(Query::from_iter([(RACK, &racks)]));
+        let apply = move |_| on_apply.run([(RACK, &racks)].into_iter().collect());
         view! { <button class="btn" on:click=apply>{label}</button> }
     };
     let buttons = move || {
@@ -88,6 +94,7 @@ pub fn AddZonesRow(
             .map(button)
             .collect_view()
     };
+
     view! {
         <tbody>
             <tr>
