@@ -22,9 +22,13 @@ use controls::{ChallengeSettings, MoveHistory};
 use goals::{AttemptReport, Goals};
 use state::Game;
 
+/// An error message quotes at most this much of an invalid link.
+const MAX_QUOTED_CHARS: usize = 40;
+
 #[component]
 pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
-    let (text, game) = (use_text(), Game::new(challenge.clone()));
+    let text = use_text();
+    let game = Game::new(challenge.clone());
     provide_context(game.lab);
     let Challenge {
         entry,
@@ -35,8 +39,11 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         next,
         ..
     } = challenge;
+
+    // The first section is the task, the last explains the solution, and the others are hints.
     let (heading, task) = sections.remove(0);
     let explanation = sections.pop().unwrap_or_default();
+
     let mut moves = AllowedMove::group_by_node(game, parts);
     let buttons_without_node = moves.remove(&None).map(|moves| {
         view! { <div class="lesson-buttons"><MoveButtons game moves /></div> }
@@ -50,6 +57,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         ..ClusterOverrides::default()
     };
     let extras = cluster_extras(marks, None, None, false);
+
     let solved = game.was_solved;
     let prompt = Signal::derive(move || match game.decided.get() {
         Some((goal, moment)) if game.lab.playhead.get().at == moment.at => {
@@ -60,9 +68,10 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         _ if solved.get() => Some(String::new()),
         _ => Some(say!(text, ChallengeYourTurn)),
     });
+
     let error = move || {
         let error = game.errors.get().into_iter().next()?;
-        let found: String = error.found.chars().take(40).collect();
+        let found: String = error.found.chars().take(MAX_QUOTED_CHARS).collect();
         let message = say!(
             text,
             ChallengeBadLink,
@@ -71,6 +80,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         );
         Some(view! { <p class="lesson-error" role="alert">{message}</p> })
     };
+
     view! {
         <main id="main" class="lesson challenge">
             {error}

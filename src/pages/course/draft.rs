@@ -30,9 +30,12 @@ impl StaticPageAnswers {
 fn read_answer(question: &Element) -> StaticPageAnswer {
     let positions: Vec<HtmlSelectElement> = select(question, "select");
     let inputs: Vec<HtmlInputElement> = select(question, "input");
+
+    // An ordering question has only menus, and any other question has only inputs.
     let mut picks: Vec<usize> = (0..positions.len()).collect();
     picks.sort_by_key(|index| positions[*index].selected_index());
     picks.extend((0..inputs.len()).filter(|index| inputs[*index].checked()));
+
     StaticPageAnswer {
         id: question.id(),
         picks,

@@ -24,6 +24,7 @@ pub fn IndexPage(chapters: Vec<Chapter>) -> impl IntoView {
             </section>
         }
     });
+
     view! {
         <main id="main" class="course">
             <div class="course-top">
@@ -42,7 +43,8 @@ pub fn IndexPage(chapters: Vec<Chapter>) -> impl IntoView {
 
 #[component]
 fn Resume(entries: Vec<Entry>) -> impl IntoView {
-    let (text, progress) = (use_text(), use_progress());
+    let text = use_text();
+    let progress = use_progress();
     move || {
         let progress = progress.with(Clone::clone);
         let started = entries
@@ -60,22 +62,21 @@ fn Resume(entries: Vec<Entry>) -> impl IntoView {
             };
             view! { <a class="btn main course-resume" href=href><span>{inline(&label)}</span></a> }
         });
-        let [lessons, challenges] = [false, true].map(|challenge| {
-            let all = entries
-                .iter()
-                .filter(|entry| entry.is_challenge() == challenge);
-            (
-                all.clone()
-                    .filter(|entry| progress.is_done(&entry.slug))
-                    .count(),
-                all.count(),
-            )
-        });
+
+        let [(lessons_done, lessons), (challenges_done, challenges)] =
+            [false, true].map(|is_challenge| {
+                let all = entries
+                    .iter()
+                    .filter(|entry| entry.is_challenge() == is_challenge);
+                let done = all.clone().filter(|entry| progress.is_done(&entry.slug));
+                (done.count(), all.count())
+            });
+
         view! {
             {link}
             <p class="quiet">
-                {say!(text, CourseLessonsDone, n = lessons.0, all = lessons.1)}" · "
-                {say!(text, CourseChallengesDone, n = challenges.0, all = challenges.1)}
+                {say!(text, CourseLessonsDone, n = lessons_done, all = lessons)}" · "
+                {say!(text, CourseChallengesDone, n = challenges_done, all = challenges)}
             </p>
         }
     }
@@ -89,6 +90,7 @@ fn CorePath(entries: Vec<Entry>) -> impl IntoView {
         let href = format!("{}/", entry.slug);
         view! { <li><a href=href>{inline(&entry.title)}</a>" "<DoneBadge entry /></li> }
     });
+
     view! {
         <section class="course-core">
             <h2>{say!(text, CourseCorePath)}</h2>
@@ -102,12 +104,14 @@ fn CorePath(entries: Vec<Entry>) -> impl IntoView {
 #[component]
 fn Card(entry: Entry) -> impl IntoView {
     let text = use_text();
-    let (challenge, href) = (entry.is_challenge(), format!("{}/", entry.slug));
+    let challenge = entry.is_challenge();
+    let href = format!("{}/", entry.slug);
     let tag = if challenge {
         Some(say!(text, Challenge))
     } else {
         entry.core.then(|| say!(text, CourseCore))
     };
+
     view! {
         <li class="course-card" class:course-challenge=challenge>
             <a href=href>{inline(&entry.title)}</a>
@@ -129,7 +133,8 @@ fn RecapLink(scope: RecapScope) -> impl IntoView {
 /// Shows a check mark once the lesson or challenge is completed, with the score if it has questions.
 #[component]
 pub fn DoneBadge(entry: Entry) -> impl IntoView {
-    let (text, progress) = (use_text(), use_progress());
+    let text = use_text();
+    let progress = use_progress();
     move || {
         let (done, n) =
             progress.with(|progress| (progress.is_done(&entry.slug), progress.score(&entry)));

@@ -34,30 +34,30 @@ use step::Step;
 
 #[component]
 pub fn LessonPage(lesson: Lesson) -> impl IntoView {
-    let live = cfg!(target_arch = "wasm32");
-    let (chapter, title, count) = (
-        lesson.chapter.clone(),
-        lesson.entry.title.clone(),
-        lesson.steps.len(),
-    );
-    let whole = say!(use_text(), LessonWhole, name = title);
+    let is_in_browser = cfg!(target_arch = "wasm32");
+    let chapter = lesson.chapter.clone();
+    let title = lesson.entry.title.clone();
+    let count = lesson.steps.len();
+    let whole_lesson_label = say!(use_text(), LessonWhole, name = title);
     let navigator = Navigator::new(lesson);
-    let shown = move || {
-        if live {
+
+    let shown_steps = move || {
+        if is_in_browser {
             navigator.step()..=navigator.step()
         } else {
             1..=count
         }
     };
+
     view! {
-        <main id="main" class="lesson" class:lesson-static=!live aria-labelledby=move || format!("heading-{}", navigator.step())>
+        <main id="main" class="lesson" class:lesson-static=!is_in_browser aria-labelledby=move || format!("heading-{}", navigator.step())>
             {move || navigator.error().map(|error| view! { <p class="lesson-error" role="alert">{error}</p> })}
             <Title chapter title />
-            <For each=shown key=|number| *number let:number><Step navigator number /></For>
+            <For each=shown_steps key=|number| *number let:number><Step navigator number /></For>
             <a class="lesson-whole" href=move || format!("./?step={}", navigator.step()) target="_blank">
-                {inline(&whole)}
+                {inline(&whole_lesson_label)}
             </a>
-            {(!live).then(|| view! { <footer class="lesson-footer lesson-without-app"><ReferenceSection navigator /></footer> })}
+            {(!is_in_browser).then(|| view! { <footer class="lesson-footer lesson-without-app"><ReferenceSection navigator /></footer> })}
         </main>
     }
 }

@@ -3,7 +3,6 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::labels::Band;
 use highwater_diagram::cluster::{Replica, Sent};
@@ -46,17 +45,30 @@ pub fn cluster_extras(
 
 impl ClusterExtras for Extras {
     fn send_detail(&self, sent: &Sent) -> Option<String> {
-        marks::error_name(self.text, sent).filter(|_| self.marks.errors)
+        if self.marks.errors {
+            marks::error_name(self.text, sent)
+        } else {
+            None
+        }
     }
 
     fn bands(&self, board: Board, replica: &Replica) -> Option<Vec<(Range<usize>, Band)>> {
-        self.marks.disk.then(|| {
-            let (result, now) = (self.lab.result(board.is_b), self.lab.playhead.get());
-            let assumed = self.lab.peek(|session| {
-                marks::assumed_flush_point(session.runs().map(|result| &result.run))
-            });
-            marks::disk_bands(self.text, &result.run, now, replica, assumed)
-        })
+        if !self.marks.disk {
+            return None;
+        }
+
+        let result = self.lab.result(board.is_b);
+        let now = self.lab.playhead.get();
+        let assumed = self
+            .lab
+            .peek(|session| marks::assumed_flush_point(session.runs().map(|result| &result.run)));
+        Some(marks::disk_bands(
+            self.text,
+            &result.run,
+            now,
+            replica,
+            assumed,
+        ))
     }
 
     fn card_footer(&self, board: Board, node: Node) -> AnyView {
@@ -78,7 +90,10 @@ impl ClusterExtras for Extras {
         let messages = self
             .subjects
             .map(|marks| view! { <SubjectMessages marks board /> });
-        let exchange = (self.marks.request.clone())
+        let exchange = self
+            .marks
+            .request
+            .clone()
             .map(|row| view! { <ExchangeBox board row=*row is_asking /> });
         (messages, exchange).into_any()
     }
@@ -94,21 +109,25 @@ impl ClusterExtras for Extras {
     }
 
     fn legend_entry(&self, board: Board) -> Option<LegendEntry> {
-        let (selected, snapshot) = (self.lab.selected.get()?, board.snapshot.read());
+        let selected = self.lab.selected.get()?;
+        let snapshot = board.snapshot.read();
         let mut cells = snapshot.brokers.iter().flat_map(|replica| &replica.cells);
-        (cells.any(|cell| cell.record() == Some(selected)))
-            .then(|| LegendEntry::new(LegendSample::Ring, say!(self.text, ClusterKeyRing)))
+        let is_drawn = cells.any(|cell| cell.record() == Some(selected));
+        is_drawn.then(|| LegendEntry::new(LegendSample::Ring, say!(self.text, ClusterKeyRing)))
     }
 }
 
 /// The request that the step is about, and its response.
 #[component]
 fn ExchangeBox(board: Board, row: ExchangeRow, is_asking: bool) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let lines = Memo::new(move |_| {
-        let (result, side) = (lab.result(board.is_b), usize::from(board.is_b));
+        let result = lab.result(board.is_b);
+        let side = usize::from(board.is_b);
         row.lines(text, &result.run, side, lab.playhead.get(), is_asking)
     });
+
     move || {
         lines
             .get()
@@ -128,21 +147,20 @@ fn line_view(line: ExchangeLine) -> impl IntoView {
 /// The fetches that wait on the broker `node`, each with the time that it has left.
 #[component]
 fn WaitingFetches(board: Board, node: Node) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let fetches = board.select(move |snapshot, parts| {
-        let (result, now) = (lab.result(board.is_b), lab.playhead.get());
+        let result = lab.result(board.is_b);
+        let now = lab.playhead.get();
         let mut fetches = marks::waiting_fetches(&result.run, now, &snapshot.rows(parts));
         fetches.retain(|fetch| Node::Broker(fetch.broker) == node);
         fetches
     });
-    let now = move || {
-        let at = lab.playhead.get().at;
-        at.plus(Millis(
-            lab.motion().map_or(0.0, |motion| motion.ms_ahead_of(at)) as u64,
-        ))
-    };
+    let now = move || lab.animated_time();
+
     let line = move |fetch: WaitingFetch| {
-        let (label, until) = (fetch.label(text), fetch.until);
+        let label = fetch.label(text);
+        let until = fetch.until;
         view! {
             <p>
                 <span class="cl-badge mark mark-stored">{label}</span>" "

@@ -47,13 +47,15 @@ pub fn Trace(lines: Vec<TraceLine>) -> impl IntoView {
     let line = |line: TraceLine| {
         view! { <li><b>{line.label}</b>" "{line.text}{line.sources.into_iter().map(source).collect_view()}</li> }
     };
-    (!lines.is_empty()).then(|| {
-        view! {
-            <details class="lesson-fold">
-                <summary>{say!(use_text(), LessonTrace)}</summary>
-                <ul class="lesson-list">{lines.into_iter().map(line).collect_view()}</ul>
-            </details>
-        }
+
+    if lines.is_empty() {
+        return None;
+    }
+    Some(view! {
+        <details class="lesson-fold">
+            <summary>{say!(use_text(), LessonTrace)}</summary>
+            <ul class="lesson-list">{lines.into_iter().map(line).collect_view()}</ul>
+        </details>
     })
 }
 

@@ -26,6 +26,7 @@ pub fn RecapPage(recap: Recap) -> impl IntoView {
         let href = format!("../{}/", entry.slug);
         view! { <li><a href=href>{inline(&entry.title)}</a>" "<DoneBadge entry /><p>{inline(&takeaway)}</p></li> }
     });
+
     view! {
         <main id="main" class="course recap" class:recap-printable=has_card>
             <header>
@@ -45,7 +46,8 @@ pub fn RecapPage(recap: Recap) -> impl IntoView {
 
 #[component]
 fn RecapResults(scope: RecapScope, entries: Vec<Entry>) -> impl IntoView {
-    let (text, progress) = (use_text(), use_progress());
+    let text = use_text();
+    let progress = use_progress();
     let content = move || {
         let progress = progress.with(Clone::clone);
         let right: usize = entries.iter().map(|entry| progress.score(entry)).sum();
@@ -54,12 +56,14 @@ fn RecapResults(scope: RecapScope, entries: Vec<Entry>) -> impl IntoView {
             .iter()
             .filter(|entry| progress.is_done(&entry.slug))
             .count();
+
         let missed = entries.iter().flat_map(|entry| {
             let questions = progress.questions_to_retry(entry).into_iter();
             questions
                 .map(|solution| view! { <MissedQuestion scope entry=entry.clone() solution /> })
         });
         let missed: Vec<_> = missed.collect();
+
         view! {
             <p class="recap-score">{say!(text, LessonScore, n = right, all = all)}</p>
             <p class="quiet">{say!(text, CourseLessonsDone, n = done, all = entries.len())}</p>
@@ -73,12 +77,15 @@ fn RecapResults(scope: RecapScope, entries: Vec<Entry>) -> impl IntoView {
 
 #[component]
 fn MissedQuestion(scope: RecapScope, entry: Entry, solution: QuestionSolution) -> impl IntoView {
-    let (progress, slug, step) = (use_progress(), entry.slug, solution.step);
+    let progress = use_progress();
+    let slug = entry.slug;
+    let step = solution.step;
     let href = format!(
         "../{slug}/{}",
         query_for_step("", step, Some(ReturnPage::Recap(scope)))
     );
     let forget = move |_| progress.update(|progress| progress.respond(&slug, step, None));
+
     view! {
         <li>
             <span>{inline(&solution.prompt)}<small>{inline(&entry.title)}" · "{inline(&solution.heading)}</small></span>
@@ -95,6 +102,7 @@ fn SettingsCard(card: Card) -> impl IntoView {
     });
     // Ignore a failure, because the reader can still use the browser's Print command.
     let print = |_| drop(window().print());
+
     view! {
         <section id="settings" class="recap-card" aria-labelledby="settings-title">
             <h2 id="settings-title">{inline(&card.title)}</h2>

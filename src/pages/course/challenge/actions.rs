@@ -25,12 +25,14 @@ pub struct AllowedMove {
 impl AllowedMove {
     /// Groups the moves by the node whose card shows their button. The `None` group is shown below the figure.
     pub fn group_by_node(game: Game, parts: Parts) -> BTreeMap<Option<Node>, Vec<AllowedMove>> {
-        let (text, challenge) = (use_text(), game.challenge.read_value());
+        let text = use_text();
+        let challenge = game.challenge.read_value();
         let mut moves: BTreeMap<_, Vec<AllowedMove>> = BTreeMap::new();
         for script in &challenge.rules.actions {
             let Some(action) = challenge.rules.action(script) else {
                 continue;
             };
+
             let button = button_node_and_label(&action).filter(|(node, _)| match node {
                 Node::Producer => parts.has(FigurePart::Producer),
                 _ => parts.has(FigurePart::Followers),
@@ -43,6 +45,7 @@ impl AllowedMove {
                     action = describe_action(text, &action, None)
                 ),
             };
+
             moves
                 .entry(button.map(|(node, _)| node))
                 .or_default()
@@ -66,6 +69,7 @@ fn button_node_and_label(action: &Action) -> Option<(Node, Key)> {
                 ..Produce::default()
             })
     };
+
     Some(match *action {
         Action::Kill(broker) => (Node::Broker(broker), Key::ControlCrash),
         Action::Stop(broker) => (Node::Broker(broker), Key::ControlStop),
@@ -94,11 +98,14 @@ pub fn MoveButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
             .filter(|each| !has_no_effect(&each.action, &cluster));
         useful.cloned().collect::<Vec<_>>()
     });
+
     // Key the buttons by position from the right, so that Restart reuses the element of Crash and keeps the keyboard focus.
     let button = move |slot: usize| {
         let current = move || offered.read().iter().nth_back(slot).cloned();
         let act = move |_| {
-            if let Some(current) = current().filter(|_| !game.is_out_of_moves()) {
+            if let Some(current) = current()
+                && !game.is_out_of_moves()
+            {
                 game.play_move(current.script);
             }
         };

@@ -19,6 +19,7 @@ pub fn ChallengeSettings(game: Game) -> impl IntoView {
     let settings = settings
         .into_iter()
         .map(|(name, values)| view! { <Setting game name values /> });
+
     let text = use_text();
     // The reader can combine values that Kafka rejects, such as idempotence without retries.
     let conflicts = move || {
@@ -29,6 +30,7 @@ pub fn ChallengeSettings(game: Game) -> impl IntoView {
             .map(|warning| view! { <p class="lesson-error" role="alert">{warning.text}</p> });
         lines.collect_view()
     };
+
     view! {
         <fieldset class="challenge-settings" hidden=is_empty disabled=!IS_IN_BROWSER>{settings.collect_view()}</fieldset>
         {conflicts}
@@ -38,19 +40,21 @@ pub fn ChallengeSettings(game: Game) -> impl IntoView {
 #[component]
 fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
     let text = use_text();
-    let written = |key: &str| {
+    let authored_label = |key: &str| {
         let label = game.challenge.read_value().labels.get(key).cloned();
         label.map(|label| label.replace('`', ""))
     };
-    let label = written(&name)
+    let label = authored_label(&name)
         .or_else(|| Toggle::from_name(&name).map(|toggle| toggle.label(text)))
         .unwrap_or_else(|| name.clone());
+
     let options = values.into_iter().map(|value| {
         let label =
-            written(&format!("{name}={value}")).unwrap_or_else(|| value_label(text, &value));
+            authored_label(&format!("{name}={value}")).unwrap_or_else(|| value_label(text, &value));
         (value, label)
     });
     let options = Signal::stored(options.collect::<Vec<_>>());
+
     let name = StoredValue::new(name);
     let value = Signal::derive(move || {
         game.lab
@@ -63,17 +67,22 @@ fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
     let on_change = Callback::new(move |value: String| {
         game.edit_attempt(|attempt| attempt.set(&name.read_value(), &value))
     });
+
     view! { <div><span class="quiet">{label.clone()}</span><Segmented label options value on_change /></div> }
 }
 
 /// Lists the reader's moves in a challenge, with a move counter and the Undo, Reset and Skip buttons.
 #[component]
 pub fn MoveHistory(game: Game) -> impl IntoView {
-    let (text, rules) = (use_text(), &game.challenge.read_value().rules);
-    let (max, has_actions) = (rules.max_moves, !rules.actions.is_empty());
+    let text = use_text();
+    let rules = &game.challenge.read_value().rules;
+    let max = rules.max_moves;
+    let has_actions = !rules.actions.is_empty();
+
     let used = move || game.attempt.read().moves.len();
     let reset = move |_| game.edit_attempt(|attempt| *attempt = Attempt::default());
     let undo = move |_| game.edit_attempt(|attempt| drop(attempt.moves.pop()));
+
     view! {
         <fieldset class="lesson-buttons" disabled=!IS_IN_BROWSER>
             <span class="quiet" hidden=!has_actions>{move || say!(text, ChallengeActions, n = used(), max)}</span>

@@ -1,6 +1,6 @@
 //! The goals of a challenge, and the report on the current attempt.
 
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 use highwater_lessons::challenge::Attempt;
 use leptos::prelude::*;
 
@@ -26,6 +26,7 @@ pub fn Goals(game: Game) -> impl IntoView {
         });
         items.collect_view()
     };
+
     view! {
         <div class="challenge-goals">
             <p class="strong">{say!(text, ChallengeGoals)}</p>
@@ -37,7 +38,9 @@ pub fn Goals(game: Game) -> impl IntoView {
 /// Shows how many goals are met and why the others are not, followed by `children`.
 #[component]
 pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
-    let (text, element) = (use_text(), NodeRef::new());
+    let text = use_text();
+    let element = NodeRef::new();
+
     let status = move || {
         let goals = game.goals.get();
         match goals.iter().filter(|goal| goal.is_none()).count() {
@@ -47,33 +50,13 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
             n => say!(text, ChallengeProgress, n = n, all = goals.len()),
         }
     };
-    let reasons = move || {
-        let (challenge, goals) = (game.challenge.read_value(), game.goals.get());
-        let failed = goals.iter().flatten().any(|shortfall| shortfall.failed);
-        let relevant =
-            !game.is_playing_move.get() && (failed || *game.attempt.read() != Attempt::default());
-        // Explain only the goal whose moment the picture shows, if there is one.
-        let pictured = game.decided.get().map(|(index, _)| index);
-        let goals = challenge.goals.iter().zip(goals).enumerate();
-        let goals = goals.filter(|(index, _)| pictured.is_none_or(|pictured| pictured == *index));
-        let items = goals.filter_map(|(_, (label, shortfall))| {
-            // Once a goal has failed, the open ones no longer matter.
-            let shortfall = shortfall.filter(|shortfall| relevant && shortfall.failed == failed)?;
-            let goal = if game.was_solved.get() {
-                say!(text, ChallengeGoalChanged, name = *label)
-            } else if failed {
-                say!(text, ChallengeGoalFailed, name = *label)
-            } else {
-                say!(text, ChallengeGoalOpen, name = *label)
-            };
-            Some(view! { <p><b class:question-wrong=failed>{inline(&goal)}</b>" "{inline(&shortfall.reason)}</p> })
-        });
-        items.collect_view()
-    };
+    let reasons = move || unmet_goal_reasons(text, game);
+
     let out_of_moves = move || {
         (game.is_out_of_moves() && !game.is_playing_move.get() && !game.is_solved())
             .then(|| say!(text, ChallengeNoMoves))
     };
+
     // Scroll to the report after each change, but let playback end first, so that the reader can watch the cluster.
     let is_idle = move || {
         game.attempt.track();
@@ -86,6 +69,7 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
         }
     };
     Effect::watch(is_idle, reveal, false);
+
     view! {
         <div class="challenge-report" node_ref=element>
             <p class="strong" role="status">{status}</p>
@@ -93,4 +77,38 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
             {children()}
         </div>
     }
+}
+
+/// A paragraph for each unmet goal that is worth explaining now. Reactive.
+fn unmet_goal_reasons(text: &Text, game: Game) -> impl IntoView + use<> {
+    let challenge = game.challenge.read_value();
+    let goals = game.goals.get();
+    let failed = goals.iter().flatten().any(|shortfall| shortfall.failed);
+    let has_result =
+        !game.is_playing_move.get() && (failed || *game.attempt.read() != Attempt::default());
+
+    // Explain only the goal whose moment the picture shows, if there is one.
+    let pictured = game.decided.get().map(|(index, _)| index);
+    let goals = challenge.goals.iter().zip(goals).enumerate();
+    let goals = goals.filter(|(index, _)| pictured.is_none_or(|pictured| pictured == *index));
+
+    let items = goals.filter_map(|(_, (label, shortfall))| {
+        let shortfall = shortfall?;
+        // Once a goal has failed, the open ones no longer matter.
+        if !has_result || shortfall.failed != failed {
+            return None;
+        }
+
+        let goal = if game.was_solved.get() {
+            say!(text, ChallengeGoalChanged, name = *label)
+        } else if failed {
+            say!(text, ChallengeGoalFailed, name = *label)
+        } else {
+            say!(text, ChallengeGoalOpen, name = *label)
+        };
+        Some(view! {
+            <p><b class:question-wrong=failed>{inline(&goal)}</b>" "{inline(&shortfall.reason)}</p>
+        })
+    });
+    items.collect_view()
 }

@@ -15,6 +15,9 @@ use crate::i18n::use_text;
 use crate::pages::course::progress::{SavedProgress, use_progress};
 use crate::store::Lab;
 
+type GoalResults = Vec<Option<Shortfall>>;
+
+/// The state of a challenge page.
 #[derive(Clone, Copy)]
 pub struct Game {
     pub challenge: StoredValue<Challenge>,
@@ -22,7 +25,7 @@ pub struct Game {
     pub lab: Lab,
     /// For each goal, why it is not met, or `None` if it is. While a move plays, the entries follow the playhead, so that
     /// they do not reveal the move's result early.
-    pub goals: Memo<Vec<Option<Shortfall>>>,
+    pub goals: Memo<GoalResults>,
     /// Whether the current moves have solved the challenge. The reader may have changed a setting since, as an explanation invites.
     pub was_solved: Signal<bool>,
     /// The missed goal that the picture is about, by index, and the moment that decides it.
@@ -36,36 +39,30 @@ pub struct Game {
 impl Game {
     /// Starts with the attempt in the URL.
     pub fn new(challenge: Challenge) -> Game {
-        let search = cfg!(target_arch = "wasm32").then(|| location().search().unwrap_or_default());
-        let (attempt, errors) = challenge.rules.read_attempt(&search.unwrap_or_default());
-        let (challenge, lab) = (StoredValue::new(challenge), Lab::new(Session::default()));
-        let (text, current, is_playing_move) = (
-            use_text(),
-            RwSignal::<Attempt>::default(),
-            RwSignal::new(false),
-        );
+        let (attempt, errors) = challenge.rules.read_attempt(&root::query());
+        let challenge = StoredValue::new(challenge);
+        let lab = Lab::new(Session::default());
+        let text = use_text();
+        let current = RwSignal::<Attempt>::default();
+        let is_playing_move = RwSignal::new(false);
+
         let at_end = Memo::new(move |_| {
             let rules = &challenge.read_value().rules;
             rules.shortfalls(&current.read(), &lab.run.get(), text)
         });
-        let goals = Memo::new(move |shown: Option<&Vec<Option<Shortfall>>>| {
-            let Some(shown) = shown.filter(|_| is_playing_move.get()) else {
+        let goals = Memo::new(move |shown: Option<&GoalResults>| {
+            if let Some(shown) = shown
+                && is_playing_move.get()
+            {
+                goals_at_playhead(&challenge.read_value(), lab, shown, at_end)
+            } else {
+                // The first run has not read this signal yet.
                 is_playing_move.track();
-                return at_end.get();
-            };
-            let (rules, result, now) = (
-                &challenge.read_value().rules,
-                lab.run.get(),
-                lab.playhead.get(),
-            );
-            let goals = shown.iter().zip(at_end.get()).enumerate();
-            let goals = goals.map(|(index, (shown, at_end))| match (shown, at_end) {
-                (_, None) if rules.is_goal_met_at(index, &result, now) => None,
-                (None, Some(missed)) if !rules.is_goal_met_at(index, &result, now) => Some(missed),
-                _ => shown.clone(),
-            });
-            goals.collect()
+                at_end.get()
+            }
         });
+
+        // The moves that solved the challenge, remembered while only the settings change.
         let solving_moves = Memo::new(move |before: Option<&Option<Vec<String>>>| {
             let attempt = current.get();
             if goals.read().iter().all(Option::is_none) {
@@ -76,6 +73,7 @@ impl Game {
             };
             before?.clone().filter(is_kept)
         });
+
         let game = Game {
             was_solved: Signal::derive(move || solving_moves.read().is_some()),
             challenge,
@@ -88,6 +86,7 @@ impl Game {
             progress: use_progress(),
         };
         game.simulate_attempt(attempt);
+
         Effect::new(move || {
             let won = || game.is_solved() && at_end.read().iter().all(Option::is_none);
             if is_playing_move.get() && (game.is_at_end_of_move() || won()) {
@@ -114,6 +113,7 @@ impl Game {
         let mut attempt = self.attempt.get_untracked();
         change(&mut attempt);
         self.simulate_and_update_url(attempt);
+
         let met = self
             .challenge
             .read_value()
@@ -134,14 +134,13 @@ impl Game {
 
     /// Plays the reference solution, which does not count as solving the challenge.
     pub fn show_solution(self) {
-        self.simulate_and_update_url(
-            self.challenge
-                .with_value(|challenge| challenge.rules.read_attempt(&challenge.solution).0),
-        );
-        self.play_from(
-            Instant::default(),
-            self.attempt.read_untracked().moves.len(),
-        );
+        let (solution, _) = self
+            .challenge
+            .with_value(|challenge| challenge.rules.read_attempt(&challenge.solution));
+        self.simulate_and_update_url(solution);
+
+        let move_count = self.attempt.read_untracked().moves.len();
+        self.play_from(Instant::default(), move_count);
     }
 
     /// Jumps to the result of the move that is playing, if any.
@@ -194,15 +193,38 @@ impl Game {
             Ok(script) => script,
             Err(error) => return self.errors.write().push(error),
         };
+
         self.attempt.set(attempt);
         self.lab.update(|session| {
             session.apply(Command::OpenText(script.to_string()));
             session.set_until(Some(present(session.result())));
             session.apply(Command::Last);
         });
+
         if let Some((_, moment)) = self.decided.get_untracked() {
             self.is_playing_move.set(false);
             self.lab.dispatch(Command::Seek(moment));
         }
     }
+}
+
+/// Updates the `shown` results during playback. A goal changes to its result `at_end` of the move
+/// only once that result also holds at the playhead. Reactive.
+fn goals_at_playhead(
+    challenge: &Challenge,
+    lab: Lab,
+    shown: &[Option<Shortfall>],
+    at_end: Memo<GoalResults>,
+) -> GoalResults {
+    let rules = &challenge.rules;
+    let result = lab.run.get();
+    let now = lab.playhead.get();
+
+    let goals = shown.iter().zip(at_end.get()).enumerate();
+    let goals = goals.map(|(index, (shown, at_end))| match (shown, at_end) {
+        (_, None) if rules.is_goal_met_at(index, &result, now) => None,
+        (None, Some(missed)) if !rules.is_goal_met_at(index, &result, now) => Some(missed),
+        _ => shown.clone(),
+    });
+    goals.collect()
 }

@@ -28,9 +28,11 @@ impl StepAnswer {
             Some(_) => Some(Response::Revealed),
             None => untrack(|| progress.with(|progress| progress.response(&slug, step, question))),
         });
+
         Effect::new(move || {
             progress.update(|progress| progress.respond(&slug, step, response.get().as_ref()))
         });
+
         let picks = draft.map_or_else(|| question.initial_picks(), |draft| draft.picks);
         StepAnswer {
             picks: RwSignal::new(picks),
@@ -41,12 +43,12 @@ impl StepAnswer {
     /// Lets the reader answer by dragging the high watermark marker: the callback selects the choice with the nearest offset.
     /// `offsets` has one offset per choice. It is empty, and the result is `None`, if the question is not about the HW.
     pub fn hw_guess_callback(self, offsets: Vec<u64>) -> Option<Callback<Offset>> {
-        (!offsets.is_empty()).then(|| {
-            Callback::new(move |Offset(guess)| {
-                let nearest =
-                    (0..offsets.len()).min_by_key(|index| offsets[*index].abs_diff(guess));
-                self.picks.set(nearest.into_iter().collect());
-            })
-        })
+        if offsets.is_empty() {
+            return None;
+        }
+        Some(Callback::new(move |Offset(guess)| {
+            let nearest = (0..offsets.len()).min_by_key(|index| offsets[*index].abs_diff(guess));
+            self.picks.set(nearest.into_iter().collect());
+        }))
     }
 }

@@ -22,6 +22,7 @@ pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
             </p>
         }
     });
+
     view! {
         {is_scored.then(|| view! { <ScoreSummary navigator finished /> })}
         {next_in_chapter}
@@ -30,7 +31,10 @@ pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
 
 #[component]
 fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
-    let (text, progress, lesson) = (use_text(), use_progress(), navigator.lesson);
+    let text = use_text();
+    let progress = use_progress();
+    let lesson = navigator.lesson;
+
     let score = move || {
         let entry = &lesson.read_value().entry;
         let n = progress.with(|progress| progress.score(entry));
@@ -38,6 +42,7 @@ fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
     };
     let questions = lesson.read_value().entry.questions.clone().into_iter();
     let rows = questions.map(|solution| view! { <QuestionResultRow navigator solution /> });
+
     view! {
         <div class="lesson-ending lesson-score lesson-live" hidden=move || !finished.get()>
             <h3>{score}</h3>
@@ -48,13 +53,16 @@ fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
 
 #[component]
 fn QuestionResultRow(navigator: Navigator, solution: QuestionSolution) -> impl IntoView {
-    let (text, progress, lesson) = (use_text(), use_progress(), navigator.lesson);
+    let text = use_text();
+    let progress = use_progress();
+    let lesson = navigator.lesson;
     let QuestionSolution {
         step,
         heading,
         prompt,
         ..
     } = solution.clone();
+
     let grade = Memo::new(move |_| {
         progress.with(|progress| progress.grade(&lesson.read_value().entry.slug, &solution))
     });
@@ -62,6 +70,7 @@ fn QuestionResultRow(navigator: Navigator, solution: QuestionSolution) -> impl I
         progress.update(|progress| progress.respond(&lesson.read_value().entry.slug, step, None));
         navigator.follow_step_link(step, Some(ReturnPage::Lesson), &event);
     };
+
     move || {
         let (class, mark, state, action) = match grade.get() {
             Grade::Right => ("question-right", "✓", say!(text, LessonRight), None),
@@ -78,10 +87,14 @@ fn QuestionResultRow(navigator: Navigator, solution: QuestionSolution) -> impl I
                 Some(say!(text, LessonAnswerIt)),
             ),
         };
+
         // The last step's question needs no link, because this summary is shown in that step.
-        let link = action
-            .filter(|_| step < lesson.read_value().steps.len())
-            .map(|label| view! { <a href=format!("#step-{step}") on:click=retry>{label}</a> });
+        let link = match action {
+            Some(label) if step < lesson.read_value().steps.len() => {
+                Some(view! { <a href=format!("#step-{step}") on:click=retry>{label}</a> })
+            }
+            _ => None,
+        };
         view! { <li><b class=class role="img" aria-label=state>{mark}</b><span>{inline(&prompt)}<small>{inline(&heading)}</small></span>{link}</li> }
     }
 }

@@ -1,8 +1,8 @@
-//! The lanes under a step's cluster. They grow while the step plays, and then move the playhead.
+//! The charts ("lanes") under a step's cluster. They grow while the step plays, and then act as a
+//! slider for the playhead.
 
 use std::sync::Arc;
 
-use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{ChartSize, PlotSize};
 use highwater_lessons::lanes::StepLanes;
 use leptos::prelude::*;
@@ -23,9 +23,12 @@ pub fn LanesView(
     /// Whether the step has played. The bars then stay complete wherever the playhead is.
     is_finished: Signal<bool>,
 ) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
-    let finished = Arc::new(lab.peek(|session| lanes.finished(session, text)));
-    let (end, lanes) = (lanes.end.into(), StoredValue::new(lanes));
+    let lab = use_lab();
+    let text = use_text();
+    let finished_charts = Arc::new(lab.peek(|session| lanes.finished(session, text)));
+    let end = lanes.end.into();
+    let lanes = StoredValue::new(lanes);
+
     let timelines: RunTimelines = shared_memo(move || {
         let until = if is_finished.get() {
             end
@@ -34,20 +37,21 @@ pub fn LanesView(
         };
         lab.peek(|session| lanes.read_value().timelines(session, until).into())
     });
+
     let charts = shared_memo(move || {
         if is_finished.get() {
-            return finished.clone();
+            return finished_charts.clone();
         }
-        let (timelines, at) = (timelines.get(), lab.playhead.get().at);
-        let ahead = lab.motion().map_or(0.0, |motion| motion.ms_ahead_of(at));
-        let now = at.plus(Millis(ahead as u64));
+        let timelines = timelines.get();
+        let now = lab.animated_time();
         let growing = lab.peek(|session| lanes.read_value().charts(session, &timelines, now, text));
         Arc::new(if is_asking.get() {
             growing.without_scale()
         } else {
-            growing.with_layout_of(&finished)
+            growing.with_layout_of(&finished_charts)
         })
     });
+
     let size = Memo::new(|_| ChartSize::from(PlotSize::Compact));
     let pointer = RwSignal::new(None);
     let is_still = Signal::derive(move || !cfg!(target_arch = "wasm32") || !is_finished.get());

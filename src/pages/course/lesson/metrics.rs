@@ -12,8 +12,10 @@ use crate::store::use_lab;
 /// Shows each metric's value at the playhead, under its run.
 #[component]
 pub fn MetricTiles(metrics: Vec<Query>) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let run_count = lab.peek(|session| session.runs().count());
+
     let tile = |side: usize, query: &Query| {
         let Quantity::Metric(name, owner) = query.quantity().clone() else {
             return None;
@@ -28,6 +30,7 @@ pub fn MetricTiles(metrics: Vec<Query>) -> impl IntoView {
             view! { <li><b>{value}</b><code>{name}</code><span>{labels::name(text, owner)}</span></li> },
         )
     };
+
     let tiles_of_run = |side: usize| {
         let label = match run_count {
             1 => say!(text, LessonMetrics),
@@ -36,5 +39,6 @@ pub fn MetricTiles(metrics: Vec<Query>) -> impl IntoView {
         let tiles = metrics.iter().map(|metric| tile(side, metric));
         view! { <ul class="lesson-metrics" aria-label=label>{tiles.collect_view()}</ul> }
     };
+
     (!metrics.is_empty()).then(|| view! { <div class="lesson-sides">{(0..run_count).map(tiles_of_run).collect_view()}</div> })
 }

@@ -20,11 +20,16 @@ pub struct Navigator {
 
 impl Navigator {
     pub fn new(lesson: Lesson) -> Navigator {
-        let (text, progress, lesson) = (use_text(), use_progress(), StoredValue::new(lesson));
+        let text = use_text();
+        let progress = use_progress();
+        let lesson = StoredValue::new(lesson);
+
         let read = move || {
-            let url = cfg!(target_arch = "wasm32")
-                .then(|| [location().search(), location().hash()].map(Result::unwrap_or_default));
-            let [search, hash] = url.unwrap_or_default();
+            let [search, hash] = if cfg!(target_arch = "wasm32") {
+                [location().search(), location().hash()].map(Result::unwrap_or_default)
+            } else {
+                Default::default()
+            };
             Address::read(&search, &hash, &lesson.read_value().steps, text)
         };
         let address = RwSignal::new(read());
@@ -34,8 +39,10 @@ impl Navigator {
                 address.set(read());
             }
         });
+
         Effect::new(move || {
-            let (Address { step, only, .. }, lesson) = (address.get(), lesson.read_value());
+            let Address { step, only, .. } = address.get();
+            let lesson = lesson.read_value();
             root::set_attribute("data-only", only.then_some(""));
             progress.update(|progress| {
                 progress.visit(&lesson.entry.slug, step);
@@ -44,6 +51,7 @@ impl Navigator {
                 }
             });
         });
+
         Navigator { lesson, address }
     }
 
@@ -69,11 +77,13 @@ impl Navigator {
             return;
         }
         event.prevent_default();
+
         let url = address::query_for_step(&location().search().unwrap_or_default(), step, retry);
         // A sandboxed frame may not change its URL. The step changes anyway.
         let _ = window()
             .history()
             .and_then(|history| history.push_state_with_url(&JsValue::NULL, "", Some(&url)));
+
         self.address.set(Address {
             step,
             only: false,
@@ -81,6 +91,7 @@ impl Navigator {
             retry,
             error: None,
         });
+
         window().scroll_to_with_x_and_y(0.0, 0.0);
         focus::after_render(format!("heading-{step}"));
     }
@@ -89,8 +100,11 @@ impl Navigator {
 /// A numbered link to each step.
 #[component]
 pub fn StepList(navigator: Navigator, current: usize) -> impl IntoView {
-    let (text, progress, lesson) = (use_text(), use_progress(), navigator.lesson.read_value());
+    let text = use_text();
+    let progress = use_progress();
+    let lesson = navigator.lesson.read_value();
     let seen = untrack(|| progress.with(|progress| progress.seen(&lesson.entry.slug)));
+
     let links = (1_usize..).zip(&lesson.steps).map(|(number, step)| {
         // Hide the heading of a later step that the reader has not seen, because it may reveal an answer.
         let label = if number > current && !seen.contains(&number) {
@@ -119,5 +133,6 @@ pub fn StepList(navigator: Navigator, current: usize) -> impl IntoView {
             </li>
         }
     });
+
     view! { <ol class="lesson-steps" aria-label=say!(text, LessonSteps)>{links.collect_view()}</ol> }
 }

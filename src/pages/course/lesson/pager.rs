@@ -45,15 +45,18 @@ pub fn NextButton(
     /// The part of the step that the reader should see before pressing Next. If it is off screen, a button scrolls to it.
     cue: Signal<Option<ScrollCueTarget>>,
 ) -> impl IntoView {
-    let (text, lesson) = (use_text(), navigator.lesson.read_value());
+    let text = use_text();
+    let lesson = navigator.lesson.read_value();
     let last = lesson.steps.len();
+
     let to_step = |step: usize, label| {
         let href = format!("#step-{step}");
         (Link { label, href }, Some(step))
     };
     let (next, next_step) = match untrack(|| navigator.return_page()) {
         Some(ReturnPage::Recap(scope)) => {
-            let (label, href) = (say!(text, RecapBack), format!("../{}/", scope.slug()));
+            let label = say!(text, RecapBack);
+            let href = format!("../{}/", scope.slug());
             (Link { label, href }, None)
         }
         _ if current == last => (lesson.next.clone(), None),
@@ -61,7 +64,11 @@ pub fn NextButton(
         None => to_step(current + 1, say!(text, LessonNext)),
     };
 
-    let target = link_target_attribute().filter(|_| next_step.is_none());
+    let target = if next_step.is_none() {
+        link_target_attribute()
+    } else {
+        None
+    };
     let advance = move |event: ev::MouseEvent| {
         if let Some(step) = next_step {
             navigator.follow_step_link(step, None, &event);

@@ -30,40 +30,39 @@ pub fn StepPicture(
 ) -> impl IntoView {
     let clip = figure.clip.get_value();
     let element = NodeRef::<Div>::new();
-    Effect::new(move || {
-        if player.playing_outcome.get() {
-            scroll::reveal(element);
-        }
-    });
-    Effect::watch(
-        move || player.replayed.track(),
-        move |_, _, _| scroll::reveal(element),
-        false,
-    );
+    reveal_on_playback(element, player);
+
     let is_leading_up = Memo::new(move |_| player.is_leading_up());
+    // A static page cannot play, so it also gets pictures of the question and of the outcome.
     let has_static_question = !IS_IN_BROWSER && is_leading_up.get_untracked();
     let question = has_static_question.then(|| {
         view! { <div class="lesson-picture walk-later"><StaticPicture figure answered=false /></div> }
     });
     // A walkthrough marks its own subjects, in place of the step's record.
-    let rings_record = player.outcome_walkthrough().is_none();
+    let highlights_record = player.outcome_walkthrough().is_none();
     let outcome = (!IS_IN_BROWSER && !player.finished.get_untracked()).then(|| {
         let results = results.clone().map(|lines| view! { <RunResults lines is_shown=true /> });
-        view! { <div class="lesson-outcome" class:lesson-played=rings_record><StaticPicture figure answered=true />{results}</div> }
+        view! { <div class="lesson-outcome" class:lesson-played=highlights_record><StaticPicture figure answered=true />{results}</div> }
     });
+
     // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
-    let playback_end: Instant = match clip.pause == clip.outcome {
-        true => player.lab.playhead.get_untracked(),
-        false => clip.outcome.into(),
+    let playback_end: Instant = if clip.pause == clip.outcome {
+        player.lab.playhead.get_untracked()
+    } else {
+        clip.outcome.into()
     };
     let narrate = clip.narrate && clip.scripts.len() == 1 && clip.walkthrough.is_none();
-    let captioned =
+    let shows_caption =
         move || narrate && !player.waiting.get() && player.lab.playhead.get() != playback_end;
     let shows_results = Memo::new(move |_| {
         player.finished.get() && player.lab.playhead.get().at == playback_end.at
     });
+
     let lanes = move || {
-        let lanes = figure.shown_lanes().filter(|_| !is_leading_up.get())?;
+        let lanes = figure.shown_lanes()?;
+        if is_leading_up.get() {
+            return None;
+        }
         Some(view! { <LanesView lanes is_asking=figure.waiting is_finished=player.finished /> })
     };
     let main_view = match player.walkthrough {
@@ -77,7 +76,7 @@ pub fn StepPicture(
     view! {
         <div
             class="lesson-picture"
-            class:lesson-played=move || rings_record && player.finished.get()
+            class:lesson-played=move || highlights_record && player.finished.get()
             class:walk-opening=has_static_question
             node_ref=element
             on:click=move |_| player.skip_to_outcome()
@@ -88,11 +87,25 @@ pub fn StepPicture(
             <MetricTiles metrics=clip.metrics />
             {results.map(|lines| view! { <RunResults lines is_shown=shows_results /> })}
             {player.walkthrough.is_some().then(legend)}
-            <Show when=captioned><PlaybackCaption /></Show>
+            <Show when=shows_caption><PlaybackCaption /></Show>
         </div>
         {question}
         {outcome}
     }
+}
+
+/// Scrolls to `element` when the step starts to play its outcome, and on each replay.
+fn reveal_on_playback(element: NodeRef<Div>, player: StepPlayer) {
+    Effect::new(move || {
+        if player.playing_outcome.get() {
+            scroll::reveal(element);
+        }
+    });
+    Effect::watch(
+        move || player.replayed.track(),
+        move |_, _, _| scroll::reveal(element),
+        false,
+    );
 }
 
 /// The cluster, over a hidden copy for each sentence. The copies reserve the height of the tallest, so that nothing below

@@ -35,27 +35,31 @@ impl StepPlayer {
         let lab = Lab::new(clip.read_value().session(answered));
         let [pause, outcome, end] =
             clip.with_value(|clip| [clip.pause, clip.outcome, clip.end].map(Instant::from));
+
         let walkthrough = clip.read_value().walkthrough.clone();
         let walkthrough = walkthrough.map(|own| WalkthroughPlayer::new(own, lab, pause, waiting));
-        if let Some(walkthrough) = walkthrough.filter(|_| skips_walkthrough) {
+        if skips_walkthrough && let Some(walkthrough) = walkthrough {
             walkthrough.skip();
             lab.dispatch(Command::Seek(if answered { outcome } else { pause }));
         }
-        let told = walkthrough.filter(|walkthrough| walkthrough.tells_outcome());
-        let reached = Memo::new(move |before: Option<&bool>| match told {
+
+        let outcome_walkthrough = walkthrough.filter(|walkthrough| walkthrough.tells_outcome());
+        let reached = Memo::new(move |before: Option<&bool>| match outcome_walkthrough {
             _ if waiting.get() => false,
             Some(walkthrough) => walkthrough.cursor.get().is_complete,
             // Stay true when the reader rewinds, so that the step's explanation does not disappear.
             None => before == Some(&true) || lab.playhead.get() >= outcome,
         });
         let playing_outcome =
-            Memo::new(move |_| told.is_none() && !reached.get() && !waiting.get());
+            Memo::new(move |_| outcome_walkthrough.is_none() && !reached.get() && !waiting.get());
+
+        // An answer unlocks the rest of the run and plays it. Clearing the answer locks it again.
         let on_change = move |waiting: &bool, _: Option<&bool>, _| {
             lab.update(|session| session.set_until(Some(if *waiting { pause } else { end })));
             if let Some(walkthrough) = walkthrough {
                 walkthrough.go_to_question();
             }
-            match told {
+            match outcome_walkthrough {
                 _ if *waiting => {}
                 Some(walkthrough) => walkthrough.advance(),
                 None if !clip.read_value().is_animated() || prefers_reduced_motion() => {
@@ -65,6 +69,7 @@ impl StepPlayer {
             }
         };
         Effect::watch(move || waiting.get(), on_change, false);
+
         StepPlayer {
             lab,
             playing_outcome: playing_outcome.into(),
@@ -97,6 +102,7 @@ impl StepPlayer {
         if let Some(walkthrough) = self.walkthrough {
             walkthrough.finish_sentence();
         }
+
         let outcome = Instant::from(self.clip.read_value().outcome);
         let is_replaying =
             self.lab.playing.get_untracked() && self.lab.playhead.get_untracked() < outcome;

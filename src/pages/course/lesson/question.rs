@@ -33,6 +33,7 @@ pub fn StepQuestion(
         feedback_html,
         trace,
     } = prediction;
+
     let hint = (IS_IN_BROWSER && !hw_choices.is_empty()).then(|| say!(text, LessonDragHint));
     let outcome = OutcomePlayback {
         playing: player.playing_outcome,
@@ -44,6 +45,7 @@ pub fn StepQuestion(
         );
         view! { {tag}{inline(&prompt)} }
     };
+
     let walkthrough = player.outcome_walkthrough();
     let clip = player.clip;
     let explanation = Callback::new(move |()| {
@@ -61,7 +63,9 @@ pub fn StepQuestion(
         }
         .into_any()
     });
-    // A walkthrough stands outside the question's box, so that a narrow screen can put the picture between the two.
+
+    // A walkthrough goes outside the question's box, so that a narrow screen can put the picture
+    // between the two.
     let grades_only = IS_IN_BROWSER && walkthrough.is_some();
     view! {
         <div class="lesson-question" class:walk-later=move || player.is_leading_up()>

@@ -10,7 +10,9 @@ use crate::pages::course::prose::inline;
 /// Lists the lesson's terms with their definitions, then links to prerequisite lessons and recordings of real clusters.
 #[component]
 pub fn ReferenceSection(navigator: Navigator) -> impl IntoView {
-    let (text, lesson) = (use_text(), navigator.lesson.read_value());
+    let text = use_text();
+    let lesson = navigator.lesson.read_value();
+
     let terms = lesson.terms.iter().map(
         |(id, name)| view! { <li><b>{name.clone()}</b>" · "{glossary::definition(text, id)}</li> },
     );
@@ -18,6 +20,7 @@ pub fn ReferenceSection(navigator: Navigator) -> impl IntoView {
         .related
         .iter()
         .map(|link| view! { <li><a href=link.href.clone()>{inline(&link.label)}</a></li> });
+
     view! {
         <details class="lesson-fold">
             <summary>{say!(text, LessonReference)}</summary>

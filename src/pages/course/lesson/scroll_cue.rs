@@ -48,7 +48,10 @@ pub fn ScrollCue(
     /// The number of the lesson step, counted from 1.
     number: usize,
 ) -> impl IntoView {
-    let (text, is_below, was_read) = (use_text(), RwSignal::new(false), StoredValue::new(false));
+    let text = use_text();
+    let is_below = RwSignal::new(false);
+    let was_read = StoredValue::new(false);
+
     let distance = move || target.try_get_untracked()??.scroll_distance();
     let measure = move || {
         let below = distance().is_some_and(|distance| distance > 1.0);
@@ -66,6 +69,7 @@ pub fn ScrollCue(
             }
         });
     };
+
     Effect::new(move || {
         target.track();
         was_read.set_value(false);
@@ -77,17 +81,23 @@ pub fn ScrollCue(
     let targets_question = move || target.get() == Some(ScrollCueTarget::Question);
     let press = move |_| {
         scroll::down_by(distance().unwrap_or_default().max(0.0));
-        let successor = match untrack(targets_question) {
-            true => format!("question-{number}-choices"),
-            false => format!("next-{number}"),
+        let successor = if untrack(targets_question) {
+            format!("question-{number}-choices")
+        } else {
+            format!("next-{number}")
         };
         // CSS hides Next while this button is visible. Wait a frame for the scroll event to swap them, so Next can take focus.
         request_animation_frame(move || focus::without_scrolling(&successor));
     };
-    let label = move || match targets_question() {
-        true => say!(text, LessonToQuestion),
-        false => read_label.clone(),
+
+    let label = move || {
+        if targets_question() {
+            say!(text, LessonToQuestion)
+        } else {
+            read_label.clone()
+        }
     };
+
     view! {
         <button id=format!("cue-{number}") class="btn main lesson-cue" hidden=move || !is_below.get() on:click=press>
             {label}<span aria-hidden="true">"↓"</span>

@@ -13,17 +13,25 @@ use crate::route::Route;
 #[component]
 pub fn ShareStepButton(navigator: Navigator) -> impl IntoView {
     const BUTTON_ID: &str = "open-share";
-    let (text, is_open) = (use_text(), RwSignal::new(false));
+    let text = use_text();
+    let is_open = RwSignal::new(false);
     let on_close = Callback::new(move |()| {
         is_open.set(false);
         focus::after_render(BUTTON_ID);
     });
+
     let dialog = move || {
-        let number = is_open.get().then(|| untrack(|| navigator.step()))?;
+        if !is_open.get() {
+            return None;
+        }
+
+        let number = untrack(|| navigator.step());
         let lesson = navigator.lesson.read_value();
-        let (step, slug) = (&lesson.steps[number - 1], lesson.entry.slug.clone());
+        let step = &lesson.steps[number - 1];
+        let slug = lesson.entry.slug.clone();
         let page = Route::Lesson(slug.clone()).path(text.locale());
         let link = format!("{}{page}?step={number}", site_url());
+
         let session = step.clip.sandbox();
         let mut form = EmbedForm {
             lesson: Some(LessonStep {
@@ -38,6 +46,7 @@ pub fn ShareStepButton(navigator: Navigator) -> impl IntoView {
         form.choose_kind(FigureKind::Step, &session);
         Some(view! { <ShareDialog session form draft_key=number.to_string() link on_close /> })
     };
+
     view! {
         <button type="button" class="btn lesson-share" id=BUTTON_ID aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
             {say!(text, LessonShare)}

@@ -36,33 +36,22 @@ pub fn SimulationColumn(
     /// The control above the picture. The run of its value replaces that of `figure` and `player`.
     setting: Option<SettingChoice>,
     in_sandbox: RwSignal<bool>,
-    /// Whether "Try it yourself" stands under the picture, instead of in "More".
+    /// Whether "Try it yourself" is under the picture, instead of in "More".
     offers_sandbox: bool,
     children: ChildrenFn,
 ) -> impl IntoView {
     let text = use_text();
-    Effect::watch(
-        move || {
-            player.waiting.track();
-            player.replayed.track();
-            if let Some(walkthrough) = player.walkthrough {
-                walkthrough.cursor.track();
-            }
-        },
-        move |_, _, _| {
-            if in_sandbox.get_untracked() {
-                in_sandbox.set(false);
-            }
-        },
-        false,
-    );
+
+    leave_sandbox_on_progress(player, in_sandbox);
 
     // Open "More" when the reader leaves the sandbox, because the "Try it yourself" button in "More" must take the focus.
     let was_in_sandbox = StoredValue::new(false);
     let toggle = move || view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> };
-    let authored = move |figure: StepFigure, player: StepPlayer| {
+    let lesson_run = move |figure: StepFigure, player: StepPlayer| {
         let caption = caption.clone();
-        let (overrides, results, children) = (overrides.clone(), results.clone(), children.clone());
+        let overrides = overrides.clone();
+        let results = results.clone();
+        let children = children.clone();
         let folded = figure.clip.read_value().views[1..].to_vec();
         view! {
             <Provider value=player.lab>
@@ -93,7 +82,7 @@ pub fn SimulationColumn(
             was_in_sandbox.set_value(true);
             view! { <Sandbox figure in_sandbox /> }.into_any()
         } else {
-            untrack(|| authored(figure, player)).into_any()
+            untrack(|| lesson_run(figure, player)).into_any()
         }
     };
     let control = setting.map(
@@ -101,23 +90,45 @@ pub fn SimulationColumn(
     );
 
     // The wires get the room that the logs leave.
+    let cells = log_cells_at_outcome(figure, player);
+    view! { <div class="lesson-column lesson-stage" style=format!("--log-cells:{cells}")>{control}{content}</div> }
+}
+
+/// Returns to the lesson's run when the reader answers, replays or moves to another sentence.
+fn leave_sandbox_on_progress(player: StepPlayer, in_sandbox: RwSignal<bool>) {
+    Effect::watch(
+        move || {
+            player.waiting.track();
+            player.replayed.track();
+            if let Some(walkthrough) = player.walkthrough {
+                walkthrough.cursor.track();
+            }
+        },
+        move |_, _, _| {
+            if in_sandbox.get_untracked() {
+                in_sandbox.set(false);
+            }
+        },
+        false,
+    );
+}
+
+fn log_cells_at_outcome(figure: StepFigure, player: StepPlayer) -> usize {
     let outcome = figure.clip.read_value().outcome.into();
-    let snapshot = player
-        .lab
-        .run
-        .get_untracked()
-        .cluster_snapshot(outcome, false);
-    let cells = snapshot
+    let result = player.lab.run.get_untracked();
+    let snapshot = result.cluster_snapshot(outcome, false);
+    snapshot
         .brokers
         .first()
-        .map_or(0, |first| first.cells.len());
-    view! { <div class="lesson-column lesson-stage" style=format!("--log-cells:{cells}")>{control}{content}</div> }
+        .map_or(0, |first| first.cells.len())
 }
 
 /// The "Try it yourself" copy of the run. It has its own [`Lab`], so changes here do not affect the question.
 #[component]
 fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
-    let (text, root) = (use_text(), use_route().root());
+    let text = use_text();
+    let root = use_route().root();
+
     let fresh = move || figure.clip.read_value().sandbox();
     let lab = Lab::new(fresh());
     let reset = move |_| lab.update(|session| *session = fresh());
@@ -126,6 +137,7 @@ fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
             lab.with_content(|session: &Session| session.link(Some(text.locale().folder())));
         format!("{root}?{}", query.trim_start_matches('?'))
     };
+
     view! {
         <Provider value=lab>
             <div class="lesson-sandbox">

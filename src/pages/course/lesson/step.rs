@@ -83,14 +83,16 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     }
 
     let is_question_open = Memo::new(move |_| unanswered.get() && !player.is_leading_up());
-    let hw_guess = (asked.as_ref())
+    let hw_guess = asked
+        .as_ref()
         .and_then(|(prediction, answer)| answer.hw_guess_callback(prediction.hw_choices.clone()));
     let figure = StepFigure {
         clip,
         number,
         waiting: unanswered.into(),
         hw_guess: Signal::derive(move || {
-            hw_guess.filter(|_| IS_IN_BROWSER && is_question_open.get())
+            let on_guess = hw_guess?;
+            (IS_IN_BROWSER && is_question_open.get()).then_some(on_guess)
         }),
         subjects: walkthrough.map(SubjectMarks::following),
     };
@@ -98,20 +100,14 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let is_optional = asked
         .as_ref()
         .is_some_and(|(prediction, _)| prediction.optional);
-    let can_skip =
-        Signal::derive(move || !IS_IN_BROWSER || (is_optional && is_question_open.get()));
-    let cue = Signal::derive(move || {
-        if is_question_open.get() {
-            return Some(ScrollCueTarget::Question);
-        }
-        finished.get().then_some(ScrollCueTarget::Content)
-    });
-    let next = ViewFn::from(
-        move || view! { <NextButton navigator current=number finished can_skip cue /> },
-    );
+    let next = next_button(navigator, number, finished, is_question_open, is_optional);
 
     let in_sandbox = RwSignal::new(false);
-    let start_label = action.clone().filter(|_| has_watch_button);
+    let start_label = if has_watch_button {
+        action.clone()
+    } else {
+        None
+    };
     let StepButtons { in_pager, caption } = match walkthrough {
         Some(player) => {
             let after_answer = asked
@@ -127,9 +123,12 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         None => caption.unwrap_or_default(),
     };
 
-    let sentences = (walkthrough.filter(|_| !sentences_html.is_empty()))
-        .map(|player| view! { <Sentences player clip first=0 html=sentences_html /> });
-    let rest = match (asked, walkthrough) {
+    let sentences = if sentences_html.is_empty() {
+        None
+    } else {
+        walkthrough.map(|player| view! { <Sentences player clip first=0 html=sentences_html /> })
+    };
+    let question_or_conclusion = match (asked, walkthrough) {
         (Some((prediction, answer)), _) => {
             view! { <StepQuestion prediction answer action intro_html=after_html player number /> }
                 .into_any()
@@ -162,7 +161,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                     <Prose html=body_html />
                 </div>
                 {sentences}
-                {rest}
+                {question_or_conclusion}
                 {is_last.then(|| view! { <Ending navigator finished /> })}
                 <Pager navigator current=number walkthrough>{in_pager}</Pager>
                 {walkthrough.map(|player| view! { <Announcer player /> })}
@@ -175,4 +174,23 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
             </SimulationColumn>
         </section>
     }
+}
+
+/// The Next button of step `number`. It can skip an open question only if that `is_optional`.
+fn next_button(
+    navigator: Navigator,
+    number: usize,
+    finished: Signal<bool>,
+    is_question_open: Memo<bool>,
+    is_optional: bool,
+) -> ViewFn {
+    let can_skip =
+        Signal::derive(move || !IS_IN_BROWSER || (is_optional && is_question_open.get()));
+    let cue = Signal::derive(move || {
+        if is_question_open.get() {
+            return Some(ScrollCueTarget::Question);
+        }
+        finished.get().then_some(ScrollCueTarget::Content)
+    });
+    ViewFn::from(move || view! { <NextButton navigator current=number finished can_skip cue /> })
 }

@@ -42,7 +42,11 @@ impl StepFigure {
     pub fn shown_lanes(self) -> Option<StepLanes> {
         let clip = self.clip.read_value();
         let is_withheld = clip.gives_answer_away(View::Timelines) && self.waiting.get();
-        clip.lanes.clone().filter(|_| !is_withheld)
+        if is_withheld {
+            None
+        } else {
+            clip.lanes.clone()
+        }
     }
 }
 
@@ -58,10 +62,8 @@ pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
         View::Timelines if IS_IN_BROWSER => view! { <Timelines /> }.into_any(),
         // Use a lazily loaded image in static HTML, because inlining the timelines of every step would make the page large.
         View::Timelines => {
-            let (src, alt) = (
-                format!("step-{}.svg", figure.number),
-                say!(use_text(), LessonViewTimelines),
-            );
+            let src = format!("step-{}.svg", figure.number);
+            let alt = say!(use_text(), LessonViewTimelines);
             view! { <div class="lesson-timelines"><img src=src alt=alt loading="lazy" tabindex="0" /></div> }.into_any()
         }
         View::Messages => view! { <MessagesView /> }.into_any(),
@@ -78,7 +80,8 @@ fn StepClusterView(figure: StepFigure) -> impl IntoView {
     });
 
     move || {
-        let (clip, waiting) = (figure.clip.read_value(), figure.waiting.get());
+        let clip = figure.clip.read_value();
+        let waiting = figure.waiting.get();
         let decisions = DecisionMarks {
             clip: figure.clip,
             subjects: figure.subjects,
@@ -107,11 +110,13 @@ pub fn FoldedView(figure: StepFigure, kind: View) -> impl IntoView {
         View::Messages => say!(text, LessonViewMessages),
         View::Inspector => say!(text, LessonViewInspector),
     };
+
     let needs_app = matches!(kind, View::Messages | View::Inspector);
-    let locked = figure.clip.read_value().gives_answer_away(kind);
-    let locked = move || locked && figure.waiting.get();
+    let gives_answer_away = figure.clip.read_value().gives_answer_away(kind);
+    let locked = move || gives_answer_away && figure.waiting.get();
     // Static HTML has the view too, and the style sheet hides it until the answer is checked.
     let rendered = move || if IS_IN_BROWSER { !locked() } else { !needs_app };
+
     view! {
         <Fold label needs_app>
             <Show when=locked><p class="quiet lesson-locked">{say!(text, LessonAfterAnswer)}</p></Show>

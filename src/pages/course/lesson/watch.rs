@@ -14,14 +14,21 @@ const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 #[component]
 pub fn WatchButton(label: String, started: RwSignal<bool>, player: StepPlayer) -> impl IntoView {
     let text = use_text();
-    let press = move |_| match started.get_untracked() {
-        true => player.skip_to_outcome(),
-        false => started.set(true),
+    let press = move |_| {
+        if started.get_untracked() {
+            player.skip_to_outcome();
+        } else {
+            started.set(true);
+        }
     };
-    let label = move || match started.get() {
-        true => say!(text, QuestionSkip),
-        false => label.clone(),
+    let label = move || {
+        if started.get() {
+            say!(text, QuestionSkip)
+        } else {
+            label.clone()
+        }
     };
+
     view! {
         <button
             class="btn lesson-live"
@@ -38,12 +45,15 @@ pub fn WatchButton(label: String, started: RwSignal<bool>, player: StepPlayer) -
 /// Plays a finished step again, or a comparison that opens as a still picture.
 #[component]
 pub fn ReplayButton(player: StepPlayer) -> impl IntoView {
-    let (text, clip) = (use_text(), player.clip.read_value());
+    let text = use_text();
+    let clip = player.clip.read_value();
     let is_offered = clip.replay_start().is_some();
-    let label = match clip.pause == clip.outcome {
-        true => say!(text, PlayerPlay),
-        false => say!(text, LessonReplay),
+    let label = if clip.pause == clip.outcome {
+        say!(text, PlayerPlay)
+    } else {
+        say!(text, LessonReplay)
     };
+
     view! {
         <Show when=move || is_offered && player.finished.get()>
             <button class="btn lesson-live lesson-replay" disabled=!IS_IN_BROWSER on:click=move |_| player.replay()>
@@ -61,12 +71,14 @@ pub fn OutcomeExplanation(html: String, player: StepPlayer) -> impl IntoView {
         return view! { <div class="lesson-afterword lesson-without-app"><Prose html /></div> }
             .into_any();
     }
+
     let element = NodeRef::new();
     let reveal = move |_: &bool, _: Option<&bool>, _| {
         focus::without_scrolling(ELEMENT_ID);
         scroll::reveal(element);
     };
     Effect::watch(move || player.finished.get(), reveal, false);
+
     view! {
         <div class="lesson-afterword" id=ELEMENT_ID role="status" tabindex="-1" node_ref=element>
             {move || player.finished.get().then(|| view! { <Prose html=html.clone() /> })}

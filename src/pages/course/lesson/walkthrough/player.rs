@@ -38,16 +38,17 @@ impl WalkthroughPlayer {
         unanswered: Signal<bool>,
     ) -> Self {
         lab.dispatch(Command::Seek(walkthrough.opening.into()));
+
         let is_leading_up = RwSignal::new(walkthrough.lead_up > 0);
-        let (walkthrough, cursor) = (
-            StoredValue::new(walkthrough),
-            RwSignal::new(Cursor::default()),
-        );
+        let walkthrough = StoredValue::new(walkthrough);
+        let cursor = RwSignal::new(Cursor::default());
         let player = WalkthroughPlayer {
             walkthrough,
             cursor,
             marked: Memo::new(move |_| {
-                (cursor.get()).marked(&walkthrough.read_value(), lab.playhead.get())
+                cursor
+                    .get()
+                    .marked(&walkthrough.read_value(), lab.playhead.get())
             }),
             is_leading_up,
             is_stepping: RwSignal::new(false),
@@ -56,6 +57,7 @@ impl WalkthroughPlayer {
             question,
             lab,
         };
+
         // The effect owns the timer, so a new phase or the end of the step cancels it.
         Effect::new(move |_: Option<Option<Timeout>>| {
             let duration = cursor.get().phase.duration_ms()?;
@@ -73,9 +75,10 @@ impl WalkthroughPlayer {
     /// The number of sentences that the reader may see so far. Reactive.
     pub fn available(self) -> usize {
         let walkthrough = self.walkthrough.read_value();
-        match self.unanswered.get() {
-            true => walkthrough.lead_up,
-            false => walkthrough.moments.len(),
+        if self.unanswered.get() {
+            walkthrough.lead_up
+        } else {
+            walkthrough.moments.len()
         }
     }
 
@@ -92,9 +95,10 @@ impl WalkthroughPlayer {
     /// Whether Continue has somewhere to go: a new sentence, or the open question. Reactive.
     pub fn can_continue(self) -> bool {
         let cursor = self.cursor.get();
-        match self.unanswered.get() {
-            true => self.is_leading_up.get() || cursor.sentence.is_some(),
-            false => self.tells_outcome() && !cursor.is_complete,
+        if self.unanswered.get() {
+            self.is_leading_up.get() || cursor.sentence.is_some()
+        } else {
+            self.tells_outcome() && !cursor.is_complete
         }
     }
 
@@ -104,17 +108,20 @@ impl WalkthroughPlayer {
         if cursor.phase != Phase::Resting {
             return self.finish_sentence();
         }
+
         let next = match cursor.sentence {
             Some(_) => self.marked.get_untracked().map_or(0, |index| index + 1),
             None => cursor.shown,
         };
+
         if next < untrack(|| self.available()) {
             if next == cursor.shown {
                 self.is_stepping.set(true);
             }
-            match prefers_reduced_motion() {
-                true => self.jump(next),
-                false => self.update(|cursor, all, session| cursor.play(all, next, session)),
+            if prefers_reduced_motion() {
+                self.jump(next);
+            } else {
+                self.update(|cursor, walkthrough, session| cursor.play(walkthrough, next, session));
             }
         } else if self.unanswered.get_untracked() {
             self.go_to_question();
@@ -123,13 +130,15 @@ impl WalkthroughPlayer {
 
     pub fn finish_sentence(self) {
         let cursor = self.cursor.get_untracked();
-        if let Some(index) = cursor.sentence.filter(|_| cursor.phase != Phase::Resting) {
+        if let Some(index) = cursor.sentence
+            && cursor.phase != Phase::Resting
+        {
             self.jump(index);
         }
     }
 
     pub fn jump(self, index: usize) {
-        self.update(|cursor, all, session| cursor.jump(all, index, session));
+        self.update(|cursor, walkthrough, session| cursor.jump(walkthrough, index, session));
     }
 
     /// Lists every sentence up to the open question, or else up to the end.
@@ -149,8 +158,8 @@ impl WalkthroughPlayer {
         self.is_leading_up.set(false);
         self.is_stepping.set(false);
 
-        self.update(|cursor, all, session| {
-            *cursor = Cursor::at_question(all);
+        self.update(|cursor, walkthrough, session| {
+            *cursor = Cursor::at_question(walkthrough);
             session.apply(Command::Seek(self.question));
         });
     }
@@ -160,6 +169,7 @@ impl WalkthroughPlayer {
         if event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key() {
             return;
         }
+
         match event.key().as_str() {
             "ArrowRight" | "ArrowDown" => self.advance(),
             "ArrowLeft" | "ArrowUp" => {
@@ -176,7 +186,8 @@ impl WalkthroughPlayer {
 
     fn update(self, change: impl FnOnce(&mut Cursor, &Walkthrough, &mut Session)) {
         let mut cursor = self.cursor.get_untracked();
-        (self.lab).update(|session| change(&mut cursor, &self.walkthrough.read_value(), session));
+        self.lab
+            .update(|session| change(&mut cursor, &self.walkthrough.read_value(), session));
         self.cursor.set(cursor);
     }
 }

@@ -1,4 +1,4 @@
-//! Draws a sentence's subject in the cluster view.
+//! Marks a sentence's subject in the cluster view: the node, records or message that it is about.
 
 use highwater_i18n::{arg, say};
 use highwater_lessons::walkthrough::{
@@ -88,18 +88,24 @@ fn SentenceMessage(
     sentence: usize,
     message: usize,
 ) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let result = untrack(|| lab.result(board.is_b));
     let name = board.select(move |_, parts| {
         SubjectMessage::new(&lab.result(board.is_b).run, message).label(text, parts)
     });
+
     let message = SubjectMessage::new(&result.run, message);
-    let ([from, to], is_lost) = (message.route(), message.is_lost());
+    let [from, to] = message.route();
+    let is_lost = message.is_lost();
     let end = marks.walkthrough.read_value().moments[sentence].instant();
     let retry_arrival = message.retry_arrival();
+
     let state = Memo::new(move |_| {
-        let (marked, playhead) = (marks.marked.get(), lab.playhead.get());
-        match (marked == Some(sentence)).then(|| marks.phase.get()) {
+        let marked = marks.marked.get();
+        let playhead = lab.playhead.get();
+        let own_phase = (marked == Some(sentence)).then(|| marks.phase.get());
+        match own_phase {
             Some(Phase::Playing(_)) => MessageState::Hidden,
             Some(Phase::Travelling) => MessageState::Travelling,
             Some(Phase::Resting) if playhead.at == end.at => MessageState::Resting,
@@ -110,18 +116,23 @@ fn SentenceMessage(
             _ => MessageState::Hidden,
         }
     });
+
     let place = move || {
         board
             .connection_style(from, to)
             .unwrap_or_else(|| "display:none".to_owned())
     };
+
     move || {
-        let (state, route) = (state.get(), say!(text, ClusterRoute, from, to));
+        let state = state.get();
+        let route = say!(text, ClusterRoute, from, to);
         let is_travelling = state == MessageState::Travelling;
-        let label = match is_lost && !is_travelling {
-            true => say!(text, WalkthroughDropped, message = name.get()),
-            false => name.get(),
+        let label = if is_lost && !is_travelling {
+            say!(text, WalkthroughDropped, message = name.get())
+        } else {
+            name.get()
         };
+
         match state {
             MessageState::Hidden => ().into_any(),
             MessageState::LostEarlier => view! {
