@@ -49,12 +49,11 @@ use workspace::Workspace;
 pub fn LabPage() -> impl IntoView {
     let query = root::query();
     let lab = Lab::new(Session::from_link(&link::query_or_front_page(&query)));
-    let (page, language) = (
-        Page::new(lab, address::is_front_page_entry()),
-        use_language(),
-    );
+    let page = Page::new(lab, address::is_front_page_entry());
+    let language = use_language();
     provide_context(lab);
     provide_context(page);
+
     Effect::new(move || {
         let text = language.text();
         let title = if page.is_front.get() {
@@ -68,12 +67,14 @@ pub fn LabPage() -> impl IntoView {
         };
         document().set_title(&format!("{title} · Highwater"));
     });
+
     address::autoplay_if_requested(page);
     address::synchronize(page);
     share::open_figures(page);
     files::load_recordings(page);
     files::accept_drop_and_paste(page);
     keyboard::handle_shortcuts(page);
+
     view! {
         <Localized>
             <Show when=move || page.is_front.get() fallback=LabLayout><FrontPage /></Show>

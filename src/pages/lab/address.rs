@@ -24,7 +24,7 @@ const FRONT_PAGE_STATE: &str = "front";
 
 /// Whether the current history entry is the front page's: its address is bare, or the visitor made it there.
 pub fn is_front_page_entry() -> bool {
-    // Static rendering has no window, and ends here.
+    // Static rendering always returns here, before it would need a window.
     if link::opens_front_page(&query()) {
         return true;
     }
@@ -54,13 +54,25 @@ pub fn link(page: Page) -> String {
             .peek(|session| session.link(Some(page.text().locale().tag())))
 }
 
-/// Identifies a browser history entry, so that Back reverts an edit or a switch to or from the Messages tab, but not a
-/// move of the playhead. `None` while a recording loads, which pauses URL updates.
-fn history_entry_key(session: &Session) -> Option<(u64, bool)> {
-    session
-        .wanted_recording()
-        .is_none()
-        .then(|| (session.revision(), session.messages))
+/// Identifies a browser history entry, so that Back reverts an edit or a switch to or from the
+/// Messages tab, but not a move of the playhead.
+#[derive(Clone, Copy, PartialEq)]
+struct EntryKey {
+    revision: u64,
+    shows_messages: bool,
+}
+
+impl EntryKey {
+    /// Returns `None` while a recording loads, which pauses URL updates.
+    fn of(session: &Session) -> Option<EntryKey> {
+        if session.wanted_recording().is_some() {
+            return None;
+        }
+        Some(EntryKey {
+            revision: session.revision(),
+            shows_messages: session.messages,
+        })
+    }
 }
 
 /// Plays the run from its start if the URL ends in [`AUTOPLAY_FRAGMENT`], unless the user prefers reduced motion.
@@ -79,39 +91,17 @@ pub fn autoplay_if_requested(page: Page) {
 /// Keeps the session's link in the address bar, if it fits, and reloads the session from the URL on Back or Forward.
 /// Opens the figure in the URL's fragment, if there is one, and keeps it there for a reload.
 pub fn synchronize(page: Page) {
-    let (lab, language) = (page.lab, use_language());
-    let current_key = StoredValue::new(lab.peek(history_entry_key));
-    let current_query = StoredValue::new(query());
-    let scheduled = StoredValue::new(false);
-    let open_figure = move || {
-        let link = query() + &location().hash().unwrap_or_default();
-        if fragment::widget_query(&link).is_some() {
-            page.opened_link.set(Some(link));
-        }
+    let lab = page.lab;
+    let language = use_language();
+    let address_bar = AddressBar {
+        page,
+        current_key: StoredValue::new(lab.peek(EntryKey::of)),
+        current_query: StoredValue::new(query()),
+        is_write_scheduled: StoredValue::new(false),
     };
-    Effect::new(open_figure);
-    let write = move || {
-        scheduled.set_value(false);
-        let (Some(key), Ok(history)) = (lab.peek(history_entry_key), window().history()) else {
-            return;
-        };
-        let link = link(page);
-        let fits = link.len() <= LONGEST;
-        page.oversized_link.set((!fits).then_some(link.len()));
-        let figure = with_shown_draft(page, Draft::fragment).unwrap_or_default();
-        let url = if fits { link + &figure } else { base() };
-        // A sandboxed frame cannot change its address, so the error is ignored.
-        let _ = if current_key
-            .get_value()
-            .is_some_and(|current| current != key)
-        {
-            history.push_state_with_url(&history_state(page), "", Some(&url))
-        } else {
-            history.replace_state_with_url(&history_state(page), "", Some(&url))
-        };
-        current_key.set_value(Some(key));
-        current_query.set_value(query());
-    };
+    Effect::new(move || open_figure_in_fragment(page));
+
+    // These tuples are never read. They only make a change to any of their values update the link.
     let view = lab.select(|session| {
         let paused_at = (!session.playing()).then(|| session.playhead());
         (
@@ -134,28 +124,90 @@ pub fn synchronize(page: Page) {
                 language.text(),
             )
         },
-        move |_, _, _| {
-            if current_key.get_value().is_none() {
-                current_key.set_value(lab.peek(history_entry_key));
-            }
-            if !scheduled.get_value() {
-                scheduled.set_value(true);
-                Timeout::new(THROTTLE_MS, write).forget();
-            }
-        },
+        move |_, _, _| address_bar.schedule_write(),
         false,
     );
-    on_window(ev::popstate, move |_| {
-        // A new fragment must not reopen the scenario, because the skip link sets one. It may be another figure of this run.
-        if query() != current_query.get_value() {
-            lab.dispatch(Command::OpenLink(link::query_or_front_page(&query())));
+
+    on_window(ev::popstate, move |_| address_bar.handle_navigation());
+}
+
+fn open_figure_in_fragment(page: Page) {
+    let link = query() + &location().hash().unwrap_or_default();
+    if fragment::widget_query(&link).is_some() {
+        page.opened_link.set(Some(link));
+    }
+}
+
+/// The history entry that the page last wrote or navigated to.
+#[derive(Clone, Copy)]
+struct AddressBar {
+    page: Page,
+    current_key: StoredValue<Option<EntryKey>>,
+    current_query: StoredValue<String>,
+    is_write_scheduled: StoredValue<bool>,
+}
+
+impl AddressBar {
+    fn session_key(self) -> Option<EntryKey> {
+        self.page.lab.peek(EntryKey::of)
+    }
+
+    fn schedule_write(self) {
+        if self.current_key.get_value().is_none() {
+            self.current_key.set_value(self.session_key());
+        }
+        if !self.is_write_scheduled.get_value() {
+            self.is_write_scheduled.set_value(true);
+            Timeout::new(THROTTLE_MS, move || self.write()).forget();
+        }
+    }
+
+    /// Writes the session's link, as a new history entry if its key has changed.
+    fn write(self) {
+        let page = self.page;
+        self.is_write_scheduled.set_value(false);
+        let (Some(key), Ok(history)) = (self.session_key(), window().history()) else {
+            return;
+        };
+
+        let link = link(page);
+        let fits = link.len() <= LONGEST;
+        page.oversized_link.set((!fits).then_some(link.len()));
+        let figure = with_shown_draft(page, Draft::fragment).unwrap_or_default();
+        let url = if fits { link + &figure } else { base() };
+
+        let is_new_entry = self
+            .current_key
+            .get_value()
+            .is_some_and(|current| current != key);
+        // A sandboxed frame cannot change its address, so the error is ignored.
+        let _ = if is_new_entry {
+            history.push_state_with_url(&history_state(page), "", Some(&url))
+        } else {
+            history.replace_state_with_url(&history_state(page), "", Some(&url))
+        };
+
+        self.current_key.set_value(Some(key));
+        self.current_query.set_value(query());
+    }
+
+    /// Follows Back, Forward or a change of the fragment.
+    fn handle_navigation(self) {
+        let page = self.page;
+
+        // A new fragment must not reopen the scenario, because the skip link sets one.
+        if query() != self.current_query.get_value() {
+            page.lab
+                .dispatch(Command::OpenLink(link::query_or_front_page(&query())));
             page.wants_front.set(is_front_page_entry());
-            current_key.set_value(lab.peek(history_entry_key));
-            current_query.set_value(query());
+            self.current_key.set_value(self.session_key());
+            self.current_query.set_value(query());
         } else if let Ok(history) = window().history() {
             // The entry of a new fragment starts without a state.
             let _ = history.replace_state(&history_state(page), "");
         }
-        open_figure();
-    });
+
+        // Even with the same query, the fragment may be another figure of this run.
+        open_figure_in_fragment(page);
+    }
 }

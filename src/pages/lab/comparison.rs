@@ -26,19 +26,29 @@ pub fn compare(page: Page, settings: SettingsChange) {
 
 #[component]
 pub fn CompareDialog() -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let settings = page.lab.settings.get_untracked();
+
+    let compare_button = |toggle: Toggle, value: &str| {
+        let label = say!(text, Versus, value = value_label(text, value));
+        // Reset the other toggles, which may differ in an earlier run B.
+        let mut overrides: SettingsChange = Toggle::ALL
+            .into_iter()
+            .map(|each| (each.name(), each.value(&settings)))
+            .collect();
+        overrides.set(toggle.name(), value);
+        view! {
+            <button type="button" class="btn" on:click=move |_| compare(page, overrides.clone())>{label}</button>
+        }
+    };
     let rows = Toggle::ALL.map(|toggle| {
         let current = toggle.value(&settings);
-        let others = toggle.values(&settings).into_iter().filter(|value| *value != current).map(|value| {
-            let label = say!(text, Versus, value = value_label(text, &value));
-            // Reset the other toggles, which may differ in an earlier run B.
-            let mut overrides: SettingsChange = Toggle::ALL.into_iter().map(|each| (each.name(), each.value(&settings))).collect();
-            overrides.set(toggle.name(), &value);
-            view! {
-                <button type="button" class="btn" on:click=move |_| compare(page, overrides.clone())>{label}</button>
-            }
-        });
+        let others = toggle
+            .values(&settings)
+            .into_iter()
+            .filter(|value| *value != current)
+            .map(|value| compare_button(toggle, &value));
         view! {
             <div class="lab-row" role="group" aria-label=toggle.label(text)>
                 <span>{toggle.label(text)}" = "<b>{value_label(text, &current)}</b></span>
@@ -46,6 +56,7 @@ pub fn CompareDialog() -> impl IntoView {
             </div>
         }
     });
+
     view! {
         <Dialog title=say!(text, CompareButton) kind="compare">
             <p class="quiet">{say!(text, CompareAbout)}</p>
@@ -58,7 +69,8 @@ pub fn CompareDialog() -> impl IntoView {
 /// For each configurable timeout that caused a wait in run A, offers to start run B with half or double the value.
 #[component]
 fn TimeoutComparisonRows() -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let run = page.lab.run.get_untracked();
     let limits = run
         .answer()
@@ -66,6 +78,7 @@ fn TimeoutComparisonRows() -> impl IntoView {
         .iter()
         .filter_map(|reason| reason.limit())
         .filter(|limit| !limit.is_fixed);
+
     let row = |limit: Limit| {
         let others = [limit.value.0 / 2, limit.value.0.saturating_mul(2)].map(|ms| {
             let overrides = SettingsChange::of(limit.setting, ms);
@@ -87,7 +100,8 @@ fn TimeoutComparisonRows() -> impl IntoView {
 
 #[component]
 fn CommandButton(command: Command, label: Key) -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let click = move |_| {
         match command {
             Command::CloseB => focus::after_render(Modal::Compare.button_id()),
@@ -115,7 +129,8 @@ pub fn ComparisonActions() -> impl IntoView {
 /// Shows where and why runs A and B first differ.
 #[component]
 pub fn Difference() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let lab = use_page().lab;
+    let text = use_text();
     move || {
         let summary = summarize(text, &lab.run.read(), &*lab.run_b.get()?);
         let first = (summary.count > 0).then(
@@ -123,6 +138,7 @@ pub fn Difference() -> impl IntoView {
         );
         let next = (summary.count > 1)
             .then(|| view! { <CommandButton command=Command::NextDifference label=Key::NextDifference /> });
+
         Some(view! {
             <section class="lab-card lab-difference">
                 <p><b>{summary.title}</b>" "{summary.sentence}</p>

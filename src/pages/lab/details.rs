@@ -24,7 +24,8 @@ const DETAIL_VIEWS: [(DetailView, Key); 6] = [
 
 #[component]
 pub fn DetailsTab() -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let is_recorded = page.lab.select(|session| session.recording().is_some());
     let options = Memo::new(move |_| {
         let available = DETAIL_VIEWS.into_iter().filter(|(view, _)| match view {
@@ -32,14 +33,20 @@ pub fn DetailsTab() -> impl IntoView {
             DetailView::Recording => is_recorded.get(),
             _ => true,
         });
-        Vec::from_iter(available.map(|(view, label)| (view, text.fill(label, &[]))))
+        available
+            .map(|(view, label)| (view, text.fill(label, &[])))
+            .collect::<Vec<_>>()
     });
+
     let shown = Memo::new(move |_| {
-        let (options, chosen) = (options.read(), page.detail.get());
+        let options = options.read();
+        let chosen = page.detail.get();
         let index = options.iter().position(|(view, _)| Some(*view) == chosen);
-        options[index.unwrap_or(0)].0
+        let (view, _) = options[index.unwrap_or(0)];
+        view
     });
     let on_change = Callback::new(move |view| page.detail.set(Some(view)));
+
     let content = move || match shown.get() {
         DetailView::Difference => view! { <Difference /> }.into_any(),
         DetailView::Recording => view! { <RecordingView /> }.into_any(),
@@ -48,6 +55,7 @@ pub fn DetailsTab() -> impl IntoView {
         DetailView::Inspector => view! { <Inspector /> }.into_any(),
         DetailView::Matrix => view! { <MatrixView /> }.into_any(),
     };
+
     view! {
         <div class="lab-details">
             <Segmented label=say!(text, LabTabDetails) options=options.into() value=shown.into() on_change />

@@ -33,7 +33,8 @@ fn SeekButton(event: EventId, label: String) -> impl IntoView {
 
 #[component]
 fn CurrentEvent(current: Memo<Option<EventId>>) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let current_b =
         lab.select(|session| Some(session.compared()?.result.event_at(session.playhead())?.id));
     let in_b = move || {
@@ -41,6 +42,7 @@ fn CurrentEvent(current: Memo<Option<EventId>>) -> impl IntoView {
         let sentence = because(text, &result.run, result.event(current_b.get()?)?).text;
         Some(say!(text, InRun, run = "B", text = sentence))
     };
+
     let explanation = move || {
         let result = lab.run.get();
         let event = result.event(current.get()?)?;
@@ -48,6 +50,7 @@ fn CurrentEvent(current: Memo<Option<EventId>>) -> impl IntoView {
         let sentence = narrator.because(event);
         let numbers = narrator.numbers(&event.cause);
         let has_details = !numbers.is_empty() || !sentence.links.is_empty();
+
         let numbers = numbers.into_iter().map(|number| {
             let value = match number.set_by {
                 Some(event) => view! { <SeekButton event label=number.value /> }.into_any(),
@@ -58,6 +61,7 @@ fn CurrentEvent(current: Memo<Option<EventId>>) -> impl IntoView {
         let sources = sentence.links.into_iter().map(|link| {
             view! { <li><a href=link.url target="_blank" rel="noopener noreferrer" translate="no">{link.label}</a></li> }
         });
+
         Some(view! {
             <p>{sentence.text}</p>
             <details hidden=!has_details>
@@ -67,6 +71,7 @@ fn CurrentEvent(current: Memo<Option<EventId>>) -> impl IntoView {
             </details>
         })
     };
+
     view! {
         <section class="lab-card">
             <h2 class="h">{move || say!(text, BecauseAt, time = lab.playhead.get().at)}</h2>
@@ -79,9 +84,11 @@ fn CurrentEvent(current: Memo<Option<EventId>>) -> impl IntoView {
 
 #[component]
 fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let limit = RwSignal::new(PAGE_SIZE);
     let remaining = move || lab.run.read().moments.len().saturating_sub(limit.get());
+
     let content = Signal::derive(move || {
         let result = lab.run.get();
         format!(
@@ -90,6 +97,7 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
             verdict_text(text, &result.run)
         )
     });
+
     let lines = move || {
         let result = lab.run.get();
         let narrator = Narrator::new(text, &result.run);
@@ -100,7 +108,8 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
             .filter_map(|(_, id)| result.event(id));
         events
             .map(|event| {
-                let (id, label) = (event.id, millis(event.at));
+                let id = event.id;
+                let label = millis(event.at);
                 view! {
                     <li aria-current=move || (current.get() == Some(id)).then_some("step")>
                         <SeekButton event=id label />
@@ -110,6 +119,7 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
             })
             .collect_view()
     };
+
     view! {
         <section class="lab-transcript">
             <div class="lab-row">
@@ -127,9 +137,12 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
 /// Explains why the selected record is not yet acknowledged, committed or visible at the playhead.
 #[component]
 pub fn RecordWaitExplanation() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
+
     let reasons = move || {
-        let (result, selected) = (lab.run.get(), lab.selected.get()?);
+        let result = lab.run.get();
+        let selected = lab.selected.get()?;
         let record = result
             .verdict
             .records
@@ -140,6 +153,7 @@ pub fn RecordWaitExplanation() -> impl IntoView {
             <p>{text.sentences(waits::explain_record_wait(text, &result.run, record, lab.playhead.get()))}</p>
         })
     };
+
     view! {
         <section class="lab-card lab-why-not">
             <Show when=move || lab.selected.get().is_none()><p>{say!(text, WhyNotHint)}</p></Show>

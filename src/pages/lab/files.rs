@@ -28,43 +28,49 @@ pub fn accept_drop_and_paste(page: Page) {
             event.prevent_default();
         }
     });
-    on_window(ev::drop, move |event| {
-        if redirect_if_kafka_text(page, &event, event.data_transfer()) {
-            return;
-        }
-        if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
-            event.prevent_default();
-            open(page, file);
-        }
-    });
-    on_window(ev::paste, move |event| {
-        if redirect_if_kafka_text(page, &event, event.clipboard_data()) {
-            return;
-        }
-        let Some(data) = event.clipboard_data() else {
-            return;
-        };
-        let pasted = data.get_data("text/plain").unwrap_or_default();
-        // A snippet is never part of a script, so it opens from the script editor too.
-        let opens_figure = || {
-            event_target::<web_sys::Element>(&event).id() == EDITOR_ID
-                && published::lab_link(&pasted).is_some()
-        };
-        if is_typing(&event) && !opens_figure() {
-            return;
-        }
+    on_window(ev::drop, move |event| handle_drop(page, event));
+    on_window(ev::paste, move |event| handle_paste(page, event));
+}
+
+fn handle_drop(page: Page, event: web_sys::DragEvent) {
+    if redirect_if_kafka_text(page, &event, event.data_transfer()) {
+        return;
+    }
+    if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
         event.prevent_default();
-        if let Some(file) = data.files().and_then(|files| files.get(0)) {
-            open(page, file);
-        } else if !pasted.trim().is_empty() {
-            open_or_show_error(
-                page,
-                &say!(page.text(), Pasted),
-                pasted.as_bytes(),
-                open_file::pasted(&pasted),
-            );
-        }
-    });
+        open(page, file);
+    }
+}
+
+fn handle_paste(page: Page, event: web_sys::ClipboardEvent) {
+    if redirect_if_kafka_text(page, &event, event.clipboard_data()) {
+        return;
+    }
+    let Some(data) = event.clipboard_data() else {
+        return;
+    };
+    let pasted = data.get_data("text/plain").unwrap_or_default();
+
+    // A snippet is never part of a script, so it opens from the script editor too.
+    let opens_figure = || {
+        event_target::<web_sys::Element>(&event).id() == EDITOR_ID
+            && published::lab_link(&pasted).is_some()
+    };
+    if is_typing(&event) && !opens_figure() {
+        return;
+    }
+
+    event.prevent_default();
+    if let Some(file) = data.files().and_then(|files| files.get(0)) {
+        open(page, file);
+    } else if !pasted.trim().is_empty() {
+        open_or_show_error(
+            page,
+            &say!(page.text(), Pasted),
+            pasted.as_bytes(),
+            open_file::pasted(&pasted),
+        );
+    }
 }
 
 /// Downloads and opens each recording that a link or the picker asks for.
@@ -128,15 +134,18 @@ fn open_or_show_error(page: Page, name: &str, content: &[u8], opened: Result<Com
     if open_if_kafka_text(page, &normalize::decode(content)) {
         return;
     }
+
     page.modal.set(None);
     let command = match opened {
         Ok(command) => command,
         Err(error) => return page.set_error(Some(error.message(page.text(), name))),
     };
+
     page.lab.dispatch(command.clone());
     if let Command::OpenLink(link) = command {
         page.opened_link.set(Some(link));
     }
+
     page.set_error(open_file::warning(page.text(), content));
     if page.lab.peek(|session| !session.errors().is_empty()) {
         page.select_tab_and_scroll(Tab::Script);
@@ -145,8 +154,10 @@ fn open_or_show_error(page: Page, name: &str, content: &[u8], opened: Result<Com
 
 #[component]
 pub fn OpenButton() -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let input = NodeRef::<Input>::new();
+
     let choose = move |_| {
         if let Some(input) = input.get() {
             input.click();
@@ -160,6 +171,7 @@ pub fn OpenButton() -> impl IntoView {
         // Lets the user choose the same file again.
         input.set_value("");
     };
+
     view! {
         <button type="button" class="btn" on:click=choose>{say!(text, OpenFile)}</button>
         <input type="file" hidden node_ref=input on:change=chosen />
@@ -168,7 +180,8 @@ pub fn OpenButton() -> impl IntoView {
 
 #[component]
 pub fn SaveScriptButton() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let lab = use_page().lab;
+    let text = use_text();
     let save = move |_| {
         let name = lab.peek(|session| naming::file_name(text, session, "hw"));
         download::save(&name, "text/plain", lab.script.get().as_bytes());

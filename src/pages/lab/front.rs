@@ -24,21 +24,29 @@ const HIDDEN_FIGURE_PARTS: [FigurePart; 2] = [FigurePart::Leo, FigurePart::Epoch
 
 #[component]
 pub fn FrontPage() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let is_finished = lab.select(|session| session.progress() == Progress::Finished);
     let revision = lab.select(Session::revision);
+
     // Remember which revision was played, so that the cluster view stays after playback ends, until the next edit or undo.
     let watched_revision = Memo::new(move |watched: Option<&Option<u64>>| {
         let now = Some(revision.get());
-        now.filter(|_| !is_finished.get() || watched == Some(&now))
+        if !is_finished.get() || watched == Some(&now) {
+            now
+        } else {
+            None
+        }
     });
     let is_watching = Memo::new(move |_| watched_revision.get().is_some());
     let has_watched = Signal::derive(move || is_watching.get() && is_finished.get());
+
     let play = move |_| {
         lab.play_from_start();
         request_animation_frame(|| focus::without_scrolling(PLAY_BUTTON_ID));
         scroll::reveal_unless_passed(".front-side");
     };
+
     view! {
         <main id="main" class="front" class:front-watching=is_watching tabindex="-1">
             <header class="front-title">
@@ -78,7 +86,8 @@ fn FrontAnswerTiles() -> impl IntoView {
 /// Solving the puzzle or watching the run adds a link to the course.
 #[component]
 fn PuzzleStatus(has_watched: Signal<bool>) -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let puzzle = StoredValue::new(Puzzle::default());
     let state = Memo::new(move |_| puzzle.read_value().judge(&lab.run.read()));
     let is_solved = move || *state.read() == PuzzleState::Solved;

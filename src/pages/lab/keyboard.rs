@@ -31,10 +31,12 @@ pub fn handle_shortcuts(page: Page) {
     // A clicked button keeps the focus, but Space should then play the run instead of pressing that button again.
     let clicked = StoredValue::new(false);
     on_window(ev::pointerdown, move |_| clicked.set_value(true));
+
     on_window(ev::keydown, move |event| {
         if event.key() == "Tab" || event.key() == "Enter" {
             clicked.set_value(false);
         }
+
         if event.default_prevented()
             || event.alt_key()
             || is_typing(&event)
@@ -42,6 +44,7 @@ pub fn handle_shortcuts(page: Page) {
         {
             return;
         }
+
         let control = event.ctrl_key() || event.meta_key();
         let command = match event.key().as_str() {
             "z" | "Z" if control && event.shift_key() => Command::Redo,
@@ -55,6 +58,7 @@ pub fn handle_shortcuts(page: Page) {
             " " if !is_within(&event, "button, summary, [role=button]") => Command::PlayPause,
             _ => return,
         };
+
         event.prevent_default();
         page.lab.dispatch(command);
     });

@@ -3,7 +3,7 @@
 use gloo_timers::callback::Timeout;
 use highwater_core::sim::matrix::Toggles;
 use highwater_i18n::arg::acks_word;
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 use highwater_lab::session::comparison::toggles_as_overrides;
 use highwater_lab::session::matrix::{Matrix, cell_for_answer};
 use highwater_lab::session::{Command, Session};
@@ -32,7 +32,9 @@ fn compute_slice(session: &mut Session) {
 
 #[component]
 pub fn MatrixView() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let lab = use_page().lab;
+    let text = use_text();
+
     let all = lab.select(|session| {
         session
             .matrix()
@@ -41,47 +43,15 @@ pub fn MatrixView() -> impl IntoView {
     });
     let done = lab.select(|session| session.matrix().map_or(0, |matrix| matrix.done.len()));
     let busy = lab.select(|session| !session.matrix().is_some_and(Matrix::finished));
+
     // Each slice changes `done`, which schedules the next one. Dropping the timeout cancels it.
     Effect::new(move |_: Option<Option<Timeout>>| {
         done.get();
         busy.get()
             .then(|| Timeout::new(0, move || lab.update(compute_slice)))
     });
-    let table = move || {
-        let all = all.get();
-        let has_elr = all.iter().any(|toggles| toggles.elr);
-        let width = if has_elr { 4 } else { 2 };
-        let switch = |on| {
-            if on {
-                say!(text, SettingOn)
-            } else {
-                say!(text, SettingOff)
-            }
-        };
-        let headings = all.iter().take(width).map(|toggles| {
-            view! {
-                <th scope="col">
-                    {say!(text, SettingUnclean)}" "<b>{switch(toggles.unclean_leader_election)}</b>
-                    {has_elr.then(|| view! { <br />"ELR "<b>{switch(toggles.elr)}</b> })}
-                </th>
-            }
-        });
-        let rows = all.chunks(width).map(|row| {
-            view! {
-                <tr>
-                    <th scope="row">
-                        "acks="{acks_word(row[0].acks)}" "
-                        <small>{say!(text, MatrixMin, min = row[0].min_insync_replicas)}</small>
-                    </th>
-                    {row.iter().map(|&toggles| view! { <MatrixCell toggles /> }).collect_view()}
-                </tr>
-            }
-        });
-        view! {
-            <thead><tr><td />{headings.collect_view()}</tr></thead>
-            <tbody>{rows.collect_view()}</tbody>
-        }
-    };
+    let table = move || table_content(text, &all.get());
+
     view! {
         <p class="quiet">
             {say!(text, MatrixAbout)}" "
@@ -93,11 +63,53 @@ pub fn MatrixView() -> impl IntoView {
     }
 }
 
+/// Lays out `all` combinations, with a row for each pair of `acks` and `min.insync.replicas`.
+fn table_content(text: &Text, all: &[Toggles]) -> impl IntoView + use<> {
+    // The columns are unclean election off and on, each with and without ELR if that is available.
+    let has_elr = all.iter().any(|toggles| toggles.elr);
+    let column_count = if has_elr { 4 } else { 2 };
+
+    let on_or_off = |on| {
+        if on {
+            say!(text, SettingOn)
+        } else {
+            say!(text, SettingOff)
+        }
+    };
+    let headings = all.iter().take(column_count).map(|toggles| {
+        view! {
+            <th scope="col">
+                {say!(text, SettingUnclean)}" "<b>{on_or_off(toggles.unclean_leader_election)}</b>
+                {has_elr.then(|| view! { <br />"ELR "<b>{on_or_off(toggles.elr)}</b> })}
+            </th>
+        }
+    });
+
+    let rows = all.chunks(column_count).map(|row| {
+        view! {
+            <tr>
+                <th scope="row">
+                    "acks="{acks_word(row[0].acks)}" "
+                    <small>{say!(text, MatrixMin, min = row[0].min_insync_replicas)}</small>
+                </th>
+                {row.iter().map(|&toggles| view! { <MatrixCell toggles /> }).collect_view()}
+            </tr>
+        }
+    });
+
+    view! {
+        <thead><tr><td />{headings.collect_view()}</tr></thead>
+        <tbody>{rows.collect_view()}</tbody>
+    }
+}
+
 #[component]
 fn MatrixCell(toggles: Toggles) -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let lab = page.lab;
     let cell = lab.select(move |session| session.matrix()?.answer(toggles).cloned());
+
     let letters = move || {
         let a = Toggles::of(&lab.settings.read()) == toggles;
         let b = lab
@@ -107,6 +119,7 @@ fn MatrixCell(toggles: Toggles) -> impl IntoView {
         [(a, "A"), (b, "B")]
             .map(|(shown, letter)| shown.then(|| view! { " "<b class="run-letter">{letter}</b> }))
     };
+
     let open = move |_| compare(page, toggles_as_overrides(toggles));
     let content = move || {
         let label = cell_for_answer(text, &cell.get()?);

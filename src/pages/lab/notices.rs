@@ -23,8 +23,10 @@ const MAX_LINK_ERRORS: usize = 8;
 
 #[component]
 pub fn Notices() -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let lab = page.lab;
+
     let bad_link = lab.select(|session| {
         session
             .opened()
@@ -33,6 +35,7 @@ pub fn Notices() -> impl IntoView {
     });
     let loading = lab.select(|session| session.wanted_recording().is_some());
     let command_error = lab.select(|session| session.error().cloned());
+
     let rejected = move || {
         // Skip a setting error while the settings dialog is open, because the dialog's field shows that error.
         let error = command_error.get().filter(|error| match error {
@@ -48,6 +51,7 @@ pub fn Notices() -> impl IntoView {
             </div>
         })
     };
+
     let open_error = move || {
         page.error().map(|message| view! {
             <div class="lab-error lab-row" role="alert">
@@ -56,6 +60,7 @@ pub fn Notices() -> impl IntoView {
             </div>
         })
     };
+
     let oversized = move || {
         page.oversized_link.get().map(|n| {
             view! {
@@ -66,6 +71,7 @@ pub fn Notices() -> impl IntoView {
             }
         })
     };
+
     view! {
         <div class="lab-notices">
             <FigureNotice />
@@ -85,12 +91,14 @@ pub fn Notices() -> impl IntoView {
 
 #[component]
 fn LinkErrors(opened: Opened) -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let lab = use_page().lab;
+    let text = use_text();
     let heading = if opened.is_refused {
         say!(text, LinkRefused)
     } else {
         say!(text, LinkWrong)
     };
+
     let lesson = link::lesson_path(&opened.mistakes).map(|path| {
         let href = Route::Lab.href(&Route::Course, text.locale()) + &path;
         view! { <li>{say!(text, LinkLesson)}" "<a href=href.clone()>{href.clone()}</a></li> }
@@ -100,6 +108,7 @@ fn LinkErrors(opened: Opened) -> impl IntoView {
         .into_iter()
         .filter(|error| !error.names_a_lesson())
         .take(MAX_LINK_ERRORS);
+
     let original = if opened.original.starts_with('?') {
         address::base() + &opened.original
     } else {
@@ -112,6 +121,7 @@ fn LinkErrors(opened: Opened) -> impl IntoView {
             <CopyButton content=original label=say!(text, CopyLink) />
         }
     });
+
     view! {
         <div class="lab-error" role="alert">
             <b>{heading}</b>
@@ -128,7 +138,8 @@ fn LinkErrors(opened: Opened) -> impl IntoView {
 
 #[component]
 fn LinkErrorItem(error: LinkError) -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let lab = use_page().lab;
+    let text = use_text();
     let nearest = error.instead.as_deref();
     let offer = nearest.and_then(|id| match error.part.as_str() {
         "scenario" => Some((
@@ -138,11 +149,10 @@ fn LinkErrorItem(error: LinkError) -> impl IntoView {
         "recording" => Some((id.to_owned(), Command::OpenLink(link::to_recording(id)))),
         _ => None,
     });
-    let message = with_suggestion(
-        text,
-        error.message(text),
-        nearest.filter(|_| offer.is_none()),
-    );
+
+    // The message names the nearest id only if no button opens it.
+    let suggestion = if offer.is_none() { nearest } else { None };
+    let message = with_suggestion(text, error.message(text), suggestion);
     let button = offer.map(|(name, command)| {
         view! {
             <button type="button" class="link" on:click=move |_| lab.dispatch(command.clone())>

@@ -25,6 +25,36 @@ struct PickerItem {
     about: String,
 }
 
+#[derive(Clone, PartialEq)]
+struct SearchResults {
+    items: Vec<PickerItem>,
+    /// Whether any item matches every word of the query.
+    exact: bool,
+}
+
+impl SearchResults {
+    /// A blank query finds everything.
+    fn find(index: &SearchIndex, query: &str) -> SearchResults {
+        let (documents, exact) = if query.trim().is_empty() {
+            (index.documents().iter().collect(), true)
+        } else {
+            let results = index.find(query);
+            (results.documents, results.exact)
+        };
+
+        let items = documents.into_iter().map(|document| PickerItem {
+            kind: document.kind,
+            id: document.id.clone(),
+            title: document.title.clone(),
+            about: document.about.clone(),
+        });
+        SearchResults {
+            items: items.collect(),
+            exact,
+        }
+    }
+}
+
 #[component]
 pub fn PickerDialog() -> impl IntoView {
     let text = use_text();
@@ -44,38 +74,30 @@ pub fn PickerDialog() -> impl IntoView {
         }
         requested == Some(true) || expanded()
     });
-    // The search results, and whether any matches every word of the query. `None` without a search or a loaded index.
+
+    // `None` without a search or a loaded index.
     let found = Memo::new(move |_| {
-        let search = index.get()?.ok().filter(|_| expanded())?;
-        let (documents, exact) = if is_blank() {
-            (search.documents().iter().collect(), true)
-        } else {
-            let results = search.find(&query.read());
-            (results.documents, results.exact)
-        };
-        let items = documents.into_iter().map(|document| PickerItem {
-            kind: document.kind,
-            id: document.id.clone(),
-            title: document.title.clone(),
-            about: document.about.clone(),
-        });
-        Some((items.collect::<Vec<_>>(), exact))
+        let index = index.get()?.ok()?;
+        expanded().then(|| SearchResults::find(&index, &query.read()))
     });
     let status = move || match (&*index.read(), &*found.read()) {
         _ if !expanded() => String::new(),
         (Some(Err(reason)), _) => say!(text, MenuFailed, reason = *reason),
         (_, None) => say!(text, MenuLoading),
-        (_, Some((items, _))) if items.is_empty() => say!(text, PickerNothing),
-        (_, Some((items, true))) => say!(text, PickerFound, n = items.len()),
-        (_, Some((_, false))) => say!(text, PickerClosest),
+        (_, Some(found)) if found.items.is_empty() => say!(text, PickerNothing),
+        (_, Some(found)) if found.exact => say!(text, PickerFound, n = found.items.len()),
+        (_, Some(_)) => say!(text, PickerClosest),
     };
     let lists = move || match found.get() {
-        Some((items, _)) if !items.is_empty() => view! { <SearchResultLists items /> }.into_any(),
+        Some(SearchResults { items, .. }) if !items.is_empty() => {
+            view! { <SearchResultLists items /> }.into_any()
+        }
         nothing => {
             view! { {nothing.map(|_| view! { <ExampleQueries query /> })} <FeaturedScenarios /> }
                 .into_any()
         }
     };
+
     view! {
         <Dialog title=say!(text, Scenarios) kind="picker">
             <input
@@ -122,7 +144,8 @@ fn FeaturedScenarios() -> impl IntoView {
 fn ExampleQueries(query: RwSignal<String>) -> impl IntoView {
     let examples = say!(use_text(), PickerExamples);
     let buttons = examples.split(", ").map(|example| {
-        let (label, example) = (example.to_owned(), example.to_owned());
+        let label = example.to_owned();
+        let example = example.to_owned();
         view! { <button type="button" class="btn" on:click=move |_| query.set(example.clone())>{label}</button> }
     });
     view! { <div class="lab-row">{buttons.collect_view()}</div> }
@@ -137,23 +160,26 @@ fn SearchResultLists(items: Vec<PickerItem>) -> impl IntoView {
         (DocumentKind::Lesson, Key::NavLessons),
         (DocumentKind::Recording, Key::PickerRecordings),
     ];
+    // Lessons come before scenarios if the best match is a lesson.
     if items
         .first()
         .is_some_and(|best| best.kind == DocumentKind::Lesson)
     {
         groups.swap(0, 1);
     }
+
     let list = |(kind, heading): (DocumentKind, Key)| {
         let items = items.iter().filter(|item| item.kind == kind).cloned();
         let choices: Vec<_> = items
             .map(|item| view! { <PickerItemView item /> })
             .collect();
         let heading = text.fill(heading, &[]);
-        (!choices.is_empty()).then(|| {
-            view! {
-                <h3>{heading.clone()}</h3>
-                <ul aria-label=heading lang=(kind == DocumentKind::Recording).then_some("en")>{choices}</ul>
-            }
+        if choices.is_empty() {
+            return None;
+        }
+        Some(view! {
+            <h3>{heading.clone()}</h3>
+            <ul aria-label=heading lang=(kind == DocumentKind::Recording).then_some("en")>{choices}</ul>
         })
     };
     groups.map(list).collect_view()
@@ -161,11 +187,13 @@ fn SearchResultLists(items: Vec<PickerItem>) -> impl IntoView {
 
 #[component]
 fn PickerItemView(item: PickerItem) -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let content = view! { <b>{item.title}</b>" "<small>{item.about}</small> };
     let open_scenario = page.lab.peek(naming::library_entry);
     let current = item.kind == DocumentKind::Scenario
         && open_scenario.is_some_and(|entry| entry.id == item.id);
+
     let command = match item.kind {
         DocumentKind::Scenario => Command::LoadScenario(item.id),
         DocumentKind::Recording => Command::OpenLink(link::to_recording(&item.id)),
@@ -178,6 +206,7 @@ fn PickerItemView(item: PickerItem) -> impl IntoView {
         page.lab.dispatch(command.clone());
         page.modal.set(None);
     };
+
     view! {
         <li><button type="button" aria-current=current.then_some("true") on:click=open>{content}</button></li>
     }

@@ -16,8 +16,10 @@ const COLUMNS: [Key; 4] = [
 
 #[component]
 pub fn RecordingView() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let only_differences = RwSignal::new(false);
+
     move || {
         let recording = lab.with_content(|session| session.recording().cloned())?;
         let totals = recording.totals;
@@ -29,22 +31,24 @@ pub fn RecordingView() -> impl IntoView {
         let omitted = (totals.omitted > 0).then(|| say!(text, AgainstOmitted, n = totals.omitted));
         let unobserved = (totals.unobserved_steps > 0)
             .then(|| say!(text, AgainstUnobserved, n = totals.unobserved_steps));
+
         let show_all = differ == 0 || !only_differences.get();
-        let rows = Vec::from_iter(
-            recording
-                .rows
-                .iter()
-                .filter(|row| show_all || row.differs()),
-        );
+        let rows: Vec<_> = recording
+            .rows
+            .iter()
+            .filter(|row| show_all || row.differs())
+            .collect();
         let steps = step::steps(text, &lab.run.read().run.scenario);
         let label = |row: &RecordedValue| match row.step {
             Some(index) => steps.get(index).cloned().unwrap_or_default(),
             None => say!(text, AgainstStart),
         };
+        // Only the first row of each step names the step.
         let lines = rows
             .chunk_by(|a, b| a.step == b.step)
             .flat_map(|group| group.iter().enumerate())
             .map(|(index, row)| recorded_value_row(text, row, (index == 0).then(|| label(row))));
+
         Some(view! {
             <h2 class="h" id="recording-title">{say!(text, AgainstTitle, version = recording.kafka)}</h2>
             <p><b>{summary}</b>" "{say!(text, AgainstTimes, n = recording.times)}" "{omitted}" "{unobserved}</p>
@@ -74,6 +78,7 @@ fn recorded_value_row(
     let code =
         |value: String| (!value.is_empty()).then(|| view! { <code translate="no">{value}</code> });
     let (recorded, model) = row.values.clone().unwrap_or_default();
+
     view! {
         <tr>
             <td>{step}</td>

@@ -20,9 +20,11 @@ const MAX_ERRORS: usize = 20;
 
 #[component]
 pub fn ScriptView() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let lab = use_page().lab;
+    let text = use_text();
     let script = Signal::derive(move || lab.script.get().to_string());
     let invalid = lab.select(|session| !session.errors().is_empty());
+
     view! {
         <div class="lab-editor">
             <textarea
@@ -48,15 +50,20 @@ pub fn ScriptView() -> impl IntoView {
 /// Lists the script's first [`MAX_ERRORS`] errors. Clicking one opens the editor and selects the invalid text.
 #[component]
 pub fn ScriptErrors() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let lab = use_page().lab;
+    let text = use_text();
     move || {
         let errors = lab.with_content(|session| session.errors().clone());
+        if errors.is_empty() {
+            return None;
+        }
+
         let items = errors
             .iter()
             .take(MAX_ERRORS)
             .map(|error| view! { <ErrorItem error=error.clone() /> });
         let more = errors.len().saturating_sub(MAX_ERRORS);
-        (!errors.is_empty()).then(|| view! {
+        Some(view! {
             <div id="script-errors" class="lab-error" role="alert">
                 <ul>{items.collect_view()}</ul>
                 <p>{(more > 0).then(|| say!(text, ErrorsMore, n = more))}" "{say!(text, ScriptKept)}</p>
@@ -67,13 +74,15 @@ pub fn ScriptErrors() -> impl IntoView {
 
 #[component]
 fn ErrorItem(error: ScriptError) -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let ErrorSpan {
         before,
         marked,
         after,
         selection,
     } = ErrorSpan::new(&page.lab.script.get_untracked(), &error);
+
     let select = move |_| {
         page.select_tab_and_scroll(Tab::Script);
         request_animation_frame(move || {
@@ -86,6 +95,7 @@ fn ErrorItem(error: ScriptError) -> impl IntoView {
         });
         focus::after_render(EDITOR_ID);
     };
+
     view! {
         <li>
             <button type="button" class="link" on:click=select>{mistake(text, &error)}</button>

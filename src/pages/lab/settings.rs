@@ -15,7 +15,9 @@ use crate::route::Route;
 
 #[component]
 pub fn SettingsDialog() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let lab = use_page().lab;
+    let text = use_text();
+
     let changed = Memo::new(move |_| {
         names::entries(&lab.settings.read())
             .into_iter()
@@ -26,6 +28,7 @@ pub fn SettingsDialog() -> impl IntoView {
         Route::Lab.href(&Route::Checker, text.locale())
             + &checker_link::query(&lab.run.read().script)
     };
+
     let group = move |(title, settings): (_, Vec<&'static str>)| {
         view! {
             <fieldset>
@@ -34,6 +37,7 @@ pub fn SettingsDialog() -> impl IntoView {
             </fieldset>
         }
     };
+
     view! {
         <Dialog title=say!(text, SettingsTitle) kind="settings">
             <a href=checker>{say!(text, AskChecker)}</a>
@@ -45,7 +49,8 @@ pub fn SettingsDialog() -> impl IntoView {
 
 #[component]
 fn ClientChoice() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let lab = use_page().lab;
+    let text = use_text();
     let current = move || Client::matching(&lab.settings.read());
     let choose = move |event| {
         if let Some(client) = Client::from_id(&event_target_value(&event)) {
@@ -55,6 +60,7 @@ fn ClientChoice() -> impl IntoView {
     let option = move |client: Client| {
         view! { <option value=client.id() prop:selected=move || current() == Some(client)>{client.name()}</option> }
     };
+
     view! {
         <div>
             <label class="strong">
@@ -71,8 +77,10 @@ fn ClientChoice() -> impl IntoView {
 
 #[component]
 fn Setting(name: &'static str, changed: Memo<Vec<&'static str>>) -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let lab = use_page().lab;
+    let text = use_text();
     let value = move || lab.run.read().script.get(name).unwrap_or_default();
+
     let rejected = lab.select(move |session| match session.error()? {
         error @ CommandError::Setting {
             name: of, value, ..
@@ -86,6 +94,7 @@ fn Setting(name: &'static str, changed: Memo<Vec<&'static str>>) -> impl IntoVie
             value,
         });
     };
+
     let choices = Memo::new(move |_| choices(name, &lab.settings.read()));
     let option = move |choice: String| {
         let own = choice.clone();
@@ -108,6 +117,7 @@ fn Setting(name: &'static str, changed: Memo<Vec<&'static str>>) -> impl IntoVie
         }
         .into_any()
     };
+
     view! {
         <label class:strong=move || changed.read().contains(&name)><code translate="no">{name}</code>{field}</label>
         {(name == "defaults").then(|| view! { <p class="quiet">{say!(text, SettingDefaults)}</p> })}

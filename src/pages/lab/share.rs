@@ -32,12 +32,17 @@ pub fn open_figures(page: Page) {
     let lab = page.lab;
     let is_loading = lab.select(|session| session.wanted_recording().is_some());
     Effect::new(move || {
-        let Some(link) = page.opened_link.get().filter(|_| !is_loading.get()) else {
+        let Some(link) = page.opened_link.get() else {
             return;
         };
+        if is_loading.get() {
+            return;
+        }
         page.opened_link.set(None);
+
         let form = with_drafts(|drafts| {
-            let (session, locale) = (lab.peek(Session::clone), page.text().locale());
+            let session = lab.peek(Session::clone);
+            let locale = page.text().locale();
             Some(drafts.open(&link, &session, locale)?.form.clone())
         });
         if form
@@ -53,29 +58,34 @@ pub fn open_figures(page: Page) {
 /// Shows the caption of the figure that a link or a picture opened, and a button that opens the figure in Share.
 #[component]
 pub fn FigureNotice() -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     move || {
         let figure = page.figure.get()?;
         let texts = [&figure.heading, &figure.caption, &figure.rows];
-        texts.iter().any(|words| !words.is_empty()).then(|| {
-            view! {
-                <div class="lab-row share-opened">
-                    // A link does not say whether its settings are still the author's, so the label is always there.
-                    <span><b hidden=figure.caption.is_empty()>{say!(text, CaptionOriginal)}</b>" "{figure.caption.clone()}</span>
-                    <button type="button" class="link" aria-haspopup="dialog" on:click=move |_| page.modal.set(Some(Modal::Figure))>
-                        {say!(text, GalleryCustomize)}
-                    </button>
-                </div>
-            }
+        if texts.iter().all(|words| words.is_empty()) {
+            return None;
+        }
+
+        Some(view! {
+            <div class="lab-row share-opened">
+                // A link does not say whether its settings are still the author's, so the label is always there.
+                <span><b hidden=figure.caption.is_empty()>{say!(text, CaptionOriginal)}</b>" "{figure.caption.clone()}</span>
+                <button type="button" class="link" aria-haspopup="dialog" on:click=move |_| page.modal.set(Some(Modal::Figure))>
+                    {say!(text, GalleryCustomize)}
+                </button>
+            </div>
         })
     }
 }
 
 #[component]
 pub fn LabShareDialog(#[prop(optional)] starts_in_builder: bool) -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let session = page.lab.peek(Session::clone);
     let draft_key = Drafts::key(&session);
+
     let kind = match page.tab.get_untracked() {
         Tab::Details if page.detail.get_untracked() == Some(DetailView::Matrix) => {
             FigureKind::Table
@@ -85,12 +95,14 @@ pub fn LabShareDialog(#[prop(optional)] starts_in_builder: bool) -> impl IntoVie
     };
     let mut form = EmbedForm::new(text.locale());
     form.choose_kind(kind, &session);
+
     let on_close = Callback::new(move |()| {
         if let Some(edited) = with_shown_draft(page, |draft, _| draft.form.figure.clone()) {
             page.set_figure(Some(edited));
         }
         page.modal.set(None);
     });
+
     let corrections = CORRECTIONS.lines().filter(|line| !line.starts_with('#'));
     view! {
         <ShareDialog session form draft_key link=address::link(page) starts_in_builder on_close>

@@ -93,12 +93,8 @@ impl Page {
     pub fn new(lab: Lab, wants_front: bool) -> Page {
         let language = use_language();
         let comparing = Memo::new(move |_| lab.run_b.read().is_some());
+
         let wants_front = RwSignal::new(wants_front);
-        let has_front_scenario = |session: &Session| {
-            let entry = naming::library_entry(session).filter(|_| session.errors().is_empty());
-            entry.is_some_and(|entry| entry.id == FRONT_PAGE_SCENARIO_ID)
-                && session.compared().is_none()
-        };
         let is_front =
             Memo::new(move |_| wants_front.get() && lab.with_content(has_front_scenario));
         Effect::new(move || {
@@ -106,6 +102,7 @@ impl Page {
                 wants_front.set(false);
             }
         });
+
         let chosen_tab = RwSignal::new(Tab::Timelines);
         // The messages view is part of a link, so the session decides whether it is open.
         let messages = lab.select(|session| session.messages);
@@ -115,21 +112,21 @@ impl Page {
             Tab::Cluster if !comparing.get() => Tab::Timelines,
             tab => tab,
         });
-        let (modal, error) = (RwSignal::new(None::<Modal>), RwSignal::new(None));
-        Effect::watch(
-            move || modal.get(),
-            |open, before, _| {
-                if let (None, Some(Some(closed))) = (open, before) {
-                    focus::after_render(closed.button_id());
-                }
-            },
-            false,
-        );
-        let (opened_figure, script_id) = (RwSignal::new(None), lab.select(Session::script_id));
+
+        let modal = RwSignal::new(None);
+        restore_focus_on_close(modal);
+
+        let opened_figure = RwSignal::new(None);
+        let script_id = lab.select(Session::script_id);
         let figure = Memo::new(move |_| {
             let (figure, id): (FigureSpec, u64) = opened_figure.get()?;
             (id == script_id.get()).then_some(figure)
         });
+        let name = Memo::new(move |_| match figure.get() {
+            Some(figure) if !figure.heading.is_empty() => figure.heading,
+            _ => lab.with_content(|session| naming::name(language.text(), session)),
+        });
+
         Page {
             lab,
             language,
@@ -139,16 +136,9 @@ impl Page {
             comparing,
             wants_front,
             is_front,
-            name: Memo::new(move |_| {
-                let heading = figure.get().map(|figure| figure.heading);
-                heading
-                    .filter(|heading| !heading.is_empty())
-                    .unwrap_or_else(|| {
-                        lab.with_content(|session| naming::name(language.text(), session))
-                    })
-            }),
+            name,
             modal,
-            error,
+            error: RwSignal::new(None),
             opened_link: RwSignal::new(None),
             opened_figure,
             figure,
@@ -191,6 +181,26 @@ impl Page {
     pub fn text(self) -> &'static Text {
         untrack(|| self.language.text())
     }
+}
+
+/// Whether the session has the front page's scenario, without a script error or a run B.
+fn has_front_scenario(session: &Session) -> bool {
+    naming::library_entry(session).is_some_and(|entry| entry.id == FRONT_PAGE_SCENARIO_ID)
+        && session.errors().is_empty()
+        && session.compared().is_none()
+}
+
+/// Returns the focus to a dialog's toolbar button when the dialog closes.
+fn restore_focus_on_close(modal: RwSignal<Option<Modal>>) {
+    Effect::watch(
+        move || modal.get(),
+        |open, before, _| {
+            if let (None, Some(Some(closed))) = (open, before) {
+                focus::after_render(closed.button_id());
+            }
+        },
+        false,
+    );
 }
 
 pub fn use_page() -> Page {

@@ -12,9 +12,11 @@ use crate::i18n::use_text;
 
 #[component]
 pub fn Toolbar() -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let lab = page.lab;
     let comparing = move || page.comparing.get();
+
     let name = Memo::new(
         move |_| match naming::non_default_release_name(&lab.settings.read()) {
             Some(release) => format!("{release} · {}", page.name.get()),
@@ -26,6 +28,7 @@ pub fn Toolbar() -> impl IntoView {
         share::discard_draft(page);
         page.select_tab(Tab::Timelines);
     };
+
     view! {
         <div class="lab-toolbar">
             <h1 title=name>

@@ -15,6 +15,9 @@ use crate::components::messages::MessagesView;
 use crate::components::timelines::{TimelineStyleSwitch, Timelines};
 use crate::i18n::use_text;
 
+const UNDO_ICON: &str = "M5 2 2 5l3 3M2 5h6.5a3.5 3.5 0 0 1 0 7H5";
+const REDO_ICON: &str = "m9 2 3 3-3 3m3-3H5.5a3.5 3.5 0 0 0 0 7H9";
+
 const TABS: [(Tab, Key); 5] = [
     (Tab::Cluster, Key::LabTabCluster),
     (Tab::Timelines, Key::TabTimelines),
@@ -32,6 +35,7 @@ pub fn Workspace() -> impl IntoView {
             scroll::reveal_unless_passed(".lab-cluster .cl-boards, .lab-views");
         }
     });
+
     view! {
         <div class="lab-workspace">
             <Show when=move || !page.comparing.get()>
@@ -63,11 +67,13 @@ fn TabPanel(tab: Tab) -> impl IntoView {
 
 #[component]
 fn Tabs() -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
+    let page = use_page();
+    let text = use_text();
     let tabs = move || {
         let is_available = |(tab, _): &(Tab, Key)| *tab != Tab::Cluster || page.comparing.get();
-        Vec::from_iter(TABS.into_iter().filter(is_available))
+        TABS.into_iter().filter(is_available).collect::<Vec<_>>()
     };
+
     let keydown = move |event: KeyboardEvent| {
         let tabs = tabs();
         let current = tabs
@@ -82,11 +88,13 @@ fn Tabs() -> impl IntoView {
             "End" => tabs.len() - 1,
             _ => return,
         };
+
         event.prevent_default();
         let (tab, _) = tabs[next % tabs.len()];
         page.select_tab_and_scroll(tab);
         focus::after_render(tab.button_id());
     };
+
     let button = move |(tab, label)| {
         let selected = move || page.tab.get() == tab;
         view! {
@@ -102,6 +110,7 @@ fn Tabs() -> impl IntoView {
             </button>
         }
     };
+
     view! {
         <div role="tablist" aria-label=say!(text, LabTabs) on:keydown=keydown>
             <For each=tabs key=|(tab, _)| *tab children=button />
@@ -111,22 +120,9 @@ fn Tabs() -> impl IntoView {
 
 #[component]
 fn UndoButtons() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
-    [
-        (
-            Command::Undo,
-            lab.select(Session::can_undo),
-            say!(text, Undo),
-            "M5 2 2 5l3 3M2 5h6.5a3.5 3.5 0 0 1 0 7H5",
-        ),
-        (
-            Command::Redo,
-            lab.select(Session::can_redo),
-            say!(text, Redo),
-            "m9 2 3 3-3 3m3-3H5.5a3.5 3.5 0 0 0 0 7H9",
-        ),
-    ]
-    .map(|(command, enabled, label, icon)| {
+    let lab = use_page().lab;
+    let text = use_text();
+    let button = |command: Command, enabled: Memo<bool>, label: String, icon: &'static str| {
         view! {
             <button
                 type="button"
@@ -139,5 +135,12 @@ fn UndoButtons() -> impl IntoView {
                 <svg viewBox="0 0 14 14" aria-hidden="true"><path d=icon /></svg>
             </button>
         }
-    })
+    };
+
+    let can_undo = lab.select(Session::can_undo);
+    let can_redo = lab.select(Session::can_redo);
+    [
+        button(Command::Undo, can_undo, say!(text, Undo), UNDO_ICON),
+        button(Command::Redo, can_redo, say!(text, Redo), REDO_ICON),
+    ]
 }
