@@ -17,10 +17,12 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 pub fn start(mount_page: impl AsyncFnOnce(Language) -> Option<()> + 'static) {
     // A panic also traps, and the boot script reports the trap to the user.
     std::panic::set_hook(Box::new(|info| leptos::logging::error!("{info}")));
+
     wasm_bindgen_futures::spawn_local(async {
         let route = root::route();
         let language = Language::default();
         language.switch(initial_locale(&route)).await;
+
         root::set_attribute("data-static", None);
         leptos::mount::mount_to_body(move || view! { <TermTooltip language /> });
         let state = mount_page(language).await.map_or("failed", |()| "ready");
@@ -37,6 +39,7 @@ pub fn mount<V: IntoView + 'static>(
     let Some(parent) = document().get_element_by_id(id) else {
         return;
     };
+
     parent.set_text_content(None);
     leptos::mount::mount_to(parent.unchecked_into(), move || {
         provide_context(root::route());
@@ -55,11 +58,16 @@ fn initial_locale(route: &Route) -> Locale {
             .view
             .language
     };
-    let stored = (*route != Route::Embed).then(|| storage::read(storage::LANGUAGE));
+    let stored = if *route == Route::Embed {
+        None
+    } else {
+        storage::read(storage::LANGUAGE)
+    };
     let preferred = window().navigator().languages();
+
     from_url
         .into_iter()
-        .chain(stored.flatten())
+        .chain(stored)
         .chain(preferred.iter().filter_map(|tag| tag.as_string()))
         .find_map(|tag| Locale::of_tag(&tag))
         .unwrap_or_default()

@@ -34,10 +34,12 @@ pub async fn load(locale: Locale) -> Result<&'static Text, LanguageLoadError> {
     if locale == Locale::En {
         return Ok(english());
     }
+
     let cached = &CATALOGUES[locale as usize];
     if let Some(text) = cached.get() {
         return Ok(text);
     }
+
     let name = format!("text-{}", locale.folder());
     let file = match preloaded(&name).await {
         Some(file) => file,
@@ -97,6 +99,7 @@ impl Language {
         if self.requested.get_value() != locale {
             return;
         }
+
         let current = self.text.get_untracked();
         match loaded {
             Ok(text) => {

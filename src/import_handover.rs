@@ -18,6 +18,7 @@ pub fn open_if_kafka_text(text: &str, locale: Locale) -> bool {
     if !highwater_import::looks_like_kafka_text(text) {
         return false;
     }
+
     let fragment = if store(PASTED_TEXT_STORAGE_KEY, text) {
         ""
     } else {

@@ -54,15 +54,19 @@ pub async fn open_requested_recording(lab: Lab) -> Result<(), RecordingLoadError
     let Some(id) = requested() else {
         return Ok(());
     };
+
     let file = fetch_file(&id).await;
+    // After a failure, the index tells an unknown id from a failed download.
     let index = match file {
         Ok(_) => Vec::new(),
         Err(_) => fetch_index().await.unwrap_or_default(),
     };
+
     // The user may have opened something else in the meantime.
     if lab.is_disposed() || requested().as_ref() != Some(&id) {
         return Ok(());
     }
+
     let known: Vec<&str> = index.iter().map(|entry| entry.id.as_str()).collect();
     match file {
         Ok(file) => lab.dispatch(Command::LoadTrace { id, file }),

@@ -14,6 +14,7 @@ pub async fn write(text: &str) -> Result<(), ClipboardError> {
     if clipboard.is_undefined() {
         return Err(ClipboardError);
     }
+
     let written = JsFuture::from(clipboard.write_text(text)).await;
     written.map(drop).map_err(|_| ClipboardError)
 }

@@ -17,5 +17,6 @@ pub fn save(name: &str, mime: &str, bytes: &[u8]) {
         link.set_download(name);
         link.click();
     }
+
     Timeout::new(URL_LIFETIME, move || drop(url)).forget();
 }

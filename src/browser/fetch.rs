@@ -25,6 +25,7 @@ pub async fn text(path: &str) -> Result<String, FetchError> {
             .send()
             .await?;
     }
+
     if !response.ok() {
         return Err(FetchError::Status(response.status()));
     }

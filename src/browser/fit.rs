@@ -24,6 +24,7 @@ pub fn shrink_to_fit(
     let size = use_size(move || node.get().map(Element::from));
     let parent_size = use_size(move || node.get()?.parent_element());
     let attempt = StoredValue::new(0_u32);
+
     Effect::new(move || {
         let _ = (size.get(), parent_size.get());
         attempt.update_value(|attempt| *attempt += 1);
@@ -31,6 +32,7 @@ pub fn shrink_to_fit(
         if !restore() {
             return;
         }
+
         // `tick` waits for the DOM update but not for a paint, so the user sees only the final result.
         spawn_local(async move {
             tick().await;

@@ -29,6 +29,7 @@ pub fn without_scrolling(id: &str) {
 
 /// Moves the focus through the buttons in `menu` for an arrow key, Home or End. Returns false for any other key.
 pub fn move_with_arrow_keys(menu: &Element, key: &str) -> bool {
+    // The second selector is the fallback, which wraps around at either end of the menu.
     let selectors = match key {
         "ArrowDown" | "ArrowRight" => ["button:focus + button", "button"],
         "ArrowUp" | "ArrowLeft" => ["button:has(+ button:focus)", "button:last-of-type"],
@@ -36,6 +37,7 @@ pub fn move_with_arrow_keys(menu: &Element, key: &str) -> bool {
         "End" => ["button:last-of-type"; 2],
         _ => return false,
     };
+
     let find = |selector| menu.query_selector(selector).ok()?;
     if let Some(button) = selectors.into_iter().find_map(find) {
         let _ = button.unchecked_ref::<HtmlElement>().focus();

@@ -41,8 +41,10 @@ pub fn on_requests(handle: impl Fn(Vec<HostRequest>) + Copy + 'static) {
     let Some(parent) = parent() else {
         return;
     };
+
     let limiter = StoredValue::new(RateLimiter::default());
     let deferred = StoredValue::new_local(None);
+
     on_window(ev::message, move |event| {
         let Some(requests) = text_from(&parent, &event)
             .as_deref()
@@ -50,6 +52,7 @@ pub fn on_requests(handle: impl Fn(Vec<HostRequest>) + Copy + 'static) {
         else {
             return;
         };
+
         // Replacing the timeout cancels it, so an old message never overrides a newer one.
         if limiter.write_value().allows(event.time_stamp()) {
             deferred.set_value(None);

@@ -44,6 +44,7 @@ pub fn use_size(find: impl Fn() -> Option<Element> + 'static) -> Memo<(u32, u32)
             size.try_set((width.unsigned_abs(), height.unsigned_abs()));
         };
         measure();
+
         // Rendering inside the observer's callback would be reported as a resize loop.
         let callback = Closure::<dyn Fn()>::new(move || {
             request_animation_frame(measure.clone());

@@ -22,13 +22,9 @@ pub struct RasterError(u32, u32);
 
 /// Draws an SVG of the given size as a PNG, at double resolution if that fits.
 pub async fn png(svg: &str, (width, height): (u32, u32)) -> Result<Vec<u8>, RasterError> {
-    let scale = if 4 * u64::from(width) * u64::from(height) <= MAX_AREA
-        && 2 * width.max(height) <= MAX_SIDE
-    {
-        2
-    } else {
-        1
-    };
+    let fits_doubled =
+        4 * u64::from(width) * u64::from(height) <= MAX_AREA && 2 * width.max(height) <= MAX_SIDE;
+    let scale = if fits_doubled { 2 } else { 1 };
     let (width, height) = (width * scale, height * scale);
     draw(svg, width, height)
         .await
@@ -60,6 +56,7 @@ async fn draw(svg: &str, width: u32, height: u32) -> Result<Vec<u8>, JsValue> {
     if pixels.get(3).is_none_or(|alpha| *alpha == 0) {
         return Err(JsValue::NULL);
     }
+
     let IndexedImage { palette, scanlines } = IndexedImage::new(&pixels, width as usize);
     let data = deflate(&scanlines).await?;
     Ok(highwater_lab::export::png::encode(

@@ -61,12 +61,12 @@ pub fn lowest_bottom_edge(selector: &str, right: f64) -> f64 {
     let Ok(nodes) = document().query_selector_all(selector) else {
         return 0.0;
     };
-    let elements = (0..nodes.length()).filter_map(|index| nodes.item(index)?.dyn_into().ok());
-    let boxes = elements.map(|element: Element| element.get_bounding_client_rect());
-    let edges = boxes
+    (0..nodes.length())
+        .filter_map(|index| nodes.item(index)?.dyn_into().ok())
+        .map(|element: Element| element.get_bounding_client_rect())
         .filter(|area| area.left() < right)
-        .map(|area| area.bottom());
-    edges.fold(0.0, f64::max)
+        .map(|area| area.bottom())
+        .fold(0.0, f64::max)
 }
 
 /// Scrolls down by `distance` px plus a margin, but at most 80% of the viewport's height, so that nothing is skipped.

@@ -91,15 +91,19 @@ async fn run_in(
 ) -> Result<(), WorkerError> {
     let channel = MessageChannel::new()?;
     let port = JobPort(channel.port1());
+
     let (sender, mut responses) = mpsc::unbounded();
     let closer = sender.clone();
     let _on_error = EventListener::new(worker, "error", move |_| closer.close_channel());
     let _on_message = EventListener::new(&port.0, "message", move |event| {
         let _ = sender.unbounded_send(event.unchecked_ref::<MessageEvent>().data());
     });
+
     port.0.start();
     worker.post_message_with_transfer(&Bincode::encode(request), &Array::of1(&channel.port2()))?;
     port.request_update()?;
+
+    // Only a response of `None` completes the job. A closed channel or a timeout is a failure.
     while let Either::Left((Some(response), _)) =
         select(responses.next(), TimeoutFuture::new(TIMEOUT_MS)).await
     {

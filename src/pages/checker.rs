@@ -27,9 +27,11 @@ pub fn CheckerPage(
     let text = use_text();
     let query = RwSignal::new(parse(&search));
     Effect::watch(move || query.get(), |query, _, _| replace_url(query), false);
+
     let settings = Memo::new(move |_| query.read().setting_pairs().collect::<Query>());
     let apply =
         Callback::new(move |change: Query| query.update(|query| *query = query.with(&change)));
+
     view! {
         <main id="main" class="tool-page checker-page">
             <h1>{say!(text, CheckerTitle)}</h1>
@@ -59,6 +61,7 @@ fn ParameterError(invalid: InvalidParameter, query: RwSignal<Query>) -> impl Int
         expected = expected(text, &error.expected)
     );
     let label = say!(text, CheckerRemove, name);
+
     view! {
         <p class="tool-error" role="alert">
             {with_suggestion(text, message, error.instead.as_deref())}
@@ -83,6 +86,7 @@ fn replace_url(query: &Query) {
         encode(&mut url, &format!("{name}={value}"));
         url.push('&');
     }
+
     // A sandboxed frame cannot change its URL.
     if let Ok(history) = window().history() {
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(url.trim_end_matches('&')));

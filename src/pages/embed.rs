@@ -44,6 +44,7 @@ pub fn EmbedPage(
     provide_context(widget.lab);
     widget.connect();
     let language = use_language();
+
     provide_context(widget.options.read_value().figure.parts);
     let is_table = widget.outcomes.read_value().is_some();
     let title = Memo::new(
@@ -55,6 +56,7 @@ pub fn EmbedPage(
         },
     );
     Effect::new(move || document().set_title(&format!("{} · Highwater", title.get())));
+
     let [wide, narrow] = widget.collapsed_heights();
     let content = move || {
         let body = if is_table {
@@ -69,6 +71,7 @@ pub fn EmbedPage(
             <Caption widget />
         }
     };
+
     view! {
         <main
             id="main"
@@ -87,11 +90,14 @@ pub fn EmbedPage(
 
 #[component]
 fn Content(widget: Widget) -> impl IntoView {
-    let (lab, text, figure) = (widget.lab, use_text(), widget.options.get_value().figure);
+    let lab = widget.lab;
+    let text = use_text();
+    let figure = widget.options.get_value().figure;
     let at_question = lab.select(|session| session.until() == Some(session.playhead()));
     let note = Signal::derive(move || at_question.get().then(|| say!(text, LessonWaiting)));
     let has_few_records = move || lab.run.read().verdict.records.len() <= MAX_LISTED_RECORDS;
     let asking = lab.select(|session| session.question().is_some());
+
     view! {
         {move || asking.get().then(Settings)}
         <Prediction widget />
@@ -146,7 +152,8 @@ fn ReleaseLabel() -> impl IntoView {
 /// The settings that decide the answer to an open question, read-only.
 #[component]
 fn Settings() -> impl IntoView {
-    let (lab, text) = (use_lab(), use_text());
+    let lab = use_lab();
+    let text = use_text();
     let items = move || {
         let pairs = settings_for_display(text, &lab.run.read().run.scenario);
         pairs
@@ -171,7 +178,10 @@ fn Prediction(widget: Widget) -> impl IntoView {
 
 #[component]
 fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
-    let (lab, expanded, text) = (widget.lab, widget.expanded, use_text());
+    let lab = widget.lab;
+    let expanded = widget.expanded;
+    let text = use_text();
+
     // The cluster view depends on `acks` but does not name it, so name it here unless a toggle does.
     let figure = widget.options.read_value().figure.clone();
     let names_acks = figure.parts.has(FigurePart::Cluster)
@@ -181,12 +191,14 @@ fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
         let is_named = names_acks && lab.run_b.read().is_none();
         is_named.then(|| Toggle::Acks.describe(text, &lab.settings.read()) + " · ")
     };
+
     let retries = Memo::new(move |_| match &*widget.outcomes.read_value() {
         // A table names it in its line of settings.
         Some(_) if figure.parts.has(FigurePart::Settings) => None,
         Some(table) => missing_retries(&table.results()),
-        None => lab.with_content(|session| missing_retries(&Vec::from_iter(session.runs()))),
+        None => lab.with_content(|session| missing_retries(&session.runs().collect::<Vec<_>>())),
     });
+
     // Building the link is too slow for every frame, so during playback it is updated only when the script or a run changes.
     let href = move || {
         let link =
@@ -197,6 +209,7 @@ fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
             lab.with(link)
         }
     };
+
     view! {
         <p class="widget-footer">
             <button

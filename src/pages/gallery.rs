@@ -46,7 +46,9 @@ impl GalleryItem {
 /// Lets the user choose the publishing platform and the hosting URLs for every snippet in the gallery.
 #[component]
 pub fn DestinationForm() -> impl IntoView {
-    let (destination, text) = (use_destination(), use_text());
+    let destination = use_destination();
+    let text = use_text();
+
     // Hide the instructions if the platform needs a picture: they name one figure's file, so the Share dialog shows them.
     let is_live = Memo::new(move |_| !destination.platform.get().needs_picture());
     let is_optional = Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
@@ -54,6 +56,7 @@ pub fn DestinationForm() -> impl IntoView {
         let addresses = destination.hosting.read().addresses(&site_url());
         addresses.setup_file(destination.platform.get())
     });
+
     view! {
         <div class="share-fields">
             <PlatformField />
@@ -69,17 +72,20 @@ pub fn DestinationForm() -> impl IntoView {
 #[component]
 pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
     let GalleryItem { id, queries, step } = item;
-    let (destination, text) = (use_destination(), use_text());
+    let destination = use_destination();
+    let text = use_text();
+
     let query = queries.split(' ').nth(text.locale() as usize);
     let query = query.unwrap_or_default().to_owned();
     let figure = widget::read(&query).figure;
     let has_toggles = figure.rows.is_empty() && !figure.controls.is_empty();
-    let (id, query) = (StoredValue::new(id), StoredValue::new(query));
+    let id = StoredValue::new(id);
+    let query = StoredValue::new(query);
     let is_walkthrough = step.is_some();
     let step = StoredValue::new(step);
 
     // A closure, so that the figure's scenario is not simulated until a button is pressed.
-    let open = move || {
+    let simulate = move || {
         let (session, mut form) = EmbedForm::of_widget(&query.read_value(), text.locale());
         if let Some(step) = step.get_value() {
             form.embed_step(step);
@@ -87,14 +93,16 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
         (session, form)
     };
     let embed = move |narrow| {
-        let (session, mut form) = open();
-        (form.platform, form.narrow) = (destination.platform.get_untracked(), narrow);
+        let (session, mut form) = simulate();
+        form.platform = destination.platform.get_untracked();
+        form.narrow = narrow;
         let embed = Embed::new(&session, text, &site_url(), form);
         (
             embed.with_hosting(&destination.hosting.read_untracked()),
             session,
         )
     };
+
     let code = Signal::derive(move || {
         let (embed, session) = embed(false);
         let embed = embed.with_gallery_picture(&id.read_value());
@@ -106,15 +114,19 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
             (embed.picture_file_name(), embed.picture(&session, text))
         })
     };
-    let (is_open, button) = (RwSignal::new(false), move || {
-        format!("customize-{}", id.get_value())
-    });
+
+    let is_open = RwSignal::new(false);
+    let button_id = move || format!("customize-{}", id.get_value());
     let on_close = Callback::new(move |()| {
         is_open.set(false);
-        focus::after_render(button());
+        focus::after_render(button_id());
     });
     let dialog = move || {
-        let (session, mut form) = is_open.get().then(open)?;
+        if !is_open.get() {
+            return None;
+        }
+
+        let (session, mut form) = simulate();
         // Drop the gallery's preset height, so that the dialog measures the height of the customized figure.
         form.height.clear();
         let translations = queries.split(' ').map(|query| widget::read(query).figure);
@@ -124,6 +136,7 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
         };
         Some(view! { <ShareDialog session form draft_key=id.get_value() ready on_close /> })
     };
+
     // If the platform needs a picture, the copy button opens the Share dialog, which says to upload the picture first.
     let needs_picture = move || destination.platform.get().needs_picture();
     let copy_in_dialog = move || {
@@ -133,6 +146,7 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
             </button>
         }
     };
+
     view! {
         <fieldset class="contents" role="none" disabled=move || !destination.has_valid_urls(!needs_picture())>
             <Show when=move || !needs_picture() fallback=copy_in_dialog>
@@ -143,7 +157,7 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
                 <SavePictureButton export=export(true) label=say!(text, GallerySaveNarrow) />
             })}
         </fieldset>
-        <button type="button" class="link" id=button() aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
+        <button type="button" class="link" id=button_id() aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
             {say!(text, GalleryCustomize)}
         </button>
         {has_toggles.then(|| view! { <p class="quiet">{say!(text, GalleryAsFirstShown)}</p> })}

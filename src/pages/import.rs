@@ -11,7 +11,7 @@ mod settings;
 
 use std::sync::Arc;
 
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 use highwater_import::{ImportReport, text as words};
 use highwater_jobs::{Request, Update};
 use leptos::prelude::*;
@@ -34,28 +34,14 @@ pub fn ImportPage() -> impl IntoView {
     let draft = Draft::new(text);
     let report = RwSignal::new(None::<Arc<ImportReport>>);
     let answer = NodeRef::<html::Div>::new();
+
     Effect::new(move || {
         // The worker starts early, so that it has loaded by the time the user pastes.
         worker::start();
-        match import_handover::take_pasted_text() {
-            Some(content) => draft.add(say!(text, ImportPasted), &content),
-            None => {
-                draft.load_saved();
-                if import_handover::was_pasted_text_lost() {
-                    draft.error.set(Some(say!(text, ImportHandoverFailed)));
-                }
-            }
-        }
+        load_initial_input(text, draft);
     });
-    // Switching the language or reloading must not lose the input. iOS fires only `pagehide`.
-    on_window(ev::pagehide, move |_| {
-        draft.save();
-    });
-    on_window(ev::beforeunload, move |event| {
-        if !draft.save() {
-            event.prevent_default();
-        }
-    });
+    save_on_leaving(draft);
+
     let job = use_job(
         move || {
             let sources = draft.sources();
@@ -77,6 +63,7 @@ pub fn ImportPage() -> impl IntoView {
             report.set(result.ok().map(Arc::from));
         },
     );
+
     let headline = move || match report.get() {
         Some(report) => Some(words::headline(text, &report)),
         None => job.running.get().then(|| say!(text, LadderChecking)),
@@ -87,6 +74,7 @@ pub fn ImportPage() -> impl IntoView {
         let label = words::answer_label(text, &report, answer)?;
         Some(view! { <OverallResultLabel answer label /> })
     };
+
     let on_answer = Callback::new(move |edit| {
         // Move the focus to the report's headline, because the answered question's buttons are about to disappear.
         if let Some(answer) = answer.get() {
@@ -94,6 +82,7 @@ pub fn ImportPage() -> impl IntoView {
         }
         draft.edits.write().push(edit);
     });
+
     let is_idle = move || headline().is_none() && draft.error.read().is_none();
     let busy = move || job.running.get().to_string();
     view! {
@@ -119,6 +108,32 @@ pub fn ImportPage() -> impl IntoView {
             </div>
         </main>
     }
+}
+
+/// Starts with the text that the lab passed on, or else with the draft from before a reload.
+fn load_initial_input(text: &Text, draft: Draft) {
+    match import_handover::take_pasted_text() {
+        Some(content) => draft.add(say!(text, ImportPasted), &content),
+        None => {
+            draft.load_saved();
+            if import_handover::was_pasted_text_lost() {
+                draft.error.set(Some(say!(text, ImportHandoverFailed)));
+            }
+        }
+    }
+}
+
+/// Saves the input for a reload or a change of language. If that fails, asks before leaving.
+fn save_on_leaving(draft: Draft) {
+    // iOS fires only `pagehide`.
+    on_window(ev::pagehide, move |_| {
+        draft.save();
+    });
+    on_window(ev::beforeunload, move |event| {
+        if !draft.save() {
+            event.prevent_default();
+        }
+    });
 }
 
 /// Scrolls the report's headline into view, because on a phone it is below the input.

@@ -32,6 +32,7 @@ thread_local! {
     static LOADING: RefCell<Option<Promise>> = const { RefCell::new(None) };
 }
 
+/// Runs a job to its end. The module loads once, but a failed load is tried again by the next job.
 pub async fn run(
     files: [String; 2],
     request: Request,
@@ -45,6 +46,7 @@ pub async fn run(
     JsFuture::from(loading)
         .await
         .inspect_err(|_| LOADING.set(None))?;
+
     let job = EncodedJob::new(Bincode::encode(request))?;
     while let Some(update) = Bincode::decode::<Option<Update>>(job.advance()?) {
         on_update(update);
@@ -62,11 +64,13 @@ async fn load([js, wasm]: [String; 2]) -> Result<JsValue, JsValue> {
         .body()
         .ok_or(JsValue::NULL)?
         .append_child(&script)?;
+
     JsFuture::from(Promise::new(&mut |resolve, reject| {
         script.set_onload(Some(&resolve));
         script.set_onerror(Some(&reject));
     }))
     .await?;
+
     let options = Object::new();
     Reflect::set(
         &options,

@@ -17,6 +17,7 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
     let started_at = RwSignal::new(None::<f64>);
     let report = RwSignal::new(None::<SearchReport>);
     let seconds = RwSignal::new(0.0);
+
     let job = use_job(
         move || {
             started_at
@@ -30,12 +31,14 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
             }
         },
     );
+
     // Cancel the search and clear its result when the query changes, because the result no longer applies.
     Effect::new(move || {
         query.track();
         started_at.set(None);
         report.set(None);
     });
+
     let toggle = move |_| {
         if job.running.get() {
             started_at.set(None);
@@ -47,6 +50,7 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
             started_at.set(Some(Date::now()));
         }
     };
+
     let progress = move || {
         let report = report.get()?;
         Some(say!(
@@ -61,10 +65,12 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
         ))
     };
     let answer = move || {
-        let (outcome, property) = (report.get()?.outcome?, query.read().value("property"));
+        let outcome = report.get()?.outcome?;
+        let property = query.read().value("property");
         Some(view! { <SearchResult outcome property /> })
     };
     let open = query.read_untracked().is_custom();
+
     view! {
         <details class="checker-advanced" open=open>
             <summary>{say!(text, CustomTitle)}</summary>
@@ -99,6 +105,7 @@ fn SearchResult(outcome: Outcome, property: String) -> impl IntoView {
         Outcome::DependsOn(names) => (say!(text, RungDependsOn, names = names.join(", ")), None),
         Outcome::Unsupported(reason) => (say!(text, CheckerUnsupported, reason), None),
     };
+
     let title = sentence.clone();
     let replay = script.map(|script| {
         view! {

@@ -43,7 +43,7 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
         let choices = values
             .iter()
             .map(|value| (value.to_string(), value_label(text, value)));
-        let choices = Signal::stored(Vec::from_iter(choices));
+        let choices = Signal::stored(choices.collect());
         let heading = label.clone();
         view! {
             <div class="checker-setting">
@@ -52,6 +52,7 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
             </div>
         }
     });
+
     let versions = options_from_values(Release::all().rev());
     let lacks_elr = move || {
         query
@@ -59,11 +60,13 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
             .settings()
             .is_ok_and(|settings| settings.elr && !settings.elr_enabled())
     };
+
+    // The URL may hold settings that have no control. They are listed, because they still apply.
     let others = move || {
         let has_control = |name: &str| {
             [VERSION, IDEMPOTENCE].contains(&name)
                 || placement::SETTING_NAMES.contains(&name)
-                || SETTINGS.iter().any(|setting| setting.0 == name)
+                || SETTINGS.iter().any(|(setting, ..)| *setting == name)
         };
         let query = query.get();
         let others = query.setting_pairs().filter(|(name, _)| !has_control(name));
@@ -71,6 +74,7 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
         (!list.is_empty())
             .then(|| view! { <p class="quiet">{say!(text, CheckerAlsoSet, settings = list)}</p> })
     };
+
     view! {
         <section class="checker-settings" aria-label=say!(text, CheckerSettings)>
             {controls}
@@ -85,12 +89,11 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
 #[component]
 pub fn SearchForm(query: RwSignal<Query>) -> impl IntoView {
     let text = use_text();
-    let (records, epochs) = (
-        options_from_values(1..=Bounds::MOST_RECORDS),
-        options_from_values(1..=Bounds::MOST_EPOCHS),
-    );
+    let records = options_from_values(1..=Bounds::MOST_RECORDS);
+    let epochs = options_from_values(1..=Bounds::MOST_EPOCHS);
     let meaning =
         move || Property::from_name(&query.read().value("property")).map(Property::meaning);
+
     view! {
         <div class="checker-form">
             <fieldset>
@@ -124,9 +127,11 @@ fn FaultBudget(query: RwSignal<Query>, fault: Fault) -> impl IntoView {
         Fault::LostFetchResponse => say!(text, CustomLostFetch),
         Fault::LostAlterPartitionResponse => say!(text, CustomLostAlterPartition),
     };
+
     let mut options = options_from_values(1..=3);
     options.insert(0, ("0".to_owned(), say!(text, CustomNever)));
     options.push(("unbounded".to_owned(), say!(text, CustomUnbounded)));
+
     let value = Signal::derive(move || query.read().fault(fault));
     let on_change = Callback::new(move |times: String| query.write().set_fault(fault, &times));
     view! { <SelectField label options value on_change /> }
@@ -155,6 +160,7 @@ pub fn SelectField(
         let attribute = option.clone();
         view! { <option value=attribute prop:selected=move || value.get() == option>{label}</option> }
     };
+
     view! {
         <label class="checker-setting">
             <span>{label}</span>
@@ -165,6 +171,7 @@ pub fn SelectField(
     }
 }
 
+/// Returns the value of the parameter `name`, and a callback that sets it.
 fn bind(query: RwSignal<Query>, name: &'static str) -> (Signal<String>, Callback<String>) {
     (
         Memo::new(move |_| query.read().value(name)).into(),
@@ -188,11 +195,11 @@ fn options_including_value(
     options: Signal<LabelledOptions>,
 ) -> Signal<LabelledOptions> {
     Signal::derive(move || {
-        let (value, options) = (value.get(), options.get());
-        let extra = options
-            .iter()
-            .all(|(option, _)| *option != value)
-            .then(|| (value.clone(), value));
-        options.into_iter().chain(extra).collect()
+        let value = value.get();
+        let mut options = options.get();
+        if options.iter().all(|(option, _)| *option != value) {
+            options.push((value.clone(), value));
+        }
+        options
     })
 }

@@ -2,8 +2,9 @@
 
 use highwater_checker::{Query, layout};
 use highwater_core::clients::Client;
+use highwater_core::scenario::Script;
 use highwater_core::scenario::names::{CLIENT, VOTERS};
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 use highwater_summary::setting_names::RACK;
 use leptos::prelude::*;
 
@@ -18,33 +19,10 @@ const UNSET_OPTION: &str = "none";
 pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
     let text = use_text();
     let cluster = Memo::new(move |_| query.read().cluster().unwrap_or_default());
-    let zones = Signal::derive(move || {
-        let cluster = cluster.read();
-        let mut options = vec![(UNSET_OPTION.to_owned(), say!(text, WhatIfNoZones))];
-        options.extend(layout::zone_choices(&cluster));
-        options
-    });
-    let voters = Signal::derive(move || {
-        let cluster = cluster.read();
-        let mut options = vec![
-            (UNSET_OPTION.to_owned(), say!(text, WhatIfVotersNone)),
-            (
-                layout::voters_on_brokers(&cluster),
-                say!(text, WhatIfVotersBrokers),
-            ),
-        ];
-        if !cluster.settings().broker_racks.is_empty() {
-            options.push((
-                layout::dedicated_voters(&cluster, 3),
-                say!(text, WhatIfVotersThree),
-            ));
-            options.push((
-                layout::dedicated_voters(&cluster, 2),
-                say!(text, WhatIfVotersTwo),
-            ));
-        }
-        options
-    });
+
+    let zones = Signal::derive(move || zone_options(text, &cluster.read()));
+    let voters = Signal::derive(move || voter_options(text, &cluster.read()));
+
     // Label the unset option with the producer defaults that then apply: the Java client's, or the lab's if the URL has
     // `defaults=lab`.
     let clients = Signal::derive(move || {
@@ -55,8 +33,11 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
             _ => (client.id().to_owned(), client.name().to_owned()),
         };
         let lab = is_lab.then(|| (UNSET_OPTION.to_owned(), say!(text, WhatIfLabClient)));
-        LabelledOptions::from_iter(lab.into_iter().chain(Client::ALL.iter().map(option)))
+        lab.into_iter()
+            .chain(Client::ALL.iter().map(option))
+            .collect()
     });
+
     let control = move |name: &'static str, label: String, options: Signal<LabelledOptions>| {
         let value = Signal::derive(move || {
             cluster
@@ -70,9 +51,37 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
         });
         view! { <SelectField label options value on_change /> }
     };
+
     view! {
         {control(RACK, say!(text, WhatIfZones), zones)}
         {control(VOTERS, say!(text, WhatIfControllers), voters)}
         {control(CLIENT, say!(text, ClientDefaults), clients)}
     }
+}
+
+fn zone_options(text: &Text, cluster: &Script) -> LabelledOptions {
+    let mut options = vec![(UNSET_OPTION.to_owned(), say!(text, WhatIfNoZones))];
+    options.extend(layout::zone_choices(cluster));
+    options
+}
+
+fn voter_options(text: &Text, cluster: &Script) -> LabelledOptions {
+    let mut options = vec![
+        (UNSET_OPTION.to_owned(), say!(text, WhatIfVotersNone)),
+        (
+            layout::voters_on_brokers(cluster),
+            say!(text, WhatIfVotersBrokers),
+        ),
+    ];
+    if !cluster.settings().broker_racks.is_empty() {
+        options.push((
+            layout::dedicated_voters(cluster, 3),
+            say!(text, WhatIfVotersThree),
+        ));
+        options.push((
+            layout::dedicated_voters(cluster, 2),
+            say!(text, WhatIfVotersTwo),
+        ));
+    }
+    options
 }

@@ -22,26 +22,33 @@ const CLIPPING_BOXES: &str = ".cl-boards, .timelines-scroll, .messages-scroll";
 /// above a button that shows the rest.
 #[component]
 pub fn Diagrams(parts: Parts, expanded: RwSignal<bool>) -> impl IntoView {
-    let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());
+    let lab = use_lab();
+    let text = use_text();
+    let node = NodeRef::<Div>::new();
     let cluster_parts = lab.select(move |session| views::cluster_parts(session, parts));
     let size = use_size(move || node.get().map(Element::from));
+
     // The cells stay small once they had to be, so that they do not change size during playback.
-    let (is_tight, is_cut) = (RwSignal::new(false), RwSignal::new(false));
+    let is_tight = RwSignal::new(false);
+    let is_cut = RwSignal::new(false);
     let measure = move || {
         let Some(diagrams) = node.try_get_untracked().flatten() else {
             return;
         };
+
         let mut is_any_cut = false;
         for part in select_all(&diagrams, CLIPPING_BOXES) {
-            let is_cut = !expanded.get_untracked() && excess_height(&part) > 0;
-            if is_cut && !is_tight.get_untracked() && part.matches(".cl-boards") == Ok(true) {
+            let is_part_cut = !expanded.get_untracked() && excess_height(&part) > 0;
+            if is_part_cut && !is_tight.get_untracked() && part.matches(".cl-boards") == Ok(true) {
+                // The effect below measures again, with the smaller cells.
                 return is_tight.set(true);
             }
-            let _ = part.toggle_attribute_with_force("data-cut", is_cut);
-            is_any_cut |= is_cut;
+            let _ = part.toggle_attribute_with_force("data-cut", is_part_cut);
+            is_any_cut |= is_part_cut;
         }
         is_cut.set(is_any_cut);
     };
+
     Effect::new(move || {
         lab.track_content();
         let _ = (size.get(), lab.playhead.get());
@@ -49,6 +56,7 @@ pub fn Diagrams(parts: Parts, expanded: RwSignal<bool>) -> impl IntoView {
         // Story and Charts take one frame to measure themselves.
         request_animation_frame(move || request_animation_frame(measure));
     });
+
     let compact = Signal::derive(move || !expanded.get());
     let show_all = Callback::new(move |()| expanded.set(true));
     view! {

@@ -10,7 +10,8 @@ use crate::i18n::{use_language, use_text};
 
 #[component]
 pub fn Errors(widget: Widget) -> impl IntoView {
-    let (text, language) = (use_text(), use_language());
+    let text = use_text();
+    let language = use_language();
     let mut errors = error_messages(text, &widget.options.read_value().mistakes);
     widget
         .lab
@@ -23,6 +24,7 @@ pub fn Errors(widget: Widget) -> impl IntoView {
             </div>
         }
     });
+
     let failed = move || {
         let recording = widget
             .load_error

@@ -13,13 +13,16 @@ use leptos::prelude::*;
 use super::state::Widget;
 
 pub fn root_classes(widget: Widget) -> Memo<String> {
-    let (lab, options) = (widget.lab, widget.options.get_value());
-    let (parts, height) = (options.figure.parts, options.height);
+    let lab = widget.lab;
+    let options = widget.options.get_value();
+    let parts = options.figure.parts;
+    let height = options.height;
     let is_table = widget.outcomes.read_value().is_some();
     let has_all_toggles = options.figure.controls.len() == Toggle::ALL.len();
     let has_timelines = !is_table && parts.has_any(&[PartView::Timelines]);
     let has_cluster = !is_table && parts.has(FigurePart::Cluster);
     let has_two_diagrams = has_cluster && options.figure.has_timelines_or_messages();
+
     let timeline_view =
         lab.select(move |session| has_timelines.then(|| views::timeline_view(session)));
     let is_tree =
@@ -30,21 +33,22 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
         let has_moved = session.is_playhead_placed() && session.playhead() != first_playhead;
         session.playing() || (has_moved && session.progress() == Progress::Midway)
     });
+
     Memo::new(move |_| {
-        let (timeline_view, compared) = (timeline_view.get(), lab.run_b.get());
-        let (is_story, is_charts) = (
-            timeline_view == Some(TimelineView::Story),
-            timeline_view == Some(TimelineView::Charts),
-        );
-        let (is_collapsed, is_opened) = (
-            !widget.expanded.get() && !is_table,
-            is_story && is_scene_open.get(),
-        );
+        let timeline_view = timeline_view.get();
+        let compared = lab.run_b.get();
+        let is_story = timeline_view == Some(TimelineView::Story);
+        let is_charts = timeline_view == Some(TimelineView::Charts);
+        let is_collapsed = !widget.expanded.get() && !is_table;
+        let is_opened = is_story && is_scene_open.get();
         let has_question = widget.prompt.read().is_some();
         let differs = compared.as_ref().is_some_and(|b| {
             let a = lab.run.get();
-            (Part::ALL.into_iter()).any(|part| b.result.answer().differs(a.answer(), part))
+            Part::ALL
+                .into_iter()
+                .any(|part| b.result.answer().differs(a.answer(), part))
         });
+
         let classes = [
             ("widget", true),
             ("widget-collapsed", is_collapsed),
@@ -77,6 +81,6 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
         let set = classes
             .into_iter()
             .filter_map(|(class, is_set)| is_set.then_some(class));
-        Vec::from_iter(set).join(" ")
+        set.collect::<Vec<_>>().join(" ")
     })
 }

@@ -49,12 +49,15 @@ impl Widget {
         if needs_recording && load_error.is_none() {
             lab.update(|session| session.apply_widget_options(&mut options));
         }
+
         let outcomes = lab.peek(|session| Outcomes::new(session, &mut options));
-        let table_session = (outcomes.as_ref())
+        let table_session = outcomes
+            .as_ref()
             .map(|outcomes| lab.peek(|base| outcomes.linked_session(base).clone()));
         if let Some(outcomes) = &outcomes {
             lab.update(|session| session.clone_from(&outcomes.runs[0]));
         }
+
         Widget {
             lab,
             outcomes: StoredValue::new(outcomes),
@@ -71,13 +74,19 @@ impl Widget {
 
     /// Applies the theme, height, lab and autoplay options, and starts reacting to host messages and to the reader's answer.
     pub(super) fn connect(self) {
-        let (lab, language, options) = (self.lab, use_language(), self.options.read_value());
+        let lab = self.lab;
+        let language = use_language();
+        let options = self.options.read_value();
         set_theme(options.figure.theme.name());
         root::set_attribute("data-fits", (options.height == Height::Auto).then_some(""));
+
         // Outside a frame, a crafted URL could make this site's own page link to any other site.
-        if let Some(url) = options.lab.as_ref().filter(|_| host::is_framed()) {
+        if let Some(url) = &options.lab
+            && host::is_framed()
+        {
             assets::set_lab_url(url);
         }
+
         host::on_requests(move |requests| self.apply_host_requests(requests, language));
         if options.autoplay && !root::prefers_reduced_motion() {
             lab.play_from_start();
@@ -85,7 +94,8 @@ impl Widget {
         self.play_outcome_on_answer();
     }
 
-    /// Whether the figure shows other runs than those that its author published. A table's never change. Reactive.
+    /// Whether the figure's runs differ from those that its author published. A table's runs never
+    /// change. Reactive.
     pub(super) fn is_changed(self) -> bool {
         let is_original = |session: &Session| session.has_same_runs(&self.original.read_value());
         self.outcomes.read_value().is_none() && !self.lab.with_content(is_original)
@@ -94,7 +104,11 @@ impl Widget {
     /// The height in px before "Show all", for the `[wide, narrow]` layouts. With no height option, it is at least the iframe's.
     pub(super) fn collapsed_heights(self) -> [u32; 2] {
         let options = self.options.read_value();
-        let frame = host::frame_height().filter(|_| options.height == Height::Unspecified);
+        let frame = if options.height == Height::Unspecified {
+            host::frame_height()
+        } else {
+            None
+        };
         let fill = |height: u32| height.max(frame.unwrap_or(0));
         options.collapsed_heights().map(fill)
     }
@@ -104,7 +118,9 @@ impl Widget {
         if self.open_run_index.get().is_some() {
             return session.link(Some(language));
         }
-        let (options, table) = (self.options.read_value(), self.table_session.read_value());
+
+        let options = self.options.read_value();
+        let table = self.table_session.read_value();
         let mut figure = options.figure.clone();
         if window()
             .name()
@@ -112,6 +128,7 @@ impl Widget {
         {
             figure.theme = Theme::Auto;
         }
+
         let session = table.as_ref().unwrap_or(session);
         session.figure_link(&figure, options.height, language)
     }
@@ -146,6 +163,7 @@ impl Widget {
                 _ => {}
             });
         });
+
         // Remove an answered question when the run changes, because its feedback describes the old run.
         Effect::new(move || {
             lab.track_content();
@@ -162,6 +180,7 @@ impl Widget {
         {
             return;
         }
+
         for request in requests {
             match request {
                 HostRequest::Theme(theme) => set_theme(theme),

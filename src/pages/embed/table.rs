@@ -15,11 +15,13 @@ use crate::i18n::use_text;
 
 #[component]
 pub fn OutcomeTableView(widget: Widget) -> impl IntoView {
-    let (text, outcomes) = (use_text(), widget.outcomes.read_value());
+    let text = use_text();
+    let outcomes = widget.outcomes.read_value();
     let outcomes = outcomes.as_ref()?;
     let parts = widget.options.read_value().figure.parts;
     let table = outcomes.table(text, parts);
     let settings = shared_settings_for_display(text, &outcomes.results(), parts);
+
     let is_grid = table.is_grid;
     let shares: String = table
         .columns
@@ -33,6 +35,7 @@ pub fn OutcomeTableView(widget: Widget) -> impl IntoView {
     } else {
         say!(text, TableHint)
     };
+
     Some(view! {
         <p class="outcomes-common" hidden=settings.is_empty()>{settings.join(" · ")}</p>
         <div class="outcomes" class:outcomes-grid=is_grid style=format!("--columns:{shares}") role="table" aria-label=say!(text, KindTable)>
@@ -62,12 +65,14 @@ fn OutcomeRowView(
             .get()
             .is_some_and(|open| runs.contains(&open))
     };
-    let cell = |OutcomeCell {
-                    run,
-                    value,
-                    notes,
-                    severity,
-                }| {
+
+    let cell = |cell: OutcomeCell| {
+        let OutcomeCell {
+            run,
+            value,
+            notes,
+            severity,
+        } = cell;
         let class = severity_class(severity);
         let note = |note: String| view! { " "<small>{with_unbroken_sets(&arg::with_break_opportunities(&note))}</small> };
         view! {
@@ -77,6 +82,7 @@ fn OutcomeRowView(
             </div>
         }
     };
+
     view! {
         <div role="row">
             <div role="rowheader" on:click=move |_| if let Some(run) = run { widget.toggle_open_run(run) }><OutcomeHeadingView widget heading run /></div>

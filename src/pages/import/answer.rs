@@ -37,21 +37,23 @@ pub fn ResultExplanation(
 ) -> impl IntoView {
     let text = use_text();
     let reasons = report.assessment.reasons.iter();
-    let others = text.sentences(
+    let other_reasons = text.sentences(
         reasons
             .clone()
             .skip(1)
             .map(|reason| words::describe_reason_with_location(text, &report, reason)),
     );
+
     // Ask for unknown settings only while the result is "Unknown". No value could change a result of "At risk".
-    let is_open = report.assessment.answer() == ImportAnswer::Unknown;
+    let is_undecided = report.assessment.answer() == ImportAnswer::Unknown;
     let questions = reasons.filter_map(|reason| match reason {
-        Reason::UnknownSetting(name) if is_open => Some(name.clone()),
+        Reason::UnknownSetting(name) if is_undecided => Some(name.clone()),
         _ => None,
     });
     let questions = questions
         .map(|name| view! { <SettingQuestion name on_answer /> })
         .collect_view();
+
     let steps = words::collect_advice(text, &report, &causes, &report.assessment, |reason| {
         words::advice_for_reason(text, &report, reason)
     });
@@ -67,11 +69,12 @@ pub fn ResultExplanation(
         ),
     );
     let next = labelled(say!(text, ImportNext), text.sentences(steps));
+
     let assumptions = words::config_only_assumptions(text, &report);
     let scope = words::describe_answer_basis(text, &report, &report.assessment);
     view! {
         <div class="import-reasons">
-            <p>{assumptions.unwrap_or(others)}</p>
+            <p>{assumptions.unwrap_or(other_reasons)}</p>
             {cause}
             {next}
             {questions}
@@ -93,6 +96,7 @@ fn ZonesAtRisk(report: Arc<ImportReport>) -> impl IntoView {
         .filter(|zone| zone.may_cause_outage())
         .count();
     let item = move |index: usize| view! { <li>{words::describe_zone_loss(text, &report, &report.zones[index])}</li> };
+
     view! {
         {(total > 0).then(|| view! { <div class="import-zones"><Paged total first=3 item /></div> })}
         <p class="quiet">{coverage}</p>
@@ -112,6 +116,7 @@ fn SettingQuestion(name: String, on_answer: Callback<Edit>) -> impl IntoView {
         view! { <button class="btn" on:click=move |_| on_answer.run(edit.clone())>{value}</button> }
     });
     let choices = choices.collect_view();
+
     view! {
         <fieldset class="import-question">
             <legend>{words::question_for_setting(text, &name)}</legend>

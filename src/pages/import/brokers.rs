@@ -12,10 +12,13 @@ use super::paged::{Disclosure, Paged, ShowMore};
 use super::partitions::PartitionLink;
 use crate::i18n::use_text;
 
+const INITIAL_ROWS: usize = 9;
+
 #[component]
 pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let total = report.get_value().brokers.len();
+
     // One column is enough if a clean shutdown and a crash have the same effect for every broker.
     let all_outages_agree = report
         .get_value()
@@ -30,7 +33,8 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
     let headings = headings
         .into_iter()
         .map(|heading| view! { <th scope="col">{heading}</th> });
-    let shown = RwSignal::new(9_usize);
+
+    let shown = RwSignal::new(INITIAL_ROWS);
     let row = move |index: usize| {
         let broker = report.get_value().brokers[index].clone();
         let agree = broker.is_shutdown_same_as_crash();
@@ -47,6 +51,7 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
             </tr>
         }
     };
+
     view! {
         <h2 id="import-brokers">{say!(text, ImportBrokers)}</h2>
         <table class="import-brokers" aria-labelledby="import-brokers">
@@ -69,12 +74,14 @@ fn ImpactList(
     outage: Outage,
     impact: OutageImpact,
 ) -> impl IntoView {
-    let (total, indexes) = (impact.partitions.len(), StoredValue::new(impact.partitions));
+    let total = impact.partitions.len();
+    let indexes = StoredValue::new(impact.partitions);
     let severity = match impact.effect {
         OutageEffect::Unknown | OutageEffect::NotSimulated => Some("warning"),
         effect => effect.is_risk().then_some("bad"),
     };
     let summary = words::describe_effect(use_text(), impact.effect, total).into_any();
+
     let item = move |position: usize| {
         let index = indexes.read_value()[position];
         view! { <li><PartitionLink report=report.get_value() index outage broker=Some(broker) /></li> }

@@ -66,7 +66,8 @@ impl Draft {
 
     /// Stores the draft so that it survives a reload of this tab. Returns false if storing fails and the user has entered text.
     pub fn save(self) -> bool {
-        let (is_user_input, backup) = (self.is_user_input.get_value(), self.backup.get_untracked());
+        let is_user_input = self.is_user_input.get_value();
+        let backup = self.backup.get_untracked();
         let saved = serde_json::to_string(&(self.snapshot(), is_user_input, &backup));
         saved.is_ok_and(|json| import_handover::store_draft(&json))
             || (!is_user_input && backup.is_none())
@@ -93,6 +94,7 @@ impl Draft {
         if added.is_empty() || !self.fits_or_set_error(added.len() as u64) {
             return;
         }
+
         self.drop_example();
         let mut content = self.content.get_untracked();
         if content.len() + added.len() > MAX_BOX_BYTES {
@@ -104,6 +106,7 @@ impl Draft {
             content += if content.is_empty() { "" } else { "\n---\n" };
             content += &normalize::line_ends(added);
         }
+
         self.type_text(content);
         self.request_scroll();
     }
@@ -165,14 +168,12 @@ impl Draft {
         }
     }
 
-    fn load(
-        self,
-        Backup {
+    fn load(self, backup: Backup) {
+        let Backup {
             content,
             attachments,
             edits,
-        }: Backup,
-    ) {
+        } = backup;
         self.scroll_requested.set_value(!content.is_empty());
         self.type_text(content);
         self.attachments.set(attachments);

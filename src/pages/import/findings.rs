@@ -23,6 +23,7 @@ pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl In
     // For an input without partitions, the report makes up example partitions. They are worth listing only if their logs
     // come from the user's leader epoch checkpoint file.
     let lists_partitions = has_partitions || report.epochs.is_some();
+
     let ImportSummary { causes, examples } = ImportSummary::new(&report, None);
     let report = StoredValue::new(report);
     view! {
@@ -39,12 +40,15 @@ pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl In
 fn InputWarningList(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let report = report.get_value();
-    let warnings = Vec::from_iter(words::warnings(&report, &report.assessment).cloned());
+    let warnings: Vec<_> = words::warnings(&report, &report.assessment)
+        .cloned()
+        .collect();
     let total = warnings.len();
     let item = move |index: usize| {
         let (at, problem) = &warnings[index];
         view! { <li><strong>{words::format_location(text, &report, *at)}</strong>": "{words::problem(text, problem)}</li> }
     };
+
     view! {
         <div class="import-problems">
             <h2>{say!(text, ImportWarnings)}</h2>
@@ -63,14 +67,16 @@ fn WhatIfLinks(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
         let is_clean = profile.query.value("unclean.leader.election.enable") == "false";
         (is_clean, profile.replicas.min(profile.min_isr as usize))
     });
+
     let total = profiles.len();
     let item = move |index: usize| view! { <TopicSettingsLink profile=profiles[index].clone() /> };
-    (total > 0).then(|| {
-        view! {
-            <h2>{say!(text, CheckerTitle)}</h2>
-            <p class="quiet">{say!(text, ImportWhatIfHint)}</p>
-            <div class="import-profiles"><Paged total first=10 item /></div>
-        }
+    if total == 0 {
+        return None;
+    }
+    Some(view! {
+        <h2>{say!(text, CheckerTitle)}</h2>
+        <p class="quiet">{say!(text, ImportWhatIfHint)}</p>
+        <div class="import-profiles"><Paged total first=10 item /></div>
     })
 }
 
@@ -79,6 +85,7 @@ fn TopicSettingsLink(profile: Profile) -> impl IntoView {
     let text = use_text();
     let topics = words::some_names(text, profile.topics.iter().cloned());
     let settings = words::describe_profile(text, &profile);
+
     let link = match profile.what_if_query() {
         Some(query) => {
             let mut href = Route::Import.href(&Route::Checker, text.locale());
@@ -93,6 +100,7 @@ fn TopicSettingsLink(profile: Profile) -> impl IntoView {
             .sentences([format!("{settings}."), words::no_ladder(text, &profile)])
             .into_any(),
     };
+
     let assumption = profile
         .assumes_elr
         .then(|| view! { <div class="quiet">{say!(text, LadderAssumesElr)}</div> });

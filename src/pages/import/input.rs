@@ -1,6 +1,6 @@
 //! The text box, file picker and examples.
 
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 use highwater_import::samples;
 use leptos::prelude::*;
 use leptos::{ev, html, task};
@@ -15,12 +15,14 @@ const PLACEHOLDER: &str = "$ kafka-topics.sh --describe …\nTopic: orders  Part
 pub fn InputPanel(draft: Draft) -> impl IntoView {
     let text = use_text();
     accept_paste_and_drop(draft);
+
     let examples = [
         (say!(text, ImportExampleDegraded), samples::LAGGING_BROKER),
         (say!(text, ImportExampleSpring), samples::SPRING_AND_STRIMZI),
         (say!(text, ImportExampleOutage), samples::OUTAGE),
     ]
     .map(|(label, content)| view! { <button class="btn" on:click=move |_| draft.replace(content)>{label}</button> });
+
     view! {
         <div class="import-input">
             <div class="import-buttons" role="group" aria-labelledby="import-examples">
@@ -58,6 +60,7 @@ pub fn InputPanel(draft: Draft) -> impl IntoView {
 fn FilePicker(draft: Draft) -> impl IntoView {
     let text = use_text();
     let picker = NodeRef::<html::Input>::new();
+
     let open = move |_| {
         if let Some(picker) = picker.get() {
             // Clear the previous choice, so that choosing the same file again still fires `change`.
@@ -70,6 +73,7 @@ fn FilePicker(draft: Draft) -> impl IntoView {
             task::spawn_local(draft.add_files(files.into()));
         }
     };
+
     view! {
         <button class="btn" on:click=open>{say!(text, ImportFiles)}</button>
         <input type="file" multiple hidden aria-label=say!(text, ImportFiles) node_ref=picker on:change=add />
@@ -99,39 +103,43 @@ fn Attachments(draft: Draft) -> impl IntoView {
 /// Text and files are accepted anywhere on the page. Fields keep their own behaviour for short text.
 fn accept_paste_and_drop(draft: Draft) {
     let text = use_text();
-    let receive = move |event: &web_sys::Event, data: Option<web_sys::DataTransfer>| {
-        let Some(data) = data else { return };
-        let content = data.get_data("text/plain").unwrap_or_default();
-        let target = event_target::<web_sys::Node>(event).node_name();
-        // Office programs copy a picture along with the text.
-        let files = data.files().filter(|files| {
-            files
-                .get(0)
-                .is_some_and(|file| !file.type_().starts_with("image/") || content.is_empty())
-        });
-        if let Some(files) = files {
-            event.prevent_default();
-            task::spawn_local(draft.add_files(files.into()));
-        } else if content.len() > MAX_BOX_BYTES || !["TEXTAREA", "INPUT"].contains(&target.as_str())
-        {
-            event.prevent_default();
-            // A paste replaces the selection.
-            if target == "TEXTAREA" {
-                let field = event_target::<web_sys::HtmlTextAreaElement>(event);
-                if field.set_range_text("").is_ok() {
-                    draft.content.set(field.value());
-                }
-            }
-            draft.add(say!(text, ImportPasted), &content);
-        } else if target == "TEXTAREA" {
-            draft.request_scroll();
-        }
-    };
     on_window(ev::paste, move |event| {
-        receive(&event, event.clipboard_data())
+        receive(text, draft, &event, event.clipboard_data())
     });
     on_window(ev::drop, move |event| {
-        receive(&event, event.data_transfer())
+        receive(text, draft, &event, event.data_transfer())
     });
     on_window(ev::dragover, |event| event.prevent_default());
+}
+
+/// Adds the files or the text of a paste or a drop to the draft.
+fn receive(text: &Text, draft: Draft, event: &web_sys::Event, data: Option<web_sys::DataTransfer>) {
+    let Some(data) = data else { return };
+    let content = data.get_data("text/plain").unwrap_or_default();
+    let target = event_target::<web_sys::Node>(event).node_name();
+    let is_in_field = ["TEXTAREA", "INPUT"].contains(&target.as_str());
+
+    // Office programs copy a picture along with the text.
+    let files = data.files().filter(|files| {
+        files
+            .get(0)
+            .is_some_and(|file| !file.type_().starts_with("image/") || content.is_empty())
+    });
+
+    if let Some(files) = files {
+        event.prevent_default();
+        task::spawn_local(draft.add_files(files.into()));
+    } else if content.len() > MAX_BOX_BYTES || !is_in_field {
+        event.prevent_default();
+        // A paste replaces the selection.
+        if target == "TEXTAREA" {
+            let field = event_target::<web_sys::HtmlTextAreaElement>(event);
+            if field.set_range_text("").is_ok() {
+                draft.content.set(field.value());
+            }
+        }
+        draft.add(say!(text, ImportPasted), &content);
+    } else if target == "TEXTAREA" {
+        draft.request_scroll();
+    }
 }

@@ -42,7 +42,8 @@ pub fn PartitionGroups(report: StoredValue<Arc<ImportReport>>) -> impl IntoView 
     let text = use_text();
     let filter = RwSignal::new(String::new());
     let groups = Memo::new(move |_| {
-        let (report, filter) = (report.get_value(), filter.get());
+        let report = report.get_value();
+        let filter = filter.get();
         let mut groups = report.by_status();
         groups.retain_mut(|(_, indexes)| {
             indexes.retain(|index| {
@@ -55,15 +56,18 @@ pub fn PartitionGroups(report: StoredValue<Arc<ImportReport>>) -> impl IntoView 
         });
         groups
     });
+
     let search = (report.get_value().findings.len() >= MIN_PARTITIONS_FOR_FILTER).then(|| {
         let label = move || say!(text, ImportFilter);
         view! { <input class="field" type="search" aria-label=label placeholder=label bind:value=filter /> }
     });
+
     let group = move |(status, indexes): (Status, Vec<usize>)| {
         // Expand only filter results and example partitions, because the summary already shows the worst real partitions.
         let open = !filter.read_untracked().is_empty() || !report.get_value().has_partitions();
         view! { <StatusGroup report status indexes open /> }
     };
+
     view! {
         <h2>{say!(text, ImportPartitions)}</h2>
         <p class="quiet">{say!(text, ImportOpenHint)}</p>
@@ -81,12 +85,14 @@ fn StatusGroup(
     open: bool,
 ) -> impl IntoView {
     let (name, meaning) = words::status(use_text(), status);
-    let (total, indexes) = (indexes.len(), StoredValue::new(indexes));
+    let total = indexes.len();
+    let indexes = StoredValue::new(indexes);
     let summary = view! { <strong>{format!("{name} ({total})")}</strong> <span class="quiet">{meaning}</span> };
     let item = move |position: usize| {
         let index = indexes.read_value()[position];
         view! { <PartitionRow report=report.get_value() index /> }
     };
+
     view! {
         <div class="import-group" data-severity=status_severity(status)>
             <Disclosure open summary=summary.into_any()><Paged total first=5 item /></Disclosure>
@@ -102,10 +108,9 @@ fn PartitionRow(report: Arc<ImportReport>, index: usize) -> impl IntoView {
     let place = finding
         .at
         .map(|at| words::format_location(text, &report, at));
-    let (state, remarks) = (
-        words::format_partition_state(&report, finding),
-        words::remarks(text, &report, finding),
-    );
+    let state = words::format_partition_state(&report, finding);
+    let remarks = words::remarks(text, &report, finding);
+
     view! {
         <li>
             <PartitionLink report index outage=Outage::Crash broker />
@@ -132,6 +137,7 @@ pub fn PartitionLink(
         (Some(broker), Outage::Stop) => say!(text, ImportStopTitle, name, broker),
         (Some(broker), Outage::Crash) => say!(text, ImportCrashTitle, name, broker),
     };
+
     match report.script(finding, outage, broker.as_slice()) {
         Some(script) => view! { <ScriptLink script title label=name /> }.into_any(),
         None => view! { <strong>{name}</strong> }.into_any(),

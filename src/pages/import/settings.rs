@@ -52,6 +52,7 @@ fn Setting(
             .find(|row| row.name == initial.name && row.target == initial.target);
         current.unwrap_or(&initial).clone()
     });
+
     let error = RwSignal::new(None::<String>);
     Effect::watch(move || row.track(), move |(), _, _| error.set(None), false);
     let change = move |event| {
@@ -78,6 +79,7 @@ fn Setting(
             }
         }
     };
+
     // The replica lists in the input fix the replication factor, so it is editable only for made-up example partitions.
     let is_fixed = move || {
         row.read().name.ends_with("replication.factor")
@@ -91,6 +93,7 @@ fn Setting(
             topics => format!("{topics} · {origin}"),
         }
     };
+
     view! {
         <li class:import-assumed=move || row.read().is_assumed()>
             <label>
