@@ -20,6 +20,7 @@ pub fn write(site: &Site) -> Result<()> {
             description,
             preview: None,
         };
+
         let checker = page(
             Route::Checker,
             say!(text, CheckerTitle),
@@ -29,6 +30,7 @@ pub fn write(site: &Site) -> Result<()> {
             checker,
             || view! { <UntilReady><CheckerPage /></UntilReady> },
         )?;
+
         let import = page(
             Route::Import,
             say!(text, NavImport),

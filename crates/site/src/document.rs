@@ -51,20 +51,23 @@ pub fn Document(
     let root = page.route.root();
     let lab_url = shell.lab_url(&page.route);
     let embedded = page.route == Route::Embed;
+
     let module = shell.module(&page.route).cloned();
     // The lab preloads its wasm, because a link to a scenario shows nothing until the wasm runs.
-    let preload = module
-        .clone()
-        .filter(|_| page.route == Route::Lab)
-        .map(|module| {
-            view! { <link rel="preload" r#as="fetch" crossorigin="anonymous" href=module.wasm /> }
-        });
+    let preload = match &module {
+        Some(module) if page.route == Route::Lab => Some(view! {
+            <link rel="preload" r#as="fetch" crossorigin="anonymous" href=module.wasm.clone() />
+        }),
+        _ => None,
+    };
     let (js, wasm) = module.map(|module| (module.js, module.wasm)).unzip();
+
     let metadata = if embedded {
         view! { <meta name="robots" content="noindex" /> }.into_any()
     } else {
         view! { <SearchEngineTags page=page.clone() address /> }.into_any()
     };
+
     view! {
         <!DOCTYPE html>
         <html lang=page.locale.tag() data-page=page.route.id()>
@@ -109,6 +112,7 @@ fn SearchEngineTags(page: PageMetadata, address: Option<String>) -> impl IntoVie
             Some(file) => url(page.locale) + file,
             None => format!("{address}{DEFAULT_PREVIEW}"),
         };
+
         // A canonical URL would make a shared lab link lose its scenario.
         let canonical = page.route.has_language_folder().then(|| {
             view! {
@@ -118,6 +122,7 @@ fn SearchEngineTags(page: PageMetadata, address: Option<String>) -> impl IntoVie
                 <link rel="alternate" hreflang="x-default" href=url(Locale::En) />
             }
         });
+
         view! {
             {open_graph("image", &image)}
             {open_graph("image:alt", &page.title)}
@@ -125,6 +130,7 @@ fn SearchEngineTags(page: PageMetadata, address: Option<String>) -> impl IntoVie
             {canonical}
         }
     });
+
     let locale = match page.locale {
         Locale::En => "en_GB",
         Locale::Ko => "ko_KR",
@@ -154,6 +160,7 @@ pub fn LanguageRedirect(boot: String) -> impl IntoView {
     let links = Locale::ALL.map(|locale| {
         view! { <li><a href=format!("{}/", locale.folder()) lang=locale.tag()>{locale.name()}</a></li> }
     });
+
     view! {
         <!DOCTYPE html>
         <html lang="en" data-page="redirect">

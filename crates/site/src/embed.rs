@@ -22,6 +22,7 @@ pub fn render_html(site: &Site, shell: &Shell) -> String {
         description: String::new(),
         preview: None,
     };
+
     let lab_url = shell.lab_url(&page.route);
     site.render_page(page, shell.clone(), || {
         let placeholder = |locale| view! { <Placeholder locale lab_url=lab_url.clone() /> };
@@ -38,6 +39,7 @@ fn Placeholder(locale: Locale, lab_url: String) -> impl IntoView {
     let link = (!lab_url.is_empty()).then(
         || view! { <a href=lab_url target="_blank" rel="noopener">{say!(text, OpenInLab)}</a> },
     );
+
     view! {
         <div class="widget-placeholder" lang=locale.tag()>
             <h1>{say!(text, WidgetPlaceholder)}</h1>

@@ -35,18 +35,21 @@ use summary::{Limits, TestTotals};
 use zones::ZoneFailuresSection;
 
 pub fn write(site: &Site) -> Result<()> {
-    let (root, cases) = (Path::new("."), Path::new(files::CASES));
+    let root = Path::new(".");
+    let cases = Path::new(files::CASES);
     let measured = &TestResults::load(root)?;
     let replays: Vec<Replay> = files::recordings(root)?
         .into_iter()
         .map(Replay::of)
         .collect();
     let claims = claim::confirm_all(&replays)?;
+
     let example = replays
         .iter()
         .find(|replay| replay.trace.id == EXAMPLE_RECORDING_ID);
     let example =
         example.with_context(|| format!("the recording {EXAMPLE_RECORDING_ID} is missing"))?;
+
     let failovers = FailoverRecording::load(root)?;
     let failover_cases = failovers.cases()?;
     let unit_cases: Vec<UnitCase> = files::json(&cases.join(source::UNIT_CASES))?;
@@ -84,6 +87,7 @@ pub fn write(site: &Site) -> Result<()> {
             }
         })?;
     }
+
     site.write("evidence/failover.json", std::fs::read(FAILOVER_FILE)?)?;
     site.write("evidence/checked.json", std::fs::read(measured::FILE)?)
 }

@@ -31,6 +31,7 @@ pub fn write(site: &Site, lessons: &[Vec<Lesson>]) -> Result<Vec<String>> {
     let translations =
         Locale::ALL.map(|locale| figure::load(site::text(locale), &lessons[locale as usize]));
     let translations = translations.into_iter().collect::<Result<Vec<_>>>()?;
+
     for (locale, figures) in Locale::ALL.into_iter().zip(&translations) {
         for figure in figures.iter().filter(|figure| !figure.is_walkthrough()) {
             for narrow in [false, true] {
@@ -168,6 +169,7 @@ fn insert_example_post_figures(
         let marker = format!("<!-- figure {} -->", figure.id);
         post = post.replace(&marker, &figure.snippet_html(site::text(locale), SITE_ROOT));
     }
+
     ensure!(
         !post.contains("<!-- figure"),
         "{path} names a figure that {} lacks",

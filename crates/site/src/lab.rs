@@ -19,6 +19,7 @@ pub fn write(site: &Site) -> Result<()> {
         description: "Run a small Kafka cluster in the page, break it where you like, and see which records survive and why.".to_owned(),
         preview: None,
     };
+
     let translations = [Locale::Ko, Locale::Zh].map(|locale| {
         let html = site::render(Route::Lab, locale, || {
             view! {
@@ -28,6 +29,7 @@ pub fn write(site: &Site) -> Result<()> {
         });
         view! { <template lang=locale.tag() inner_html=html></template> }
     });
+
     site.write_page(page, || {
         view! {
             <noscript>

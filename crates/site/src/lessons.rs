@@ -26,6 +26,7 @@ pub fn write(site: &Site, recordings: &[IndexEntry]) -> Result<Vec<Vec<content::
     if site.address.is_some() {
         previews::write(site, &course)?;
     }
+
     let course = &course;
     thread::scope(|scope| {
         let threads = Locale::ALL.map(|locale| {
@@ -60,6 +61,7 @@ fn write_language(
         {
             page.preview = Some(write_pictures(site, lesson, text)?.to_owned());
         }
+
         // Escape `</` and `<!`, because they could end or corrupt the `<script>` element that holds this JSON.
         let json = serde_json::to_string(&content)?
             .replace("</", r"<\/")
@@ -114,6 +116,7 @@ fn write_pictures(site: &Site, lesson: &Lesson, text: &Text) -> Result<&'static 
         );
         site.write(&format!("{folder}step-{}.svg", index + 1), svg)?;
     }
+
     let has_png = site.path(&(folder + preview::FILE)).is_file();
     Ok(if has_png { preview::FILE } else { "step-1.svg" })
 }

@@ -25,9 +25,11 @@ fn main() -> Result<()> {
             "warning: add `--cfg erase_components` to RUSTFLAGS; without it the wasm is larger and slower to build"
         );
     }
+
     let output = std::env::var_os("TRUNK_STAGING_DIR")
         .context("TRUNK_STAGING_DIR is not set; run `trunk build`")?;
     let site = Site::open(output.into())?;
+
     for folder in ["lessons", "check", "import", "evidence", "gallery"] {
         site.write_language_redirect(folder)?;
     }
@@ -35,6 +37,7 @@ fn main() -> Result<()> {
         document::DEFAULT_PREVIEW,
         std::fs::read("docs/images/front-page.png")?,
     )?;
+
     let recordings = recordings::write(&site)?;
     lab::write(&site)?;
     check_and_import::write(&site)?;

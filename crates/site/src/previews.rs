@@ -23,6 +23,7 @@ pub fn write(site: &Site, course: &Course) -> Result<()> {
             cards.push(site.path(&file));
         }
     }
+
     let (width, height) = preview::SIZE;
     let status = Command::new("cargo")
         .args(["run", "--quiet", "--locked"])

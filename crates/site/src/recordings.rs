@@ -14,6 +14,7 @@ pub fn write(site: &Site) -> Result<Vec<IndexEntry>> {
     for trace in &recordings {
         site.write(&recording::path(&trace.id), recording::file(trace))?;
     }
+
     let index = recording::index(&recordings);
     site.write(recording::INDEX_PATH, serde_json::to_string(&index)?)?;
     site.write("text/changes.txt", highwater_lab::link::CORRECTIONS)?;

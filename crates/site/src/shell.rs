@@ -35,12 +35,27 @@ pub struct Module {
     pub wasm: String,
 }
 
+impl Module {
+    /// Renames Trunk's two files for the binary `name` after their content.
+    fn build(output: &Path, name: &str) -> Result<Module> {
+        let rename = |source: String, extension: &str| {
+            let content = concat_and_remove_files(output, &[source])?;
+            write_hashed(output, name, extension, &content)
+        };
+        Ok(Module {
+            js: rename(format!("{name}.js"), "js")?,
+            wasm: rename(format!("{name}_bg.wasm"), "wasm")?,
+        })
+    }
+}
+
 impl Shell {
     /// Joins and renames the files in `output` that the repository's `index.html` lists.
     pub fn build(output: &Path) -> Result<Shell> {
         let source = fs::read_to_string("index.html").context("cannot read index.html")?;
         let built =
             String::from_utf8(concat_and_remove_files(output, &["index.html".to_owned()])?)?;
+
         let live_reload = built
             .split_once("<script>")
             .and_then(|(_, rest)| rest.split_once("</script>"))
@@ -54,41 +69,20 @@ impl Shell {
         let boot = concat_and_remove_files(output, &attribute_values(&source, "src/boot/")?)?;
         fs::write(output.join("boot.js"), &boot)?;
 
-        let write = |stem: &str, extension: &str, content: &[u8]| -> Result<String> {
-            let name = format!("{stem}-{}.{extension}", hash(content));
-            fs::write(output.join(&name), content)?;
-            Ok(name)
-        };
-        let module = |name: &str| -> Result<Module> {
-            Ok(Module {
-                js: write(
-                    name,
-                    "js",
-                    &concat_and_remove_files(output, &[format!("{name}.js")])?,
-                )?,
-                wasm: write(
-                    name,
-                    "wasm",
-                    &concat_and_remove_files(output, &[format!("{name}_bg.wasm")])?,
-                )?,
-            })
-        };
         let messages = |locale: Locale| {
-            write(
-                locale.folder(),
-                "txt",
-                highwater_i18n::bundle(locale).as_bytes(),
-            )
+            let bundle = highwater_i18n::bundle(locale);
+            write_hashed(output, locale.folder(), "txt", bundle.as_bytes())
         };
         let styles = concat_and_remove_files(output, &attribute_values(&source, "style/")?)?;
+
         Ok(Shell {
             policy,
-            stylesheet: write("style", "css", &styles)?,
+            stylesheet: write_hashed(output, "style", "css", &styles)?,
             boot: format!("boot.js?{}", hash(&boot)),
-            lab: module("lab")?,
-            widget: module("widget")?,
-            pages: module("pages")?,
-            worker: module("worker")?,
+            lab: Module::build(output, "lab")?,
+            widget: Module::build(output, "widget")?,
+            pages: Module::build(output, "pages")?,
+            worker: Module::build(output, "worker")?,
             korean: messages(Locale::Ko)?,
             chinese: messages(Locale::Zh)?,
             live_reload,
@@ -151,6 +145,13 @@ fn concat_and_remove_files(output: &Path, sources: &[String]) -> Result<Vec<u8>>
         fs::remove_file(path)?;
     }
     Ok(content)
+}
+
+/// Writes a file whose name includes the hash of `content`, and returns that name.
+fn write_hashed(output: &Path, stem: &str, extension: &str, content: &[u8]) -> Result<String> {
+    let name = format!("{stem}-{}.{extension}", hash(content));
+    fs::write(output.join(&name), content)?;
+    Ok(name)
 }
 
 fn hash(content: &[u8]) -> String {

@@ -16,6 +16,7 @@ pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
     let mut shell = site.shell.clone();
     shell.lab_url = Some(site.address.clone().unwrap_or_default());
     shell.live_reload = None;
+
     let archive = File::create(site.path(ARCHIVE_FILE_NAME));
     let mut zip =
         ZipWriter::new(archive.with_context(|| format!("cannot write {ARCHIVE_FILE_NAME}"))?);
@@ -27,6 +28,7 @@ pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
         )?;
         Ok(zip.write_all(&content)?)
     };
+
     add(
         "embed.html",
         Ok(embed::render_html(site, &shell).into_bytes()),
@@ -39,6 +41,7 @@ pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
     for licence in ["LICENSE-APACHE", "LICENSE-MIT"] {
         add(licence, fs::read(licence))?;
     }
+
     zip.finish()?;
     Ok(())
 }

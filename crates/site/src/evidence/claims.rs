@@ -37,6 +37,7 @@ fn ClaimWithRecordings<'a>(confirmed: &'a ConfirmedClaim<'a>) -> impl IntoView +
             </tr>
         }
     }).collect_view();
+
     let columns = vec![
         "Kafka".to_owned(),
         say!(text, EvidenceOutcome),
@@ -63,7 +64,8 @@ fn describe_outcome(text: &Text, claim: Key, facts: &RecordingFacts) -> (String,
         }
         (Key::FindingDivergenceTitle, None, _) => (say!(text, EvidenceLogsAgree), false),
         (Key::FindingAfterAppendTitle, _, Some(refused)) => {
-            let (record, error) = (format!("m{}", refused.first), refused.error);
+            let record = format!("m{}", refused.first);
+            let error = refused.error;
             (say!(text, EvidenceStillInLog, record, error), false)
         }
         (Key::FindingMinIsrChangeTitle, ..) => (say!(text, EvidenceNoCandidate), false),

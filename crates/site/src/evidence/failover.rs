@@ -23,6 +23,7 @@ pub fn FailoverSection<'a>(
         .chunk_by(|a, b| (a.fault, a.leader) == (b.fault, b.leader))
         .map(|cases| view! { <FaultRows cases /> })
         .collect_view();
+
     let times = || cases.iter().flat_map(|case| [&case.writes, &case.reads]);
     let about = say!(
         text,
@@ -41,6 +42,7 @@ pub fn FailoverSection<'a>(
         cores = recording.cores,
         load = recording.load
     );
+
     let columns = vec![
         say!(text, WhatIfFailure),
         say!(text, EvidenceFailoverActive),
@@ -49,9 +51,12 @@ pub fn FailoverSection<'a>(
     let numbers = [say!(text, AnswerWrites), say!(text, AnswerReads)]
         .iter()
         .flat_map(|part| {
-            (sources.iter()).map(move |source| say!(text, AnswerLine, name = part, value = source))
+            sources
+                .iter()
+                .map(move |source| say!(text, AnswerLine, name = part, value = source))
         })
         .collect::<Vec<_>>();
+
     view! {
         <Section id="failover" title=say!(text, EvidenceFailover) about>
             <div class="evidence-times">
@@ -80,6 +85,7 @@ fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
         } else {
             say!(text, EvidenceFailoverNo)
         };
+
         view! {
             <tr>
                 {heading}
@@ -95,7 +101,8 @@ fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
 #[component]
 fn OutageDurationCells<'a>(times: &'a OutageDurations) -> impl IntoView + use<> {
     let ends = [times.kafka.first(), times.kafka.last()];
-    let range = Vec::from_iter(ends.into_iter().flatten().copied().map(duration)).join(" – ");
+    let ends: Vec<_> = ends.into_iter().flatten().copied().map(duration).collect();
+    let range = ends.join(" – ");
     view! {
         <td class="n">{duration(times.median())} " " <span class="quiet">{range}</span></td>
         <td class="n">{duration(times.model)}</td>

@@ -22,14 +22,21 @@ pub fn AgreementSummary<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     let reports = || replays.iter().map(|replay| &replay.report);
     let values: usize = reports().map(|report| report.compared()).sum();
     let versions = || replays.iter().map(|replay| &replay.trace.kafka);
-    let numbers = |release: &&String| release_sort_key(release);
+    let release_order = |release: &&String| release_sort_key(release);
+
     let sentence = say!(
         text,
         EvidenceAnswer,
         matching = reports().filter(|report| report.differing() == 0).count(),
         all = replays.len(),
-        oldest = versions().min_by_key(numbers).cloned().unwrap_or_default(),
-        newest = versions().max_by_key(numbers).cloned().unwrap_or_default(),
+        oldest = versions()
+            .min_by_key(release_order)
+            .cloned()
+            .unwrap_or_default(),
+        newest = versions()
+            .max_by_key(release_order)
+            .cloned()
+            .unwrap_or_default(),
         values = values.separate_with_commas()
     );
     view! { <p class="evidence-answer">{sentence}</p> }
@@ -39,13 +46,15 @@ pub fn AgreementSummary<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
 #[component]
 pub fn ExampleLogComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     let text = use_text();
-    let shown = |moment: &Moment| {
+    let shown_state = |moment: &Moment| {
         let state = &moment.state;
         (state.logs.clone(), state.leader, state.running.clone())
     };
-    let (recorded, model) = (&replay.recorded.moments, &replay.model.moments);
-    let changes =
-        (1..recorded.len()).filter(|at| shown(&recorded[*at]) != shown(&recorded[at - 1]));
+    let recorded = &replay.recorded.moments;
+    let model = &replay.model.moments;
+    let changes = (1..recorded.len())
+        .filter(|at| shown_state(&recorded[*at]) != shown_state(&recorded[at - 1]));
+
     let rows = changes.map(|at| {
         view! {
             <tr>
@@ -55,6 +64,7 @@ pub fn ExampleLogComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
             </tr>
         }
     });
+
     view! {
         <figure class="evidence-example">
             <table>
@@ -77,7 +87,8 @@ pub fn ExampleLogComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
 
 /// Returns the row heading for `history.moments[at]`: a new ack, else a new leader, else the script's actions.
 fn describe_moment(text: &Text, history: &History, at: usize) -> String {
-    let (before, moment) = (&history.moments[at - 1].state, &history.moments[at]);
+    let before = &history.moments[at - 1].state;
+    let moment = &history.moments[at];
     let acks = moment.state.acks.iter();
     let mut acked = acks
         .filter(|(id, ack)| matches!(ack, Ack::Success(_)) && before.acks.get(*id) != Some(ack));
@@ -85,13 +96,13 @@ fn describe_moment(text: &Text, history: &History, at: usize) -> String {
         let records = record_range(sent.first, sent.records);
         return say!(text, EvidenceAcked, records, acks = sent.acks);
     }
-    if let Some(Some(leader)) = moment
-        .state
-        .leader
-        .filter(|now| Some(*now) != before.leader)
+
+    if let Some(Some(leader)) = moment.state.leader
+        && moment.state.leader != before.leader
     {
         return say!(text, TimelineElection, broker = leader);
     }
+
     let steps = moment
         .actions
         .iter()
@@ -112,6 +123,7 @@ fn ReplicaLogs<'a>(state: &'a Observation) -> impl IntoView + use<> {
             .as_ref()
             .is_some_and(|up| !up.contains(broker))
     };
+
     let line = |(&broker, log): (&BrokerId, &Vec<LogEntry>)| {
         let hw = state.hw.get(&broker).map_or(0, |hw| hw.0);
         let cells = (0..).zip(log).map(|(offset, entry)| {
@@ -123,6 +135,7 @@ fn ReplicaLogs<'a>(state: &'a Observation) -> impl IntoView + use<> {
         } else {
             (state.leader == Some(Some(broker))).then(|| say!(text, ClusterLeader))
         };
+
         view! {
             <div class="evidence-log" class:down=is_down(broker)>
                 <b><span class="unseen">{say!(text, ClusterBroker, broker)}</span><span aria-hidden="true">{broker.to_string()}</span></b>" "

@@ -18,6 +18,7 @@ pub fn NotComparedSection<'a>(
     let row = |source: String, reason: String, lang: Option<&'static str>, value: u64| {
         view! { <tr><th scope="row">{source}</th><td lang=lang>{reason}</td><NumberCell value /></tr> }
     };
+
     let mut rows = Vec::new();
     for &reason in Omission::ALL {
         let omissions = replays.iter().flat_map(|replay| replay.report.omissions());
@@ -32,6 +33,7 @@ pub fn NotComparedSection<'a>(
             count,
         ));
     }
+
     for (name, label) in [
         (source::OPERATOR, say!(text, EvidenceOperator)),
         (source::UNIT_CASES, say!(text, EvidenceUnit)),
@@ -45,12 +47,14 @@ pub fn NotComparedSection<'a>(
             rows.push(row(label.clone(), reason.clone(), Some("en"), *count));
         }
     }
+
     let steps: usize = replays.iter().map(|replay| replay.trace.steps.len()).sum();
     let unobserved: usize = replays
         .iter()
         .map(|replay| replay.report.unobserved_steps())
         .sum();
     let about = say!(text, EvidenceOmittedAbout, n = unobserved, all = steps);
+
     view! {
         <Section id="not-compared" title=say!(text, EvidenceOmitted) about>
             <Table

@@ -24,10 +24,9 @@ pub fn KafkaUnitTestsSection<'a>(cases: &'a [UnitCase]) -> impl IntoView + use<>
         .into_iter()
         .map(|(name, count)| view! { <CountRow name count=count as u64 /> })
         .collect_view();
-    let (columns, numbers) = (
-        vec![say!(text, EvidenceClass)],
-        vec![say!(text, EvidenceCases)],
-    );
+    let columns = vec![say!(text, EvidenceClass)];
+    let numbers = vec![say!(text, EvidenceCases)];
+
     view! {
         <Section id="unit-tests" title=say!(text, EvidenceUnit) about=say!(text, EvidenceUnitAbout)>
             <Table label=say!(text, EvidenceUnit) columns numbers>{rows}</Table>
@@ -55,6 +54,7 @@ pub fn RecordingsSection<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
                 </tr>
             });
     }
+
     let groups = releases
         .into_iter()
         .rev()
@@ -73,6 +73,7 @@ pub fn RecordingsSection<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
             }
         })
         .collect_view();
+
     view! {
         <Section id="recordings" title=say!(text, EvidenceRecordings) about=say!(text, EvidenceRecordingsAbout)>
             {groups}
@@ -95,6 +96,7 @@ pub fn PublicIncidentsSection<'a>(cases: &'a [UserCase]) -> impl IntoView + use<
             .collect_view();
         view! { <details><summary>{label}</summary><ul lang="en">{items}</ul></details> }
     });
+
     view! {
         <Section id="incidents" title=say!(text, EvidenceUsers) about=say!(text, EvidenceUsersAbout)>{groups}</Section>
     }
@@ -107,6 +109,7 @@ fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
         .iter()
         .filter_map(|source| address(source))
         .collect();
+
     let text = use_text();
     let uncited = case.sources.is_empty().then(|| {
         view! { " " <span class="quiet" lang=text.locale().folder()>{say!(text, EvidenceNoSource)}</span> }
@@ -118,6 +121,7 @@ fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
             .to_owned();
         view! { " " <a href=url>{label}</a> }
     });
+
     view! { <li><code>{case.id.clone()}</code> " " {case.title.clone()} {links.collect_view()} {uncited}</li> }
 }
 
@@ -148,6 +152,7 @@ pub fn ExhaustiveSearchesSection<'a>(
             }
         })
         .collect_view();
+
     let columns = vec![
         say!(text, EvidenceSettings),
         say!(text, EvidenceFaults),
@@ -170,10 +175,9 @@ pub fn RandomRunsSection<'a>(measured: &'a TestResults) -> impl IntoView + use<>
         .filter(|(name, _)| name != "events")
         .map(|(name, count)| view! { <CountRow name count /> })
         .collect_view();
-    let (columns, numbers) = (
-        vec![say!(text, EvidenceProperty)],
-        vec![say!(text, EvidenceViolations)],
-    );
+    let columns = vec![say!(text, EvidenceProperty)];
+    let numbers = vec![say!(text, EvidenceViolations)];
+
     view! {
         <Section id="random-runs" title=say!(text, EvidenceRandom) about=say!(text, EvidenceRandomAbout)>
             <Table label=say!(text, EvidenceRandom) columns numbers>{rows}</Table>

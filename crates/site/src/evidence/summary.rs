@@ -24,6 +24,7 @@ pub fn TestTotals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
             }
         })
     };
+
     let external = [
         row(source::RECORDINGS, say!(text, EvidenceRecordings), true),
         row(source::OPERATOR, say!(text, EvidenceOperator), true),
@@ -35,6 +36,7 @@ pub fn TestTotals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
         row(source::RANDOM, say!(text, EvidenceRandom), false),
         row(source::WASM, say!(text, EvidenceWasm), false),
     ];
+
     let commit: String = measured.commit.chars().take(12).collect();
     view! {
         <Section id="kafka" title=say!(text, EvidenceExternal) about=say!(text, EvidenceExternalAbout)>

@@ -17,8 +17,10 @@ pub fn ZoneFailuresSection<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
         Some(time) => duration(time),
         None => say!(text, EvidenceZonesNoAck),
     };
+
     let row = |failure: ZoneFailure| {
-        let placement = Vec::from_iter(failure.replicas.iter().map(usize::to_string)).join(" + ");
+        let replica_counts: Vec<_> = failure.replicas.iter().map(usize::to_string).collect();
+        let placement = replica_counts.join(" + ");
         let fault = if failure.is_silent {
             say!(text, EvidenceZonesSilent)
         } else {
@@ -34,6 +36,7 @@ pub fn ZoneFailuresSection<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
             </tr>
         }
     };
+
     let rows = replays
         .iter()
         .filter_map(|replay| ZoneFailure::of(&replay.trace))
@@ -45,6 +48,7 @@ pub fn ZoneFailuresSection<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
         say!(text, EvidenceRecording),
     ];
     let numbers = vec!["Kafka".to_owned(), say!(text, AgainstModel)];
+
     view! {
         <Section id="zones" title=say!(text, EvidenceZones) about=say!(text, EvidenceZonesAbout)>
             <Table label=say!(text, EvidenceZones) columns numbers>{rows}</Table>

@@ -37,6 +37,46 @@ struct FigureEntry {
     languages: BTreeMap<String, FigureText>,
 }
 
+impl FigureEntry {
+    /// The query string with which `embed.html` shows the figure with these `words`.
+    fn widget_query(&self, words: &FigureText) -> Result<String> {
+        // The labels are those of the rows, followed by those of the columns.
+        let variants = self.rows.iter().chain(&self.columns);
+        let found = words.labels.len();
+        let expected = variants.clone().count();
+        ensure!(
+            found == expected,
+            "found {found} labels, expected {expected}"
+        );
+        let labelled: Vec<_> = variants
+            .zip(&words.labels)
+            .map(|(variant, label)| variant.to_table_entry(label))
+            .collect();
+        let (rows, columns) = labelled.split_at(self.rows.len());
+
+        // The heading becomes the script's title, which the lab shows when a reader opens the figure.
+        let script = self.script.as_ref();
+        let script =
+            script.map(|steps| script::shorten(&format!("title {}\n{steps}", words.heading)));
+
+        let mut query = format!("?{}", self.query.replace(' ', "%20"));
+        for (name, value) in [
+            ("script", &script.unwrap_or_default()),
+            ("heading", &words.heading),
+            ("rows", &TableEntry::format_all(rows)),
+            ("columns", &TableEntry::format_all(columns)),
+            ("caption", &words.caption),
+            ("height", &words.height),
+        ] {
+            if !value.is_empty() {
+                query::append(&mut query, name, value);
+            }
+        }
+        query.push_str("&v=1");
+        Ok(query)
+    }
+}
+
 /// The script and settings of one row or column, in a figure that shows a table of outcomes.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -101,47 +141,11 @@ impl GalleryFigure {
     fn new(entry: &FigureEntry, text: &Text) -> Result<GalleryFigure> {
         let words = entry.languages.get(text.locale().folder());
         let words = words.context("the translation is missing")?;
-        let variants = entry.rows.iter().chain(&entry.columns);
-        let (found, expected) = (words.labels.len(), variants.clone().count());
-        ensure!(
-            found == expected,
-            "found {found} labels, expected {expected}"
-        );
-        let written: Vec<_> = (variants.zip(&words.labels))
-            .map(|(variant, label)| variant.to_table_entry(label))
-            .collect();
-        let (rows, columns) = written.split_at(entry.rows.len());
-        // The heading becomes the script's title, which the lab shows when a reader opens the figure.
-        let script = entry.script.as_ref();
-        let script =
-            script.map(|steps| script::shorten(&format!("title {}\n{steps}", words.heading)));
-        let mut query = format!("?{}", entry.query.replace(' ', "%20"));
-        for (name, value) in [
-            ("script", &script.unwrap_or_default()),
-            ("heading", &words.heading),
-            ("rows", &TableEntry::format_all(rows)),
-            ("columns", &TableEntry::format_all(columns)),
-            ("caption", &words.caption),
-            ("height", &words.height),
-        ] {
-            if !value.is_empty() {
-                query::append(&mut query, name, value);
-            }
-        }
-        query.push_str("&v=1");
+        let query = entry.widget_query(words)?;
+        check_widget_query(&query)?;
 
-        let (widget, mut options) = Session::of_widget(&query);
-        let outcomes = Outcomes::new(&widget, &mut options);
-        let of_table = outcomes.iter().flat_map(Outcomes::scenarios);
-        let mut scenarios = of_table.chain([&**widget.scenario()]);
-        ensure!(
-            scenarios.all(|scenario| scenario.start.is_none()),
-            "found a start section, expected steps only"
-        );
-        ensure!(options.mistakes.is_empty(), "{:?}", options.mistakes);
-        ensure!(widget.errors().is_empty(), "{:?}", widget.errors());
         let (session, form) = EmbedForm::of_widget(&query, text.locale());
-        check_premise(text, &session, &form.figure)?;
+        check_settings_in_caption(text, &session, &form.figure)?;
         Ok(GalleryFigure {
             id: entry.id.clone(),
             query,
@@ -177,8 +181,24 @@ impl GalleryFigure {
     }
 }
 
+/// Fails if the widget would report an error, or if one of its scripts has a start section.
+fn check_widget_query(query: &str) -> Result<()> {
+    let (widget, mut options) = Session::of_widget(query);
+    let outcomes = Outcomes::new(&widget, &mut options);
+    let of_table = outcomes.iter().flat_map(Outcomes::scenarios);
+    let mut scenarios = of_table.chain([&**widget.scenario()]);
+
+    ensure!(
+        scenarios.all(|scenario| scenario.start.is_none()),
+        "found a start section, expected steps only"
+    );
+    ensure!(options.mistakes.is_empty(), "{:?}", options.mistakes);
+    ensure!(widget.errors().is_empty(), "{:?}", widget.errors());
+    Ok(())
+}
+
 /// Fails if only the heading, which an author may replace, names one of the run's main settings.
-fn check_premise(text: &Text, session: &Session, figure: &FigureSpec) -> Result<()> {
+fn check_settings_in_caption(text: &Text, session: &Session, figure: &FigureSpec) -> Result<()> {
     for toggle in Toggle::ALL {
         let setting = toggle.describe(text, &session.scenario().settings);
         let has_toggle = figure.rows.is_empty() && figure.controls.contains(&toggle);

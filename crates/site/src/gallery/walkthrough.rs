@@ -84,7 +84,8 @@ impl WalkthroughEntry {
     }
 }
 
-/// The widget query of the picture that stands for a step where it cannot run. It does not give away a question's answer.
+/// The widget query of the picture that replaces a step where the step cannot run. It does not give
+/// away a question's answer.
 fn picture_query(step: &Step) -> String {
     let mut session = step.clip.sandbox();
     if step.prediction.is_none() {
