@@ -133,5 +133,11 @@ pub fn use_text() -> &'static Text {
 pub fn Localized(children: ChildrenFn) -> impl IntoView {
     let language = use_language();
     // Keyed, so that the elements are replaced instead of patched.
-    view! { <For each=move || [language.text().locale()] key=|locale| *locale children=move |_| children() /> }
+    view! {
+        <For
+            each=move || [language.text().locale()]
+            key=|locale| *locale
+            children=move |_| children()
+        />
+    }
 }

@@ -120,7 +120,12 @@ pub fn ClusterView(
             aria-label=say!(text, ClusterName)
         >
             <div class="cl-boards">
-                <Show when=move || !parts.get().tree fallback=move || view! { <ClusterTree board=a /> }><Nodes board=a /></Show>
+                <Show
+                    when=move || !parts.get().tree
+                    fallback=move || view! { <ClusterTree board=a /> }
+                >
+                    <Nodes board=a />
+                </Show>
                 <Show when=move || is_comparing.get()><Nodes board=b /></Show>
             </div>
             <Show when=move || parts.get().has(FigurePart::Legend)><Legend entries /></Show>
@@ -156,9 +161,9 @@ fn Nodes(board: Board) -> impl IntoView {
             .map(|(name, a, b)| setting_label(text, name, if is_b { b } else { a }))
             .collect();
         let settings = name.clone().unwrap_or_else(|| settings.join(", "));
-        Some(
-            view! { <p class="cl-run" title=settings.clone()><b>{letter}</b>" "{settings.clone()}</p> },
-        )
+        Some(view! {
+            <p class="cl-run" title=settings.clone()><b>{letter}</b>" "{settings.clone()}</p>
+        })
     };
 
     let row = move |row| match row {
@@ -168,7 +173,11 @@ fn Nodes(board: Board) -> impl IntoView {
     let shows_network = move || board.parts.get().has(FigurePart::Messages);
 
     view! {
-        <div class="cl-board" role="group" aria-label=move || lab.run_b.read().is_some().then_some(letter)>
+        <div
+            class="cl-board"
+            role="group"
+            aria-label=move || lab.run_b.read().is_some().then_some(letter)
+        >
             {heading}
             <div class="cl-grid" class:cl-wired=shows_network>
                 <For each=move || board.rows_in_zone(None) key=|row| *row children=row />

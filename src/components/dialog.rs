@@ -45,7 +45,9 @@ pub fn Dialog(
         >
             <div class="lab-dialog-head">
                 <h2 id="lab-dialog-title">{title}</h2>
-                <button type="button" class="btn" on:click=move |_| close()>{say!(text, Close)}</button>
+                <button type="button" class="btn" on:click=move |_| close()>
+                    {say!(text, Close)}
+                </button>
             </div>
             <div class="lab-dialog-body">{children()}</div>
         </dialog>

@@ -23,7 +23,9 @@ pub fn Header() -> impl IntoView {
             </Localized>
             <Preferences />
         </header>
-        {move || language.error().map(|error| view! { <p class="failed" role="alert">{error}<ReloadHint /></p> })}
+        {move || language.error().map(|error| view! {
+            <p class="failed" role="alert">{error}<ReloadHint /></p>
+        })}
     }
 }
 

@@ -37,7 +37,10 @@ pub fn Inspector() -> impl IntoView {
                 </Show>
                 <h2>{move || say!(text, InspectorAt, at = instant.get().at)}</h2>
             </div>
-            <Show when=move || shows_operator.get() fallback=move || view! { <InternalState result instant /> }>
+            <Show
+                when=move || shows_operator.get()
+                fallback=move || view! { <InternalState result instant /> }
+            >
                 <OperatorView result instant />
             </Show>
         </div>

@@ -59,7 +59,9 @@ pub fn JobError(job: JobState) -> impl IntoView {
             <p class="tool-error" role="alert">
                 {say!(text, WorkerFailed)}
                 <ReloadHint />
-                <button class="btn" on:click=move |_| job.retry.notify()>{say!(text, WorkerRetry)}</button>
+                <button class="btn" on:click=move |_| job.retry.notify()>
+                    {say!(text, WorkerRetry)}
+                </button>
             </p>
         </Show>
     }

@@ -41,11 +41,19 @@ pub fn MessagesView() -> impl IntoView {
     let overlay = Callback::new(move |drawing| view! { <Arrows state drawing /> }.into_any());
 
     view! {
-        <div class="messages-view" class:messages-open=move || state.selected.get().is_some() on:keydown=close_on_escape>
+        <div
+            class="messages-view"
+            class:messages-open=move || state.selected.get().is_some()
+            on:keydown=close_on_escape
+        >
             <div class="messages-tools">
                 <p>{say!(text, MessagesHint)}</p>
                 <label>
-                    <input type="checkbox" prop:checked=state.show_idle on:change=move |event| lab.dispatch(Command::ShowIdle(event_target_checked(&event))) />
+                    <input
+                        type="checkbox"
+                        prop:checked=state.show_idle
+                        on:change=move |event| lab.dispatch(Command::ShowIdle(event_target_checked(&event)))
+                    />
                     {move || say!(text, IdleShow, n = state.active_run_messages().index.get().idle_count())}
                 </label>
             </div>

@@ -65,7 +65,9 @@ pub fn Playback(
         <div class="player" role="group" aria-label=say!(text, PlayerName)>
             <PlaybackControls space_key />
             <p class="player-caption" aria-live=live aria-atomic="true">
-                <Show when=move || note.read().is_some() fallback=CaptionView>{move || note.get()}</Show>
+                <Show when=move || note.read().is_some() fallback=CaptionView>
+                    {move || note.get()}
+                </Show>
             </p>
             <LetTimePassButton />
         </div>
@@ -104,12 +106,18 @@ pub fn PlaybackControls(
         }
     };
     let option = move |value: f64| {
-        view! { <option value=value selected=move || speed.get() == value>{format!("{value}×")}</option> }
+        view! {
+            <option value=value selected=move || speed.get() == value>{format!("{value}×")}</option>
+        }
     };
 
     view! {
         <div class="player-controls">
-            <StepButton label=say!(text, PlayerPrevious) icon=PREVIOUS_ICON target=Session::previous_button_target />
+            <StepButton
+                label=say!(text, PlayerPrevious)
+                icon=PREVIOUS_ICON
+                target=Session::previous_button_target
+            />
             <button
                 type="button"
                 class="btn main player-toggle"
@@ -121,9 +129,15 @@ pub fn PlaybackControls(
                     <path d=move || if lab.playing.get() { PAUSE_ICON } else { PLAY_ICON } />
                 </svg>
                 {move || if lab.playing.get() { say!(text, PlayerPause) } else { say!(text, PlayerPlay) }}
-                {space_key.then(|| view! { <kbd aria-hidden="true">{say!(text, PlayerSpaceKey)}</kbd> })}
+                {space_key.then(|| view! {
+                    <kbd aria-hidden="true">{say!(text, PlayerSpaceKey)}</kbd>
+                })}
             </button>
-            <StepButton label=say!(text, PlayerNext) icon=NEXT_ICON target=Session::next_button_target />
+            <StepButton
+                label=say!(text, PlayerNext)
+                icon=NEXT_ICON
+                target=Session::next_button_target
+            />
             <Scrubber />
             <select class="field" aria-label=say!(text, PlayerSpeed) on:change=set_speed>
                 {SPEEDS.into_iter().map(option).collect_view()}
@@ -200,7 +214,9 @@ pub fn CaptionView() -> impl IntoView {
         Caption::Scenes(_) => None,
         Caption::Hop { skipped, .. } => Some(view! {
             <b>{move || millis(lab.playhead.get().at)}</b>" "
-            {skipped.map(|time| view! { <span class="player-skipped">{say!(text, PlayerLater, time)}</span>" " })}
+            {skipped.map(|time| view! {
+                <span class="player-skipped">{say!(text, PlayerLater, time)}</span>" "
+            })}
         }),
     };
 

@@ -54,7 +54,11 @@ fn remedy_line(line: RemedyLine<'_>) -> impl IntoView + use<> {
         .remedies
         .iter()
         .map(|remedy| view! { <RemedyItem remedy=remedy.clone() /> });
-    view! { <b>{line.heading}</b>{remedies.collect_view()}{line.note.map(|note| view! { <span>{note}</span>" " })} }
+    view! {
+        <b>{line.heading}</b>
+        {remedies.collect_view()}
+        {line.note.map(|note| view! { <span>{note}</span>" " })}
+    }
 }
 
 /// Searches for settings that prevent the run's bad outcome, and returns `None` until the search ends. To keep the page
@@ -118,5 +122,9 @@ fn RemedyItem(remedy: Remedy) -> impl IntoView {
     };
 
     let costs = (!costs.is_empty()).then(|| view! { <span class="prevention-cost">{costs}</span> });
-    view! { <span><button type="button" class="link" title=title on:click=apply>{label}</button>{costs}</span>" " }
+    view! {
+        <span>
+            <button type="button" class="link" title=title on:click=apply>{label}</button>{costs}
+        </span>" "
+    }
 }

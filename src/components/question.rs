@@ -174,8 +174,18 @@ pub fn Question(
     };
 
     view! {
-        <div class="question" class:question-graded=graded class:question-scriptless=!IS_IN_BROWSER id=id>
-            <fieldset id=choices_id node_ref=fieldset tabindex="-1" disabled=move || form.is_answered()>
+        <div
+            class="question"
+            class:question-graded=graded
+            class:question-scriptless=!IS_IN_BROWSER
+            id=id
+        >
+            <fieldset
+                id=choices_id
+                node_ref=fieldset
+                tabindex="-1"
+                disabled=move || form.is_answered()
+            >
                 <legend>{prompt.run()}</legend>
                 <p class="quiet question-hint">{hint}</p>
                 {choices}
@@ -214,7 +224,10 @@ fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
         let static_feedback = (!IS_IN_BROWSER).then(|| static_reason(text, mode, &choice));
 
         view! {
-            <label class:question-picked=is_picked class:question-solution=move || is_correct && form.shows_feedback()>
+            <label
+                class:question-picked=is_picked
+                class:question-solution=move || is_correct && form.shows_feedback()
+            >
                 <input
                     type=if mode == Mode::Many { "checkbox" } else { "radio" }
                     name=name.clone()
@@ -331,13 +344,22 @@ fn StaticOrderChoices(form: QuestionForm) -> impl IntoView {
     let rows = shown.into_iter().enumerate().map(|(row, index)| {
         let choice = &choices[index];
         let positions = solution.iter().enumerate().map(|(position, right)| {
-            view! { <option selected={position == row} data-correct={*right == index}>{position + 1}</option> }
+            view! {
+                <option selected={position == row} data-correct={*right == index}>
+                    {position + 1}
+                </option>
+            }
         });
         let position = solution.iter().take_while(|right| **right != index).count();
         view! {
             <li>
-                <span>{inline(&choice.label)}" "<small>{say!(text, QuestionPosition, n = position + 1)}</small></span>
-                <select class="field" aria-label=form.plain_label(index)>{positions.collect_view()}</select>
+                <span>
+                    {inline(&choice.label)}" "
+                    <small>{say!(text, QuestionPosition, n = position + 1)}</small>
+                </span>
+                <select class="field" aria-label=form.plain_label(index)>
+                    {positions.collect_view()}
+                </select>
                 <p class="question-reason">{inline(&choice.reason)}</p>
             </li>
         }
@@ -398,7 +420,11 @@ fn AnswerStatus(form: QuestionForm) -> impl IntoView {
         Some(Response::Revealed) => view! { <SolutionText form /> }.into_any(),
         Some(Response::Picked(picks)) => graded_answer(text, form, &picks),
     };
-    view! { <div class="question-status" role="status" tabindex="-1" node_ref=form.status>{content}</div> }
+    view! {
+        <div class="question-status" role="status" tabindex="-1" node_ref=form.status>
+            {content}
+        </div>
+    }
 }
 
 /// The grade for `picks`, the reason for each mistake, and the solution.

@@ -111,15 +111,22 @@ fn RecordRow(
         None
     };
     let other_cells = other.map(|(record, impact)| cells(text, record, impact, None));
-    let cells = cells(text, &record, &result.impact, baseline).into_iter().enumerate().map(|(column, cell)| {
-        let differs = other_cells.as_ref().is_some_and(|other| other[column].value != cell.value);
-        view! {
-            <td>
-                {differs.then(|| view! { <b class="differs-mark" role="img" aria-label=say!(text, Differs)>"≠ "</b> })}
-                <span class=cell.tone.class()>{cell.value}</span>" "<small>{cell.timing}</small>
-            </td>
-        }
-    });
+    let cells = cells(text, &record, &result.impact, baseline)
+        .into_iter()
+        .enumerate()
+        .map(|(column, cell)| {
+            let differs = other_cells
+                .as_ref()
+                .is_some_and(|other| other[column].value != cell.value);
+            view! {
+                <td>
+                    {differs.then(|| view! {
+                        <b class="differs-mark" role="img" aria-label=say!(text, Differs)>"≠ "</b>
+                    })}
+                    <span class=cell.tone.class()>{cell.value}</span>" "<small>{cell.timing}</small>
+                </td>
+            }
+        });
 
     view! {
         <tr
@@ -136,7 +143,9 @@ fn RecordRow(
                     {record_range(number, 1)}
                 </button>
                 // Repeat "lost" in the row's heading, because a narrow screen scrolls the Lost column out of view.
-                {record.lost.is_some().then(|| view! { <small class="record-lost">{say!(text, ColumnLost)}</small> })}
+                {record.lost.is_some().then(|| view! {
+                    <small class="record-lost">{say!(text, ColumnLost)}</small>
+                })}
                 <small>{remarks(text, &record)}</small>
             </th>
             <td>{millis(record.sent.at)}</td>

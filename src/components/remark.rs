@@ -22,18 +22,21 @@ pub fn SettingChangeRemark() -> impl IntoView {
     let text = use_text();
     let remark = lab.select(|session| session.remark().cloned());
 
-    let words = move |remark| {
-        match remark {
+    let words = move |remark| match remark {
         ChangeRemark::Prevented(harm, costs) => view! {
             <b>{prevention::describe_prevented_harm(text, &harm, &costs)}</b>" "
-            <button type="button" class="link" id=UNDO_BUTTON_ID on:click=move |_| lab.dispatch(Command::Undo)>
+            <button
+                type="button"
+                class="link"
+                id=UNDO_BUTTON_ID
+                on:click=move |_| lab.dispatch(Command::Undo)
+            >
                 {say!(text, Undo)}
             </button>
         }
         .into_any(),
         ChangeRemark::Record(change) => prevention::describe_record_change(text, change).into_any(),
         ChangeRemark::NoEffect(no_effect) => view! { <NoEffectNote no_effect /> }.into_any(),
-    }
     };
     move || {
         let remark = remark.get()?;

@@ -118,7 +118,9 @@ pub fn ShareDialog(
                 <div class="share-start">
                     <PublicAddressField />
                     <div class="share-heading">
-                        <button type="button" class="btn" on:click=build>{say!(text, EmbedStartFigure)}</button>
+                        <button type="button" class="btn" on:click=build>
+                            {say!(text, EmbedStartFigure)}
+                        </button>
                         <a href=gallery.clone() target=gallery_target>{say!(text, GalleryTitle)}</a>
                     </div>
                 </div>

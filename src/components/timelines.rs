@@ -63,11 +63,15 @@ pub fn Timelines(
 
     view! {
         <div class="timelines">
-            <Show when=move || has_switch.get()><div class="timelines-bar"><TimelineStyleSwitch /></div></Show>
+            <Show when=move || has_switch.get()>
+                <div class="timelines-bar"><TimelineStyleSwitch /></div>
+            </Show>
             {move || match timeline_view.get() {
                 TimelineView::Story => view! { <StoryView timelines options compact /> }.into_any(),
                 TimelineView::Steps => view! { <StepsView timelines options /> }.into_any(),
-                TimelineView::Charts => view! { <ChartsView timelines options compact on_expand /> }.into_any(),
+                TimelineView::Charts => view! {
+                    <ChartsView timelines options compact on_expand />
+                }.into_any(),
             }}
         </div>
     }
@@ -86,5 +90,12 @@ pub fn TimelineStyleSwitch() -> impl IntoView {
 
     let choose =
         Callback::new(move |timeline_view| lab.dispatch(Command::SetTimelineView(timeline_view)));
-    view! { <Segmented label=say!(text, TimelineStyle) options=timeline_views value=timeline_view.into() on_change=choose /> }
+    view! {
+        <Segmented
+            label=say!(text, TimelineStyle)
+            options=timeline_views
+            value=timeline_view.into()
+            on_change=choose
+        />
+    }
 }

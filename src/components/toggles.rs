@@ -75,7 +75,11 @@ fn ToggleControl(toggle: Toggle, b: bool, in_full: bool) -> impl IntoView {
     };
 
     view! {
-        <div class="toggle" hidden=move || !toggle.exists_in(&lab.result(b).run.scenario.settings) class:toggle-differs=move || b && value.get() != toggle.value(&lab.settings.read())>
+        <div
+            class="toggle"
+            hidden=move || !toggle.exists_in(&lab.result(b).run.scenario.settings)
+            class:toggle-differs=move || b && value.get() != toggle.value(&lab.settings.read())
+        >
             <Term id=term>{name}</Term>
             <Segmented label options value on_change />
         </div>

@@ -34,7 +34,9 @@ pub fn Verdict(
         view! {
             <dl class="answer">{Part::ALL.map(|part| view! { <AnswerTile part /> })}</dl>
             <div class="verdict-words">
-                <small class="verdict-label" hidden=move || progress.get() != Progress::Midway>{label}</small>
+                <small class="verdict-label" hidden=move || progress.get() != Progress::Midway>
+                    {label}
+                </small>
                 <CauseLine is_b=false is_comparing />
                 <Show when=move || is_comparing.get()><CauseLine is_b=true is_comparing /></Show>
                 <ExpandableVerdict />
@@ -86,7 +88,8 @@ pub fn AnswerTile(part: Part) -> impl IntoView {
         view! {
             <dd class=severity_class(words.severity)>
                 {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
-                <strong>{with_non_breaking_durations(&words.value)}</strong>" "<small>{with_non_breaking_durations(&words.note)}</small>
+                <strong>{with_non_breaking_durations(&words.value)}</strong>" "
+                <small>{with_non_breaking_durations(&words.note)}</small>
             </dd>
         }
     };
@@ -114,8 +117,14 @@ fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
     let is_shared = Memo::new(move |_| !is_comparing.get() || cause(false) == cause(true));
 
     view! {
-        <p class="verdict-cause" class:verdict-own-line=move || !is_b && !is_shared.get() hidden=move || is_b && is_shared.get()>
-            {move || (!is_shared.get()).then(|| view! { <b class="run-letter">{if is_b { "B" } else { "A" }}</b>" " })}
+        <p
+            class="verdict-cause"
+            class:verdict-own-line=move || !is_b && !is_shared.get()
+            hidden=move || is_b && is_shared.get()
+        >
+            {move || (!is_shared.get()).then(|| view! {
+                <b class="run-letter">{if is_b { "B" } else { "A" }}</b>" "
+            })}
             {move || with_non_breaking_durations(&cause(is_b))}" "
         </p>
     }
@@ -137,7 +146,8 @@ fn ExpandableVerdict() -> impl IntoView {
         view! {
             <p>
                 {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
-                <strong>{with_non_breaking_durations(&headline.title)}</strong>" "{with_non_breaking_durations(&text.sentences(headline.details))}
+                <strong>{with_non_breaking_durations(&headline.title)}</strong>" "
+                {with_non_breaking_durations(&text.sentences(headline.details))}
             </p>
         }
     };

@@ -91,17 +91,28 @@ pub fn WhatIfTable(
         <div class="what-if" class:what-if-failed=job.failed data-durations=has_durations>
             <JobError job />
             <div role="status">
-                <p class="what-if-headline"><b>{say!(text, WhatIfCanItLose)}</b>" "<span>{move || headline.get()}</span></p>
+                <p class="what-if-headline">
+                    <b>{say!(text, WhatIfCanItLose)}</b>" "<span>{move || headline.get()}</span>
+                </p>
                 {move || zones.get().map(|words| view! { <p class="what-if-headline">{words}</p> })}
                 {move || change.get().map(|words| view! { <p>{words}</p> })}
                 {warnings}
             </div>
-            <table aria-label=say!(text, LadderLabel) aria-busy=move || job.running.get().to_string() tabindex="-1" node_ref=table>
-                <thead><tr>{headings.map(|heading| view! { <th scope="col">{heading}</th> })}</tr></thead>
+            <table
+                aria-label=say!(text, LadderLabel)
+                aria-busy=move || job.running.get().to_string()
+                tabindex="-1"
+                node_ref=table
+            >
+                <thead>
+                    <tr>{headings.map(|heading| view! { <th scope="col">{heading}</th> })}</tr>
+                </thead>
                 <For each=rows key=|row| *row children=row />
             </table>
             <AdviceList settings report=report.read_only() on_apply />
-            {move || caveats.get().into_iter().map(|words| view! { <p class="quiet">{words}</p> }).collect_view()}
+            {move || caveats.get().into_iter().map(|words| view! {
+                <p class="quiet">{words}</p>
+            }).collect_view()}
             <p class="quiet"><a href=evidence>{say!(text, WhatIfEvidence)}</a></p>
         </div>
     }

@@ -37,7 +37,9 @@ pub fn CheckerPage(
             <h1>{say!(text, CheckerTitle)}</h1>
             <p class="tool-intro">{say!(text, CheckerIntro)}</p>
             <noscript><p>{say!(text, CheckerNoScript)}</p></noscript>
-            {move || query.read().question().err().map(|invalid| view! { <ParameterError invalid query /> })}
+            {move || query.read().question().err().map(|invalid| view! {
+                <ParameterError invalid query />
+            })}
             <div class="checker-columns">
                 <SettingsForm query />
                 <Show when=move || settings.read().settings().is_ok()>

@@ -101,7 +101,9 @@ fn Content(widget: Widget) -> impl IntoView {
     view! {
         {move || asking.get().then(Settings)}
         <Prediction widget />
-        {(!figure.controls.is_empty()).then(|| view! { <Toggles which=figure.controls attr:hidden=asking /> })}
+        {(!figure.controls.is_empty()).then(|| view! {
+            <Toggles which=figure.controls attr:hidden=asking />
+        })}
         <RunWarnings only=WarningSeverity::Warning />
         {figure.answer.then(|| view! { <Verdict /><Clamp><PreventedByLine /></Clamp> })}
         <Diagrams parts=figure.parts expanded=widget.expanded />
@@ -112,7 +114,10 @@ fn Content(widget: Widget) -> impl IntoView {
                 <RecordsTable />
             </details>
         </Show>
-        <details class="widget-details widget-notes" hidden=move || !figure.answer && !widget.expanded.get()>
+        <details
+            class="widget-details widget-notes"
+            hidden=move || !figure.answer && !widget.expanded.get()
+        >
             <summary>{say!(text, WidgetNotes)}</summary>
             <RunWarnings only=WarningSeverity::Note />
         </details>
@@ -170,9 +175,14 @@ fn Prediction(widget: Widget) -> impl IntoView {
     move || {
         let prompt = widget.prompt.get()?;
         let question = question::Question::about_run(prompt.asks, &widget.lab.run.get(), text);
-        Some(
-            view! { <Question id="prediction" question prompt=move || prompt.wording(text) response=widget.response /> },
-        )
+        Some(view! {
+            <Question
+                id="prediction"
+                question
+                prompt=move || prompt.wording(text)
+                response=widget.response
+            />
+        })
     }
 }
 
@@ -221,7 +231,9 @@ fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
             >
                 {move || if expanded.get() { say!(text, WidgetShowLess) } else { say!(text, WidgetShowAll) }}
             </button>
-            {assets::lab_link("").map(|_| view! { <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a> })}
+            {assets::lab_link("").map(|_| view! {
+                <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a>
+            })}
             <span>
                 {acks}
                 {move || retries.get().map(|setting| setting + " · ")}

@@ -60,7 +60,9 @@ pub fn DestinationForm() -> impl IntoView {
     view! {
         <div class="share-fields">
             <PlatformField />
-            <p class="quiet" hidden=move || !is_live.get()>{move || text.fill(destination.platform.get().instructions_key(), &[])}</p>
+            <p class="quiet" hidden=move || !is_live.get()>
+                {move || text.fill(destination.platform.get().instructions_key(), &[])}
+            </p>
             <div hidden=move || !is_live.get()><SelfHostingField /></div>
             <PublicAddressField is_optional />
             <SetupFileView setup />
@@ -141,14 +143,23 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
     let needs_picture = move || destination.platform.get().needs_picture();
     let copy_in_dialog = move || {
         view! {
-            <button type="button" class="btn" aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
+            <button
+                type="button"
+                class="btn"
+                aria-haspopup="dialog"
+                on:click=move |_| is_open.set(true)
+            >
                 {format!("{}…", say!(text, EmbedCopy))}
             </button>
         }
     };
 
     view! {
-        <fieldset class="contents" role="none" disabled=move || !destination.has_valid_urls(!needs_picture())>
+        <fieldset
+            class="contents"
+            role="none"
+            disabled=move || !destination.has_valid_urls(!needs_picture())
+        >
             <Show when=move || !needs_picture() fallback=copy_in_dialog>
                 <CopyButton content=code label=say!(text, EmbedCopy) />
             </Show>
@@ -157,11 +168,21 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
                 <SavePictureButton export=export(true) label=say!(text, GallerySaveNarrow) />
             })}
         </fieldset>
-        <button type="button" class="link" id=button_id() aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
+        <button
+            type="button"
+            class="link"
+            id=button_id()
+            aria-haspopup="dialog"
+            on:click=move |_| is_open.set(true)
+        >
             {say!(text, GalleryCustomize)}
         </button>
         {has_toggles.then(|| view! { <p class="quiet">{say!(text, GalleryAsFirstShown)}</p> })}
-        {is_walkthrough.then(|| view! { <p class="quiet" hidden=move || !destination.hosting.read().own_files>{say!(text, EmbedNeedsSite)}</p> })}
+        {is_walkthrough.then(|| view! {
+            <p class="quiet" hidden=move || !destination.hosting.read().own_files>
+                {say!(text, EmbedNeedsSite)}
+            </p>
+        })}
         {dialog}
     }
 }

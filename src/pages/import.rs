@@ -92,18 +92,33 @@ pub fn ImportPage() -> impl IntoView {
             <noscript><p>{say!(text, CheckerNoScript)}</p></noscript>
             <div class="import-columns">
                 <InputPanel draft />
-                <section class="import-findings" aria-label=say!(text, ImportResults) aria-busy=busy>
+                <section
+                    class="import-findings"
+                    aria-label=say!(text, ImportResults)
+                    aria-busy=busy
+                >
                     <JobError job />
                     {label}
-                    <div class="import-answer" role="status" tabindex="-1" node_ref=answer>{headline}</div>
-                    <Show when=is_idle><p class="import-empty">{say!(text, ImportFormats)}</p></Show>
+                    <div class="import-answer" role="status" tabindex="-1" node_ref=answer>
+                        {headline}
+                    </div>
+                    <Show when=is_idle>
+                        <p class="import-empty">{say!(text, ImportFormats)}</p>
+                    </Show>
                     // Keyed by the report's pointer, so that a new report resets which sections are open.
-                    <For each=move || report.get() key=|report| Arc::as_ptr(report).addr() let:report>
+                    <For
+                        each=move || report.get()
+                        key=|report| Arc::as_ptr(report).addr()
+                        let:report
+                    >
                         <Findings report on_answer />
                     </For>
                 </section>
                 <Show when=move || report.read().is_some()>
-                    <SettingsPanel report=Signal::derive(move || report.get().unwrap_or_default()) edits=draft.edits />
+                    <SettingsPanel
+                        report=Signal::derive(move || report.get().unwrap_or_default())
+                        edits=draft.edits
+                    />
                 </Show>
             </div>
         </main>

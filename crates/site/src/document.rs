@@ -118,7 +118,9 @@ fn SearchEngineTags(page: PageMetadata, address: Option<String>) -> impl IntoVie
             view! {
                 {open_graph("url", &url(page.locale))}
                 <link rel="canonical" href=url(page.locale) />
-                {Locale::ALL.map(|locale| view! { <link rel="alternate" hreflang=locale.tag() href=url(locale) /> })}
+                {Locale::ALL.map(|locale| view! {
+                    <link rel="alternate" hreflang=locale.tag() href=url(locale) />
+                })}
                 <link rel="alternate" hreflang="x-default" href=url(Locale::En) />
             }
         });
@@ -158,7 +160,9 @@ fn open_graph(name: &str, content: &str) -> AnyView {
 #[component]
 pub fn LanguageRedirect(boot: String) -> impl IntoView {
     let links = Locale::ALL.map(|locale| {
-        view! { <li><a href=format!("{}/", locale.folder()) lang=locale.tag()>{locale.name()}</a></li> }
+        view! {
+            <li><a href=format!("{}/", locale.folder()) lang=locale.tag()>{locale.name()}</a></li>
+        }
     });
 
     view! {

@@ -93,9 +93,19 @@ fn write_page(site: &Site, locale: Locale, translations: &[Vec<GalleryFigure>]) 
                         <a href="#walkthroughs">{say!(text, GalleryWalkthroughs)}</a>
                         <a href=example>{say!(text, GalleryExample)}</a>
                     </p>
-                    <details class="gallery-fold"><summary aria-controls=DESTINATION_FORM_ID>{say!(text, GalleryHosting)}</summary></details>
-                    <div id=DESTINATION_FORM_ID><fieldset class="until-ready contents" role="none" disabled><DestinationForm /></fieldset></div>
-                    <details class="gallery-fold"><summary aria-controls="contents">{say!(text, GalleryContents)}</summary></details>
+                    <details class="gallery-fold">
+                        <summary aria-controls=DESTINATION_FORM_ID>
+                            {say!(text, GalleryHosting)}
+                        </summary>
+                    </details>
+                    <div id=DESTINATION_FORM_ID>
+                        <fieldset class="until-ready contents" role="none" disabled>
+                            <DestinationForm />
+                        </fieldset>
+                    </div>
+                    <details class="gallery-fold">
+                        <summary aria-controls="contents">{say!(text, GalleryContents)}</summary>
+                    </details>
                     <nav id="contents" aria-label=say!(text, GalleryContents)>
                         <ol>{figure_links}</ol>
                         <b>{say!(text, GalleryWalkthroughs)}</b>
@@ -149,7 +159,9 @@ impl Section {
                 {title}
                 <div inner_html=snippet></div>
                 <div class="gallery-actions" id=figure_buttons_id(index) data-item=item_json>
-                    <fieldset class="until-ready contents" role="none" disabled><FigureButtons item /></fieldset>
+                    <fieldset class="until-ready contents" role="none" disabled>
+                        <FigureButtons item />
+                    </fieldset>
                 </div>
             </section>
         }

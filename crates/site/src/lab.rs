@@ -33,7 +33,11 @@ pub fn write(site: &Site) -> Result<()> {
     site.write_page(page, || {
         view! {
             <noscript>
-                <p>"The controls need JavaScript and WebAssembly. "<a href="./lessons/en/">"The lessons"</a>" work without them."</p>
+                <p>
+                    "The controls need JavaScript and WebAssembly. "
+                    <a href="./lessons/en/">"The lessons"</a>
+                    " work without them."
+                </p>
             </noscript>
             <FirstScreen />
             {translations}

@@ -46,7 +46,11 @@ pub fn ActionBar(
     view! {
         <div class="cl-actions">
             {page_buttons.iter().find(|(owner, _)| Some(*owner) == node).map(|(_, buttons)| buttons.run())}
-            <For each=move || (0..controls.read().buttons.len()).rev() key=|slot| *slot children=button />
+            <For
+                each=move || (0..controls.read().buttons.len()).rev()
+                key=|slot| *slot
+                children=button
+            />
             <Show when=move || !controls.read().menu.is_empty()><ActionMenu controls name /></Show>
         </div>
     }
@@ -99,7 +103,15 @@ fn ActionMenu(controls: Memo<ControlSet>, name: Signal<String>) -> impl IntoView
     let label = move || say!(text, ControlMore, node = name.get());
     view! {
         <div class="contents" on:keydown=keydown>
-            <button type="button" class="btn" popovertarget=id.clone() aria-label=label on:click=open>"⋯"</button>
+            <button
+                type="button"
+                class="btn"
+                popovertarget=id.clone()
+                aria-label=label
+                on:click=open
+            >
+                "⋯"
+            </button>
             <div
                 class="cl-menu"
                 id=id
@@ -109,7 +121,9 @@ fn ActionMenu(controls: Memo<ControlSet>, name: Signal<String>) -> impl IntoView
                 on:toggle=on_toggle
             >
                 {move || {
-                    is_open.get().then(|| view! { <p>{name}</p> {controls.get().menu.into_iter().map(item).collect_view()} })
+                    is_open.get().then(|| view! {
+                        <p>{name}</p> {controls.get().menu.into_iter().map(item).collect_view()}
+                    })
                 }}
             </div>
         </div>

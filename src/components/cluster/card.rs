@@ -69,11 +69,16 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
                 <Badges labels=roles focusable />
             </div>
             <Show when=move || has_log.get()>
-                <div class="cl-body"><ReplicaLog board node is_leader /><Show when=move || !has_status_line()><TimeoutCountdown board node /></Show></div>
+                <div class="cl-body">
+                    <ReplicaLog board node is_leader />
+                    <Show when=move || !has_status_line()><TimeoutCountdown board node /></Show>
+                </div>
             </Show>
             <div class="cl-status">
                 <Badges labels=status focusable=is_broker />
-                <Show when=move || has_status_line() || !has_log.get()><TimeoutCountdown board node /></Show>
+                <Show when=move || has_status_line() || !has_log.get()>
+                    <TimeoutCountdown board node />
+                </Show>
             </div>
             <ActionBar controls name=labels::name(text, node) node />
             {board.extra(|extras| extras.card_footer(board, node))}
@@ -93,7 +98,15 @@ pub fn Badges(
         // An error name such as NOT_ENOUGH_REPLICAS may wrap between its words.
         let word = |word: &str| (word.to_owned(), word.ends_with('_').then(html::wbr));
         let words = label.text.split_inclusive('_').map(word).collect_view();
-        view! { <span class=format!("cl-badge {}", label.tone.class()) data-term=label.term tabindex=tabindex>{words}</span>" " }
+        view! {
+            <span
+                class=format!("cl-badge {}", label.tone.class())
+                data-term=label.term
+                tabindex=tabindex
+            >
+                {words}
+            </span>" "
+        }
     };
     move || labels.get().into_iter().map(badge).collect_view()
 }

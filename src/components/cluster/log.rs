@@ -23,10 +23,23 @@ fn offset_marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
     };
 
     let label = |mark: &OffsetMark| {
-        view! { <span class=format!("cl-{}", mark.term) data-term=mark.term tabindex=focusable.then_some("0")>{mark.label()}</span> }
+        view! {
+            <span
+                class=format!("cl-{}", mark.term)
+                data-term=mark.term
+                tabindex=focusable.then_some("0")
+            >
+                {mark.label()}
+            </span>
+        }
     };
-    let labels = (!marks.is_empty())
-        .then(|| view! { <div class="cl-marks" aria-hidden=(!focusable).then_some("true")>{marks.iter().map(label).collect_view()}</div> });
+    let labels = (!marks.is_empty()).then(|| {
+        view! {
+            <div class="cl-marks" aria-hidden=(!focusable).then_some("true")>
+                {marks.iter().map(label).collect_view()}
+            </div>
+        }
+    });
 
     view! { <div class="cl-lines">{line("leo")}{line("lso")}{line("hw")}</div>{labels} }
 }
@@ -104,7 +117,9 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
                 {move || marks.get().map(|marks| offset_marks_view(marks, is_leader.get()))}
                 {move || bands.get().into_iter().map(bands_view).collect_view()}
             </div>
-            {board.hw_guess.map(|on_guess| view! { <Show when=move || is_leader.get()><HwGuess board node on_guess /></Show> })}
+            {board.hw_guess.map(|on_guess| view! {
+                <Show when=move || is_leader.get()><HwGuess board node on_guess /></Show>
+            })}
         </div>
     }
 }
@@ -120,7 +135,13 @@ fn cell_view(cell: CellLabel, highlighted: Option<u64>, subjects: &[u64]) -> imp
     let selected = highlighted.is_some() && cell.record == highlighted;
     let long_name = cell.name.chars().count() > 3;
     view! {
-        <span class=format!("cl-cell {}", cell.class) title=cell.tooltip data-record=cell.record data-selected=selected data-subject=is_subject>
+        <span
+            class=format!("cl-cell {}", cell.class)
+            title=cell.tooltip
+            data-record=cell.record
+            data-selected=selected
+            data-subject=is_subject
+        >
             <b data-long=long_name>{cell.name}</b>
             <small>{cell.offset}</small>
         </span>

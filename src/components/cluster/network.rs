@@ -17,7 +17,11 @@ pub fn Network(board: Board) -> impl IntoView {
     let wire = move |wire: Wire| {
         let class = format!("cl-wire cl-link {}", labels::link_class(wire.link.state));
         let style = connection_style(wire.rows, Some(&wire));
-        view! { <div class=class style=style aria-hidden="true"><span>{labels::link_label(text, &wire.link)}</span></div> }
+        view! {
+            <div class=class style=style aria-hidden="true">
+                <span>{labels::link_label(text, &wire.link)}</span>
+            </div>
+        }
     };
     let message = move |flight: Flight| {
         let connection_style = board.connection_style(flight.message.from, flight.message.to)?;
@@ -44,7 +48,11 @@ pub fn HeldMessages(board: Board) -> impl IntoView {
             from = flight.message.from,
             to = flight.message.to
         );
-        view! { <p class="cl-held">{route}" "<span class=format!("cl-badge {}", label.tone.class())>{label.text}</span></p> }
+        view! {
+            <p class="cl-held">
+                {route}" "<span class=format!("cl-badge {}", label.tone.class())>{label.text}</span>
+            </p>
+        }
     };
     move || flights.get().into_iter().map(line).collect_view()
 }

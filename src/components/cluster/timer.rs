@@ -18,7 +18,11 @@ pub fn TimeoutCountdown(board: Board, node: Node) -> impl IntoView {
     move || {
         let timer = timer.get()?;
         Some(view! {
-            <span class="cl-timer" role="timer" style=move || format!("--left:{:.3}", timer.fraction_left(lab.animated_time()))>
+            <span
+                class="cl-timer"
+                role="timer"
+                style=move || format!("--left:{:.3}", timer.fraction_left(lab.animated_time()))
+            >
                 {move || labels::timer_label(text, timer, node, lab.animated_time()).text}
             </span>
         })

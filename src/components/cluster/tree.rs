@@ -22,7 +22,11 @@ pub fn ClusterTree(board: Board) -> impl IntoView {
             .map(|(state, label)| view! { <span class=labels::link_class(state)>{label}</span> });
         view! { <div>{card}<p class="cl-branch" aria-hidden="true">{arrow}</p></div> }
     };
-    let level = move |branches: Vec<TreeBox>| view! { <div>{branches.into_iter().map(branch).collect_view()}</div> };
+    let level = move |branches: Vec<TreeBox>| {
+        view! {
+            <div>{branches.into_iter().map(branch).collect_view()}</div>
+        }
+    };
 
     view! { <div class="cl-tree">{move || levels.get().map(level)}</div> }
 }

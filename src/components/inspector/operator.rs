@@ -43,7 +43,9 @@ fn OutputBlock(title: String, outputs: Memo<Vec<Output>>) -> impl IntoView {
         <section class="inspector-output" role="group" aria-label=title.clone()>
             <h3 translate="no">{title.clone()}</h3>
             <CopyButton content />
-            <pre class="well" tabindex="0" translate="no">{move || output.read().as_ref().map(Output::tail)}</pre>
+            <pre class="well" tabindex="0" translate="no">
+                {move || output.read().as_ref().map(Output::tail)}
+            </pre>
         </section>
     }
 }

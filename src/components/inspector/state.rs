@@ -19,7 +19,9 @@ pub fn InternalState(result: Memo<Arc<RunResult>>, instant: ReadSignal<Instant>)
     let messages = Memo::new(move |_| inspector::recent_messages(&result.get().run, instant.get()));
 
     view! {
-        <For each=move || tables.get() key=|table| table.name.clone() let:table><StateTable table tables /></For>
+        <For each=move || tables.get() key=|table| table.name.clone() let:table>
+            <StateTable table tables />
+        </For>
         <section class="inspector-messages">
             <h3>{say!(text, InspectorMessages)}</h3>
             <For each=move || messages.get() key=|message| message.id let:message>
@@ -45,7 +47,12 @@ fn StateTable(table: InspectorTable, tables: Memo<Vec<InspectorTable>>) -> impl 
     let row = |cells: Vec<String>| {
         let mut cells = cells.into_iter();
         let first = cells.next();
-        view! { <tr><th scope="row">{first}</th>{cells.map(|cell| view! { <td>{cell}</td> }).collect_view()}</tr> }
+        view! {
+            <tr>
+                <th scope="row">{first}</th>
+                {cells.map(|cell| view! { <td>{cell}</td> }).collect_view()}
+            </tr>
+        }
     };
     let columns = table
         .columns
@@ -60,7 +67,8 @@ fn StateTable(table: InspectorTable, tables: Memo<Vec<InspectorTable>>) -> impl 
         <section>
             <h3 translate="no">{table.name.clone()}</h3>
             <p class="quiet">
-                {text.fill(table.description, &[])}" "{move || is_empty().then(|| say!(text, InspectorEmpty))}
+                {text.fill(table.description, &[])}" "
+                {move || is_empty().then(|| say!(text, InspectorEmpty))}
             </p>
             <div class="data-table" tabindex="0" hidden=is_empty>
                 <table translate="no" aria-label=table.name.clone()>

@@ -33,12 +33,23 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
         let about = text.sentences([text.fill(purpose(body), &[])].into_iter().chain(parked));
 
         Some(view! {
-            <section id=PANEL_ID class="message-details" tabindex="0" aria-label=say!(text, MessageDetails)>
+            <section
+                id=PANEL_ID
+                class="message-details"
+                tabindex="0"
+                aria-label=say!(text, MessageDetails)
+            >
                 <div class="message-title">
                     <h2 translate="no">{is_b.then_some("B: ")}{name(body)}</h2>
-                    <button type="button" class="btn plain" on:click=move |_| state.close()>{say!(text, Close)}</button>
+                    <button type="button" class="btn plain" on:click=move |_| state.close()>
+                        {say!(text, Close)}
+                    </button>
                 </div>
-                <p><b>{messages::route(text, record)}</b>" · "{messages::delivery(text, run, record)}</p>
+                <p>
+                    <b>{messages::route(text, record)}</b>
+                    " · "
+                    {messages::delivery(text, run, record)}
+                </p>
                 <p>{about}</p>
                 <FieldList fields=fields(body) />
                 {counterpart(state, run, record)}
@@ -92,7 +103,13 @@ fn effects(state: MessagesState, run: &Run, record: &MessageRecord) -> AnyView {
     let items = events.into_iter().map(|event| {
         let id = event.id;
         let caption = narrator.caption(event);
-        view! { <li><button type="button" class="link" on:click=move |_| state.seek(id)>{caption}</button></li> }
+        view! {
+            <li>
+                <button type="button" class="link" on:click=move |_| state.seek(id)>
+                    {caption}
+                </button>
+            </li>
+        }
     });
     view! { <ul>{items.collect_view()}</ul> }.into_any()
 }

@@ -47,7 +47,9 @@ pub fn SequenceDiagrams(
     view! {
         <div class="messages-runs">
             <RunDiagram is_b=false timelines overlay compact />
-            <Show when=move || lab.run_b.read().is_some()><RunDiagram is_b=true timelines overlay compact /></Show>
+            <Show when=move || lab.run_b.read().is_some()>
+                <RunDiagram is_b=true timelines overlay compact />
+            </Show>
         </div>
     }
 }
@@ -120,8 +122,14 @@ fn RunDiagram(
             on:scroll=on_scroll
         >
             <div class="messages-head">
-                <b>{move || lab.with_content(|session| views::run_name(text, session, usize::from(is_b)))}</b>
-                <svg aria-hidden="true" height=move || diagram.read().draw_heading().height inner_html=move || diagram.read().draw_heading().markup />
+                <b>
+                    {move || lab.with_content(|session| views::run_name(text, session, usize::from(is_b)))}
+                </b>
+                <svg
+                    aria-hidden="true"
+                    height=move || diagram.read().draw_heading().height
+                    inner_html=move || diagram.read().draw_heading().markup
+                />
             </div>
             <div class="messages-body">
                 <svg
@@ -129,11 +137,17 @@ fn RunDiagram(
                     role=is_image.then_some("img")
                     aria-label=move || is_image.then(|| diagram.read().describe(text))
                 >
-                    <g aria-hidden="true" inner_html=move || diagram.get().markup(window.get().0, window.get().1) />
+                    <g
+                        aria-hidden="true"
+                        inner_html=move || diagram.get().markup(window.get().0, window.get().1)
+                    />
                     {overlay.map(|overlay| overlay.run(DiagramOverlayInput { is_b, diagram, window }))}
                 </svg>
                 {pause_buttons}
-                <div class="messages-playhead" style:top=move || format!("{}px", playhead_y.get() + 1) />
+                <div
+                    class="messages-playhead"
+                    style:top=move || format!("{}px", playhead_y.get() + 1)
+                />
             </div>
         </div>
     }

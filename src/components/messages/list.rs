@@ -19,7 +19,9 @@ pub fn MessageList(state: MessagesState) -> impl IntoView {
     let toggled = move |event| open.set(event_target::<HtmlDetailsElement>(&event).open());
     view! {
         <details class="message-list" on:toggle=toggled>
-            <summary>{say!(use_text(), MessageList)}{move || state.in_b.get().then_some(" (B)")}</summary>
+            <summary>
+                {say!(use_text(), MessageList)}{move || state.in_b.get().then_some(" (B)")}
+            </summary>
             <Show when=move || open.get()><PagedMessageList state /></Show>
         </details>
     }
@@ -79,7 +81,16 @@ fn PagedMessageList(state: MessagesState) -> impl IntoView {
     let page_button = move |label: String, by: isize| {
         let target = move || page.get().saturating_add_signed(by).min(last_page());
         let at_end = move || (target() == page.get()).to_string();
-        view! { <button type="button" class="btn" aria-disabled=at_end on:click=move |_| page.set(target())>{label}</button> }
+        view! {
+            <button
+                type="button"
+                class="btn"
+                aria-disabled=at_end
+                on:click=move |_| page.set(target())
+            >
+                {label}
+            </button>
+        }
     };
 
     view! {
@@ -100,10 +111,17 @@ fn MessageItem(id: MessageId, state: MessagesState) -> impl IntoView {
     let content = move || {
         let result = state.active_run_messages().result.get();
         let record = messages::find(&result.run, id)?;
-        Some(
-            view! { <b>{millis(record.sent_at)}</b><span>{messages::summary(text, &result.run, record)}</span> },
-        )
+        Some(view! {
+            <b>{millis(record.sent_at)}</b>
+            <span>{messages::summary(text, &result.run, record)}</span>
+        })
     };
     let current = move || (state.selected.get() == Some(id)).then_some("true");
-    view! { <li><button type="button" aria-current=current on:click=move |_| state.select(id)>{content}</button></li> }
+    view! {
+        <li>
+            <button type="button" aria-current=current on:click=move |_| state.select(id)>
+                {content}
+            </button>
+        </li>
+    }
 }

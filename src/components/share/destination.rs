@@ -110,9 +110,18 @@ pub fn PublicAddressField(
     }
     Some(view! {
         <div class="share-address">
-            <UrlField label=say!(text, EmbedAddress) field=|hosting| &mut hosting.address placeholder=EXAMPLE_ADDRESS error />
-            <p class="share-warning" role="note" hidden=move || !is_needed()>{say!(text, EmbedAddressNeeded)}</p>
-            <p class="quiet" hidden=move || !is_optional.get()>{say!(text, EmbedAddressOptional)}</p>
+            <UrlField
+                label=say!(text, EmbedAddress)
+                field=|hosting| &mut hosting.address
+                placeholder=EXAMPLE_ADDRESS
+                error
+            />
+            <p class="share-warning" role="note" hidden=move || !is_needed()>
+                {say!(text, EmbedAddressNeeded)}
+            </p>
+            <p class="quiet" hidden=move || !is_optional.get()>
+                {say!(text, EmbedAddressOptional)}
+            </p>
         </div>
     })
 }
@@ -138,10 +147,17 @@ pub fn SelfHostingField() -> impl IntoView {
     view! {
         <div class="share-files">
             <Checkbox label=say!(text, EmbedOwnFiles) checked on_change=choose />
-            <a href=archive download=ARCHIVE_FILE_NAME on:click=move |_| choose(true)>{say!(text, EmbedDownload)}</a>
+            <a href=archive download=ARCHIVE_FILE_NAME on:click=move |_| choose(true)>
+                {say!(text, EmbedDownload)}
+            </a>
             <div hidden=move || !checked.get()>
                 <p class="quiet">{unpack}</p>
-                <UrlField label=say!(text, EmbedFolder) field=|hosting| &mut hosting.folder placeholder=DEFAULT_FOLDER_URL error />
+                <UrlField
+                    label=say!(text, EmbedFolder)
+                    field=|hosting| &mut hosting.folder
+                    placeholder=DEFAULT_FOLDER_URL
+                    error
+                />
             </div>
         </div>
     }
@@ -160,7 +176,11 @@ fn UrlField(
     let input = move |event| {
         destination.update_and_save_hosting(|hosting| *field(hosting) = event_target_value(&event))
     };
-    let message = move |error: AddressError| view! { <p class="share-error" role="alert">{error.message(text)}</p> };
+    let message = move |error: AddressError| {
+        view! {
+            <p class="share-error" role="alert">{error.message(text)}</p>
+        }
+    };
 
     view! {
         <label class="share-field">

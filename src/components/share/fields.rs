@@ -16,7 +16,11 @@ pub fn Checkbox(
         // Reset the box to `checked`, because `on_change` may reject a change, such as hiding a figure's only diagram.
         event_target::<web_sys::HtmlInputElement>(&event).set_checked(checked.get_untracked());
     };
-    view! { <label class="share-check"><input type="checkbox" prop:checked=checked on:change=change />{label}</label> }
+    view! {
+        <label class="share-check">
+            <input type="checkbox" prop:checked=checked on:change=change />{label}
+        </label>
+    }
 }
 
 /// A checkbox bound to one `bool` of the [`EmbedForm`], as in `field=|form| &mut form.figure.answer`.
@@ -39,7 +43,13 @@ pub fn EmbedFormTextField(
     view! {
         <label class="share-field">
             {label}
-            <input class="field" autocomplete="off" prop:value=value placeholder=placeholder on:input=input />
+            <input
+                class="field"
+                autocomplete="off"
+                prop:value=value
+                placeholder=placeholder
+                on:input=input
+            />
         </label>
     }
 }
@@ -65,7 +75,9 @@ pub fn Dropdown(
     view! {
         <label class="share-field">
             {label}
-            <select class="field" on:change=change>{options.into_iter().enumerate().map(option).collect_view()}</select>
+            <select class="field" on:change=change>
+                {options.into_iter().enumerate().map(option).collect_view()}
+            </select>
         </label>
     }
 }

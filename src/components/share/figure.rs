@@ -41,7 +41,12 @@ pub fn FigureKindPicker() -> impl IntoView {
         };
         view! {
             <label>
-                <input type="radio" name="share-kind" prop:checked=move || share.form.read().selected_kind() == Some(kind) on:change=choose />
+                <input
+                    type="radio"
+                    name="share-kind"
+                    prop:checked=move || share.form.read().selected_kind() == Some(kind)
+                    on:change=choose
+                />
                 <svg viewBox="0 0 24 18" aria-hidden="true"><path d=icon_path(kind) /></svg>
                 {kind.name(text)}
             </label>
@@ -53,9 +58,17 @@ pub fn FigureKindPicker() -> impl IntoView {
         <div class="share-heading">
             <h3 id="share-kinds">{say!(text, EmbedKind)}</h3>
             // Leaving the page would lose the draft.
-            <a href=route.href(&Route::Gallery, text.locale()) target="_blank" hidden=route == Route::Gallery>{say!(text, GalleryTitle)}</a>
+            <a
+                href=route.href(&Route::Gallery, text.locale())
+                target="_blank"
+                hidden=route == Route::Gallery
+            >
+                {say!(text, GalleryTitle)}
+            </a>
         </div>
-        <div class="share-kinds" role="radiogroup" aria-labelledby="share-kinds">{kinds.into_iter().map(card).collect_view()}</div>
+        <div class="share-kinds" role="radiogroup" aria-labelledby="share-kinds">
+            {kinds.into_iter().map(card).collect_view()}
+        </div>
     }
 }
 
@@ -69,15 +82,28 @@ pub fn FigureOptions() -> impl IntoView {
 
     view! {
         <div class="share-fields" hidden=move || kind.get().is_lesson()>
-            <EmbedFormTextField label=say!(text, EmbedHeading) field=|form| &mut form.figure.heading placeholder=name />
+            <EmbedFormTextField
+                label=say!(text, EmbedHeading)
+                field=|form| &mut form.figure.heading
+                placeholder=name
+            />
             {move || match kind.get() {
                 FigureKind::Cluster => Some(view! { <ClusterFigureOptions /> }.into_any()),
                 // The editor reads the rows once, and another language may translate them.
-                FigureKind::Table => Some(view! { <For each=move || [locale.get()] key=|locale| *locale children=|_| TableRowsEditor() /> }.into_any()),
+                FigureKind::Table => Some(view! {
+                    <For
+                        each=move || [locale.get()]
+                        key=|locale| *locale
+                        children=|_| TableRowsEditor()
+                    />
+                }.into_any()),
                 _ => None,
             }}
             <div hidden=move || kind.get() == FigureKind::Table>
-                <EmbedFormCheckbox label=say!(text, EmbedAnswer) field=|form| &mut form.figure.answer />
+                <EmbedFormCheckbox
+                    label=say!(text, EmbedAnswer)
+                    field=|form| &mut form.figure.answer
+                />
             </div>
         </div>
     }
@@ -104,6 +130,11 @@ fn ClusterFigureOptions() -> impl IntoView {
 
     view! {
         <Dropdown label=say!(text, EmbedMoment) options selected on_change />
-        {can_be_tree.then(|| view! { <EmbedFormCheckbox label=say!(text, EmbedTree) field=|form| &mut form.figure.parts.tree /> })}
+        {can_be_tree.then(|| view! {
+            <EmbedFormCheckbox
+                label=say!(text, EmbedTree)
+                field=|form| &mut form.figure.parts.tree
+            />
+        })}
     }
 }

@@ -41,10 +41,22 @@ pub fn LinkField(url: String) -> impl IntoView {
     let select = |event: web_sys::FocusEvent| event_target::<HtmlInputElement>(&event).select();
 
     view! {
-        <fieldset class="share-link" role="none" disabled=move || destination.public_site_url().is_err()>
-            <input class="field" readonly aria-label=say!(text, LinkLabel) prop:value=url on:focus=select />
+        <fieldset
+            class="share-link"
+            role="none"
+            disabled=move || destination.public_site_url().is_err()
+        >
+            <input
+                class="field"
+                readonly
+                aria-label=say!(text, LinkLabel)
+                prop:value=url
+                on:focus=select
+            />
             <CopyButton content=url label=say!(text, CopyLink) />
-            <button type="button" class="btn" hidden=!can_share on:click=share>{say!(text, ShareLink)}</button>
+            <button type="button" class="btn" hidden=!can_share on:click=share>
+                {say!(text, ShareLink)}
+            </button>
         </fieldset>
     }
 }

@@ -27,12 +27,20 @@ pub fn MoreOptions() -> impl IntoView {
 
     view! {
         <div class="share-fields" hidden=move || form.read().kind.is_lesson()>
-            <EmbedFormTextField label=say!(text, EmbedCaption) field=|form| &mut form.figure.caption />
+            <EmbedFormTextField
+                label=say!(text, EmbedCaption)
+                field=|form| &mut form.figure.caption
+            />
         </div>
         <div class="share-fields" hidden=move || form.read().kind != FigureKind::Table>
-            <EmbedFormTextField label=say!(text, EmbedColumns) field=|form| &mut form.figure.columns />
+            <EmbedFormTextField
+                label=say!(text, EmbedColumns)
+                field=|form| &mut form.figure.columns
+            />
         </div>
-        <div class="share-fields" hidden=move || !form.read().has_diagram_options()><DiagramOptions /></div>
+        <div class="share-fields" hidden=move || !form.read().has_diagram_options()>
+            <DiagramOptions />
+        </div>
         <FigurePartCheckboxes />
         <div class="share-pair">
             <Dropdown
@@ -48,7 +56,11 @@ pub fn MoreOptions() -> impl IntoView {
                 on_change=move |index: usize| form.write().figure.theme = Theme::ALL[index]
             />
         </div>
-        <EmbedFormTextField label=say!(text, EmbedHeightField) field=|form| &mut form.height placeholder=say!(text, EmbedHeightFits) />
+        <EmbedFormTextField
+            label=say!(text, EmbedHeightField)
+            field=|form| &mut form.height
+            placeholder=say!(text, EmbedHeightFits)
+        />
         <div hidden=move || !form.read().platform.accepts_svg()>
             <EmbedFormCheckbox label=say!(text, EmbedSvg) field=|form| &mut form.svg />
         </div>
@@ -77,7 +89,10 @@ fn FigurePartCheckboxes() -> impl IntoView {
     let parts = Memo::new(move |_| form.read().hideable_parts());
     view! {
         <div class="share-fields" hidden=move || parts.read().is_empty()>
-            <fieldset><legend>{say!(text, EmbedParts)}</legend>{move || parts.get().into_iter().map(figure_part_checkbox).collect_view()}</fieldset>
+            <fieldset>
+                <legend>{say!(text, EmbedParts)}</legend>
+                {move || parts.get().into_iter().map(figure_part_checkbox).collect_view()}
+            </fieldset>
         </div>
     }
 }
@@ -129,10 +144,23 @@ fn DiagramOptions() -> impl IntoView {
             on_change=choose_view
         />
         <fieldset><legend>{say!(text, EmbedToggles)}</legend>{toggles.collect_view()}</fieldset>
-        <Dropdown label=say!(text, EmbedQuestion) options=questions selected=question on_change=ask />
+        <Dropdown
+            label=say!(text, EmbedQuestion)
+            options=questions
+            selected=question
+            on_change=ask
+        />
         <div class="share-pair">
-            <EmbedFormTextField label=say!(text, EmbedStart) field=|form| &mut form.start placeholder=say!(text, EmbedExample, value = "500ms") />
-            <EmbedFormTextField label=say!(text, EmbedEnd) field=|form| &mut form.end placeholder=say!(text, EmbedExample, value = "1.5s") />
+            <EmbedFormTextField
+                label=say!(text, EmbedStart)
+                field=|form| &mut form.start
+                placeholder=say!(text, EmbedExample, value = "500ms")
+            />
+            <EmbedFormTextField
+                label=say!(text, EmbedEnd)
+                field=|form| &mut form.end
+                placeholder=say!(text, EmbedExample, value = "1.5s")
+            />
         </div>
     }
 }

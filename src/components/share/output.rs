@@ -67,22 +67,46 @@ pub fn SnippetPanel() -> impl IntoView {
     view! {
         <PlatformField />
         <div hidden=move || !can_self_host.get()><SelfHostingField /></div>
-        <p class="quiet" hidden=move || !embed.read().needs_whole_site() || form.read().platform.needs_picture()>{say!(text, EmbedNeedsSite)}</p>
+        <p
+            class="quiet"
+            hidden=move || !embed.read().needs_whole_site() || form.read().platform.needs_picture()
+        >
+            {say!(text, EmbedNeedsSite)}
+        </p>
         <PublicAddressField is_optional=uses_files />
-        {move || outdated.get().map(|message| view! { <p class="share-warning" role="alert">{message}</p> })}
-        <fieldset class="share-actions" role="none" disabled=is_invalid class:share-picture-first=move || !embed.read().shows_live_figure()>
-            <fieldset class="share-copy" role="none" disabled=share.measuring hidden=move || !has_code()>
+        {move || outdated.get().map(|message| view! {
+            <p class="share-warning" role="alert">{message}</p>
+        })}
+        <fieldset
+            class="share-actions"
+            role="none"
+            disabled=is_invalid
+            class:share-picture-first=move || !embed.read().shows_live_figure()
+        >
+            <fieldset
+                class="share-copy"
+                role="none"
+                disabled=share.measuring
+                hidden=move || !has_code()
+            >
                 <CopyButton content=code label=say!(text, EmbedCopy) />
             </fieldset>
             <SavePictureButton export label=say!(text, EmbedSavePicture) />
         </fieldset>
-        {move || too_long.get().map(|message| view! { <p class="share-error" role="alert">{message}</p> })}
+        {move || too_long.get().map(|message| view! {
+            <p class="share-error" role="alert">{message}</p>
+        })}
         <div class="share-fields share-snippet" hidden=move || !has_code()>
             <p class="quiet" aria-live="polite">{move || embed.read().instructions(text)}</p>
             <div hidden=move || !has_picture.get() || !form.read().platform.uses_picture_url()>
                 <label class="share-field">
                     {say!(text, EmbedPictureUrl)}
-                    <input class="field" autocomplete="off" prop:value=move || form.read().picture_url.clone() on:input=set_picture_url />
+                    <input
+                        class="field"
+                        autocomplete="off"
+                        prop:value=move || form.read().picture_url.clone()
+                        on:input=set_picture_url
+                    />
                 </label>
             </div>
             <SetupFileView setup=setup.into() />
@@ -101,7 +125,9 @@ pub fn SetupFileView(
         let SetupFile { path, content } = setup.get()?;
         let content = Signal::stored(content);
         Some(view! {
-            <div class="share-heading" role="group" aria-label=path><code>{path}</code><CopyButton content /></div>
+            <div class="share-heading" role="group" aria-label=path>
+                <code>{path}</code><CopyButton content />
+            </div>
             <CodeBox label=path.to_owned() content />
         })
     }
@@ -109,5 +135,13 @@ pub fn SetupFileView(
 
 #[component]
 fn CodeBox(label: String, content: Signal<String>) -> impl IntoView {
-    view! { <textarea class="field share-code" readonly spellcheck="false" aria-label=label prop:value=content></textarea> }
+    view! {
+        <textarea
+            class="field share-code"
+            readonly
+            spellcheck="false"
+            aria-label=label
+            prop:value=content
+        ></textarea>
+    }
 }

@@ -56,6 +56,8 @@ pub fn SavePictureButton(
 
     view! {
         <button type="button" class="btn" on:click=save>{label}</button>
-        {move || error.get().map(|message| view! { <p class="share-error" role="alert">{message}</p> })}
+        {move || error.get().map(|message| view! {
+            <p class="share-error" role="alert">{message}</p>
+        })}
     }
 }

@@ -111,7 +111,9 @@ pub fn Preview() -> impl IntoView {
                     value=is_narrow.into()
                     on_change=Callback::new(set_narrow)
                 />
-                <p class="quiet" role="status">{move || if shows_picture.get() { status.get() } else { height() }}</p>
+                <p class="quiet" role="status">
+                    {move || if shows_picture.get() { status.get() } else { height() }}
+                </p>
             </div>
             {move || fold_notice().map(|notice| view! { <p class="share-warning">{notice}</p> })}
             <div class="share-stage" tabindex="0" role="group" aria-label=say!(text, EmbedPreview)>
@@ -145,9 +147,9 @@ fn OptionErrors() -> impl IntoView {
             return None;
         }
         let lines = lines.into_iter().map(|line| view! { <p>{line}</p> });
-        Some(
-            view! { <div class="share-error" role="alert" tabindex="0">{lines.collect_view()}</div> },
-        )
+        Some(view! {
+            <div class="share-error" role="alert" tabindex="0">{lines.collect_view()}</div>
+        })
     }
 }
 
@@ -225,7 +227,11 @@ fn WidgetPreview(
     let width = TEXT_COLUMN_WIDTHS[column];
     let percent = move || (100 * available.get() / width).min(100);
     view! {
-        <div class="share-frame" class:share-unseen=move || !shown.get() style:height=move || format!("{}px", height.get() * percent() / 100)>
+        <div
+            class="share-frame"
+            class:share-unseen=move || !shown.get()
+            style:height=move || format!("{}px", height.get() * percent() / 100)
+        >
             <iframe
                 title=say!(use_text(), EmbedPreview)
                 node_ref=frame

@@ -189,7 +189,14 @@ fn TableRowInput(draft: TableDraft, index: usize) -> impl IntoView {
                 prop:value=move || row().label
                 on:input=rename
             />
-            <button type="button" class="btn plain" aria-label=say!(text, TableRemoveRow, n) on:click=remove>"✕"</button>
+            <button
+                type="button"
+                class="btn plain"
+                aria-label=say!(text, TableRemoveRow, n)
+                on:click=remove
+            >
+                "✕"
+            </button>
         </div>
     }
 }
@@ -223,12 +230,27 @@ fn AddRowControls(draft: TableDraft) -> impl IntoView {
     };
 
     view! {
-        <button type="button" class="btn" id=ADD_RUN_BUTTON_ID on:click=move |_| add(&draft.this_run.get_value().run)>{say!(text, TableAddRun)}</button>
+        <button
+            type="button"
+            class="btn"
+            id=ADD_RUN_BUTTON_ID
+            on:click=move |_| add(&draft.this_run.get_value().run)
+        >
+            {say!(text, TableAddRun)}
+        </button>
         <form class="share-row" on:submit=submit>
-            <input class="field" autocomplete="off" aria-label=say!(text, TablePaste) placeholder=say!(text, TablePaste) bind:value=typed />
+            <input
+                class="field"
+                autocomplete="off"
+                aria-label=say!(text, TablePaste)
+                placeholder=say!(text, TablePaste)
+                bind:value=typed
+            />
             <button class="btn">{say!(text, TableAdd)}</button>
         </form>
-        {move || error.get().map(|message| view! { <p class="share-error" role="alert">{message}</p> })}
+        {move || error.get().map(|message| view! {
+            <p class="share-error" role="alert">{message}</p>
+        })}
         <p class="quiet">{say!(text, TableRowsKept)}</p>
     }
 }

@@ -73,12 +73,20 @@ pub fn ChartsView(
 
     view! {
         <Show when=move || timelines.read().len() == 2><RunChoice shows_b /></Show>
-        <div class="timelines-scroll tl-charts" class:tl-shows-b=shows_b role="group" aria-label=say!(text, TabTimelines) node_ref=scroller>
+        <div
+            class="timelines-scroll tl-charts"
+            class:tl-shows-b=shows_b
+            role="group"
+            aria-label=say!(text, TabTimelines)
+            node_ref=scroller
+        >
             <For each={move || 0..timelines.read().len()} key=|side| *side let:side>
                 <RunCharts side charts size timelines pointer resized on_unfold />
             </For>
         </div>
-        <p class="tl-hint" hidden=move || size.get().plots != PlotSize::Full>{say!(text, ChartHint)}</p>
+        <p class="tl-hint" hidden=move || size.get().plots != PlotSize::Full>
+            {say!(text, ChartHint)}
+        </p>
     }
 }
 
@@ -177,7 +185,12 @@ pub fn RunCharts(
                 <span hidden={move || size.get().plots >= PlotSize::Tight}>{values}</span>
             </p>
             <div class="tl-folded" hidden=move || drawing.read().folded_incidents == 0>
-                <button type="button" class="link" style=move || format!("top:{}px", drawing.read().fold_top) on:click=move |_| on_unfold.run(())>
+                <button
+                    type="button"
+                    class="link"
+                    style=move || format!("top:{}px", drawing.read().fold_top)
+                    on:click=move |_| on_unfold.run(())
+                >
                     {move || say!(text, ChartFolded, n = drawing.read().folded_incidents)}
                 </button>
             </div>
@@ -243,5 +256,7 @@ fn VerticalLine(
             .map(|style| view! { <b style=style /> })
             .collect_view()
     };
-    view! { <i class=class style=move || format!("translate:{}px", x.get().unwrap_or(0))>{elements}</i> }
+    view! {
+        <i class=class style=move || format!("translate:{}px", x.get().unwrap_or(0))>{elements}</i>
+    }
 }

@@ -30,7 +30,14 @@ pub fn RowExplanation(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
     view! {
         <div class="tl-explanation" role="row">
             <div role="cell">
-                <button type="button" class="btn plain" aria-label=say!(text, Close) on:click=move |_| table.close()>"✕"</button>
+                <button
+                    type="button"
+                    class="btn plain"
+                    aria-label=say!(text, Close)
+                    on:click=move |_| table.close()
+                >
+                    "✕"
+                </button>
                 <div role="note" aria-label=say!(text, TimelineExplanation)>{sentences}</div>
             </div>
         </div>

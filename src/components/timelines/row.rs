@@ -37,11 +37,19 @@ pub fn StepsRowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
 
     view! {
         {gap}
-        <div class="tl-row" class:tl-explained=move || table.explained.get() == Some(at) class:tl-current=move || table.current.get() == Some(at) role="row" on:click=toggle>
+        <div
+            class="tl-row"
+            class:tl-explained=move || table.explained.get() == Some(at)
+            class:tl-current=move || table.current.get() == Some(at)
+            role="row"
+            on:click=toggle
+        >
             <div class="tl-time" role="rowheader">{time}</div>
             {sides}
         </div>
-        {move || (table.explained.get() == Some(at)).then(|| view! { <RowExplanation table row=row.clone() /> }.into_any())}
+        {move || (table.explained.get() == Some(at)).then(|| view! {
+            <RowExplanation table row=row.clone() />
+        }.into_any())}
     }
 }
 
@@ -55,7 +63,9 @@ fn GapRow(table: StepsState, gap: IdleGap, to: Millis) -> impl IntoView {
     };
     view! {
         <div class="tl-gap" role="row">
-            <div role="cell"><button type="button" aria-expanded=open.to_string() on:click=toggle>{text}</button></div>
+            <div role="cell">
+                <button type="button" aria-expanded=open.to_string() on:click=toggle>{text}</button>
+            </div>
         </div>
     }
 }

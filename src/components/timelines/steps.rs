@@ -145,13 +145,25 @@ fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
     let run_choice = (sides > 1).then(|| view! { <RunChoice shows_b /> });
 
     view! {
-        <div class="tl-section" class:tl-pair={sides > 1} class:tl-shows-b=shows_b role="table" aria-label=say!(text, TimelineSteps)>
+        <div
+            class="tl-section"
+            class:tl-pair={sides > 1}
+            class:tl-shows-b=shows_b
+            role="table"
+            aria-label=say!(text, TimelineSteps)
+        >
             <div class="tl-head" role="row">
-                <div class="tl-time" role="columnheader"><span class="unseen">{say!(text, TimelineTime)}</span>{run_choice}</div>
-                {move || headings.get().into_iter().map(|heading| view! { <ColumnHeadings heading /> }).collect_view()}
+                <div class="tl-time" role="columnheader">
+                    <span class="unseen">{say!(text, TimelineTime)}</span>{run_choice}
+                </div>
+                {move || headings.get().into_iter().map(|heading| view! {
+                    <ColumnHeadings heading />
+                }).collect_view()}
             </div>
             <div class="tl-spacer" style:height=move || height(rendered.read().omitted_above) />
-            <For each=move || rendered.read().rows.clone() key=Arc::clone let:row><StepsRowView table row /></For>
+            <For each=move || rendered.read().rows.clone() key=Arc::clone let:row>
+                <StepsRowView table row />
+            </For>
             <div class="tl-spacer" style:height=move || height(rendered.read().omitted_below) />
         </div>
     }
@@ -165,7 +177,9 @@ fn ColumnHeadings(heading: StepsHeading) -> impl IntoView {
         for (index, lane) in panel.lanes.into_iter().enumerate() {
             columns.push(view! {
                 <div class=super::row::panel_class(panel.panel) role="columnheader">
-                    <b class:unseen={index > 0} style=format!("--span:{count}")>{panel.title.clone()}</b>" "
+                    <b class:unseen={index > 0} style=format!("--span:{count}")>
+                        {panel.title.clone()}
+                    </b>" "
                     <span>{lane}</span>
                 </div>
             });
@@ -175,7 +189,8 @@ fn ColumnHeadings(heading: StepsHeading) -> impl IntoView {
     view! {
         <div class="tl-side">
             <div class="tl-story" role="columnheader">
-                <b class="tl-run">{heading.run}</b>" "<b class="tl-title">{say!(use_text(), TimelineStory)}</b>
+                <b class="tl-run">{heading.run}</b>" "
+                <b class="tl-title">{say!(use_text(), TimelineStory)}</b>
             </div>
             <div class="tl-lanes">{columns}</div>
         </div>

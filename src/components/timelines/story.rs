@@ -162,13 +162,17 @@ pub fn StoryView(
         >
             <div role="table" aria-label=say!(text, StoryName)>
                 <div class="st-row st-head" role="row">
-                    <div class="st-title" role="columnheader"><span class="unseen">{say!(text, TimelineStory)}</span></div>
+                    <div class="st-title" role="columnheader">
+                        <span class="unseen">{say!(text, TimelineStory)}</span>
+                    </div>
                     {move || client_heading(text, state, Panel::Acks)}
                     {move || state.shows(Panel::Lag).then(|| log_headings(log_names.get(), logs_title))}
                     {move || client_heading(text, state, Panel::Visibility)}
                 </div>
                 // Rows are keyed by position, so that changing a setting updates their cells in place.
-                <For each=move || 0..count.get() key=|index| *index let:index><SceneRow state index /></For>
+                <For each=move || 0..count.get() key=|index| *index let:index>
+                    <SceneRow state index />
+                </For>
                 <FoldedRowsLine state index=count />
             </div>
         </div>

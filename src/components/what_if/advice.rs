@@ -38,7 +38,9 @@ pub fn AdviceList(
                 <ul>{states.collect_view()}</ul>
                 <p>{words.costs}</p>
                 <p>{words.guidance}</p>
-                <button class="btn" on:click=move |_| on_apply.run(change.clone())>{say!(text, LadderApply)}</button>
+                <button class="btn" on:click=move |_| on_apply.run(change.clone())>
+                    {say!(text, LadderApply)}
+                </button>
             </div>
         }
     };

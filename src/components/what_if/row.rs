@@ -32,7 +32,11 @@ pub fn FailureRow(
         (!row.timeouts.is_empty() || !notes.is_empty()).then_some((row.timeouts, notes))
     });
 
-    let link = move |script, label| view! { <ScriptLink script title=words::incident_name(text, incident) label plays=true /> };
+    let link = move |script, label| {
+        view! {
+            <ScriptLink script title=words::incident_name(text, incident) label plays=true />
+        }
+    };
     let cell = move |cell: Signal<Option<CellText>>, label: String| {
         let severity = move || {
             cell.get()
@@ -50,11 +54,17 @@ pub fn FailureRow(
     let notes_row = move || {
         let (timeouts, notes) = notes.get()?;
         let note = |note: NoteText| {
-            view! { <p>{note.text}" "{note.script.map(|script| link(script, say!(text, WhatIfWatch)))}</p> }
+            view! {
+                <p>
+                    {note.text}" "{note.script.map(|script| link(script, say!(text, WhatIfWatch)))}
+                </p>
+            }
         };
         Some(view! {
             <tr class="what-if-notes">
-                <td colspan="4"><p class="quiet">{timeouts}</p>{notes.into_iter().map(note).collect_view()}</td>
+                <td colspan="4">
+                    <p class="quiet">{timeouts}</p>{notes.into_iter().map(note).collect_view()}
+                </td>
             </tr>
         })
     };

@@ -74,11 +74,17 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
     view! {
         <details class="checker-advanced" open=open>
             <summary>{say!(text, CustomTitle)}</summary>
-            <p class="quiet">{text.sentences([say!(text, CustomTableBounds), words::describe_bounds(text)])}</p>
+            <p class="quiet">
+                {text.sentences([say!(text, CustomTableBounds), words::describe_bounds(text)])}
+            </p>
             <p class="quiet">{say!(text, CustomIntro)}</p>
             <SearchForm query />
             <div class="checker-run">
-                <button class="btn main" disabled=move || query.read().question().is_err() on:click=toggle>
+                <button
+                    class="btn main"
+                    disabled=move || query.read().question().is_err()
+                    on:click=toggle
+                >
                     {move || if job.running.get() { say!(text, CustomStop) } else { say!(text, CustomStart) }}
                 </button>
                 <div>

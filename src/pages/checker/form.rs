@@ -105,7 +105,12 @@ pub fn SearchForm(query: RwSignal<Query>) -> impl IntoView {
                 <Parameter query name="records" label=say!(text, CustomRecords) options=records />
                 <Parameter query name="epochs" label=say!(text, CustomEpochs) options=epochs />
                 <Parameter query name=IDEMPOTENCE options=options_from_values([false, true]) />
-                <Parameter query name="property" label=say!(text, CustomProperty) options=options_from_values(Property::ALL) />
+                <Parameter
+                    query
+                    name="property"
+                    label=say!(text, CustomProperty)
+                    options=options_from_values(Property::ALL)
+                />
                 <p class="quiet" lang="en">{meaning}</p>
             </fieldset>
         </div>
@@ -158,7 +163,9 @@ pub fn SelectField(
     let options = options_including_value(value, options);
     let option = move |(option, label): (String, String)| {
         let attribute = option.clone();
-        view! { <option value=attribute prop:selected=move || value.get() == option>{label}</option> }
+        view! {
+            <option value=attribute prop:selected=move || value.get() == option>{label}</option>
+        }
     };
 
     view! {

@@ -90,15 +90,21 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                     <div class="lesson-text">
                         <h2>{inline(&heading)}</h2>
                         <Prose html=task />
-                        <p class="lesson-error lesson-without-app">{say!(text, ChallengeNeedsApp)}</p>
+                        <p class="lesson-error lesson-without-app">
+                            {say!(text, ChallengeNeedsApp)}
+                        </p>
                     </div>
                     <div class="question" class:challenge-solved=move || game.is_solved()>
                         <Goals game />
                         <AttemptReport game>
-                            <Show when=move || solved.get()><Explanation game section=explanation.clone() /></Show>
+                            <Show when=move || solved.get()>
+                                <Explanation game section=explanation.clone() />
+                            </Show>
                         </AttemptReport>
                     </div>
-                    <div class="challenge-hints" hidden=move || solved.get()><Hints game hints=sections /></div>
+                    <div class="challenge-hints" hidden=move || solved.get()>
+                        <Hints game hints=sections />
+                    </div>
                     <NextLink link=next recommend=solved />
                 </div>
                 <div class="lesson-column lesson-stage">
@@ -109,7 +115,11 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                     </div>
                     {buttons_without_node}
                     <MoveHistory game />
-                    <MoreSection><Fold label=say!(text, LessonViewTimelines) needs_app=true><Timelines /></Fold></MoreSection>
+                    <MoreSection>
+                        <Fold label=say!(text, LessonViewTimelines) needs_app=true>
+                            <Timelines />
+                        </Fold>
+                    </MoreSection>
                 </div>
             </div>
         </main>
@@ -124,7 +134,10 @@ fn Explanation(game: Game, section: (String, String)) -> impl IntoView {
             <h3>{inline(&heading)}</h3>
             <Prose html />
             <Show when=move || game.is_solved()>
-                <CopyButton content=Signal::derive(move || game.url()) label=say!(use_text(), ChallengeShare) />
+                <CopyButton
+                    content=Signal::derive(move || game.url())
+                    label=say!(use_text(), ChallengeShare)
+                />
             </Show>
         </div>
     }
@@ -134,8 +147,17 @@ fn Explanation(game: Game, section: (String, String)) -> impl IntoView {
 #[component]
 fn Hints(game: Game, hints: Vec<(String, String)>) -> impl IntoView {
     let label = say!(use_text(), ChallengeShowSolution);
-    let solution = view! { <button class="btn lesson-live" on:click=move |_| game.show_solution()>{label}</button> };
-    hints.into_iter().rfold(solution.into_any(), |rest, (heading, html)| {
-        view! { <details class="lesson-fold"><summary>{inline(&heading)}</summary><Prose html />{rest}</details> }.into_any()
-    })
+    let solution = view! {
+        <button class="btn lesson-live" on:click=move |_| game.show_solution()>{label}</button>
+    };
+    hints
+        .into_iter()
+        .rfold(solution.into_any(), |rest, (heading, html)| {
+            view! {
+                <details class="lesson-fold">
+                    <summary>{inline(&heading)}</summary><Prose html />{rest}
+                </details>
+            }
+            .into_any()
+        })
 }

@@ -20,7 +20,11 @@ pub fn IndexPage(chapters: Vec<Chapter>) -> impl IntoView {
         view! {
             <section class="course-chapter">
                 <h2>{chapter.title}</h2>
-                <ol>{chapter.entries.into_iter().map(|entry| view! { <Card entry /> }).collect_view()}</ol>
+                <ol>
+                    {chapter.entries.into_iter().map(|entry| view! {
+                        <Card entry />
+                    }).collect_view()}
+                </ol>
             </section>
         }
     });
@@ -127,7 +131,9 @@ fn Card(entry: Entry) -> impl IntoView {
 
 #[component]
 fn RecapLink(scope: RecapScope) -> impl IntoView {
-    view! { <a class="btn course-recap" href=format!("{}/", scope.slug())>{scope.title(use_text())}</a> }
+    view! {
+        <a class="btn course-recap" href=format!("{}/", scope.slug())>{scope.title(use_text())}</a>
+    }
 }
 
 /// Shows a check mark once the lesson or challenge is completed, with the score if it has questions.
@@ -140,6 +146,12 @@ pub fn DoneBadge(entry: Entry) -> impl IntoView {
             progress.with(|progress| (progress.is_done(&entry.slug), progress.score(&entry)));
         let all = entry.questions.len();
         let score = (all > 0).then(|| format!(" · {}", say!(text, CourseScore, n = n, all = all)));
-        done.then(|| view! { <b class="course-done" class:course-missed={n < all}>"✓ "{say!(text, CourseDone)}{score}</b> })
+        done.then(|| {
+            view! {
+                <b class="course-done" class:course-missed={n < all}>
+                    "✓ "{say!(text, CourseDone)}{score}
+                </b>
+            }
+        })
     }
 }

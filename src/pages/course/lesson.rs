@@ -50,14 +50,29 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
     };
 
     view! {
-        <main id="main" class="lesson" class:lesson-static=!is_in_browser aria-labelledby=move || format!("heading-{}", navigator.step())>
-            {move || navigator.error().map(|error| view! { <p class="lesson-error" role="alert">{error}</p> })}
+        <main
+            id="main"
+            class="lesson"
+            class:lesson-static=!is_in_browser
+            aria-labelledby=move || format!("heading-{}", navigator.step())
+        >
+            {move || navigator.error().map(|error| view! {
+                <p class="lesson-error" role="alert">{error}</p>
+            })}
             <Title chapter title />
             <For each=shown_steps key=|number| *number let:number><Step navigator number /></For>
-            <a class="lesson-whole" href=move || format!("./?step={}", navigator.step()) target="_blank">
+            <a
+                class="lesson-whole"
+                href=move || format!("./?step={}", navigator.step())
+                target="_blank"
+            >
                 {inline(&whole_lesson_label)}
             </a>
-            {(!is_in_browser).then(|| view! { <footer class="lesson-footer lesson-without-app"><ReferenceSection navigator /></footer> })}
+            {(!is_in_browser).then(|| view! {
+                <footer class="lesson-footer lesson-without-app">
+                    <ReferenceSection navigator />
+                </footer>
+            })}
         </main>
     }
 }

@@ -136,7 +136,11 @@ fn ExchangeBox(board: Board, row: ExchangeRow, is_asking: bool) -> impl IntoView
 }
 
 fn line_view(line: ExchangeLine) -> impl IntoView {
-    let field = |(name, value): (String, String)| view! { " "<span class="lesson-field">{name}" "<b>{value}</b></span> };
+    let field = |(name, value): (String, String)| {
+        view! {
+            " "<span class="lesson-field">{name}" "<b>{value}</b></span>
+        }
+    };
     let content = match line.content {
         Ok(fields) => fields.into_iter().map(field).collect_view().into_any(),
         Err(missing) => view! { " "<span class="cl-quiet">{missing}</span> }.into_any(),
@@ -164,11 +168,19 @@ fn WaitingFetches(board: Board, node: Node) -> impl IntoView {
         view! {
             <p>
                 <span class="cl-badge mark mark-stored">{label}</span>" "
-                <span class="cl-timer" role="timer" style=move || format!("--left:{:.3}", fetch.fraction_left(now()))>
+                <span
+                    class="cl-timer"
+                    role="timer"
+                    style=move || format!("--left:{:.3}", fetch.fraction_left(now()))
+                >
                     {move || say!(text, ClusterTimeLeft, time = until.since(now()))}
                 </span>
             </p>
         }
     };
-    view! { <div class="lesson-waiting">{move || fetches.get().into_iter().map(line).collect_view()}</div> }
+    view! {
+        <div class="lesson-waiting">
+            {move || fetches.get().into_iter().map(line).collect_view()}
+        </div>
+    }
 }

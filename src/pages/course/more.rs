@@ -19,7 +19,9 @@ pub fn PlaybackCaption(
     let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
         <p class="player-caption lesson-caption lesson-live" aria-live=live aria-atomic="true">
-            <Show when=move || note.read().is_some() fallback=CaptionView>{move || note.get()}</Show>
+            <Show when=move || note.read().is_some() fallback=CaptionView>
+                {move || note.get()}
+            </Show>
         </p>
     }
 }
@@ -33,7 +35,9 @@ pub fn MoreSection(#[prop(optional)] open: bool, children: Children) -> impl Int
         <details class="lesson-fold lesson-more" open=open>
             <summary>{say!(text, LessonMore)}</summary>
             {cfg!(target_arch = "wasm32").then(|| view! {
-                <div class="player" role="group" aria-label=say!(text, PlayerName)><PlaybackControls space_key=false /></div>
+                <div class="player" role="group" aria-label=say!(text, PlayerName)>
+                    <PlaybackControls space_key=false />
+                </div>
             })}
             {children()}
         </details>

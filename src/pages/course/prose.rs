@@ -35,7 +35,9 @@ pub fn link_target_attribute() -> Option<&'static str> {
 pub fn NextLink(link: Link, #[prop(into)] recommend: Signal<bool>) -> impl IntoView {
     view! {
         <div class="lesson-onward">
-            <a class="btn" class:main=recommend href=link.href target=link_target_attribute()><span>{inline(&link.label)}</span></a>
+            <a class="btn" class:main=recommend href=link.href target=link_target_attribute()>
+                <span>{inline(&link.label)}</span>
+            </a>
         </div>
     }
 }
@@ -43,9 +45,19 @@ pub fn NextLink(link: Link, #[prop(into)] recommend: Signal<bool>) -> impl IntoV
 /// A collapsed list of sentences that explain a run, with links to Kafka's source or KIPs. Renders nothing if it is empty.
 #[component]
 pub fn Trace(lines: Vec<TraceLine>) -> impl IntoView {
-    let source = |link: Link| view! { " "<a href=link.href target="_blank" rel="noreferrer">{link.label}</a> };
+    let source = |link: Link| {
+        view! {
+            " "<a href=link.href target="_blank" rel="noreferrer">{link.label}</a>
+        }
+    };
     let line = |line: TraceLine| {
-        view! { <li><b>{line.label}</b>" "{line.text}{line.sources.into_iter().map(source).collect_view()}</li> }
+        view! {
+            <li>
+                <b>{line.label}</b>" "
+                {line.text}
+                {line.sources.into_iter().map(source).collect_view()}
+            </li>
+        }
     };
 
     if lines.is_empty() {

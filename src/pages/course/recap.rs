@@ -24,7 +24,13 @@ pub fn RecapPage(recap: Recap) -> impl IntoView {
     let entries: Vec<Entry> = lessons.iter().map(|(entry, _)| entry.clone()).collect();
     let takeaways = lessons.into_iter().map(|(entry, takeaway)| {
         let href = format!("../{}/", entry.slug);
-        view! { <li><a href=href>{inline(&entry.title)}</a>" "<DoneBadge entry /><p>{inline(&takeaway)}</p></li> }
+        view! {
+            <li>
+                <a href=href>{inline(&entry.title)}</a>" "
+                <DoneBadge entry />
+                <p>{inline(&takeaway)}</p>
+            </li>
+        }
     });
 
     view! {
@@ -88,7 +94,10 @@ fn MissedQuestion(scope: RecapScope, entry: Entry, solution: QuestionSolution) -
 
     view! {
         <li>
-            <span>{inline(&solution.prompt)}<small>{inline(&entry.title)}" · "{inline(&solution.heading)}</small></span>
+            <span>
+                {inline(&solution.prompt)}
+                <small>{inline(&entry.title)}" · "{inline(&solution.heading)}</small>
+            </span>
             <a href=href on:click=forget>{say!(use_text(), LessonRetry)}</a>
         </li>
     }

@@ -63,8 +63,15 @@ pub fn Diagrams(parts: Parts, expanded: RwSignal<bool>) -> impl IntoView {
         <div class="widget-diagrams" class:widget-tight=is_tight node_ref=node>
             {parts.has(FigurePart::Cluster).then(|| view! { <ClusterView parts=cluster_parts /> })}
             {parts.has(FigurePart::Requests).then(|| view! { <SequenceDiagrams compact /> })}
-            {parts.has_any(&[PartView::Timelines]).then(|| view! { <Timelines panels=parts compact on_expand=show_all has_switch=expanded /> })}
-            <button type="button" class="link widget-rest" hidden=move || !is_cut.get() on:click=move |_| show_all.run(())>
+            {parts.has_any(&[PartView::Timelines]).then(|| view! {
+                <Timelines panels=parts compact on_expand=show_all has_switch=expanded />
+            })}
+            <button
+                type="button"
+                class="link widget-rest"
+                hidden=move || !is_cut.get()
+                on:click=move |_| show_all.run(())
+            >
                 {say!(text, WidgetShowRest)}
             </button>
         </div>

@@ -28,7 +28,11 @@ pub fn OutcomeTableView(widget: Widget) -> impl IntoView {
         .iter()
         .map(|(_, share)| format!(" {share}fr"))
         .collect();
-    let column = |(heading, _)| view! { <div role="columnheader"><OutcomeHeadingView widget heading run=None /></div> };
+    let column = |(heading, _)| {
+        view! {
+            <div role="columnheader"><OutcomeHeadingView widget heading run=None /></div>
+        }
+    };
     let row = |(heading, cells)| view! { <OutcomeRowView widget heading cells is_grid /> };
     let hint = if is_grid {
         say!(text, TableHintCell)
@@ -38,7 +42,13 @@ pub fn OutcomeTableView(widget: Widget) -> impl IntoView {
 
     Some(view! {
         <p class="outcomes-common" hidden=settings.is_empty()>{settings.join(" · ")}</p>
-        <div class="outcomes" class:outcomes-grid=is_grid style=format!("--columns:{shares}") role="table" aria-label=say!(text, KindTable)>
+        <div
+            class="outcomes"
+            class:outcomes-grid=is_grid
+            style=format!("--columns:{shares}")
+            role="table"
+            aria-label=say!(text, KindTable)
+        >
             <div class="outcomes-head" role="row">
                 <div role="columnheader"><span class="unseen">{say!(text, TableRun)}</span></div>
                 {table.columns.into_iter().map(column).collect_view()}
@@ -74,9 +84,18 @@ fn OutcomeRowView(
             severity,
         } = cell;
         let class = severity_class(severity);
-        let note = |note: String| view! { " "<small>{with_unbroken_sets(&arg::with_break_opportunities(&note))}</small> };
+        let note = |note: String| {
+            view! {
+                " "<small>{with_unbroken_sets(&arg::with_break_opportunities(&note))}</small>
+            }
+        };
         view! {
-            <div role="cell" class=class class:outcomes-open=move || is_grid && widget.open_run_index.get() == Some(run) on:click=move |_| widget.toggle_open_run(run)>
+            <div
+                role="cell"
+                class=class
+                class:outcomes-open=move || is_grid && widget.open_run_index.get() == Some(run)
+                on:click=move |_| widget.toggle_open_run(run)
+            >
                 <LabelOrRunButton widget words=value run=is_grid.then_some(run) />
                 {notes.into_iter().map(note).collect_view()}
             </div>
@@ -85,12 +104,19 @@ fn OutcomeRowView(
 
     view! {
         <div role="row">
-            <div role="rowheader" on:click=move |_| if let Some(run) = run { widget.toggle_open_run(run) }><OutcomeHeadingView widget heading run /></div>
+            <div
+                role="rowheader"
+                on:click=move |_| if let Some(run) = run { widget.toggle_open_run(run) }
+            >
+                <OutcomeHeadingView widget heading run />
+            </div>
             {cells.into_iter().map(cell).collect_view()}
         </div>
         <Show when=is_open>
             <div class="outcomes-story" role="row">
-                <div role="cell" aria-colspan=columns><OpenRunCause widget /><Timelines has_switch=false /></div>
+                <div role="cell" aria-colspan=columns>
+                    <OpenRunCause widget /><Timelines has_switch=false />
+                </div>
             </div>
         </Show>
     }

@@ -95,10 +95,16 @@ fn ZonesAtRisk(report: Arc<ImportReport>) -> impl IntoView {
         .iter()
         .filter(|zone| zone.may_cause_outage())
         .count();
-    let item = move |index: usize| view! { <li>{words::describe_zone_loss(text, &report, &report.zones[index])}</li> };
+    let item = move |index: usize| {
+        view! {
+            <li>{words::describe_zone_loss(text, &report, &report.zones[index])}</li>
+        }
+    };
 
     view! {
-        {(total > 0).then(|| view! { <div class="import-zones"><Paged total first=3 item /></div> })}
+        {(total > 0).then(|| view! {
+            <div class="import-zones"><Paged total first=3 item /></div>
+        })}
         <p class="quiet">{coverage}</p>
     }
 }

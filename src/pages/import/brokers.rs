@@ -47,7 +47,9 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
             <tr>
                 <th scope="row">{id}</th>
                 {(!agree).then(|| view! { <td>{cell(Outage::Stop, stop)}</td> })}
-                <td colspan=(agree && !all_outages_agree).then_some("2")>{cell(Outage::Crash, crash)}</td>
+                <td colspan=(agree && !all_outages_agree).then_some("2")>
+                    {cell(Outage::Crash, crash)}
+                </td>
             </tr>
         }
     };
@@ -61,7 +63,9 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
                     {headings.collect_view()}
                 </tr>
             </thead>
-            <tbody><For each=move || 0..shown.get().min(total) key=|index| *index children=row /></tbody>
+            <tbody>
+                <For each=move || 0..shown.get().min(total) key=|index| *index children=row />
+            </tbody>
         </table>
         <ShowMore shown total />
     }
@@ -84,7 +88,9 @@ fn ImpactList(
 
     let item = move |position: usize| {
         let index = indexes.read_value()[position];
-        view! { <li><PartitionLink report=report.get_value() index outage broker=Some(broker) /></li> }
+        view! {
+            <li><PartitionLink report=report.get_value() index outage broker=Some(broker) /></li>
+        }
     };
     view! {
         <div data-severity=severity>

@@ -46,7 +46,13 @@ fn InputWarningList(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let total = warnings.len();
     let item = move |index: usize| {
         let (at, problem) = &warnings[index];
-        view! { <li><strong>{words::format_location(text, &report, *at)}</strong>": "{words::problem(text, problem)}</li> }
+        view! {
+            <li>
+                <strong>{words::format_location(text, &report, *at)}</strong>
+                ": "
+                {words::problem(text, problem)}
+            </li>
+        }
     };
 
     view! {

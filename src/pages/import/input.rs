@@ -21,7 +21,11 @@ pub fn InputPanel(draft: Draft) -> impl IntoView {
         (say!(text, ImportExampleSpring), samples::SPRING_AND_STRIMZI),
         (say!(text, ImportExampleOutage), samples::OUTAGE),
     ]
-    .map(|(label, content)| view! { <button class="btn" on:click=move |_| draft.replace(content)>{label}</button> });
+    .map(|(label, content)| {
+        view! {
+            <button class="btn" on:click=move |_| draft.replace(content)>{label}</button>
+        }
+    });
 
     view! {
         <div class="import-input">
@@ -43,13 +47,19 @@ pub fn InputPanel(draft: Draft) -> impl IntoView {
                 prop:value=move || draft.content.get()
                 on:input=move |event| draft.type_text(event_target_value(&event))
             ></textarea>
-            {move || draft.error.get().map(|error| view! { <p class="tool-error" role="alert">{error}</p> })}
+            {move || draft.error.get().map(|error| view! {
+                <p class="tool-error" role="alert">{error}</p>
+            })}
             <Attachments draft />
             <div class="import-buttons">
                 <FilePicker draft />
-                <button class="btn plain" on:click=move |_| draft.replace("")>{say!(text, ImportClear)}</button>
+                <button class="btn plain" on:click=move |_| draft.replace("")>
+                    {say!(text, ImportClear)}
+                </button>
                 <Show when=move || draft.backup.read().is_some()>
-                    <button class="btn plain" on:click=move |_| draft.restore_backup()>{say!(text, ImportRestore)}</button>
+                    <button class="btn plain" on:click=move |_| draft.restore_backup()>
+                        {say!(text, ImportRestore)}
+                    </button>
                 </Show>
             </div>
         </div>
@@ -76,7 +86,14 @@ fn FilePicker(draft: Draft) -> impl IntoView {
 
     view! {
         <button class="btn" on:click=open>{say!(text, ImportFiles)}</button>
-        <input type="file" multiple hidden aria-label=say!(text, ImportFiles) node_ref=picker on:change=add />
+        <input
+            type="file"
+            multiple
+            hidden
+            aria-label=say!(text, ImportFiles)
+            node_ref=picker
+            on:change=add
+        />
     }
 }
 
@@ -90,7 +107,11 @@ fn Attachments(draft: Draft) -> impl IntoView {
             view! {
                 <p class="import-attachment well">
                     {format!("{} ({} kB)", source.name, source.text.len().div_ceil(1000))}
-                    <button class="btn plain" aria-label=label on:click=move |_| draft.remove_attachment(index)>
+                    <button
+                        class="btn plain"
+                        aria-label=label
+                        on:click=move |_| draft.remove_attachment(index)
+                    >
                         "×"
                     </button>
                 </p>

@@ -59,7 +59,15 @@ pub fn PartitionGroups(report: StoredValue<Arc<ImportReport>>) -> impl IntoView 
 
     let search = (report.get_value().findings.len() >= MIN_PARTITIONS_FOR_FILTER).then(|| {
         let label = move || say!(text, ImportFilter);
-        view! { <input class="field" type="search" aria-label=label placeholder=label bind:value=filter /> }
+        view! {
+            <input
+                class="field"
+                type="search"
+                aria-label=label
+                placeholder=label
+                bind:value=filter
+            />
+        }
     });
 
     let group = move |(status, indexes): (Status, Vec<usize>)| {
@@ -72,7 +80,11 @@ pub fn PartitionGroups(report: StoredValue<Arc<ImportReport>>) -> impl IntoView 
         <h2>{say!(text, ImportPartitions)}</h2>
         <p class="quiet">{say!(text, ImportOpenHint)}</p>
         {search}
-        <For each=move || groups.get() key=|(status, indexes)| (*status as u8, indexes.clone()) children=group />
+        <For
+            each=move || groups.get()
+            key=|(status, indexes)| (*status as u8, indexes.clone())
+            children=group
+        />
         <Show when=move || groups.read().is_empty()><p>{say!(text, ImportNoMatch)}</p></Show>
     }
 }
@@ -87,7 +99,9 @@ fn StatusGroup(
     let (name, meaning) = words::status(use_text(), status);
     let total = indexes.len();
     let indexes = StoredValue::new(indexes);
-    let summary = view! { <strong>{format!("{name} ({total})")}</strong> <span class="quiet">{meaning}</span> };
+    let summary = view! {
+        <strong>{format!("{name} ({total})")}</strong> <span class="quiet">{meaning}</span>
+    };
     let item = move |position: usize| {
         let index = indexes.read_value()[position];
         view! { <PartitionRow report=report.get_value() index /> }

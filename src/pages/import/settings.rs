@@ -27,10 +27,14 @@ pub fn SettingsPanel(
                 </For>
             </ul>
             <Show when=move || !edits.read().is_empty()>
-                <button class="btn" on:click=move |_| edits.write().clear()>{say!(text, ImportReset)}</button>
+                <button class="btn" on:click=move |_| edits.write().clear()>
+                    {say!(text, ImportReset)}
+                </button>
             </Show>
             <p class="quiet">{move || words::describe_epochs(text, &report.get())}</p>
-            <p class="quiet">{move || report.get().has_partitions().then(|| say!(text, ImportLagAssumption))}</p>
+            <p class="quiet">
+                {move || report.get().has_partitions().then(|| say!(text, ImportLagAssumption))}
+            </p>
         </section>
     }
 }
@@ -110,7 +114,9 @@ fn Setting(
                     on:change=change
                 />
             </label>
-            {move || error.get().map(|error| view! { <p class="tool-error" role="alert">{error}</p> })}
+            {move || error.get().map(|error| view! {
+                <p class="tool-error" role="alert">{error}</p>
+            })}
         </li>
     }
 }

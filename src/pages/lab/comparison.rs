@@ -39,7 +39,9 @@ pub fn CompareDialog() -> impl IntoView {
             .collect();
         overrides.set(toggle.name(), value);
         view! {
-            <button type="button" class="btn" on:click=move |_| compare(page, overrides.clone())>{label}</button>
+            <button type="button" class="btn" on:click=move |_| compare(page, overrides.clone())>
+                {label}
+            </button>
         }
     };
     let rows = Toggle::ALL.map(|toggle| {
@@ -83,7 +85,11 @@ fn TimeoutComparisonRows() -> impl IntoView {
         let others = [limit.value.0 / 2, limit.value.0.saturating_mul(2)].map(|ms| {
             let overrides = SettingsChange::of(limit.setting, ms);
             view! {
-                <button type="button" class="btn" on:click=move |_| compare(page, overrides.clone())>
+                <button
+                    type="button"
+                    class="btn"
+                    on:click=move |_| compare(page, overrides.clone())
+                >
                     {say!(text, Versus, value = duration(Millis(ms)))}
                 </button>
             }
@@ -136,13 +142,18 @@ pub fn Difference() -> impl IntoView {
         let first = (summary.count > 0).then(
             || view! { <CommandButton command=Command::FirstDifference label=Key::GoToIt /> },
         );
-        let next = (summary.count > 1)
-            .then(|| view! { <CommandButton command=Command::NextDifference label=Key::NextDifference /> });
+        let next = (summary.count > 1).then(|| {
+            view! {
+                <CommandButton command=Command::NextDifference label=Key::NextDifference />
+            }
+        });
 
         Some(view! {
             <section class="lab-card lab-difference">
                 <p><b>{summary.title}</b>" "{summary.sentence}</p>
-                {summary.reasons.into_iter().map(|reason| view! { <p class="quiet">{reason}</p> }).collect_view()}
+                {summary.reasons.into_iter().map(|reason| view! {
+                    <p class="quiet">{reason}</p>
+                }).collect_view()}
                 <div class="lab-row">{first}{next}</div>
             </section>
         })

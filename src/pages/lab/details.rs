@@ -58,7 +58,12 @@ pub fn DetailsTab() -> impl IntoView {
 
     view! {
         <div class="lab-details">
-            <Segmented label=say!(text, LabTabDetails) options=options.into() value=shown.into() on_change />
+            <Segmented
+                label=say!(text, LabTabDetails)
+                options=options.into()
+                value=shown.into()
+                on_change
+            />
             <div>{content}</div>
         </div>
     }

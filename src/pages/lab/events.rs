@@ -28,7 +28,15 @@ pub fn EventsView() -> impl IntoView {
 #[component]
 fn SeekButton(event: EventId, label: String) -> impl IntoView {
     let lab = use_lab();
-    view! { <button type="button" class="link" on:click=move |_| lab.dispatch(Command::SeekEvent(event))>{label}</button> }
+    view! {
+        <button
+            type="button"
+            class="link"
+            on:click=move |_| lab.dispatch(Command::SeekEvent(event))
+        >
+            {label}
+        </button>
+    }
 }
 
 #[component]
@@ -59,7 +67,13 @@ fn CurrentEvent(current: Memo<Option<EventId>>) -> impl IntoView {
             view! { <dt>{number.label}</dt><dd>{value}</dd> }
         });
         let sources = sentence.links.into_iter().map(|link| {
-            view! { <li><a href=link.url target="_blank" rel="noopener noreferrer" translate="no">{link.label}</a></li> }
+            view! {
+                <li>
+                    <a href=link.url target="_blank" rel="noopener noreferrer" translate="no">
+                        {link.label}
+                    </a>
+                </li>
+            }
         });
 
         Some(view! {
@@ -127,7 +141,12 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
                 <CopyButton content label=say!(text, CopyTranscript) />
             </div>
             <ol aria-label=say!(text, Transcript)>{lines}</ol>
-            <button type="button" class="btn" hidden=move || remaining() == 0 on:click=move |_| *limit.write() += PAGE_SIZE>
+            <button
+                type="button"
+                class="btn"
+                hidden=move || remaining() == 0
+                on:click=move |_| *limit.write() += PAGE_SIZE
+            >
                 {move || say!(text, TranscriptMore, n = remaining().min(PAGE_SIZE))}
             </button>
         </section>
@@ -150,7 +169,9 @@ pub fn RecordWaitExplanation() -> impl IntoView {
             .find(|record| record.record == selected)?;
         Some(view! {
             <h2 class="h">{say!(text, WhyNotOf, record = record_range(selected, 1))}</h2>
-            <p>{text.sentences(waits::explain_record_wait(text, &result.run, record, lab.playhead.get()))}</p>
+            <p>
+                {text.sentences(waits::explain_record_wait(text, &result.run, record, lab.playhead.get()))}
+            </p>
         })
     };
 

@@ -65,12 +65,16 @@ pub fn FrontPage() -> impl IntoView {
             <PuzzleStatus has_watched />
             <div class="front-stage">
                 <div class="front-side">
-                    <Show when=move || is_watching.get() fallback=FrontAnswerTiles><ClusterView parts=Parts::ALL.without(HIDDEN_FIGURE_PARTS) /></Show>
+                    <Show when=move || is_watching.get() fallback=FrontAnswerTiles>
+                        <ClusterView parts=Parts::ALL.without(HIDDEN_FIGURE_PARTS) />
+                    </Show>
                 </div>
                 <Timelines has_switch=false />
                 <NextPageLinks />
             </div>
-            <Show when=move || is_watching.get()><div class="lab-playback"><Playback space_key=true /></div></Show>
+            <Show when=move || is_watching.get()>
+                <div class="lab-playback"><Playback space_key=true /></div>
+            </Show>
         </main>
     }
 }
@@ -79,7 +83,11 @@ pub fn FrontPage() -> impl IntoView {
 #[component]
 fn FrontAnswerTiles() -> impl IntoView {
     let tiles = [Part::Data, Part::Writes, Part::Reads].map(|part| view! { <AnswerTile part /> });
-    view! { <div role="status" aria-label=say!(use_text(), VerdictLabel)><dl class="answer">{tiles}</dl></div> }
+    view! {
+        <div role="status" aria-label=say!(use_text(), VerdictLabel)>
+            <dl class="answer">{tiles}</dl>
+        </div>
+    }
 }
 
 /// Shows the puzzle's task, or the result of the reader's attempt.
@@ -94,7 +102,12 @@ fn PuzzleStatus(has_watched: Signal<bool>) -> impl IntoView {
     view! {
         <div class="front-puzzle" class:front-solved=is_solved>
             <p role="status">{move || puzzle.read_value().message(text, &state.read())}</p>
-            <a href=first_lesson_href(text.locale()) hidden=move || !is_solved() && !has_watched.get()>{say!(text, FrontLearn)}</a>
+            <a
+                href=first_lesson_href(text.locale())
+                hidden=move || !is_solved() && !has_watched.get()
+            >
+                {say!(text, FrontLearn)}
+            </a>
         </div>
     }
 }

@@ -126,7 +126,9 @@ fn MatrixCell(toggles: Toggles) -> impl IntoView {
         Some(view! {
             <button type="button" on:click=open>
                 <span class=label.tone.class()>{label.data}</span>{letters}" "
-                {label.warnings.into_iter().map(|line| view! { <small class="tone-warning">{line}</small> }).collect_view()}
+                {label.warnings.into_iter().map(|line| view! {
+                    <small class="tone-warning">{line}</small>
+                }).collect_view()}
             </button>
         })
     };

@@ -45,7 +45,11 @@ pub fn Notices() -> impl IntoView {
         Some(view! {
             <div class="lab-error lab-row" role="alert">
                 <span>{error.message(text)}</span>
-                <button type="button" class="btn" on:click=move |_| lab.dispatch(Command::CloseError)>
+                <button
+                    type="button"
+                    class="btn"
+                    on:click=move |_| lab.dispatch(Command::CloseError)
+                >
                     {say!(text, Close)}
                 </button>
             </div>
@@ -53,11 +57,15 @@ pub fn Notices() -> impl IntoView {
     };
 
     let open_error = move || {
-        page.error().map(|message| view! {
-            <div class="lab-error lab-row" role="alert">
-                <span>{message}</span>
-                <button type="button" class="btn" on:click=move |_| page.set_error(None)>{say!(text, Close)}</button>
-            </div>
+        page.error().map(|message| {
+            view! {
+                <div class="lab-error lab-row" role="alert">
+                    <span>{message}</span>
+                    <button type="button" class="btn" on:click=move |_| page.set_error(None)>
+                        {say!(text, Close)}
+                    </button>
+                </div>
+            }
         })
     };
 
@@ -80,7 +88,9 @@ pub fn Notices() -> impl IntoView {
             {move || bad_link.get().map(|opened| view! { <LinkErrors opened /> })}
             <Show when=move || page.tab.get() != Tab::Script><ScriptErrors /></Show>
             {oversized}
-            <Show when=move || loading.get()><p class="quiet" role="status">{say!(text, MenuLoading)}</p></Show>
+            <Show when=move || loading.get()>
+                <p class="quiet" role="status">{say!(text, MenuLoading)}</p>
+            </Show>
             <Show when=move || lab.with_content(naming::is_shortened)>
                 <p class="quiet" role="note">{say!(text, ScenarioShortened)}</p>
             </Show>
@@ -128,7 +138,11 @@ fn LinkErrors(opened: Opened) -> impl IntoView {
             <ul>{lesson}{errors.map(|error| view! { <LinkErrorItem error /> }).collect_view()}</ul>
             <div class="lab-row">
                 {original}
-                <button type="button" class="btn" on:click=move |_| lab.dispatch(Command::CloseLink)>
+                <button
+                    type="button"
+                    class="btn"
+                    on:click=move |_| lab.dispatch(Command::CloseLink)
+                >
                     {say!(text, Close)}
                 </button>
             </div>

@@ -111,11 +111,18 @@ pub fn PickerDialog() -> impl IntoView {
             <p class="quiet" role="status">{status}</p>
             {lists}
             <div class="lab-row">
-                <button type="button" class="btn" hidden=expanded on:click=move |_| show_all.set(true)>
+                <button
+                    type="button"
+                    class="btn"
+                    hidden=expanded
+                    on:click=move |_| show_all.set(true)
+                >
                     {say!(text, PickerAll)}
                 </button>
                 <OpenButton />
-                <a href=Route::Lab.href(&Route::Evidence, text.locale())>{say!(text, MenuChecked)}</a>
+                <a href=Route::Lab.href(&Route::Evidence, text.locale())>
+                    {say!(text, MenuChecked)}
+                </a>
             </div>
         </Dialog>
     }
@@ -146,7 +153,11 @@ fn ExampleQueries(query: RwSignal<String>) -> impl IntoView {
     let buttons = examples.split(", ").map(|example| {
         let label = example.to_owned();
         let example = example.to_owned();
-        view! { <button type="button" class="btn" on:click=move |_| query.set(example.clone())>{label}</button> }
+        view! {
+            <button type="button" class="btn" on:click=move |_| query.set(example.clone())>
+                {label}
+            </button>
+        }
     });
     view! { <div class="lab-row">{buttons.collect_view()}</div> }
 }
@@ -179,7 +190,9 @@ fn SearchResultLists(items: Vec<PickerItem>) -> impl IntoView {
         }
         Some(view! {
             <h3>{heading.clone()}</h3>
-            <ul aria-label=heading lang=(kind == DocumentKind::Recording).then_some("en")>{choices}</ul>
+            <ul aria-label=heading lang=(kind == DocumentKind::Recording).then_some("en")>
+                {choices}
+            </ul>
         })
     };
     groups.map(list).collect_view()
@@ -208,7 +221,11 @@ fn PickerItemView(item: PickerItem) -> impl IntoView {
     };
 
     view! {
-        <li><button type="button" aria-current=current.then_some("true") on:click=open>{content}</button></li>
+        <li>
+            <button type="button" aria-current=current.then_some("true") on:click=open>
+                {content}
+            </button>
+        </li>
     }
     .into_any()
 }

@@ -50,12 +50,27 @@ pub fn RecordingView() -> impl IntoView {
             .map(|(index, row)| recorded_value_row(text, row, (index == 0).then(|| label(row))));
 
         Some(view! {
-            <h2 class="h" id="recording-title">{say!(text, AgainstTitle, version = recording.kafka)}</h2>
-            <p><b>{summary}</b>" "{say!(text, AgainstTimes, n = recording.times)}" "{omitted}" "{unobserved}</p>
-            <label hidden={differ == 0}><input type="checkbox" bind:checked=only_differences />{say!(text, AgainstOnly)}</label>
+            <h2 class="h" id="recording-title">
+                {say!(text, AgainstTitle, version = recording.kafka)}
+            </h2>
+            <p>
+                <b>{summary}</b>" "
+                {say!(text, AgainstTimes, n = recording.times)}" "
+                {omitted}" "
+                {unobserved}
+            </p>
+            <label hidden={differ == 0}>
+                <input type="checkbox" bind:checked=only_differences />{say!(text, AgainstOnly)}
+            </label>
             <div class="data-table" tabindex="0" role="region" aria-labelledby="recording-title">
                 <table>
-                    <thead><tr>{COLUMNS.map(|key| view! { <th scope="col">{text.fill(key, &[])}</th> })}</tr></thead>
+                    <thead>
+                        <tr>
+                            {COLUMNS.map(|key| view! {
+                                <th scope="col">{text.fill(key, &[])}</th>
+                            })}
+                        </tr>
+                    </thead>
                     <tbody>{lines.collect_view()}</tbody>
                 </table>
             </div>

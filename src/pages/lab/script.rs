@@ -42,7 +42,9 @@ pub fn ScriptView() -> impl IntoView {
             />
             <ScriptErrors />
             <p class="quiet">{say!(text, ScriptHint)}</p>
-            <div class="lab-row"><CopyButton content=script /><SaveScriptButton /><OpenButton /></div>
+            <div class="lab-row">
+                <CopyButton content=script /><SaveScriptButton /><OpenButton />
+            </div>
         </div>
     }
 }
@@ -66,7 +68,10 @@ pub fn ScriptErrors() -> impl IntoView {
         Some(view! {
             <div id="script-errors" class="lab-error" role="alert">
                 <ul>{items.collect_view()}</ul>
-                <p>{(more > 0).then(|| say!(text, ErrorsMore, n = more))}" "{say!(text, ScriptKept)}</p>
+                <p>
+                    {(more > 0).then(|| say!(text, ErrorsMore, n = more))}" "
+                    {say!(text, ScriptKept)}
+                </p>
             </div>
         })
     }

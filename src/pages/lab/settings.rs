@@ -58,7 +58,11 @@ fn ClientChoice() -> impl IntoView {
         }
     };
     let option = move |client: Client| {
-        view! { <option value=client.id() prop:selected=move || current() == Some(client)>{client.name()}</option> }
+        view! {
+            <option value=client.id() prop:selected=move || current() == Some(client)>
+                {client.name()}
+            </option>
+        }
     };
 
     view! {
@@ -66,7 +70,9 @@ fn ClientChoice() -> impl IntoView {
             <label class="strong">
                 {say!(text, ClientDefaults)}
                 <select class="field lab-client" on:change=choose>
-                    <option value="" disabled prop:selected=move || current().is_none()>{say!(text, ClientCustom)}</option>
+                    <option value="" disabled prop:selected=move || current().is_none()>
+                        {say!(text, ClientCustom)}
+                    </option>
                     {Client::ALL.iter().copied().map(option).collect_view()}
                 </select>
             </label>
@@ -113,14 +119,20 @@ fn Setting(name: &'static str, changed: Memo<Vec<&'static str>>) -> impl IntoVie
         .into_any()
     } else {
         view! {
-            <select class="field" on:change=set><For each=move || choices.get() key=String::clone children=option /></select>
+            <select class="field" on:change=set>
+                <For each=move || choices.get() key=String::clone children=option />
+            </select>
         }
         .into_any()
     };
 
     view! {
-        <label class:strong=move || changed.read().contains(&name)><code translate="no">{name}</code>{field}</label>
+        <label class:strong=move || changed.read().contains(&name)>
+            <code translate="no">{name}</code>{field}
+        </label>
         {(name == "defaults").then(|| view! { <p class="quiet">{say!(text, SettingDefaults)}</p> })}
-        {move || rejected.get().map(|(_, message)| view! { <p class="lab-field-error" role="alert">{message}</p> })}
+        {move || rejected.get().map(|(_, message)| view! {
+            <p class="lab-field-error" role="alert">{message}</p>
+        })}
     }
 }

@@ -70,8 +70,16 @@ pub fn FigureNotice() -> impl IntoView {
         Some(view! {
             <div class="lab-row share-opened">
                 // A link does not say whether its settings are still the author's, so the label is always there.
-                <span><b hidden=figure.caption.is_empty()>{say!(text, CaptionOriginal)}</b>" "{figure.caption.clone()}</span>
-                <button type="button" class="link" aria-haspopup="dialog" on:click=move |_| page.modal.set(Some(Modal::Figure))>
+                <span>
+                    <b hidden=figure.caption.is_empty()>{say!(text, CaptionOriginal)}</b>" "
+                    {figure.caption.clone()}
+                </span>
+                <button
+                    type="button"
+                    class="link"
+                    aria-haspopup="dialog"
+                    on:click=move |_| page.modal.set(Some(Modal::Figure))
+                >
                     {say!(text, GalleryCustomize)}
                 </button>
             </div>

@@ -57,6 +57,8 @@ fn ModalButton(modal: Modal, children: Children) -> impl IntoView {
     let page = use_page();
     let open = move |_| page.modal.set(Some(modal));
     view! {
-        <button type="button" class="btn" id=modal.button_id() aria-haspopup="dialog" on:click=open>{children()}</button>
+        <button type="button" class="btn" id=modal.button_id() aria-haspopup="dialog" on:click=open>
+            {children()}
+        </button>
     }
 }

@@ -44,7 +44,9 @@ pub fn Workspace() -> impl IntoView {
             <div class="lab-views">
                 <div class="lab-tabbar">
                     <Tabs />
-                    <Show when=move || page.tab.get() == Tab::Timelines><TimelineStyleSwitch /></Show>
+                    <Show when=move || page.tab.get() == Tab::Timelines>
+                        <TimelineStyleSwitch />
+                    </Show>
                     <UndoButtons />
                 </div>
                 <For each=move || [page.tab.get()] key=|tab| *tab let:tab><TabPanel tab /></For>

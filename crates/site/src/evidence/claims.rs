@@ -16,7 +16,11 @@ pub fn ClaimsSection<'a>(claims: &'a [ConfirmedClaim<'a>]) -> impl IntoView + us
         .map(|confirmed| view! { <ClaimWithRecordings confirmed /> })
         .collect_view();
     view! {
-        <Section id="findings" title=say!(text, EvidenceFindings) about=say!(text, EvidenceFindingsAbout)>
+        <Section
+            id="findings"
+            title=say!(text, EvidenceFindings)
+            about=say!(text, EvidenceFindingsAbout)
+        >
             {claims}
         </Section>
     }
@@ -26,17 +30,24 @@ pub fn ClaimsSection<'a>(claims: &'a [ConfirmedClaim<'a>]) -> impl IntoView + us
 fn ClaimWithRecordings<'a>(confirmed: &'a ConfirmedClaim<'a>) -> impl IntoView + use<> {
     let text = use_text();
     let title = text.fill(confirmed.claim.title, &[]);
-    let rows = confirmed.recordings.iter().map(|recording| {
-        let trace = &recording.replay.trace;
-        let (outcome, harmful) = describe_outcome(text, confirmed.claim.title, &recording.facts);
-        view! {
-            <tr>
-                <th scope="row">{trace.kafka.clone()} {trace.settings.elr_enabled().then_some(" + ELR")}</th>
-                <td class:harmful=harmful>{outcome}</td>
-                <td><RecordingLink id=trace.id.clone() /></td>
-            </tr>
-        }
-    }).collect_view();
+    let rows = confirmed
+        .recordings
+        .iter()
+        .map(|recording| {
+            let trace = &recording.replay.trace;
+            let (outcome, harmful) =
+                describe_outcome(text, confirmed.claim.title, &recording.facts);
+            view! {
+                <tr>
+                    <th scope="row">
+                        {trace.kafka.clone()} {trace.settings.elr_enabled().then_some(" + ELR")}
+                    </th>
+                    <td class:harmful=harmful>{outcome}</td>
+                    <td><RecordingLink id=trace.id.clone() /></td>
+                </tr>
+            }
+        })
+        .collect_view();
 
     let columns = vec![
         "Kafka".to_owned(),

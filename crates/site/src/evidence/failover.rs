@@ -62,7 +62,9 @@ pub fn FailoverSection<'a>(
             <div class="evidence-times">
                 <Table label=say!(text, EvidenceFailover) columns numbers>{rows}</Table>
             </div>
-            <p class="quiet">{method} " " <a href="../failover.json">{say!(text, EvidenceData)}</a></p>
+            <p class="quiet">
+                {method} " " <a href="../failover.json">{say!(text, EvidenceData)}</a>
+            </p>
         </Section>
     }
 }
@@ -76,7 +78,9 @@ fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
             view! {
                 <th scope="row" rowspan=cases.len() class="evidence-fault">
                     {failure_name(text, case)}
-                    {measurement_note(text, case).map(|note| view! { <span class="quiet">{note}</span> })}
+                    {measurement_note(text, case).map(|note| view! {
+                        <span class="quiet">{note}</span>
+                    })}
                 </th>
             }
         });

@@ -33,8 +33,12 @@ pub fn Table(
             <table>
                 <thead>
                     <tr>
-                        {columns.into_iter().map(|name| view! { <th scope="col">{name}</th> }).collect_view()}
-                        {numbers.into_iter().map(|name| view! { <th scope="col" class="n">{name}</th> }).collect_view()}
+                        {columns.into_iter().map(|name| view! {
+                            <th scope="col">{name}</th>
+                        }).collect_view()}
+                        {numbers.into_iter().map(|name| view! {
+                            <th scope="col" class="n">{name}</th>
+                        }).collect_view()}
                     </tr>
                 </thead>
                 <tbody>{children()}</tbody>

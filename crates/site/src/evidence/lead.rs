@@ -71,7 +71,9 @@ pub fn ExampleLogComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
                 <thead>
                     <tr>
                         <th scope="col">{say!(text, TimelineStory)}</th>
-                        <th scope="col">{say!(text, EvidenceReal, version = replay.trace.kafka)}</th>
+                        <th scope="col">
+                            {say!(text, EvidenceReal, version = replay.trace.kafka)}
+                        </th>
                         <th scope="col">{say!(text, EvidenceModel)}</th>
                     </tr>
                 </thead>
@@ -138,7 +140,10 @@ fn ReplicaLogs<'a>(state: &'a Observation) -> impl IntoView + use<> {
 
         view! {
             <div class="evidence-log" class:down=is_down(broker)>
-                <b><span class="unseen">{say!(text, ClusterBroker, broker)}</span><span aria-hidden="true">{broker.to_string()}</span></b>" "
+                <b>
+                    <span class="unseen">{say!(text, ClusterBroker, broker)}</span>
+                    <span aria-hidden="true">{broker.to_string()}</span>
+                </b>" "
                 {cells.collect_view()}
                 <small>{role}</small>
             </div>

@@ -16,7 +16,9 @@ pub fn NotComparedSection<'a>(
 ) -> impl IntoView + use<> {
     let text = use_text();
     let row = |source: String, reason: String, lang: Option<&'static str>, value: u64| {
-        view! { <tr><th scope="row">{source}</th><td lang=lang>{reason}</td><NumberCell value /></tr> }
+        view! {
+            <tr><th scope="row">{source}</th><td lang=lang>{reason}</td><NumberCell value /></tr>
+        }
     };
 
     let mut rows = Vec::new();

@@ -75,7 +75,11 @@ pub fn RecordingsSection<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
         .collect_view();
 
     view! {
-        <Section id="recordings" title=say!(text, EvidenceRecordings) about=say!(text, EvidenceRecordingsAbout)>
+        <Section
+            id="recordings"
+            title=say!(text, EvidenceRecordings)
+            about=say!(text, EvidenceRecordingsAbout)
+        >
             {groups}
         </Section>
     }
@@ -98,7 +102,13 @@ pub fn PublicIncidentsSection<'a>(cases: &'a [UserCase]) -> impl IntoView + use<
     });
 
     view! {
-        <Section id="incidents" title=say!(text, EvidenceUsers) about=say!(text, EvidenceUsersAbout)>{groups}</Section>
+        <Section
+            id="incidents"
+            title=say!(text, EvidenceUsers)
+            about=say!(text, EvidenceUsersAbout)
+        >
+            {groups}
+        </Section>
     }
 }
 
@@ -112,7 +122,10 @@ fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
 
     let text = use_text();
     let uncited = case.sources.is_empty().then(|| {
-        view! { " " <span class="quiet" lang=text.locale().folder()>{say!(text, EvidenceNoSource)}</span> }
+        view! {
+            " "
+            <span class="quiet" lang=text.locale().folder()>{say!(text, EvidenceNoSource)}</span>
+        }
     });
     let links = urls.into_iter().map(|url| {
         let label = url
@@ -122,7 +135,11 @@ fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
         view! { " " <a href=url>{label}</a> }
     });
 
-    view! { <li><code>{case.id.clone()}</code> " " {case.title.clone()} {links.collect_view()} {uncited}</li> }
+    view! {
+        <li>
+            <code>{case.id.clone()}</code> " " {case.title.clone()} {links.collect_view()} {uncited}
+        </li>
+    }
 }
 
 #[component]
@@ -159,8 +176,18 @@ pub fn ExhaustiveSearchesSection<'a>(
         say!(text, EvidenceVerdict),
     ];
     view! {
-        <Section id="searches" title=say!(text, EvidenceSearches) about=say!(text, EvidenceSearchesAbout)>
-            <Table label=say!(text, EvidenceSearches) columns numbers=vec![say!(text, EvidenceStates)]>{rows}</Table>
+        <Section
+            id="searches"
+            title=say!(text, EvidenceSearches)
+            about=say!(text, EvidenceSearchesAbout)
+        >
+            <Table
+                label=say!(text, EvidenceSearches)
+                columns
+                numbers=vec![say!(text, EvidenceStates)]
+            >
+                {rows}
+            </Table>
         </Section>
     }
 }
@@ -179,7 +206,11 @@ pub fn RandomRunsSection<'a>(measured: &'a TestResults) -> impl IntoView + use<>
     let numbers = vec![say!(text, EvidenceViolations)];
 
     view! {
-        <Section id="random-runs" title=say!(text, EvidenceRandom) about=say!(text, EvidenceRandomAbout)>
+        <Section
+            id="random-runs"
+            title=say!(text, EvidenceRandom)
+            about=say!(text, EvidenceRandomAbout)
+        >
             <Table label=say!(text, EvidenceRandom) columns numbers>{rows}</Table>
         </Section>
     }

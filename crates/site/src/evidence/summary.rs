@@ -19,7 +19,9 @@ pub fn TestTotals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
                     <NumberCell value=results.count - results.skipped />
                     <NumberCell value=results.passed />
                     {against_kafka.then(|| view! { <NumberCell value=results.values /> })}
-                    {against_kafka.then(|| view! { <NumberCell value=results.not_compared.values().sum() /> })}
+                    {against_kafka.then(|| view! {
+                        <NumberCell value=results.not_compared.values().sum() />
+                    })}
                 </tr>
             }
         })
@@ -39,7 +41,11 @@ pub fn TestTotals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
 
     let commit: String = measured.commit.chars().take(12).collect();
     view! {
-        <Section id="kafka" title=say!(text, EvidenceExternal) about=say!(text, EvidenceExternalAbout)>
+        <Section
+            id="kafka"
+            title=say!(text, EvidenceExternal)
+            about=say!(text, EvidenceExternalAbout)
+        >
             <Table
                 label=say!(text, EvidenceExternal)
                 columns=vec![say!(text, EvidenceSource), "Kafka".to_owned()]
@@ -48,7 +54,11 @@ pub fn TestTotals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
                 {external}
             </Table>
         </Section>
-        <Section id="consistency" title=say!(text, EvidenceInternal) about=say!(text, EvidenceInternalAbout)>
+        <Section
+            id="consistency"
+            title=say!(text, EvidenceInternal)
+            about=say!(text, EvidenceInternalAbout)
+        >
             <Table
                 label=say!(text, EvidenceInternal)
                 columns=vec![say!(text, EvidenceSource)]
@@ -58,7 +68,8 @@ pub fn TestTotals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
             </Table>
         </Section>
         <p class="quiet">
-            {say!(text, EvidenceCommit, commit)} " " <a href="../checked.json">{say!(text, EvidenceData)}</a>
+            {say!(text, EvidenceCommit, commit)}" "
+            <a href="../checked.json">{say!(text, EvidenceData)}</a>
         </p>
     }
 }

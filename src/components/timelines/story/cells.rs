@@ -51,7 +51,9 @@ pub fn ClientCellView(
             view! {
                 <p>
                     {(index == 0).then(|| column_label_view(name.clone()))}
-                    {(!strong.is_empty()).then(|| view! { <span class=tone_class(tone)>{strong}</span>" " })}
+                    {(!strong.is_empty()).then(|| view! {
+                        <span class=tone_class(tone)>{strong}</span>" "
+                    })}
                     <span>{rest}</span>
                 </p>
             }
@@ -84,16 +86,33 @@ pub fn ReplicaCellView(
         }
 
         let description = cell.describe(text);
-        let lag = cell.lag.map(|lag| view! { <p class="st-lag" class:st-lag-matters=lag.contributes_to_loss style=format!("--lag:{}%", lag.percent)>{lag.text}</p> });
+        let lag = cell.lag.map(|lag| {
+            view! {
+                <p
+                    class="st-lag"
+                    class:st-lag-matters=lag.contributes_to_loss
+                    style=format!("--lag:{}%", lag.percent)
+                >
+                    {lag.text}
+                </p>
+            }
+        });
         let blocks = cell.blocks.into_iter().map(
             |LogBlock { name, mark, .. }| view! { <i class=mark.map(RecordMark::class)>{name}</i> },
         );
 
         view! {
-            <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description inert=is_pending>
+            <div
+                class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill))
+                role="cell"
+                aria-label=description
+                inert=is_pending
+            >
                 {column_label_view(name.get())}
                 <p class="st-blocks">{blocks.collect_view()}</p>
-                {(!cell.offsets.is_empty()).then(|| view! { <p class="st-role st-offsets">{cell.offsets}</p> })}
+                {(!cell.offsets.is_empty()).then(|| view! {
+                    <p class="st-role st-offsets">{cell.offsets}</p>
+                })}
                 {(!cell.role.is_empty()).then(|| view! { <p class="st-role">{cell.role}</p> })}
                 {lag}
             </div>

@@ -88,12 +88,30 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
 
     view! {
         <FoldedRowsLine state index />
-        <div class=class role="row" data-later=say!(text, StoryLater) aria-current=move || is_current().then_some("step") data-deciding=move || state.deciding.get() == Some(index) hidden=move || state.folding.is_folded(index) on:click=toggle>
+        <div
+            class=class
+            role="row"
+            data-later=say!(text, StoryLater)
+            aria-current=move || is_current().then_some("step")
+            data-deciding=move || state.deciding.get() == Some(index)
+            hidden=move || state.folding.is_folded(index)
+            on:click=toggle
+        >
             <div class="st-title" role="rowheader">
-                <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=focus_adjacent_scene>{title}</button>
+                <button
+                    type="button"
+                    aria-expanded=move || is_open.get().to_string()
+                    on:keydown=focus_adjacent_scene
+                >
+                    {title}
+                </button>
             </div>
             <Show when=move || state.shows(Panel::Acks)>
-                <ClientCellView name=say!(text, ClusterProducer) cell=Signal::derive(move || row.read().producer.clone()) is_pending />
+                <ClientCellView
+                    name=say!(text, ClusterProducer)
+                    cell=Signal::derive(move || row.read().producer.clone())
+                    is_pending
+                />
             </Show>
             <For each=move || 0..log_count.get() key=|column| *column let:column>
                 <ReplicaCellView
@@ -104,7 +122,11 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
                 />
             </For>
             <Show when=move || state.shows(Panel::Visibility)>
-                <ClientCellView name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) is_pending />
+                <ClientCellView
+                    name=say!(text, ClusterConsumer)
+                    cell=Signal::derive(move || row.read().consumer.clone())
+                    is_pending
+                />
             </Show>
         </div>
         <Show when=move || is_open.get()><SceneSteps state row /></Show>
@@ -115,9 +137,15 @@ fn scene_title(text: &Text, heading: SceneHeading) -> impl IntoView + use<> {
     view! {
         <span class="st-number">{heading.number}{heading.run}</span>
         <span>
-            <time>{heading.pause}</time>" "<b>{heading.title}</b>" "<small class:st-harm=heading.shows_data_loss>{heading.consequences}</small>
-            {(!heading.isr.is_empty()).then(|| view! { " "<small class="st-isr mark mark-info">{heading.isr}</small> })}
-            <span class="unseen">{heading.is_cause.then(|| format!(" ({})", say!(text, StoryKeyCause)))}</span>
+            <time>{heading.pause}</time>" "
+            <b>{heading.title}</b>" "
+            <small class:st-harm=heading.shows_data_loss>{heading.consequences}</small>
+            {(!heading.isr.is_empty()).then(|| view! {
+                " "<small class="st-isr mark mark-info">{heading.isr}</small>
+            })}
+            <span class="unseen">
+                {heading.is_cause.then(|| format!(" ({})", say!(text, StoryKeyCause)))}
+            </span>
         </span>
     }
 }

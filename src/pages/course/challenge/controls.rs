@@ -32,7 +32,9 @@ pub fn ChallengeSettings(game: Game) -> impl IntoView {
     };
 
     view! {
-        <fieldset class="challenge-settings" hidden=is_empty disabled=!IS_IN_BROWSER>{settings.collect_view()}</fieldset>
+        <fieldset class="challenge-settings" hidden=is_empty disabled=!IS_IN_BROWSER>
+            {settings.collect_view()}
+        </fieldset>
         {conflicts}
     }
 }
@@ -68,7 +70,11 @@ fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
         game.edit_attempt(|attempt| attempt.set(&name.read_value(), &value))
     });
 
-    view! { <div><span class="quiet">{label.clone()}</span><Segmented label options value on_change /></div> }
+    view! {
+        <div>
+            <span class="quiet">{label.clone()}</span><Segmented label options value on_change />
+        </div>
+    }
 }
 
 /// Lists the reader's moves in a challenge, with a move counter and the Undo, Reset and Skip buttons.
@@ -85,12 +91,23 @@ pub fn MoveHistory(game: Game) -> impl IntoView {
 
     view! {
         <fieldset class="lesson-buttons" disabled=!IS_IN_BROWSER>
-            <span class="quiet" hidden=!has_actions>{move || say!(text, ChallengeActions, n = used(), max)}</span>
-            <button class="btn plain" hidden=!has_actions aria-disabled=move || (used() == 0).to_string() on:click=undo>
+            <span class="quiet" hidden=!has_actions>
+                {move || say!(text, ChallengeActions, n = used(), max)}
+            </span>
+            <button
+                class="btn plain"
+                hidden=!has_actions
+                aria-disabled=move || (used() == 0).to_string()
+                on:click=undo
+            >
                 {say!(text, ChallengeUndo)}
             </button>
             <button class="btn plain" on:click=reset>{say!(text, LessonReset)}</button>
-            <button class="btn plain" hidden=move || !game.is_playing_move.get() on:click=move |_| game.skip_playback()>
+            <button
+                class="btn plain"
+                hidden=move || !game.is_playing_move.get()
+                on:click=move |_| game.skip_playback()
+            >
                 {say!(text, QuestionSkip)}
             </button>
         </fieldset>

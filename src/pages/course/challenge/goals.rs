@@ -19,10 +19,14 @@ pub fn Goals(game: Game) -> impl IntoView {
         let items = goals.map(|(label, shortfall)| {
             let (class, mark, state) = match shortfall {
                 None => ("question-right", "✓", say!(text, ChallengeMet)),
-                Some(shortfall) if shortfall.failed => ("question-wrong", "✕", say!(text, ChallengeFailed)),
+                Some(shortfall) if shortfall.failed => {
+                    ("question-wrong", "✕", say!(text, ChallengeFailed))
+                }
                 Some(_) => ("", "○", say!(text, ChallengeUnmet)),
             };
-            view! { <li class=class><span role="img" aria-label=state>{mark}</span>{inline(label)}</li> }
+            view! {
+                <li class=class><span role="img" aria-label=state>{mark}</span>{inline(label)}</li>
+            }
         });
         items.collect_view()
     };

@@ -50,13 +50,23 @@ impl StepButtons {
         });
         let buttons = move |in_caption: bool| {
             view! {
-                <Show when=move || has_caption.get() == in_caption><ContinueButton player start_label number /></Show>
-                <Show when=move || caption_has_next.get() == in_caption>{next.get_value().run()}</Show>
+                <Show when=move || has_caption.get() == in_caption>
+                    <ContinueButton player start_label number />
+                </Show>
+                <Show when=move || caption_has_next.get() == in_caption>
+                    {next.get_value().run()}
+                </Show>
             }
             .into_any()
         };
 
-        let caption = move || view! { <Show when=move || has_caption.get()><Caption player html>{buttons(true)}</Caption></Show> };
+        let caption = move || {
+            view! {
+                <Show when=move || has_caption.get()>
+                    <Caption player html>{buttons(true)}</Caption>
+                </Show>
+            }
+        };
         StepButtons {
             in_pager: buttons(false),
             caption: Some(caption.into()),

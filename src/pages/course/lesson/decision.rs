@@ -47,13 +47,21 @@ pub fn DecisionRow(marks: DecisionMarks, board: Board, node: Node) -> impl IntoV
 }
 
 fn line_view(line: DecisionLine) -> impl IntoView {
-    let span = |(emphasis, words): (Emphasis, String)| view! { <span class=class_of(emphasis)>{words}</span> };
+    let span = |(emphasis, words): (Emphasis, String)| {
+        view! {
+            <span class=class_of(emphasis)>{words}</span>
+        }
+    };
     view! { <p class="decision-line">{line.spans.into_iter().map(span).collect_view()}</p> }
 }
 
 /// Takes the room of a line. Its words are attributes, so that an answer is not in the page's text before its time.
 fn spacer_view(line: DecisionLine) -> impl IntoView {
-    let span = |(emphasis, words): (Emphasis, String)| view! { <span class=class_of(emphasis) data-words=words></span> };
+    let span = |(emphasis, words): (Emphasis, String)| {
+        view! {
+            <span class=class_of(emphasis) data-words=words></span>
+        }
+    };
     view! { <p class="decision-spacer">{line.spans.into_iter().map(span).collect_view()}</p> }
 }
 

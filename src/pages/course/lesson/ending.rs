@@ -95,6 +95,12 @@ fn QuestionResultRow(navigator: Navigator, solution: QuestionSolution) -> impl I
             }
             _ => None,
         };
-        view! { <li><b class=class role="img" aria-label=state>{mark}</b><span>{inline(&prompt)}<small>{inline(&heading)}</small></span>{link}</li> }
+        view! {
+            <li>
+                <b class=class role="img" aria-label=state>{mark}</b>
+                <span>{inline(&prompt)}<small>{inline(&heading)}</small></span>
+                {link}
+            </li>
+        }
     }
 }

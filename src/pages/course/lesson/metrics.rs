@@ -26,9 +26,9 @@ pub fn MetricTiles(metrics: Vec<Query>) -> impl IntoView {
             eval::value(&lab.result(side == 1), lab.playhead.get(), &query)
                 .map_or_else(|_| "–".to_owned(), |value| value.localized(text))
         };
-        Some(
-            view! { <li><b>{value}</b><code>{name}</code><span>{labels::name(text, owner)}</span></li> },
-        )
+        Some(view! {
+            <li><b>{value}</b><code>{name}</code><span>{labels::name(text, owner)}</span></li>
+        })
     };
 
     let tiles_of_run = |side: usize| {
@@ -40,5 +40,9 @@ pub fn MetricTiles(metrics: Vec<Query>) -> impl IntoView {
         view! { <ul class="lesson-metrics" aria-label=label>{tiles.collect_view()}</ul> }
     };
 
-    (!metrics.is_empty()).then(|| view! { <div class="lesson-sides">{(0..run_count).map(tiles_of_run).collect_view()}</div> })
+    (!metrics.is_empty()).then(|| {
+        view! {
+            <div class="lesson-sides">{(0..run_count).map(tiles_of_run).collect_view()}</div>
+        }
+    })
 }

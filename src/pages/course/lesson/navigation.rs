@@ -134,5 +134,7 @@ pub fn StepList(navigator: Navigator, current: usize) -> impl IntoView {
         }
     });
 
-    view! { <ol class="lesson-steps" aria-label=say!(text, LessonSteps)>{links.collect_view()}</ol> }
+    view! {
+        <ol class="lesson-steps" aria-label=say!(text, LessonSteps)>{links.collect_view()}</ol>
+    }
 }

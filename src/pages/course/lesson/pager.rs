@@ -22,7 +22,11 @@ pub fn Pager(
 ) -> impl IntoView {
     let back = (current > 1).then(|| {
         let follow = move |event| navigator.follow_step_link(current - 1, None, &event);
-        view! { <a class="btn plain" href=format!("#step-{}", current - 1) on:click=follow>{say!(use_text(), LessonBack)}</a> }
+        view! {
+            <a class="btn plain" href=format!("#step-{}", current - 1) on:click=follow>
+                {say!(use_text(), LessonBack)}
+            </a>
+        }
     });
 
     let on_key = move |event| {
@@ -82,8 +86,18 @@ pub fn NextButton(
     };
 
     view! {
-        {cfg!(target_arch = "wasm32").then(|| view! { <ScrollCue target=cue read_label number=current /> })}
-        <a id=format!("next-{current}") class="btn" class:main=finished hidden=move || !can_skip.get() && !finished.get() href=next.href target=target on:click=advance>
+        {cfg!(target_arch = "wasm32").then(|| view! {
+            <ScrollCue target=cue read_label number=current />
+        })}
+        <a
+            id=format!("next-{current}")
+            class="btn"
+            class:main=finished
+            hidden=move || !can_skip.get() && !finished.get()
+            href=next.href
+            target=target
+            on:click=advance
+        >
             <span>{inline(&next.label)}</span>
         </a>
     }

@@ -36,13 +36,21 @@ pub fn StepPicture(
     // A static page cannot play, so it also gets pictures of the question and of the outcome.
     let has_static_question = !IS_IN_BROWSER && is_leading_up.get_untracked();
     let question = has_static_question.then(|| {
-        view! { <div class="lesson-picture walk-later"><StaticPicture figure answered=false /></div> }
+        view! {
+            <div class="lesson-picture walk-later"><StaticPicture figure answered=false /></div>
+        }
     });
     // A walkthrough marks its own subjects, in place of the step's record.
     let highlights_record = player.outcome_walkthrough().is_none();
     let outcome = (!IS_IN_BROWSER && !player.finished.get_untracked()).then(|| {
-        let results = results.clone().map(|lines| view! { <RunResults lines is_shown=true /> });
-        view! { <div class="lesson-outcome" class:lesson-played=highlights_record><StaticPicture figure answered=true />{results}</div> }
+        let results = results
+            .clone()
+            .map(|lines| view! { <RunResults lines is_shown=true /> });
+        view! {
+            <div class="lesson-outcome" class:lesson-played=highlights_record>
+                <StaticPicture figure answered=true />{results}
+            </div>
+        }
     });
 
     // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
@@ -162,7 +170,11 @@ fn StageLayer(
     };
 
     view! {
-        <div class:walk-spacer=copy_of.is_some() data-sentence=copy_of class:walk-about-b=move || side() == Some(1)>
+        <div
+            class:walk-spacer=copy_of.is_some()
+            data-sentence=copy_of
+            class:walk-about-b=move || side() == Some(1)
+        >
             <ClipView figure kind=View::Cluster />
         </div>
     }
@@ -180,7 +192,9 @@ fn StaticPicture(figure: StepFigure, answered: bool) -> impl IntoView {
     view! {
         <Provider value=lab>
             <ClipView figure kind=View::Cluster />
-            {lanes.map(|lanes| view! { <LanesView lanes is_asking=figure.waiting is_finished=Signal::stored(answered) /> })}
+            {lanes.map(|lanes| view! {
+                <LanesView lanes is_asking=figure.waiting is_finished=Signal::stored(answered) />
+            })}
         </Provider>
     }
 }

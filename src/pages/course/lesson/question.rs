@@ -55,7 +55,11 @@ pub fn StepQuestion(
         };
         let first = player.walkthrough.read_value().lead_up;
         let retry = IS_IN_BROWSER.then(|| {
-            view! { <button class="btn plain" on:click=move |_| answer.response.set(None)>{say!(text, QuestionRetry)}</button> }
+            view! {
+                <button class="btn plain" on:click=move |_| answer.response.set(None)>
+                    {say!(text, QuestionRetry)}
+                </button>
+            }
         });
         view! {
             <Sentences player clip first html=sentences_html.clone() />
@@ -70,7 +74,17 @@ pub fn StepQuestion(
     view! {
         <div class="lesson-question" class:walk-later=move || player.is_leading_up()>
             {(!intro_html.is_empty()).then(|| view! { <Prose html=intro_html /> })}
-            <Question id=format!("question-{number}") question prompt response=answer.response picks=answer.picks action hint outcome grades_only>
+            <Question
+                id=format!("question-{number}")
+                question
+                prompt
+                response=answer.response
+                picks=answer.picks
+                action
+                hint
+                outcome
+                grades_only
+            >
                 {(!grades_only).then(|| explanation.run(()))}
             </Question>
         </div>

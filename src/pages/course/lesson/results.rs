@@ -18,7 +18,12 @@ pub fn RunResults(
         view! { <p><b class="lesson-letter">{letter}</b>" "<span>{inline(&line)}</span></p> }
     });
     view! {
-        <div class="lesson-sides lesson-run-results" class:lesson-elsewhere=move || !is_shown.get() role="group" aria-label=say!(use_text(), LessonResults)>
+        <div
+            class="lesson-sides lesson-run-results"
+            class:lesson-elsewhere=move || !is_shown.get()
+            role="group"
+            aria-label=say!(use_text(), LessonResults)
+        >
             {cards.collect_view()}
         </div>
     }

@@ -99,7 +99,12 @@ pub fn ScrollCue(
     };
 
     view! {
-        <button id=format!("cue-{number}") class="btn main lesson-cue" hidden=move || !is_below.get() on:click=press>
+        <button
+            id=format!("cue-{number}")
+            class="btn main lesson-cue"
+            hidden=move || !is_below.get()
+            on:click=press
+        >
             {label}<span aria-hidden="true">"↓"</span>
         </button>
     }

@@ -63,7 +63,9 @@ pub fn SettingControl(choice: SettingChoice) -> impl IntoView {
         <fieldset class="lesson-setting" disabled=!IS_IN_BROWSER>
             <b>{label.clone()}</b>
             <Segmented label options value=choice.chosen.into() on_change />
-            <div class="unseen" aria-live="polite" aria-atomic="true">{move || announcement.get().map(outcome_view)}</div>
+            <div class="unseen" aria-live="polite" aria-atomic="true">
+                {move || announcement.get().map(outcome_view)}
+            </div>
         </fieldset>
     }
 }
@@ -79,7 +81,9 @@ pub fn SettingResult(choice: SettingChoice) -> impl IntoView {
     let items = values.into_iter().map(item).collect_view();
 
     view! {
-        <div class="lesson-run-results lesson-setting-result"><p><span>{move || inline(&choice.value().result)}</span></p></div>
+        <div class="lesson-run-results lesson-setting-result">
+            <p><span>{move || inline(&choice.value().result)}</span></p>
+        </div>
         <ul class="lesson-list lesson-transcript">{items}</ul>
     }
 }

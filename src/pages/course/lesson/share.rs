@@ -48,7 +48,13 @@ pub fn ShareStepButton(navigator: Navigator) -> impl IntoView {
     };
 
     view! {
-        <button type="button" class="btn lesson-share" id=BUTTON_ID aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
+        <button
+            type="button"
+            class="btn lesson-share"
+            id=BUTTON_ID
+            aria-haspopup="dialog"
+            on:click=move |_| is_open.set(true)
+        >
             {say!(text, LessonShare)}
         </button>
         {dialog}

@@ -56,11 +56,15 @@ pub fn SimulationColumn(
         view! {
             <Provider value=player.lab>
                 <Provider value=overrides><StepPicture figure player results caption /></Provider>
-                {offers_sandbox.then(|| view! { <div class="lesson-try lesson-live">{toggle()}</div> })}
+                {offers_sandbox.then(|| view! {
+                    <div class="lesson-try lesson-live">{toggle()}</div>
+                })}
                 <MoreSection open=was_in_sandbox.get_value() && !offers_sandbox>
                     {(IS_IN_BROWSER && !offers_sandbox).then(toggle)}
                     {children()}
-                    {folded.into_iter().map(|kind| view! { <FoldedView figure kind /> }).collect_view()}
+                    {folded.into_iter().map(|kind| view! {
+                        <FoldedView figure kind />
+                    }).collect_view()}
                 </MoreSection>
             </Provider>
         }
@@ -91,7 +95,11 @@ pub fn SimulationColumn(
 
     // The wires get the room that the logs leave.
     let cells = log_cells_at_outcome(figure, player);
-    view! { <div class="lesson-column lesson-stage" style=format!("--log-cells:{cells}")>{control}{content}</div> }
+    view! {
+        <div class="lesson-column lesson-stage" style=format!("--log-cells:{cells}")>
+            {control}{content}
+        </div>
+    }
 }
 
 /// Returns to the lesson's run when the reader answers, replays or moves to another sentence.
@@ -165,5 +173,7 @@ fn SandboxToggle(in_sandbox: RwSignal<bool>, label: String) -> impl IntoView {
         in_sandbox.update(|on| *on = !*on);
         focus::after_render(BUTTON_ID);
     };
-    view! { <button class="btn" id=BUTTON_ID disabled=!IS_IN_BROWSER on:click=switch>{label}</button> }
+    view! {
+        <button class="btn" id=BUTTON_ID disabled=!IS_IN_BROWSER on:click=switch>{label}</button>
+    }
 }

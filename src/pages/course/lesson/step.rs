@@ -166,11 +166,24 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                 <Pager navigator current=number walkthrough>{in_pager}</Pager>
                 {walkthrough.map(|player| view! { <Announcer player /> })}
             </div>
-            <SimulationColumn figure player overrides results caption setting in_sandbox offers_sandbox=is_last>
+            <SimulationColumn
+                figure
+                player
+                overrides
+                results
+                caption
+                setting
+                in_sandbox
+                offers_sandbox=is_last
+            >
                 {IS_IN_BROWSER.then(|| view! { " "<ShareStepButton navigator /> })}
-                {settings.as_deref().map(|settings| view! { <p class="quiet">{inline(settings)}</p> })}
+                {settings.as_deref().map(|settings| view! {
+                    <p class="quiet">{inline(settings)}</p>
+                })}
                 {IS_IN_BROWSER.then(|| view! { <ReferenceSection navigator /> })}
-                {setting.is_none_or(SettingChoice::is_initial).then(|| view! { <Trace lines=trace.clone() /> })}
+                {setting.is_none_or(SettingChoice::is_initial).then(|| view! {
+                    <Trace lines=trace.clone() />
+                })}
             </SimulationColumn>
         </section>
     }

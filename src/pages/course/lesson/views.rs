@@ -64,7 +64,12 @@ pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
         View::Timelines => {
             let src = format!("step-{}.svg", figure.number);
             let alt = say!(use_text(), LessonViewTimelines);
-            view! { <div class="lesson-timelines"><img src=src alt=alt loading="lazy" tabindex="0" /></div> }.into_any()
+            view! {
+                <div class="lesson-timelines">
+                    <img src=src alt=alt loading="lazy" tabindex="0" />
+                </div>
+            }
+            .into_any()
         }
         View::Messages => view! { <MessagesView /> }.into_any(),
         View::Inspector => view! { <Inspector /> }.into_any(),
@@ -119,7 +124,9 @@ pub fn FoldedView(figure: StepFigure, kind: View) -> impl IntoView {
 
     view! {
         <Fold label needs_app>
-            <Show when=locked><p class="quiet lesson-locked">{say!(text, LessonAfterAnswer)}</p></Show>
+            <Show when=locked>
+                <p class="quiet lesson-locked">{say!(text, LessonAfterAnswer)}</p>
+            </Show>
             <Show when=rendered><ClipView figure kind /></Show>
         </Fold>
     }

@@ -56,7 +56,11 @@ pub fn ReplayButton(player: StepPlayer) -> impl IntoView {
 
     view! {
         <Show when=move || is_offered && player.finished.get()>
-            <button class="btn lesson-live lesson-replay" disabled=!IS_IN_BROWSER on:click=move |_| player.replay()>
+            <button
+                class="btn lesson-live lesson-replay"
+                disabled=!IS_IN_BROWSER
+                on:click=move |_| player.replay()
+            >
                 {label.clone()}
             </button>
         </Show>

@@ -34,7 +34,13 @@ pub fn Caption(
     // The sentences share one cell, so that the caption is always as tall as the longest.
     let sentence = move |index: usize| {
         let html = html.read_value()[index].clone();
-        view! { <div class="lesson-prose" class:walk-current=move || player.marked.get() == Some(index) inner_html=html></div> }
+        view! {
+            <div
+                class="lesson-prose"
+                class:walk-current=move || player.marked.get() == Some(index)
+                inner_html=html
+            ></div>
+        }
     };
     let sentences = move || (0..player.available()).map(sentence).collect_view();
 
@@ -55,7 +61,13 @@ pub fn Caption(
         >
             <div class="walk-text"><p class="walk-placeholder">{placeholder}</p>{sentences}</div>
             <div class="walk-dots">{(0..count).map(dot).collect_view()}</div>
-            <button class="btn plain walk-skip" disabled=move || !can_skip() on:click=move |_| player.skip()>{say!(text, WalkthroughSkip)}</button>
+            <button
+                class="btn plain walk-skip"
+                disabled=move || !can_skip()
+                on:click=move |_| player.skip()
+            >
+                {say!(text, WalkthroughSkip)}
+            </button>
             <div class="walk-onward">{children()}</div>
         </div>
     }
@@ -84,7 +96,13 @@ pub fn ContinueButton(
 
     view! {
         <Show when=move || player.can_continue()>
-            <button id=format!("continue-{number}") class="btn lesson-live" class:main=is_main disabled=!IS_IN_BROWSER on:click=move |_| player.advance()>
+            <button
+                id=format!("continue-{number}")
+                class="btn lesson-live"
+                class:main=is_main
+                disabled=!IS_IN_BROWSER
+                on:click=move |_| player.advance()
+            >
                 {label}
             </button>
         </Show>

@@ -39,7 +39,10 @@ pub fn Sentences(
             lines.map(|line| view! { " "<div class="quiet lesson-transcript">{line}</div> });
 
         view! {
-            <li class:walk-current=move || player.marked.get() == Some(index) on:click=move |_| player.jump(index)>
+            <li
+                class:walk-current=move || player.marked.get() == Some(index)
+                on:click=move |_| player.jump(index)
+            >
                 <SentenceButton player index id=number_id(index) class="walk-number" />
                 <div id=IS_IN_BROWSER.then(|| text_id(index))>
                     <div class="lesson-prose" inner_html=html></div>
@@ -108,7 +111,11 @@ pub fn SentenceButton(
 /// The text that follows the last sentence.
 #[component]
 pub fn Conclusion(player: WalkthroughPlayer, children: Children) -> impl IntoView {
-    view! { <div class="walk-conclusion" class:walk-later=move || !player.cursor.get().is_complete>{children()}</div> }
+    view! {
+        <div class="walk-conclusion" class:walk-later=move || !player.cursor.get().is_complete>
+            {children()}
+        </div>
+    }
 }
 
 /// Reads the marked sentence, and then its decision lines, to a screen reader.

@@ -137,13 +137,25 @@ fn SentenceMessage(
             MessageState::Hidden => ().into_any(),
             MessageState::LostEarlier => view! {
                 <div class="cl-wire walk-cross" style=place></div>
-                <p class="cl-held">{route}" "<span class="cl-badge mark walk-dropped">{label}</span></p>
+                <p class="cl-held">
+                    {route}" "<span class="cl-badge mark walk-dropped">{label}</span>
+                </p>
             }
             .into_any(),
             MessageState::Travelling | MessageState::Resting => view! {
                 <div class="cl-wire cl-link walk-wire" class:walk-lost=is_lost style=place></div>
-                <div class="cl-wire walk-route" class:walk-lost=is_lost class:walk-travelling=is_travelling style=place>
-                    <span class="walk-message" class:walk-dropped=is_lost && !is_travelling data-subject="" style=format!("--travel:{MESSAGE_TRAVEL_MS}ms")>
+                <div
+                    class="cl-wire walk-route"
+                    class:walk-lost=is_lost
+                    class:walk-travelling=is_travelling
+                    style=place
+                >
+                    <span
+                        class="walk-message"
+                        class:walk-dropped=is_lost && !is_travelling
+                        data-subject=""
+                        style=format!("--travel:{MESSAGE_TRAVEL_MS}ms")
+                    >
                         <span class="unseen">{route}" "</span>
                         {arg::with_break_opportunities(&label)}
                     </span>
