@@ -17,13 +17,20 @@ use super::sink::{Sink, Timer};
 /// The consumer's `reconnect.backoff.max.ms`.
 const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 
+/// The consumer's `max.partition.fetch.bytes`.
+const MAX_PARTITION_FETCH_BYTES: u64 = 1 << 20;
+
 /// Whether the consumer may fetch from its position (`SubscriptionState.FetchStates`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum PositionState {
+    /// The consumer may fetch.
     #[default]
     Valid,
+    /// The consumer must first check its position for log truncation.
     Validating,
+    /// The consumer must first apply `auto.offset.reset`.
     Resetting {
+        /// Whether validation failed, rather than a fetch being out of range.
         truncated: bool,
     },
     /// The position is invalid and `auto.offset.reset` is `none`, so the consumer has stopped with an exception.
@@ -40,7 +47,8 @@ fn validates(context: &Context<'_>) -> bool {
 pub struct Consumer {
     /// The next offset to fetch.
     pub position: Offset,
-    /// The broker that the consumer believes to be the leader. `None` if it knows of no reachable leader.
+    /// The known leader: the broker that the consumer believes to lead. `None` if it knows of no
+    /// reachable leader.
     pub asks: Option<BrokerId>,
     /// The preferred read replica, and when that preference expires.
     pub preferred: Option<(BrokerId, Millis)>,
@@ -54,6 +62,7 @@ pub struct Consumer {
     pub position_epoch: Option<LeaderEpoch>,
     pub(crate) state: PositionState,
     pub(crate) reachability: Reachability,
+    /// Whether `metadata.max.age.ms` has passed, so that the next poll looks up the leader.
     pub(crate) metadata_expired: bool,
     /// The leader epoch in the cached metadata.
     pub(crate) leader_epoch: Option<LeaderEpoch>,
@@ -93,20 +102,14 @@ impl Consumer {
         if self.in_flight.is_some() || self.state == PositionState::Failed {
             return;
         }
-        let settings = context.settings;
+
         if std::mem::take(&mut self.metadata_expired) || !lookup.cached_up {
-            // Ignore metadata whose leader epoch is older than the newest one that the consumer has seen, including the
-            // epoch of its committed offset (`Metadata.updateLastSeenEpochIfNewer`).
-            let stale = validates(context)
-                && Some(lookup.epoch) < self.leader_epoch.max(self.position_epoch);
-            self.asks = lookup.leader.filter(|_| lookup.leader_up && !stale);
-            if lookup.leader.is_some() && !stale {
-                self.note_leader_epoch(lookup.epoch, context);
-            }
+            self.refresh_metadata(lookup, context);
         }
         if let Some(body) = self.position_request(context) {
             return self.send(self.asks, body, context, sink);
         }
+
         match self.preferred {
             Some((_, until)) if context.now >= until => self.preferred = None,
             Some((broker, _)) if !is_up(broker) => {
@@ -117,36 +120,79 @@ impl Consumer {
             }
             _ => {}
         }
-        let follower = settings
-            .consumer_reads_from
-            .filter(|broker| is_up(*broker) && !self.leader_only)
-            .or(self.preferred.map(|(broker, _)| broker))
-            .filter(|_| !self.asks_leader);
-        self.asks_leader &= self.asks.is_none();
-        let fetch = FetchRequest {
+
+        let read_replica = self.choose_read_replica(context, is_up);
+        // The return to the leader lasts for one fetch, which needs a known leader.
+        if self.asks.is_some() {
+            self.asks_leader = false;
+        }
+
+        let fetch = self.fetch_request(read_replica, context);
+        let to = read_replica.or(self.asks);
+        self.send(to, Body::FetchRequest(fetch), context, sink);
+    }
+
+    /// Updates the known leader and its epoch from a metadata response.
+    fn refresh_metadata(&mut self, lookup: LeaderLookup, context: &Context<'_>) {
+        // Ignore metadata whose leader epoch is older than the newest one seen, including the epoch
+        // of the committed offset (`Metadata.updateLastSeenEpochIfNewer`).
+        let newest_seen = self.leader_epoch.max(self.position_epoch);
+        if validates(context) && Some(lookup.epoch) < newest_seen {
+            self.asks = None;
+            return;
+        }
+
+        self.asks = if lookup.leader_up {
+            lookup.leader
+        } else {
+            None
+        };
+        if lookup.leader.is_some() {
+            self.note_leader_epoch(lookup.epoch, context);
+        }
+    }
+
+    /// The replica to fetch from instead of the known leader: the one that the settings name, or
+    /// else the one that the leader selected.
+    fn choose_read_replica(
+        &self,
+        context: &Context<'_>,
+        is_up: impl Fn(BrokerId) -> bool,
+    ) -> Option<BrokerId> {
+        if self.asks_leader {
+            return None;
+        }
+
+        match context.settings.consumer_reads_from {
+            Some(broker) if is_up(broker) && !self.leader_only => Some(broker),
+            _ => self.preferred.map(|(broker, _)| broker),
+        }
+    }
+
+    fn fetch_request(&self, read_replica: Option<BrokerId>, context: &Context<'_>) -> FetchRequest {
+        let settings = context.settings;
+        FetchRequest {
             replica: None,
             broker_epoch: None,
             max_wait: settings.consumer_fetch_wait_max,
             min_bytes: settings.consumer_fetch_min_bytes,
-            max_bytes: 1 << 20,
+            max_bytes: MAX_PARTITION_FETCH_BYTES,
             isolation: settings.isolation,
             current_leader_epoch: self.request_epoch(context),
             fetch_offset: self.position,
             last_fetched_epoch: None,
             log_start: Offset(0),
-            client_metadata: follower.is_some() || !settings.client_rack.is_empty(),
-        };
-        self.send(
-            follower.or(self.asks),
-            Body::FetchRequest(fetch),
-            context,
-            sink,
-        );
+            client_metadata: read_replica.is_some() || !settings.client_rack.is_empty(),
+        }
     }
 
+    /// The leader epoch to put in requests. `None` makes the broker skip its epoch check.
     fn request_epoch(&self, context: &Context<'_>) -> Option<LeaderEpoch> {
-        self.leader_epoch
-            .filter(|_| context.rules().epoch_fencing && validates(context))
+        if context.rules().epoch_fencing && validates(context) {
+            self.leader_epoch
+        } else {
+            None
+        }
     }
 
     fn send<S: Sink>(
@@ -167,11 +213,14 @@ impl Consumer {
             }
             return;
         };
+
         self.reachability.connecting = None;
         self.connected_to = to;
         self.in_flight = Some(sink.request(Node::Consumer, Node::Broker(broker), body));
+
         self.request_expires = context.now.plus(context.settings.consumer_request_timeout);
-        if !std::mem::replace(&mut self.timeout_scheduled, true) {
+        if !self.timeout_scheduled {
+            self.timeout_scheduled = true;
             sink.timer(self.request_expires, Timer::ConsumerRequestTimeout);
         }
     }
@@ -248,13 +297,14 @@ impl Consumer {
             self.connected_to = None;
             return self.find_leader(context, sink);
         };
+
         match response.error {
             None => {
                 match (response.preferred_read_replica, from) {
                     (Some(replica), Node::Broker(by)) => {
                         self.switch_read_replica(context, replica, by, response, sink);
                     }
-                    _ => self.take(context, from, response, sink),
+                    _ => self.consume(context, from, response, sink),
                 }
                 true
             }
@@ -315,7 +365,8 @@ impl Consumer {
         });
     }
 
-    fn take<S: Sink>(
+    /// Moves the position past the fetched batches, and delivers their records to the application.
+    fn consume<S: Sink>(
         &mut self,
         context: &Context<'_>,
         from: Node,
@@ -331,9 +382,11 @@ impl Consumer {
             return;
         };
         let Node::Broker(broker) = from else { return };
+
         let start = self.position;
         self.position = end;
         self.position_epoch = response.batches.last().map(|batch| batch.epoch);
+
         let mut skipped: u64 = response.batches.iter().map(|batch| batch.count).sum();
         for batch in deliverable(response) {
             skipped -= batch.count;
@@ -344,17 +397,19 @@ impl Consumer {
                 }
             }
         }
+
         sink.event(|| {
-            let committed = context.settings.isolation == Isolation::ReadCommitted;
-            let rule = if committed {
-                Rule::ConsumerLso
-            } else {
-                Rule::ConsumerHw
-            };
-            let bound = if committed {
-                response.last_stable_offset
-            } else {
-                response.high_watermark
+            let (rule, limit, offset) = match context.settings.isolation {
+                Isolation::ReadCommitted => (
+                    Rule::ConsumerLso,
+                    Quantity::Lso(broker),
+                    response.last_stable_offset,
+                ),
+                Isolation::ReadUncommitted => (
+                    Rule::ConsumerHw,
+                    Quantity::Hw(broker),
+                    response.high_watermark,
+                ),
             };
             (
                 EventKind::Consumed {
@@ -365,14 +420,7 @@ impl Consumer {
                 },
                 Cause::of(rule)
                     .number(Quantity::ConsumerPosition, start)
-                    .number(
-                        if committed {
-                            Quantity::Lso(broker)
-                        } else {
-                            Quantity::Hw(broker)
-                        },
-                        bound,
-                    ),
+                    .number(limit, offset),
             )
         });
     }
@@ -388,6 +436,7 @@ fn deliverable(response: &FetchResponse) -> impl Iterator<Item = &Batch> {
         .aborted
         .iter()
         .any(|first| *first < response.fetch_offset);
+
     response.batches.iter().filter(move |batch| {
         let Some(stamp) = batch.producer.filter(|stamp| stamp.transactional) else {
             return true;
@@ -397,6 +446,7 @@ fn deliverable(response: &FetchResponse) -> impl Iterator<Item = &Batch> {
             continued &= commit;
             return false;
         }
+
         if response.aborted.contains(&batch.base) {
             aborted.push(stamp.id);
         }

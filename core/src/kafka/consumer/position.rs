@@ -49,9 +49,11 @@ impl Consumer {
                 current_leader_epoch,
             }));
         }
-        let epoch = self
-            .position_epoch
-            .filter(|_| self.state == PositionState::Validating)?;
+
+        if self.state != PositionState::Validating {
+            return None;
+        }
+        let epoch = self.position_epoch?;
         Some(Body::OffsetsForLeaderEpochRequest(
             OffsetsForLeaderEpochRequest {
                 replica: None,
@@ -90,12 +92,14 @@ impl Consumer {
         if response.error.is_some() {
             return self.find_leader(context, sink);
         }
+
         self.state = PositionState::Valid;
         match response.answer.epoch.zip(response.answer.end_offset) {
             Some((_, end)) if end >= self.position => {}
             Some((epoch, end)) if context.settings.auto_offset_reset != OffsetReset::None => {
                 let from = self.position;
-                (self.position, self.position_epoch) = (end, Some(epoch));
+                self.position = end;
+                self.position_epoch = Some(epoch);
                 sink.event(|| {
                     (
                         EventKind::ConsumerMoved { from, to: end },
@@ -143,6 +147,7 @@ impl Consumer {
         if !self.complete(request) {
             return false;
         }
+
         let to = match (context.settings.auto_offset_reset, response.error) {
             // A new leader may refuse to report the latest offset (KIP-207), but always reports the earliest.
             (OffsetReset::Earliest, None | Some(KafkaError::OffsetNotAvailable)) => {
@@ -151,6 +156,7 @@ impl Consumer {
             (_, None) => response.latest,
             (_, Some(_)) => return self.find_leader(context, sink),
         };
+
         let from = self.position;
         let kind = match self.state {
             PositionState::Resetting { truncated: true } => EventKind::ConsumerMoved { from, to },
@@ -159,7 +165,10 @@ impl Consumer {
                 position: to,
             },
         };
-        (self.position, self.position_epoch, self.state) = (to, None, PositionState::Valid);
+
+        self.position = to;
+        self.position_epoch = None;
+        self.state = PositionState::Valid;
         sink.event(|| {
             (
                 kind,
