@@ -156,21 +156,24 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
             .or(current)
             .or_else(in_order);
         if let Some(leader) = valid {
-            let how = match self.target_isr.contains(leader) {
-                true => Election::FromIsr,
-                false => Election::FromElr,
+            let how = if self.target_isr.contains(leader) {
+                Election::FromIsr
+            } else {
+                Election::FromElr
             };
             return ElectionResult {
                 leader: Some(leader),
                 how,
             };
         }
+
         if let Some(leader) = self.last_known_leader() {
             return ElectionResult {
                 leader: Some(leader),
                 how: Election::LastKnownLeader,
             };
         }
+
         let any = match self.election {
             ElectionType::Unclean => self
                 .target_replicas
@@ -192,6 +195,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         self.complete_reassignment();
         self.populate_target_elr();
         let election = self.try_election(&mut change);
+
         self.bump_epoch_for_removed_replica(&mut change);
         self.record_elr(&mut change);
         self.record_isr(&mut change);
@@ -201,6 +205,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         if self.target_recovery != self.partition.recovery {
             change.recovery = Some(self.target_recovery);
         }
+
         (!change.is_no_op()).then_some(BuiltChange { change, election })
     }
 
@@ -219,9 +224,11 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         if !remembered || !self.target_isr.is_empty() || !self.target_elr.is_empty() {
             return None;
         }
+
         let [leader] = self.partition.last_known_elr.as_slice() else {
             return None;
         };
+
         // Kafka 4.0 does not check that the broker is active (KAFKA-19522).
         let live = (self.acceptable)(*leader) || !self.rules.last_known_leader_must_be_live;
         (live && self.target_replicas.contains(leader)).then_some(*leader)
@@ -254,6 +261,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
             self.target_last_known_elr.clear();
             return;
         }
+
         let members = self.target_elr.iter().chain(self.partition.isr.iter());
         let candidates: BrokerSet = members
             .filter(|b| self.target_replicas.contains(b))
@@ -261,6 +269,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         self.target_elr = candidates
             .minus(&self.target_isr)
             .minus(&self.unclean_shutdown);
+
         let known: BrokerSet = self.target_last_known_elr.iter().copied().collect();
         self.target_last_known_elr = candidates
             .union(&known)
@@ -275,10 +284,12 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         if result.leader == self.partition.leader {
             return Election::None;
         }
+
         change.leader = Some(result.leader);
         let Some(winner) = result.leader else {
             return result.how;
         };
+
         let alone: BrokerSet = [winner].into_iter().collect();
         if self.target_elr.remove(winner) {
             self.target_isr = alone.clone();
@@ -309,9 +320,11 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
             self.target_elr = BrokerSet::new();
             self.target_last_known_elr.clear();
         }
+
         if self.target_elr != self.partition.elr {
             change.elr = Some(self.target_elr.clone());
         }
+
         let off = self.rules.last_known_leader == LastKnownLeader::Off;
         if off && self.target_last_known_elr != self.partition.last_known_elr {
             change.last_known_elr = Some(self.target_last_known_elr.clone());
@@ -346,6 +359,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         if !self.elr_enabled {
             return;
         }
+
         let known = &self.partition.last_known_elr;
         let previous = self.partition.leader;
         let becomes_leaderless = match self.rules.last_known_leader {
@@ -363,6 +377,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
                 self.rules.last_known_leader == LastKnownLeader::ByEmptyIsr && previous.is_some()
             }
         };
+
         if becomes_leaderless {
             change.last_known_elr = previous.map(|leader| vec![leader]);
         } else if has_leader && !known.is_empty() {

@@ -176,8 +176,10 @@ impl Controller {
             };
             brokers.insert(id, registration);
         }
+
         // Advance the metadata offset past the initial records: one to unfence each broker, and one for the partition.
         offset.0 = offset.0.saturating_add(brokers.len() as u64 + 1);
+
         let mut controller = Controller {
             running: true,
             partition: start.map(|s| s.partition.clone()).unwrap_or_default(),
@@ -193,6 +195,7 @@ impl Controller {
         for registration in controller.brokers.values_mut() {
             registration.metadata_offset = offset;
         }
+
         if start.is_none() {
             controller.create_partition(&settings.replicas);
         } else if controller.partition.replicas.is_empty() {
@@ -215,10 +218,7 @@ impl Controller {
 
     /// Handles a registration, heartbeat or AlterPartition request and sends the response. Ignores other messages.
     /// While the controller is down, handles only requests for which [`is_kept_without_controller`] is true.
-    #[expect(
-        clippy::too_many_arguments,
-        reason = "a request and its surroundings, flat"
-    )]
+    #[expect(clippy::too_many_arguments, reason = "the signature is public API")]
     pub fn handle<S: Sink>(
         &mut self,
         rules: &Rules,
@@ -257,8 +257,9 @@ impl Controller {
         if !self.running && !is_kept_without_controller(step.rules, body) {
             return;
         }
+
         let before = self.offset;
-        let answer = match body {
+        let response = match body {
             Body::RegistrationRequest(asked) => {
                 Body::RegistrationResponse(self.register(&mut step, asked))
             }
@@ -270,8 +271,9 @@ impl Controller {
             }
             _ => return,
         };
+
         let to = Node::Broker(from);
-        step.sink.reply(Node::Controller, to, request, answer);
+        step.sink.reply(Node::Controller, to, request, response);
         if self.running {
             self.publish_since(before, &mut step);
         }
@@ -354,6 +356,7 @@ impl Controller {
         if !self.running {
             return None;
         }
+
         let mut step = Step::new(rules, settings, now, sink);
         let before = self.offset;
         let result = action(self, &mut step);
@@ -368,9 +371,9 @@ impl Controller {
         excluded: Exclusions,
     ) -> PartitionChangeBuilder<'a, impl Fn(BrokerId) -> bool + 'a> {
         let acceptable = move |broker: BrokerId| {
-            let out =
+            let is_excluded =
                 [excluded.remove, excluded.unclean, excluded.new_disk].contains(&Some(broker));
-            !out && self.is_active(broker)
+            !is_excluded && self.is_active(broker)
         };
         PartitionChangeBuilder::new(
             &self.partition,
@@ -388,9 +391,10 @@ impl Controller {
 
     /// The type of an automatic election: unclean if the topic allows it.
     fn default_election(&self, rules: &Rules) -> ElectionType {
-        match self.unclean_enabled(rules) {
-            true => ElectionType::Unclean,
-            false => ElectionType::Online,
+        if self.unclean_enabled(rules) {
+            ElectionType::Unclean
+        } else {
+            ElectionType::Online
         }
     }
 
@@ -413,14 +417,14 @@ impl Controller {
         step: &Step<'_, S>,
         exclusions: Exclusions,
     ) -> Option<BuiltChange> {
-        let out: BrokerSet = exclusions
+        let leaving: BrokerSet = exclusions
             .remove
             .into_iter()
             .chain(exclusions.unclean)
             .collect();
         self.builder(step.rules, exclusions)
             .election(self.default_election(step.rules))
-            .target_isr(self.partition.isr.minus(&out))
+            .target_isr(self.partition.isr.minus(&leaving))
             .unclean_shutdown(exclusions.unclean.into_iter().collect())
             .build()
     }
@@ -436,6 +440,7 @@ impl Controller {
         let after = built.change.merge_into(&self.partition);
         let before = std::mem::replace(&mut self.partition, after);
         self.advance_offset();
+
         let (after, election) = (&self.partition, built.election);
         step.sink.event(|| {
             let cause = inputs.cause(&before, after, election, because);

@@ -27,8 +27,9 @@ impl Controller {
                 let kind = EventKind::AlterPartitionRefused { broker, error };
                 (kind, self.refusal_cause(request, &refusal))
             });
-            return self.answer(Some(error));
+            return self.alter_partition_response(Some(error));
         }
+
         let built = self
             .builder(step.rules, Exclusions::default())
             .election(self.default_election(step.rules))
@@ -36,13 +37,16 @@ impl Controller {
             .target_recovery(request.recovery)
             .build();
         let Some(built) = built else {
-            return self.answer(None);
+            return self.alter_partition_response(None);
         };
-        let moved = matches!(built.change.leader, Some(leader) if leader != Some(request.broker));
+
+        let leader_changed =
+            matches!(built.change.leader, Some(leader) if leader != Some(request.broker));
         let reason = ChangeReason::AlterPartition(request.broker);
         let why = because(reason, Rule::AlterPartitionValidation, None);
         self.commit(step, built, why);
-        if moved && step.zookeeper() {
+
+        if leader_changed && step.zookeeper() {
             // With ZooKeeper, the leader's ISR write succeeds. The controller elects the new leader afterwards, and the
             // old leader learns of that from metadata.
             return AlterPartitionResponse {
@@ -54,8 +58,11 @@ impl Controller {
                 recovery: request.recovery,
             };
         }
+
         let release = step.settings.release();
-        self.answer(moved.then(|| release.error_for(KafkaError::NewLeaderElected)))
+        self.alter_partition_response(
+            leader_changed.then(|| release.error_for(KafkaError::NewLeaderElected)),
+        )
     }
 
     /// Runs the checks of `validateAlterPartitionData` in Kafka's order.
@@ -66,11 +73,13 @@ impl Controller {
                 member: None,
             })
         };
+
         let partition = &self.partition;
         let registered = self.brokers.get(&request.broker).map(|r| r.epoch);
         if registered != Some(request.broker_epoch) {
             return refuse(KafkaError::StaleBrokerEpoch);
         }
+
         if request.leader_epoch > partition.leader_epoch
             || request.partition_epoch > partition.partition_epoch
         {
@@ -85,16 +94,19 @@ impl Controller {
         if request.partition_epoch < partition.partition_epoch {
             return refuse(KafkaError::InvalidUpdateVersion);
         }
+
         let isr: BrokerSet = request.isr.iter().map(|(id, _)| *id).collect();
         let duplicates = isr.len() != request.isr.len();
         let unassigned = isr.iter().any(|b| !partition.replicas.contains(&b));
         if duplicates || unassigned || !isr.contains(request.broker) {
             return refuse(KafkaError::InvalidRequest);
         }
+
         let recovering = request.recovery == Recovery::Recovering;
         if recovering && (isr.len() > 1 || partition.recovery == Recovery::Recovered) {
             return refuse(KafkaError::InvalidRequest);
         }
+
         let ineligible = request
             .isr
             .iter()
@@ -115,17 +127,18 @@ impl Controller {
             return !rules.fenced_kept_out_of_isr;
         };
         let live = registration.is_active() || !rules.fenced_kept_out_of_isr;
-        let same = epoch.is_none_or(|e| e == registration.epoch) || !rules.checks_broker_epoch();
-        live && same
+        let epoch_matches =
+            epoch.is_none_or(|e| e == registration.epoch) || !rules.checks_broker_epoch();
+        live && epoch_matches
     }
 
     fn refusal_cause(&self, request: &AlterPartitionRequest, refusal: &Refusal) -> Cause {
-        let asked: BrokerSet = request.isr.iter().map(|(id, _)| *id).collect();
+        let proposed_isr: BrokerSet = request.isr.iter().map(|(id, _)| *id).collect();
         let partition = &self.partition;
         let Some((member, epoch)) = refusal.member else {
             let registered = self.brokers.get(&request.broker).map(|r| r.epoch);
             return Cause::of(Rule::AlterPartitionValidation)
-                .number(Quantity::MaximalIsr(request.broker), asked)
+                .number(Quantity::MaximalIsr(request.broker), proposed_isr)
                 .number(Quantity::RequestEpoch, request.leader_epoch)
                 .number(Quantity::LeaderEpoch, partition.leader_epoch)
                 .number(Quantity::RequestEpoch, request.partition_epoch)
@@ -134,10 +147,11 @@ impl Controller {
                 .number(Quantity::BrokerEpoch(request.broker), registered)
                 .number(Quantity::Leader, partition.leader);
         };
+
         let registration = self.brokers.get(&member);
         let shutting_down = registration.is_some_and(|r| r.in_controlled_shutdown);
         Cause::of(Rule::IneligibleReplica)
-            .number(Quantity::MaximalIsr(request.broker), asked)
+            .number(Quantity::MaximalIsr(request.broker), proposed_isr)
             .number(
                 Quantity::Fenced(member),
                 registration.is_none_or(|r| r.fenced),
@@ -147,7 +161,7 @@ impl Controller {
             .number(Quantity::BrokerEpoch(member), registration.map(|r| r.epoch))
     }
 
-    fn answer(&self, error: Option<KafkaError>) -> AlterPartitionResponse {
+    fn alter_partition_response(&self, error: Option<KafkaError>) -> AlterPartitionResponse {
         let partition = &self.partition;
         AlterPartitionResponse {
             error,
@@ -186,12 +200,13 @@ impl Controller {
             isr: isr.iter().map(|id| (id, None)).collect(),
             recovery: Recovery::Recovered,
         };
-        let answer = self
+
+        let response = self
             .act(rules, settings, now, sink, |controller, step| {
                 controller.alter_partition(step, &request)
             })
             .ok_or(KafkaError::RequestTimedOut)?;
-        answer.error.map_or(Ok(()), Err)
+        response.error.map_or(Ok(()), Err)
     }
 }
 

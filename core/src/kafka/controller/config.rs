@@ -51,6 +51,7 @@ impl Controller {
         if changed {
             self.advance_offset();
         }
+
         let trigger = config_set(step, "unclean.leader.election.enable", value, Ok(()));
         if value && step.zookeeper() && step.has_controller {
             self.zookeeper_elect_after_enabling_unclean(step, trigger);
@@ -68,11 +69,13 @@ impl Controller {
             config_set(step, name, value, result);
             return result;
         }
+
         let changed = self.config.min_insync_replicas != value;
         self.config.min_insync_replicas = value;
         if changed {
             self.advance_offset();
         }
+
         let trigger = config_set(step, name, value, Ok(()));
         if changed && self.elr_enabled {
             self.clear_elr(step, trigger);
@@ -88,6 +91,7 @@ impl Controller {
             self.advance_offset();
             return;
         }
+
         let built = BuiltChange {
             change: PartitionChange {
                 elr: Some(BrokerSet::new()),
@@ -96,6 +100,7 @@ impl Controller {
             },
             election: Election::None,
         };
+
         self.elr_index.cleared(&self.partition.elr);
         let why = because(ChangeReason::ElrCleared, Rule::ClearElr, trigger);
         self.commit(step, built, why);

@@ -67,6 +67,7 @@ impl Controller {
                 Ok(())
             };
         }
+
         let built = match kind {
             _ if step.zookeeper() => self.zookeeper_election(step.rules, kind),
             ElectionKind::Preferred => self.build_election(step.rules, ElectionType::Preferred),
@@ -78,6 +79,7 @@ impl Controller {
             ElectionKind::Unclean => ChangeReason::UncleanElection,
             ElectionKind::Named(winner) => ChangeReason::NamedElection(winner),
         };
+
         let built = built.ok_or(release.error_for(error))?;
         self.commit(step, built, because(reason, Rule::ElectLeaders, None));
         Ok(())
@@ -96,6 +98,7 @@ impl Controller {
         if !wanted || self.partition.leader.is_some() {
             return;
         }
+
         let reason = ChangeReason::UncleanElectionTimer;
         let why = because(reason, Rule::UncleanTimer, None);
         self.act(rules, settings, now, sink, |controller, step| {
@@ -117,15 +120,18 @@ impl Controller {
         if leader.is_some() && leader == self.partition.replicas.first().copied() {
             return;
         }
+
         let reason = ChangeReason::LeaderRebalance;
         let why = because(reason, Rule::RebalanceTimer, None);
         self.act(rules, settings, now, sink, |controller, step| {
             let postponed = controller.partition.is_reassigning()
                 && !settings.release().rebalances_during_reassignment();
-            let built = match step.zookeeper() {
-                true if postponed => None,
-                true => controller.zookeeper_election(step.rules, ElectionKind::Preferred),
-                false => controller.build_election(step.rules, ElectionType::Preferred),
+            let built = if !step.zookeeper() {
+                controller.build_election(step.rules, ElectionType::Preferred)
+            } else if postponed {
+                None
+            } else {
+                controller.zookeeper_election(step.rules, ElectionKind::Preferred)
             };
             controller.commit_if(step, built, why);
         });
@@ -159,6 +165,6 @@ impl Controller {
         );
         let result = builder.elect();
         let wins = result.leader == Some(winner) && !result.unclean();
-        wins.then(|| builder.build()).flatten()
+        if wins { builder.build() } else { None }
     }
 }

@@ -46,6 +46,7 @@ impl Controller {
         if entries == 0 {
             return;
         }
+
         let exclusions = Exclusions {
             unclean: Some(broker),
             ..Exclusions::default()

@@ -22,9 +22,15 @@ pub(super) struct ChangeCause {
 pub(super) struct ElectionInputs {
     min_isr: u32,
     unclean_election: bool,
-    /// Each replica as `(id, fenced, in controlled shutdown)`. An unregistered one counts as
-    /// fenced.
-    replicas: Vec<(BrokerId, bool, bool)>,
+    replicas: Vec<ReplicaStatus>,
+}
+
+/// The parts of a replica's registration that decide whether it can be elected.
+struct ReplicaStatus {
+    id: BrokerId,
+    /// An unregistered broker counts as fenced.
+    fenced: bool,
+    shutting_down: bool,
 }
 
 impl ElectionInputs {
@@ -34,7 +40,11 @@ impl ElectionInputs {
             let registration = controller.brokers.get(id);
             let fenced = registration.is_none_or(|r| r.fenced);
             let shutting_down = registration.is_some_and(|r| r.in_controlled_shutdown);
-            (*id, fenced, shutting_down)
+            ReplicaStatus {
+                id: *id,
+                fenced,
+                shutting_down,
+            }
         });
         ElectionInputs {
             min_isr: controller.effective_min_isr(),
@@ -53,12 +63,14 @@ impl ElectionInputs {
         because: ChangeCause,
     ) -> Cause {
         let preferred = after.replicas.first().copied();
-        let asked = matches!(
+        let seeks_preferred = matches!(
             because.reason,
             ChangeReason::PreferredElection | ChangeReason::LeaderRebalance
         );
         let rule = match election {
-            Election::FromIsr if asked && after.leader == preferred => Rule::ElectPreferred,
+            Election::FromIsr if seeks_preferred && after.leader == preferred => {
+                Rule::ElectPreferred
+            }
             Election::FromIsr => Rule::ElectFromIsr,
             Election::FromElr => Rule::ElectFromElr,
             Election::LastKnownLeader => Rule::ElectLastKnownLeader,
@@ -69,22 +81,24 @@ impl ElectionInputs {
             Election::None if before.elr != after.elr => Rule::TargetElr,
             Election::None => because.rule,
         };
-        let known: BrokerSet = before.last_known_elr.iter().copied().collect();
+
+        let last_known_elr: BrokerSet = before.last_known_elr.iter().copied().collect();
         let mut cause = Cause::of(rule)
             .after(because.trigger)
             .number(Quantity::Leader, before.leader)
             .number(Quantity::ControllerIsr, &before.isr)
             .number(Quantity::Elr, &before.elr)
-            .number(Quantity::LastKnownElr, known)
+            .number(Quantity::LastKnownElr, last_known_elr)
             .number(Quantity::MinIsr, self.min_isr)
             .number(Quantity::UncleanElection, self.unclean_election);
+
         if rule == Rule::ElectPreferred {
             cause = cause.number(Quantity::Preferred, preferred);
         }
-        for (id, fenced, shutting_down) in &self.replicas {
-            cause = cause.number(Quantity::Fenced(*id), *fenced);
-            if *shutting_down {
-                cause = cause.number(Quantity::InControlledShutdown(*id), true);
+        for replica in &self.replicas {
+            cause = cause.number(Quantity::Fenced(replica.id), replica.fenced);
+            if replica.shutting_down {
+                cause = cause.number(Quantity::InControlledShutdown(replica.id), true);
             }
         }
         cause

@@ -24,6 +24,7 @@ impl Controller {
             let fenced = self.act(rules, settings, now, sink, |controller, step| {
                 controller.expire_session(step, broker)
             });
+            // A stopped controller fences nobody, so the loop would never end.
             if fenced.is_none() {
                 return;
             }
@@ -105,6 +106,7 @@ impl Controller {
         if registration.fenced {
             return None;
         }
+
         registration.fenced = true;
         let trigger = step.sink.event(|| {
             let kind = EventKind::BrokerFenced {
@@ -113,9 +115,11 @@ impl Controller {
             };
             (kind, cause)
         });
-        let reason = match session_expired {
-            true => ChangeReason::SessionExpired(broker),
-            false => ChangeReason::ControlledShutdown(broker),
+
+        let reason = if session_expired {
+            ChangeReason::SessionExpired(broker)
+        } else {
+            ChangeReason::ControlledShutdown(broker)
         };
         if step.zookeeper() {
             self.zookeeper_broker_failed(step, broker, reason, trigger);
@@ -139,6 +143,7 @@ impl Controller {
         };
         registration.fenced = false;
         self.advance_offset();
+
         let exclusions = Exclusions {
             new_disk: step.new_disk,
             ..Exclusions::default()
@@ -150,6 +155,7 @@ impl Controller {
         } else {
             cause
         };
+
         let trigger = step
             .sink
             .event(|| (EventKind::BrokerUnfenced { broker }, cause));
@@ -178,6 +184,7 @@ impl Controller {
         let Some(registration) = self.brokers.get_mut(&broker) else {
             return;
         };
+
         registration.in_controlled_shutdown = true;
         self.advance_offset();
         let leader = self.partition.leader;
@@ -185,9 +192,11 @@ impl Controller {
             let cause = Cause::of(Rule::ControlledShutdown).number(Quantity::Leader, leader);
             (EventKind::ControlledShutdownBegan { broker }, cause)
         });
+
         let reason = ChangeReason::ControlledShutdown(broker);
         let why = because(reason, Rule::ControlledShutdown, trigger);
         self.remove_from_isr(step, broker, why);
+
         // The broker may stop once all active brokers have applied these records
         // (`QuorumController`'s processBatchEndOffset).
         let written = self.offset;
@@ -225,6 +234,7 @@ impl Controller {
         if !self.brokers.contains_key(&broker) {
             return Err(KafkaError::BrokerIdNotRegistered);
         }
+
         self.act(rules, settings, now, sink, |controller, step| {
             let why = because(ChangeReason::Unregistered(broker), Rule::Fence, None);
             controller.leave_isr_and_elr(step, broker, why);

@@ -80,12 +80,14 @@ impl Controller {
             BrokerState::Unfenced => BrokerState::Unfenced,
             BrokerState::ControlledShutdown if leads => BrokerState::ControlledShutdown,
             BrokerState::ControlledShutdown => {
+                // Every active broker must first learn that this one no longer leads.
                 let waits = self
                     .lowest_active_offset()
                     .is_some_and(|lowest| registration.controlled_shutdown_offset > Some(lowest));
-                match waits {
-                    true => BrokerState::ControlledShutdown,
-                    false => BrokerState::ShutdownNow,
+                if waits {
+                    BrokerState::ControlledShutdown
+                } else {
+                    BrokerState::ShutdownNow
                 }
             }
             BrokerState::ShutdownNow => BrokerState::ShutdownNow,
@@ -99,34 +101,34 @@ impl Controller {
         request: &HeartbeatRequest,
     ) -> HeartbeatResponse {
         let broker = request.broker;
-        let known = self
+        let has_current_epoch = self
             .brokers
             .get(&broker)
             .is_some_and(|r| r.epoch == request.broker_epoch);
         let leads = self.partition.leader == Some(broker);
-        let states = self.broker_state(broker).filter(|_| known);
-        let next = self.next_broker_state(request, leads);
-        let (Some(current), Some(next)) = (states, next) else {
-            return HeartbeatResponse {
-                error: Some(
-                    step.settings
-                        .release()
-                        .error_for(KafkaError::StaleBrokerEpoch),
-                ),
-                is_fenced: true,
-                should_shut_down: false,
-            };
-        };
-        let now = step.now;
-        self.touch(broker, |r| r.last_contact = r.last_contact.max(now));
-        let next = match step.zookeeper() {
-            true => self.zookeeper_heartbeat(step, request),
-            false => {
-                self.move_to(step, request, current, next);
-                next
+        let state = self.broker_state(broker);
+        let (current, next) = match state.zip(self.next_broker_state(request, leads)) {
+            Some(transition) if has_current_epoch => transition,
+            _ => {
+                let release = step.settings.release();
+                return HeartbeatResponse {
+                    error: Some(release.error_for(KafkaError::StaleBrokerEpoch)),
+                    is_fenced: true,
+                    should_shut_down: false,
+                };
             }
         };
-        self.touch(broker, |r| {
+
+        let now = step.now;
+        self.update_registration(broker, |r| r.last_contact = r.last_contact.max(now));
+        let next = if step.zookeeper() {
+            self.zookeeper_heartbeat(step, request)
+        } else {
+            self.change_broker_state(step, request, current, next);
+            next
+        };
+
+        self.update_registration(broker, |r| {
             r.metadata_offset = request.metadata_offset;
             if next.fenced() {
                 r.controlled_shutdown_offset = None;
@@ -139,7 +141,7 @@ impl Controller {
         }
     }
 
-    fn move_to<S: Sink>(
+    fn change_broker_state<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
         request: &HeartbeatRequest,
@@ -166,7 +168,7 @@ impl Controller {
         }
     }
 
-    fn touch(&mut self, broker: BrokerId, change: impl FnOnce(&mut Registration)) {
+    fn update_registration(&mut self, broker: BrokerId, change: impl FnOnce(&mut Registration)) {
         if let Some(registration) = self.brokers.get_mut(&broker) {
             change(registration);
         }

@@ -55,10 +55,13 @@ impl Controller {
         if target.is_empty() || target.iter().any(|b| !self.brokers.contains_key(b)) {
             return Err(KafkaError::InvalidReplicaAssignment);
         }
+
         let current: BrokerSet = self.partition.replicas.iter().copied().collect();
         let wanted: BrokerSet = target.iter().copied().collect();
-        let (adding, removing) = (wanted.minus(&current), current.minus(&wanted));
+        let adding = wanted.minus(&current);
+        let removing = current.minus(&wanted);
         let replicas = target.iter().copied().chain(removing.iter()).collect();
+
         let mut builder = self
             .builder(step.rules, Exclusions::default())
             .target_replicas(replicas);
@@ -70,6 +73,7 @@ impl Controller {
         if !removing.is_empty() {
             builder = builder.target_removing(removing.iter().collect());
         }
+
         let built = builder.build();
         self.commit_assignment(step, built, ChangeReason::Reassignment);
         Ok(())
@@ -80,6 +84,7 @@ impl Controller {
         if !self.partition.is_reassigning() {
             return Err(KafkaError::NoReassignmentInProgress);
         }
+
         let replicas = self.partition.original_replicas();
         let mut isr: BrokerSet = self
             .partition
@@ -89,11 +94,12 @@ impl Controller {
             .collect();
         let unclean = isr.is_empty();
         if unclean {
-            let first = replicas
-                .first()
-                .filter(|_| self.unclean_enabled(step.rules));
-            isr.insert(*first.ok_or(KafkaError::InvalidReplicaAssignment)?);
+            match replicas.first() {
+                Some(&first) if self.unclean_enabled(step.rules) => isr.insert(first),
+                _ => return Err(KafkaError::InvalidReplicaAssignment),
+            };
         }
+
         let mut built = self
             .builder(step.rules, Exclusions::default())
             .election(self.default_election(step.rules))
@@ -102,12 +108,14 @@ impl Controller {
             .target_adding(Vec::new())
             .target_removing(Vec::new())
             .build();
+        // The builder cannot tell that the ISR's only member was forced into it above.
         if let Some(built) = &mut built
             && unclean
             && built.election == Election::FromIsr
         {
             built.election = Election::Unclean;
         }
+
         self.commit_assignment(step, built, ChangeReason::ReassignmentCancelled);
         Ok(())
     }

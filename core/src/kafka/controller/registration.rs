@@ -31,30 +31,35 @@ impl Controller {
     ) -> RegistrationResponse {
         let broker = request.broker;
         let existing = self.brokers.get(&broker).cloned();
-        let same = existing
+        let same_process = existing
             .as_ref()
             .filter(|r| r.incarnation == request.incarnation);
-        if let Some(old) = existing.as_ref().filter(|_| same.is_none()) {
+        if let Some(old) = &existing
+            && same_process.is_none()
+        {
             let valid = self.has_valid_session(step.settings, step.now, broker);
             if valid && !old.in_controlled_shutdown {
                 return refuse(step, broker, old);
             }
         }
+
         let epoch = BrokerEpoch(self.offset.0.saturating_add(1));
-        let fenced = same.map_or(!step.zookeeper(), |r| r.fenced);
+        // A process that registers again keeps its fencing and shutdown state.
+        let fenced = same_process.map_or(!step.zookeeper(), |r| r.fenced);
         let registration = Registration {
             epoch,
             incarnation: request.incarnation,
             fenced,
-            in_controlled_shutdown: same.is_some_and(|r| r.in_controlled_shutdown),
-            controlled_shutdown_offset: same.and_then(|r| r.controlled_shutdown_offset),
+            in_controlled_shutdown: same_process.is_some_and(|r| r.in_controlled_shutdown),
+            controlled_shutdown_offset: same_process.and_then(|r| r.controlled_shutdown_offset),
             metadata_offset: MetadataOffset(0),
             registered_at: MetadataOffset(epoch.0),
             last_contact: step.now,
-            kept_fenced: same.is_some_and(|r| r.kept_fenced),
+            kept_fenced: same_process.is_some_and(|r| r.kept_fenced),
         };
-        let stored = existing.as_ref().map(|r| r.epoch);
-        let clean = stored.is_some() && request.previous_broker_epoch == stored;
+
+        let stored_epoch = existing.as_ref().map(|r| r.epoch);
+        let clean = stored_epoch.is_some() && request.previous_broker_epoch == stored_epoch;
         let trigger = step.sink.event(|| {
             let kind = EventKind::BrokerRegistered {
                 broker,
@@ -62,11 +67,12 @@ impl Controller {
                 clean,
             };
             let cause = Cause::of(Rule::Registration)
-                .number(Quantity::BrokerEpoch(broker), stored)
+                .number(Quantity::BrokerEpoch(broker), stored_epoch)
                 .number(Quantity::RequestEpoch, request.previous_broker_epoch);
             (kind, cause)
         });
-        let new_incarnation = same.is_none();
+
+        let new_incarnation = same_process.is_none();
         self.brokers.insert(broker, registration);
         if step.zookeeper() {
             self.zookeeper_broker_started(
@@ -77,7 +83,9 @@ impl Controller {
         } else if new_incarnation {
             self.shutdown_detected(step, broker, clean, trigger);
         }
+
         self.advance_offset();
+        // The registration record comes after the partition changes that it caused.
         if let Some(registration) = self.brokers.get_mut(&broker) {
             registration.registered_at = self.offset;
         }

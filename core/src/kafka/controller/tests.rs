@@ -37,7 +37,7 @@ impl Sink for Record {
     fn timer(&mut self, _: Millis, _: Timer) {}
 }
 
-/// A controller with its settings and everything it has said.
+/// A controller with its settings and its recorded events and messages.
 struct Lab {
     settings: Settings,
     controller: Controller,
@@ -128,7 +128,7 @@ impl Lab {
         }
     }
 
-    /// Ends a broker's fence: its next heartbeat has caught up.
+    /// Unfences a broker with a heartbeat whose metadata has caught up.
     fn bring_back(&mut self, broker: BrokerId) {
         self.controller.unfence(broker).expect("registered");
         let offset = self.controller.offset;

@@ -14,9 +14,8 @@ impl Controller {
         sink: &mut S,
     ) -> bool {
         let before = self.offset;
-        while let Some(broker) = self
-            .oldest_expired_broker(context.settings, context.now)
-            .filter(|_| self.running)
+        while self.running
+            && let Some(broker) = self.oldest_expired_broker(context.settings, context.now)
         {
             self.act_without_controller(context, sink, |zookeeper, step| {
                 zookeeper.expire_session(step, broker)
@@ -72,11 +71,15 @@ impl Controller {
         context: &Context<'_>,
         sink: &mut S,
     ) {
-        let (rules, isr) = (context.rules(), self.partition.isr.clone());
-        let (_, winner, _) = self.choose_offline_partition_leader(rules, isr.clone());
+        let rules = context.rules();
+        let isr = self.partition.isr.clone();
+        let winner = self
+            .choose_offline_partition_leader(rules, isr.clone())
+            .winner;
         if winner.is_none() && !context.settings.release().clears_absent_leader_at_startup() {
             return;
         }
+
         self.act(
             rules,
             context.settings,

@@ -17,6 +17,13 @@ use crate::kafka::settings::Settings;
 use crate::kafka::sink::Sink;
 use crate::kafka::topic::ElectionKind;
 
+/// The result of an election for a partition that has no live leader.
+pub(super) struct OfflineElection {
+    isr: BrokerSet,
+    pub winner: Option<BrokerId>,
+    how: Election,
+}
+
 impl Controller {
     /// Writes a leader's ISR directly to ZooKeeper, without the controller's validation.
     ///
@@ -39,6 +46,7 @@ impl Controller {
         if self.partition.isr == *isr {
             return Ok(());
         }
+
         let change = PartitionChange {
             isr: Some(isr.clone()),
             ..PartitionChange::default()
@@ -49,6 +57,7 @@ impl Controller {
         };
         let reason = ChangeReason::AlterPartition(leader);
         let why = because(reason, Rule::ZooKeeperIsr, None);
+
         // ZooKeeper accepts the write while the controller is down, but no metadata is published.
         let mut step = Step::new(rules, settings, now, sink);
         let before = self.offset;
@@ -75,17 +84,20 @@ impl Controller {
         if is_last || !step.has_controller {
             return;
         }
+
         let mut isr = self.partition.isr.without(broker);
         let keeps_last = step.settings.release().always_keeps_last_isr_member()
             || !self.unclean_enabled(step.rules);
         if isr.is_empty() && keeps_last {
             isr = self.partition.isr.clone();
         }
+
         let leader = self.partition.leader;
         let built = match leader {
             Some(leader) if leader != broker => self.zookeeper_change(step.rules, isr, None),
             _ => {
-                let (isr, winner, how) = self.choose_offline_partition_leader(step.rules, isr);
+                let OfflineElection { isr, winner, how } =
+                    self.choose_offline_partition_leader(step.rules, isr);
                 self.zookeeper_change(step.rules, isr, Some((winner, how)))
             }
         };
@@ -104,13 +116,15 @@ impl Controller {
     ) {
         let kind = EventKind::BrokerUnfenced { broker };
         let trigger = step.sink.event(|| (kind, cause));
+
         // A newly elected controller also replaces a leader that is listed but dead
         // (`PartitionStateMachine.triggerOnlinePartitionStateChange`).
         let leader_lives = |leader| leader != broker && self.is_active(leader);
         if self.partition.leader.is_some_and(leader_lives) {
             return;
         }
-        let (isr, winner, how) =
+
+        let OfflineElection { isr, winner, how } =
             self.choose_offline_partition_leader(step.rules, self.partition.isr.clone());
         if winner.is_none() && !step.settings.release().clears_absent_leader_at_startup() {
             // No replica can be elected. In this release ZooKeeper keeps listing the dead leader, although clients see
@@ -151,6 +165,7 @@ impl Controller {
         let Some(registration) = self.brokers.get_mut(&broker) else {
             return BrokerState::Fenced;
         };
+
         if request.want_shut_down {
             if !registration.fenced {
                 let cause = Cause::of(Rule::ControlledShutdown);
@@ -161,15 +176,18 @@ impl Controller {
             }
             return BrokerState::ShutdownNow;
         }
+
         if registration.fenced && !registration.kept_fenced && !request.want_fence {
             registration.fenced = false;
             self.advance_offset();
             self.zookeeper_broker_started(step, broker, Cause::of(Rule::Registration));
             return BrokerState::Unfenced;
         }
-        match registration.fenced {
-            true => BrokerState::Fenced,
-            false => BrokerState::Unfenced,
+
+        if registration.fenced {
+            BrokerState::Fenced
+        } else {
+            BrokerState::Unfenced
         }
     }
 
@@ -185,19 +203,17 @@ impl Controller {
             ElectionKind::Preferred => self.partition.replicas.first().copied(),
             ElectionKind::Named(winner) => Some(winner),
             ElectionKind::Unclean => {
-                let from_isr = self.first_live(|b| isr.contains(b));
-                let winner = from_isr.or_else(|| self.first_live(|_| true))?;
-                let how = match from_isr {
-                    Some(_) => Election::FromIsr,
-                    None => Election::Unclean,
-                };
-                let isr = match from_isr {
-                    Some(_) => isr,
-                    None => [winner].into_iter().collect(),
+                let (winner, how, isr) = match self.first_live(|b| isr.contains(b)) {
+                    Some(member) => (member, Election::FromIsr, isr),
+                    None => {
+                        let replica = self.first_live(|_| true)?;
+                        (replica, Election::Unclean, [replica].into_iter().collect())
+                    }
                 };
                 return self.zookeeper_change(rules, isr, Some((Some(winner), how)));
             }
         };
+
         let winner = wanted.filter(|b| isr.contains(*b) && self.is_active(*b))?;
         self.zookeeper_change(rules, isr, Some((Some(winner), Election::FromIsr)))
     }
@@ -208,25 +224,36 @@ impl Controller {
         &self,
         rules: &Rules,
         isr: BrokerSet,
-    ) -> (BrokerSet, Option<BrokerId>, Election) {
+    ) -> OfflineElection {
         if let Some(winner) = self.first_live(|b| isr.contains(b)) {
             let live = isr.iter().filter(|b| self.is_active(*b)).collect();
-            return (live, Some(winner), Election::FromIsr);
+            return OfflineElection {
+                isr: live,
+                winner: Some(winner),
+                how: Election::FromIsr,
+            };
         }
-        let any = self.first_live(|_| true);
-        match any.filter(|_| self.unclean_enabled(rules)) {
-            Some(winner) => (
-                [winner].into_iter().collect(),
-                Some(winner),
-                Election::Unclean,
-            ),
-            None => (isr, None, Election::NoLeader),
+
+        match self.first_live(|_| true) {
+            Some(winner) if self.unclean_enabled(rules) => OfflineElection {
+                isr: [winner].into_iter().collect(),
+                winner: Some(winner),
+                how: Election::Unclean,
+            },
+            _ => OfflineElection {
+                isr,
+                winner: None,
+                how: Election::NoLeader,
+            },
         }
     }
 
-    fn first_live(&self, may: impl Fn(BrokerId) -> bool) -> Option<BrokerId> {
+    /// The first active replica, in assignment order, that `qualifies` accepts.
+    fn first_live(&self, qualifies: impl Fn(BrokerId) -> bool) -> Option<BrokerId> {
         let replicas = self.partition.replicas.iter().copied();
-        replicas.filter(|b| self.is_active(*b)).find(|b| may(*b))
+        replicas
+            .filter(|b| self.is_active(*b))
+            .find(|b| qualifies(*b))
     }
 
     /// Builds the change for a new ISR and an optional election result. Returns `None` if nothing
@@ -238,11 +265,12 @@ impl Controller {
         elected: Option<(Option<BrokerId>, Election)>,
     ) -> Option<BuiltChange> {
         let (leader, how) = elected.unwrap_or((self.partition.leader, Election::None));
-        let moved = leader != self.partition.leader;
+        let leader_changed = leader != self.partition.leader;
         let isr = (isr != self.partition.isr).then_some(isr);
-        if !moved && isr.is_none() {
+        if !leader_changed && isr.is_none() {
             return None;
         }
+
         let change = PartitionChange {
             leader: Some(leader),
             isr,
@@ -251,10 +279,7 @@ impl Controller {
                 .then_some(Recovery::Recovering),
             ..PartitionChange::default()
         };
-        let election = match moved {
-            true => how,
-            false => Election::None,
-        };
+        let election = if leader_changed { how } else { Election::None };
         Some(BuiltChange { change, election })
     }
 }

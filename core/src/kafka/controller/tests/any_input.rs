@@ -102,9 +102,10 @@ impl Lab {
                     leader_epoch: LeaderEpoch(leader_epoch),
                     partition_epoch: PartitionEpoch(partition_epoch),
                     isr: isr.into_iter().map(member).collect(),
-                    recovery: match recovering {
-                        true => Recovery::Recovering,
-                        false => Recovery::Recovered,
+                    recovery: if recovering {
+                        Recovery::Recovering
+                    } else {
+                        Recovery::Recovered
                     },
                 };
                 self.message(broker, &Body::AlterPartitionRequest(request));

@@ -120,7 +120,7 @@ fn a_heartbeat_unfences_when_it_has_caught_up_with_the_registration() {
 }
 
 #[test]
-fn a_broker_that_a_script_fenced_stays_fenced_until_it_is_let_or_starts_anew() {
+fn a_broker_that_a_script_fenced_stays_fenced_until_unfenced_or_restarted() {
     let mut lab = Lab::new();
     lab.fence(TWO);
     let offset = lab.controller.offset;
