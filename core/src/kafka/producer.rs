@@ -103,13 +103,16 @@ impl Producer {
         let index = self.calls.len();
         let send = SendId(u32::try_from(index).unwrap_or(u32::MAX));
         let raw = is_raw(context);
-        let (expiry, longest) = if context.rules().delivery_timeout {
+        // Before KIP-91 a send has no overall deadline: each attempt may spend one request timeout
+        // in the queue and another in flight.
+        let (expiry, longest_wait) = if context.rules().delivery_timeout {
             (settings.delivery_timeout, settings.delivery_timeout)
         } else {
             let attempt = spec.timeout.plus(spec.timeout).plus(settings.retry_backoff);
             let attempts = u64::from(settings.retries.min(AWAITED_ATTEMPTS)) + 1;
             (spec.timeout, Millis(attempt.0.saturating_mul(attempts)))
         };
+
         let call = Call {
             send,
             called_at: context.now,
@@ -138,6 +141,7 @@ impl Producer {
             leader_epoch: self.known_epoch,
             request: None,
         };
+
         sink.event(|| {
             (
                 EventKind::ProduceCalled {
@@ -151,9 +155,10 @@ impl Producer {
                     .number(Quantity::Acks, spec.acks),
             )
         });
+
         if !raw {
             sink.timer(call.expires_at, Timer::ProducerDeliveryTimeout { send });
-            self.deadline = self.deadline.max(context.now.plus(longest));
+            self.deadline = self.deadline.max(context.now.plus(longest_wait));
         }
         self.calls.push(call);
         if raw {
@@ -166,7 +171,8 @@ impl Producer {
     /// Updates the cached leader, unless the metadata is older (`Metadata.updateLatestMetadata`).
     pub(crate) fn refresh_metadata(&mut self, lookup: LeaderLookup) {
         if lookup.epoch >= self.known_epoch {
-            (self.known_leader, self.known_epoch) = (lookup.leader, lookup.epoch);
+            self.known_leader = lookup.leader;
+            self.known_epoch = lookup.epoch;
         }
     }
 
@@ -176,6 +182,7 @@ impl Producer {
             self.refresh_metadata(lookup);
         }
         self.resolve_sequences(context);
+
         for client in 0..self.clients.len() {
             // Batches are sent in queue order, so one that cannot be sent yet blocks those behind it.
             while let Some(&index) = self.clients[client].waiting.front() {
@@ -208,6 +215,7 @@ impl Producer {
             self.poll_later(index, context, sink);
             return false;
         };
+
         let backs_off =
             context.now < self.calls[index].not_before && !self.has_new_leader(index, context);
         let limit = context.settings.max_in_flight.max(1) as usize;
@@ -217,6 +225,7 @@ impl Producer {
         {
             return false;
         }
+
         self.send_attempt(index, to, context, sink);
         true
     }
@@ -231,6 +240,7 @@ impl Producer {
         if let Some(named) = self.calls[index].to {
             return Some(named);
         }
+
         if !self.is_ready(index, context, lookup.cached_up) {
             if self
                 .reachability
@@ -238,6 +248,7 @@ impl Producer {
             {
                 return None;
             }
+
             self.refresh_metadata(lookup);
             let accepts = self.known_leader == lookup.leader && lookup.leader_up;
             if !self.is_ready(index, context, accepts) {
@@ -250,6 +261,7 @@ impl Producer {
         self.known_leader
     }
 
+    /// Whether call `index` can reach the known leader. `accepts` is whether that broker is up.
     fn is_ready(&mut self, index: usize, context: &Context<'_>, accepts: bool) -> bool {
         self.known_leader.is_some_and(|leader| {
             let silent = self.reachability.silent.contains(leader);
@@ -292,6 +304,7 @@ impl Producer {
         call.attempt = call.attempt.saturating_add(1);
         call.leader_epoch = self.known_epoch;
         call.renumbered = false;
+
         let Call {
             send,
             attempt,
@@ -316,14 +329,18 @@ impl Producer {
             batch,
         });
         let request = sink.request(Node::Producer, Node::Broker(to), body);
-        let unused = ConnectionId(self.connections_opened);
-        let connection = self.client_of(index).connect(to, unused);
+
+        let next_id = ConnectionId(self.connections_opened);
+        let connection = self.client_of(index).connect(to, next_id);
         if acks != Acks::None {
             connection.in_flight.push(index);
         }
         let connection = connection.id;
-        self.connections_opened += u32::from(connection == unused);
+        if connection == next_id {
+            self.connections_opened += 1;
+        }
         self.calls[index].request = Some((request, connection));
+
         if acks == Acks::None {
             return self.finish(
                 index,
@@ -342,6 +359,7 @@ impl Producer {
         }
     }
 
+    /// The client that sends call `index`, created on first use.
     fn client_of(&mut self, index: usize) -> &mut Client {
         let key = self.calls[index].client();
         let found = self.clients.iter().position(|client| client.key == key);
@@ -359,6 +377,7 @@ impl Producer {
             .filter(move |call| call.identity == Some(identity) && call.is_open())
     }
 
+    /// Completes a produce call without emitting an event.
     fn close(&mut self, index: usize, outcome: Outcome, now: Millis) {
         self.calls[index].state = CallState::Done(outcome);
         self.completed_at = now;

@@ -116,6 +116,7 @@ impl ProducerStates {
         let Some(entry) = self.entry(stamp.id) else {
             return Ok(());
         };
+
         let expected = match entry.batches.last() {
             Some(last) if entry.epoch == stamp.epoch => {
                 let last = ProducerStamp {
@@ -159,6 +160,7 @@ impl ProducerStates {
             entry.epoch = stamp.epoch;
             entry.batches.clear();
         }
+
         if let Payload::Marker { commit } = batch.payload {
             // Ignore a marker if the producer has no open transaction.
             let Some(first) = entry.open.take() else {
@@ -175,6 +177,7 @@ impl ProducerStates {
             }
             return;
         }
+
         if entry.batches.len() >= BATCHES_TO_RETAIN {
             entry.batches.remove(0);
         }

@@ -35,14 +35,14 @@ impl Reachability {
     ) -> bool {
         let has_timeout = context.settings.release().has_connection_setup_timeout();
         let hangs = |id: &BrokerId| self.blackholed.contains(*id) && !self.cut.contains(*id);
-        self.connecting = match (
-            broker.filter(|id| has_timeout && hangs(id)),
-            self.connecting,
-        ) {
-            (Some(broker), Some((to, until))) if to == broker => {
-                (context.now < until).then_some((to, until))
-            }
-            (broker, _) => broker.map(|to| (to, context.now.plus(CONNECTION_SETUP_TIMEOUT))),
+        let Some(broker) = broker.filter(|id| has_timeout && hangs(id)) else {
+            self.connecting = None;
+            return false;
+        };
+
+        self.connecting = match self.connecting {
+            Some((to, until)) if to == broker => (context.now < until).then_some((to, until)),
+            _ => Some((broker, context.now.plus(CONNECTION_SETUP_TIMEOUT))),
         };
         self.connecting.is_some()
     }

@@ -41,6 +41,7 @@ impl Producer {
         sink: &mut S,
     ) {
         let index = response.send.0 as usize;
+        // Even a response to an expired call frees its slot and confirms its sequence numbers.
         if let Some(id) = self.awaiting(response.send, response.attempt)
             && let Some(connection) = self.client_of(index).connection(id)
         {
@@ -49,6 +50,7 @@ impl Producer {
                 self.note_acknowledged(index, base);
             }
         }
+
         if self
             .calls
             .get(index)
@@ -62,6 +64,7 @@ impl Producer {
             sink.event(|| (kind, Cause::of(Rule::ProducerAnswer)));
             return;
         }
+
         let error = match response.result {
             Ok(base) => {
                 return self.finish(
@@ -74,6 +77,7 @@ impl Producer {
             }
             Err(error) => error,
         };
+
         if self.has_attempts_left(index, context)
             && let Some(rule) = self.recover(index, error, context)
         {
@@ -132,6 +136,7 @@ impl Producer {
         }
     }
 
+    /// Closes the connection that carried call `index`, and retries or fails every call on it.
     fn close_connection<S: Sink>(
         &mut self,
         index: usize,
@@ -146,6 +151,7 @@ impl Producer {
         let Some((broker, in_flight)) = self.client_of(index).disconnect(id, context.now) else {
             return;
         };
+
         // With acks=0, a disconnection does not fail any produce call, so it needs an event of its own to be visible.
         if self.calls[index].acks == Acks::None && !is_raw(context) {
             sink.event(|| {
@@ -158,6 +164,7 @@ impl Producer {
                 )
             });
         }
+
         for index in in_flight {
             if !self.calls[index].is_open() {
                 continue;
@@ -186,6 +193,7 @@ impl Producer {
         else {
             return;
         };
+
         let cause = if context.rules().delivery_timeout {
             Cause::of(Rule::ProducerDeliveryTimeout)
                 .number(Quantity::DeliveryTimeout, context.settings.delivery_timeout)
@@ -194,6 +202,7 @@ impl Producer {
         } else {
             return;
         };
+
         self.mark_unresolved(index);
         self.close(index, Outcome::NoAnswer, context.now);
         sink.event(|| (EventKind::DeliveryTimedOut { send }, cause));
@@ -219,6 +228,7 @@ impl Producer {
             (true, _) => (Millis(0), rule),
             (false, _) => (backoff(self.calls[index].attempt, context), rule),
         };
+
         let call = &mut self.calls[index];
         call.retries_left -= 1;
         call.state = CallState::Waiting;
@@ -230,6 +240,7 @@ impl Producer {
             sequenced,
             ..
         } = *call;
+
         sink.event(|| {
             (
                 EventKind::ProduceAnswered {
@@ -244,11 +255,13 @@ impl Producer {
                     .number(Quantity::Attempt, attempt),
             )
         });
+
         sink.timer(call.not_before, Timer::ProducerRetry { send, attempt });
         if !context.rules().delivery_timeout {
             call.expires_at = call.not_before.plus(call.timeout);
             sink.timer(call.expires_at, Timer::ProducerDeliveryTimeout { send });
         }
+
         // `RecordAccumulator.reenqueue` restores the order only with idempotence. Without it each batch goes to the
         // front, so batches that fail together are retried in reverse.
         let waiting = &mut self.client_of(index).waiting;

@@ -49,21 +49,24 @@ impl Producer {
     /// request.
     fn managed(&self, index: usize) -> Option<(usize, ProducerStamp)> {
         let call = &self.calls[index];
-        call.identity
-            .zip(call.batch.producer)
-            .filter(|_| !call.standalone)
+        if call.standalone {
+            return None;
+        }
+        call.identity.zip(call.batch.producer)
     }
 
     /// Assigns sequence numbers when a batch is first sent, so a batch that expires unsent leaves
     /// no gap.
     pub(super) fn assign_sequence(&mut self, index: usize) {
         let call = &mut self.calls[index];
-        if let (false, Some(identity), Some(stamp)) =
-            (call.sequenced, call.identity, &mut call.batch.producer)
+        if !call.sequenced
+            && let Some(identity) = call.identity
+            && let Some(stamp) = &mut call.batch.producer
         {
             let identity = &mut self.identities[identity];
-            (stamp.id, stamp.epoch, stamp.first_sequence) =
-                (identity.id, identity.epoch, identity.next_sequence);
+            stamp.id = identity.id;
+            stamp.epoch = identity.epoch;
+            stamp.first_sequence = identity.next_sequence;
             identity.next_sequence = stamp.advanced(call.batch.count).first_sequence;
             call.sequenced = true;
         }
@@ -88,10 +91,12 @@ impl Producer {
         let Some((identity, _)) = self.managed(index) else {
             return false;
         };
-        let (call, state) = (&self.calls[index], &self.sequences[identity]);
+        let call = &self.calls[index];
+        let state = &self.sequences[identity];
         if !call.sequenced {
             return state.blocked || state.unresolved.is_some() || state.failure.is_some();
         }
+
         let first = self
             .open_calls(identity)
             .find(|other| other.client() == call.client());
@@ -147,12 +152,14 @@ impl Producer {
         if error.retriable() {
             return Some(Rule::ProducerRetry);
         }
+
         let (identity, stamp) = self.managed(index)?;
         let state = &self.sequences[identity];
         let renumbered = self.calls[index].renumbered;
         let can_bump = context.rules().producer_epoch_bump && !stamp.transactional;
         match error {
             KafkaError::OutOfOrderSequenceNumber => {
+                // If an earlier batch explains the gap, retrying in order can still close it.
                 let follows_gap = match state.unresolved {
                     None => renumbered || stamp.first_sequence != state.acked_sequence,
                     Some(next) => can_bump && stamp.first_sequence != next,
@@ -169,10 +176,12 @@ impl Producer {
             KafkaError::UnknownProducerId => {}
             _ => return None,
         }
-        can_bump.then(|| {
-            self.reset_identity(identity, context);
-            Rule::ProducerEpochBump
-        })
+
+        if !can_bump {
+            return None;
+        }
+        self.reset_identity(identity, context);
+        Some(Rule::ProducerEpochBump)
     }
 
     /// Closes the gap that a failed batch leaves in the sequence numbers (`handleFailedBatch`). Kafka does so after a
@@ -190,6 +199,7 @@ impl Producer {
         else {
             return;
         };
+
         // In Kafka, `UnknownProducerIdException` extends `OutOfOrderSequenceException`, so both are handled alike.
         let is_sequence_error = matches!(
             outcome,
@@ -209,6 +219,7 @@ impl Producer {
         let count = u32::try_from(self.calls[failed].batch.count).unwrap_or(u32::MAX);
         let next = &mut self.identities[identity].next_sequence;
         *next = next.saturating_sub(count);
+
         for call in &mut self.calls[failed + 1..] {
             if call.identity == Some(identity)
                 && call.is_open()
@@ -222,6 +233,7 @@ impl Producer {
         }
     }
 
+    /// Notes that an expiring batch may have been written, if it was being retried.
     pub(super) fn mark_unresolved(&mut self, index: usize) {
         let call = &self.calls[index];
         let in_retry = call.sequenced && (call.attempt > 1 || call.state == CallState::Waiting);
@@ -274,7 +286,8 @@ impl Producer {
                 && call.sequenced
                 && !call.standalone
             {
-                (call.sequenced, call.renumbered) = (false, true);
+                call.sequenced = false;
+                call.renumbered = true;
                 self.assign_sequence(index);
             }
         }
@@ -287,10 +300,13 @@ impl Producer {
         if self.identities[next].next_sequence != 0 {
             return;
         }
-        let (mut identity, state) = (self.identities[previous], &self.sequences[previous]);
+
+        let mut identity = self.identities[previous];
+        let state = &self.sequences[previous];
         // A failed or unacknowledged batch may leave a gap in the sequence, so it also requires a new epoch (KIP-360).
         if is_fenced || state.failure.is_some() || state.acked_sequence != identity.next_sequence {
-            (identity.epoch, identity.next_sequence) = (identity.epoch.saturating_add(1), 0);
+            identity.epoch = identity.epoch.saturating_add(1);
+            identity.next_sequence = 0;
         } else {
             self.sequences[next].acked_offset = state.acked_offset;
             self.sequences[next].acked_sequence = identity.next_sequence;
