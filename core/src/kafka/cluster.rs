@@ -155,7 +155,7 @@ impl Cluster {
         message: &Message,
         sink: &mut S,
     ) {
-        let answers = message.reply_to.unwrap_or(id);
+        let reply_to = message.reply_to.unwrap_or(id);
         self.with_broker(now, broker, |broker, context| match &message.body {
             Body::ProduceRequest(request) => broker.produce(context, id, request, sink),
             Body::FetchRequest(request) => broker.fetch(context, id, message.from, request, sink),
@@ -166,29 +166,30 @@ impl Cluster {
                 broker.list_offsets(context, id, message.from, request, sink)
             }
             Body::FetchResponse(response) => {
-                broker.fetch_answered(context, answers, response, sink)
+                broker.fetch_answered(context, reply_to, response, sink)
             }
             Body::OffsetsForLeaderEpochResponse(response) => {
-                broker.epoch_end_answered(context, answers, response, sink)
+                broker.epoch_end_answered(context, reply_to, response, sink)
             }
             Body::ListOffsetsResponse(response) => {
-                broker.list_offsets_answered(context, answers, response, sink)
+                broker.list_offsets_answered(context, reply_to, response, sink)
             }
             Body::AlterPartitionResponse(response) => {
-                broker.alter_partition_answered(context, answers, Some(response), sink)
+                broker.alter_partition_answered(context, reply_to, Some(response), sink)
             }
             Body::RegistrationResponse(response) => {
                 broker.registration_answered(context, Some(response), sink)
             }
             Body::HeartbeatResponse(response) => {
-                broker.heartbeat_answered(context, answers, Some(response), sink)
+                broker.heartbeat_answered(context, reply_to, Some(response), sink)
             }
             Body::Metadata(image) => broker.apply_metadata(context, image, sink),
             Body::Disconnected => {
-                broker.fetch_disconnected(context, answers, sink);
-                broker.alter_partition_answered(context, answers, None, sink);
-                broker.heartbeat_answered(context, answers, None, sink);
-                broker.registration_disconnected(context, answers, sink);
+                // Each handler ignores a request that is not its own.
+                broker.fetch_disconnected(context, reply_to, sink);
+                broker.alter_partition_answered(context, reply_to, None, sink);
+                broker.heartbeat_answered(context, reply_to, None, sink);
+                broker.registration_disconnected(context, reply_to, sink);
             }
             Body::ProduceResponse(_)
             | Body::AlterPartitionRequest(_)
@@ -267,6 +268,7 @@ impl Cluster {
         }
     }
 
+    /// Runs a periodic task of the controller. The timer repeats even while the controller is down.
     fn controller_timer<S: Sink>(&mut self, now: Millis, timer: Timer, sink: &mut S) {
         self.with_controller(now, |controller, context| {
             let (rules, settings) = (context.rules(), context.settings);

@@ -26,13 +26,14 @@ impl EpochCache {
         if self
             .0
             .last()
-            .is_some_and(|last| last.0 == epoch && start >= last.1)
+            .is_some_and(|&(last_epoch, last_start)| last_epoch == epoch && start >= last_start)
         {
             return false;
         }
+
         while self
             .0
-            .pop_if(|last| last.0 >= epoch || last.1 >= start)
+            .pop_if(|(last_epoch, last_start)| *last_epoch >= epoch || *last_start >= start)
             .is_some()
         {}
         self.0.push((epoch, start));
@@ -62,11 +63,12 @@ impl EpochCache {
                 end_offset: Some(leo),
             };
         }
+
         let index = self.after(epoch);
         let Some((_, next_start)) = self.0.get(index) else {
             return undefined;
         };
-        let floor = self.0[..index].last().map_or(epoch, |entry| entry.0);
+        let floor = self.0[..index].last().map_or(epoch, |&(known, _)| known);
         DivergingEpoch {
             epoch: Some(floor),
             end_offset: Some(*next_start),
@@ -77,7 +79,7 @@ impl EpochCache {
     /// Does nothing for `None`.
     pub fn truncate_from_end(&mut self, end: impl Into<Option<Offset>>) {
         let Some(end) = end.into() else { return };
-        let kept = self.0.partition_point(|entry| entry.1 < end);
+        let kept = self.0.partition_point(|&(_, start)| start < end);
         self.0.truncate(kept);
     }
 
@@ -85,10 +87,12 @@ impl EpochCache {
     /// (`LeaderEpochFileCache.truncateFromStart`). Does nothing for `None`.
     pub fn truncate_from_start(&mut self, start: impl Into<Option<Offset>>) {
         let Some(start) = start.into() else { return };
-        let index = self.0.partition_point(|entry| entry.1 <= start);
+        let index = self.0.partition_point(|&(_, begins)| begins <= start);
         self.0.drain(..index.saturating_sub(1));
-        if let (Some(first), true) = (self.0.first_mut(), index > 0) {
-            first.1 = start;
+        if index > 0
+            && let Some((_, first_start)) = self.0.first_mut()
+        {
+            *first_start = start;
         }
     }
 
@@ -99,13 +103,13 @@ impl EpochCache {
 
     /// The latest epoch, if the cache has any (`LeaderEpochFileCache.latestEpoch`).
     pub fn latest(&self) -> Option<LeaderEpoch> {
-        self.0.last().map(|entry| entry.0)
+        self.0.last().map(|&(epoch, _)| epoch)
     }
 
     /// The start offset of `epoch`, if it is in the cache.
     pub fn start_of(&self, epoch: LeaderEpoch) -> Option<Offset> {
-        let mut entries = self.0.iter();
-        entries.find(|entry| entry.0 == epoch).map(|entry| entry.1)
+        let &(_, start) = self.0.iter().find(|(known, _)| *known == epoch)?;
+        Some(start)
     }
 
     /// The entries: each epoch with its start offset, both strictly increasing.
@@ -120,25 +124,25 @@ impl EpochCache {
         self.0
             .iter()
             .rev()
-            .map(|entry| entry.0)
+            .map(|&(known, _)| known)
             .find(|known| *known < below)
     }
 
     /// The smallest epoch above `epoch`, or the first one when none is given (`LeaderEpochFileCache.nextEpoch`).
     pub fn next_epoch(&self, epoch: impl Into<Option<LeaderEpoch>>) -> Option<LeaderEpoch> {
         let index = epoch.into().map_or(0, |epoch| self.after(epoch));
-        self.0.get(index).map(|entry| entry.0)
+        self.0.get(index).map(|&(next, _)| next)
     }
 
     /// The epoch that the record at `offset` belongs to, or `None` before the first entry
     /// (`LeaderEpochFileCache.epochForOffset`).
     pub fn epoch_for_offset(&self, offset: Offset) -> Option<LeaderEpoch> {
-        let index = self.0.partition_point(|entry| entry.1 <= offset);
-        self.0[..index].last().map(|entry| entry.0)
+        let index = self.0.partition_point(|&(_, start)| start <= offset);
+        self.0[..index].last().map(|&(epoch, _)| epoch)
     }
 
     /// The index of the first entry above `epoch`.
     fn after(&self, epoch: LeaderEpoch) -> usize {
-        self.0.partition_point(|entry| entry.0 <= epoch)
+        self.0.partition_point(|&(known, _)| known <= epoch)
     }
 }

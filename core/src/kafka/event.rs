@@ -841,8 +841,7 @@ pub enum TransactionState {
 impl EventKind {
     /// Calls `set` for each quantity (LEO, HW, ISR and so on) that this event changes. The simulator uses this to track
     /// which event last changed each value.
-    pub fn sets(&self, set: impl FnMut(Quantity)) {
-        let mut set = set;
+    pub fn sets(&self, mut set: impl FnMut(Quantity)) {
         let mut all = |quantities: &[Quantity]| quantities.iter().copied().for_each(&mut set);
         match self {
             EventKind::Appended { broker, .. } => all(&[Quantity::Leo(*broker)]),
@@ -940,7 +939,7 @@ fn partition_sets(
             Quantity::LastKnownElr,
         ),
     ];
-    for (_, quantity) in changed.into_iter().filter(|(is_so, _)| *is_so) {
+    for (_, quantity) in changed.into_iter().filter(|(has_changed, _)| *has_changed) {
         set(&[quantity]);
     }
 }

@@ -39,12 +39,13 @@ impl Broker {
         fetch: &FetchRequest,
         sink: &mut S,
     ) {
-        if let (Ok(()), Some(replica)) = (
-            self.check_epoch(fetch.current_leader_epoch),
-            self.preferred_read_replica(fetch, context),
-        ) {
+        if self.check_epoch(fetch.current_leader_epoch).is_ok()
+            && let Some(replica) = self.preferred_read_replica(fetch, context)
+        {
             return self.redirect_consumer(request, from, fetch, replica, sink);
         }
+
+        // Read first, so that the response has the HW from before this fetch could advance it.
         let mut read = self.read(fetch, context);
         let new_hw = self.has_new_hw_for(fetch, context);
         if let (Ok(found), Some(follower)) = (&read, fetch.replica)
@@ -55,6 +56,7 @@ impl Broker {
                 read = Err(error);
             }
         }
+
         let ready = match &read {
             Err(_) => true,
             Ok(found) => {
@@ -65,8 +67,21 @@ impl Broker {
             }
         };
         if ready {
-            return self.serve(request, from, fetch, read, Millis(0), sink);
+            self.serve(request, from, fetch, read, Millis(0), sink);
+        } else {
+            self.park_fetch(context, request, from, fetch, sink);
         }
+    }
+
+    /// Makes a fetch wait for data, at most for its maximum wait time.
+    fn park_fetch<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        request: MessageId,
+        from: Node,
+        fetch: &FetchRequest,
+        sink: &mut S,
+    ) {
         let until = context.now.plus(fetch.max_wait);
         sink.event(|| {
             (
@@ -82,6 +97,7 @@ impl Broker {
                     .number(Quantity::FetchMaxWait, fetch.max_wait),
             )
         });
+
         sink.timer(
             until,
             Timer::FetchExpires {
@@ -96,6 +112,7 @@ impl Broker {
             since: context.now,
             until,
         });
+
         // Recheck all waiting fetches. This one may have advanced the HW, which can unblock a consumer's fetch, or may
         // itself be ready by now (`DelayedOperationPurgatory.tryCompleteElseWatch`).
         self.complete_parked_fetches(context, sink);
@@ -118,27 +135,8 @@ impl Broker {
         fetch: &FetchRequest,
         context: &Context<'_>,
     ) -> Result<FetchRead, KafkaError> {
-        let rules = context.rules();
-        self.check_epoch(fetch.current_leader_epoch)
-            .map_err(|error| rules.rename(error))?;
-        let needs_leader =
-            fetch.replica.is_some() || !fetch.client_metadata || !rules.follower_reads;
-        let serves = match &self.role {
-            Role::Leader(_) => true,
-            Role::Follower(_) => !needs_leader,
-            Role::None => false,
-        };
-        if !serves {
-            return Err(rules.not_leader_error);
-        }
-        if let (Some(follower), Some(leader)) = (fetch.replica, self.leader())
-            && !leader.followers.contains_key(&follower)
-        {
-            return Err(match fetch.current_leader_epoch {
-                Some(_) => KafkaError::UnknownLeaderEpoch,
-                None => rules.not_leader_error,
-            });
-        }
+        self.check_may_serve(fetch, context)?;
+
         let (leo, log_start) = (self.log.leo(), self.log.log_start());
         let mut read = FetchRead {
             batches: Vec::new(),
@@ -148,23 +146,26 @@ impl Broker {
             log_start,
             leo,
         };
+
+        // The requester has diverged if this log lacks its last epoch, or ends that epoch earlier.
         if let Some(last) = fetch.last_fetched_epoch {
-            let answer = self.log.epochs().end_offset_for(last, leo);
-            let (Some(epoch), Some(end)) = (answer.epoch, answer.end_offset) else {
+            let epoch_end = self.log.epochs().end_offset_for(last, leo);
+            let (Some(epoch), Some(end)) = (epoch_end.epoch, epoch_end.end_offset) else {
                 return Err(KafkaError::OffsetOutOfRange);
             };
             if fetch.fetch_offset < log_start {
                 return Err(KafkaError::OffsetOutOfRange);
             }
             if epoch < last || end < fetch.fetch_offset {
-                read.diverging = Some(answer);
+                read.diverging = Some(epoch_end);
                 return Ok(read);
             }
         }
+
         if fetch.fetch_offset < log_start || fetch.fetch_offset > leo {
             return Err(KafkaError::OffsetOutOfRange);
         }
-        let bound = self.bound(fetch);
+        let bound = self.read_limit(fetch);
         if fetch.fetch_offset < bound {
             read.batches = self.log.read(
                 fetch.fetch_offset,
@@ -176,8 +177,40 @@ impl Broker {
         Ok(read)
     }
 
+    /// Checks the request's leader epoch, this broker's role, and that a follower is a replica.
+    fn check_may_serve(
+        &self,
+        fetch: &FetchRequest,
+        context: &Context<'_>,
+    ) -> Result<(), KafkaError> {
+        let rules = context.rules();
+        self.check_epoch(fetch.current_leader_epoch)
+            .map_err(|error| rules.rename(error))?;
+
+        let needs_leader =
+            fetch.replica.is_some() || !fetch.client_metadata || !rules.follower_reads;
+        let serves = match &self.role {
+            Role::Leader(_) => true,
+            Role::Follower(_) => !needs_leader,
+            Role::None => false,
+        };
+        if !serves {
+            return Err(rules.not_leader_error);
+        }
+
+        if let (Some(follower), Some(leader)) = (fetch.replica, self.leader())
+            && !leader.followers.contains_key(&follower)
+        {
+            return Err(match fetch.current_leader_epoch {
+                Some(_) => KafkaError::UnknownLeaderEpoch,
+                None => rules.not_leader_error,
+            });
+        }
+        Ok(())
+    }
+
     /// The exclusive read limit: the LEO for followers, the HW or LSO for consumers (`kafka-rules.md` 2.2).
-    fn bound(&self, fetch: &FetchRequest) -> Offset {
+    fn read_limit(&self, fetch: &FetchRequest) -> Offset {
         match (fetch.replica, fetch.isolation) {
             (Some(_), _) => self.log.leo(),
             (None, Isolation::ReadUncommitted) => self.log.hw(),
@@ -186,13 +219,13 @@ impl Broker {
     }
 
     /// Checks the request's leader epoch, if it has one (`Partition.checkCurrentLeaderEpoch`).
-    pub(super) fn check_epoch(&self, asked: Option<LeaderEpoch>) -> Result<(), KafkaError> {
+    pub(super) fn check_epoch(&self, requested: Option<LeaderEpoch>) -> Result<(), KafkaError> {
         let local = match &self.role {
             Role::Leader(leader) => leader.epoch,
             Role::Follower(follower) => follower.epoch,
             Role::None => return Err(KafkaError::NotLeaderOrFollower),
         };
-        match asked {
+        match requested {
             Some(epoch) if epoch < local => Err(KafkaError::FencedLeaderEpoch),
             Some(epoch) if epoch > local => Err(KafkaError::UnknownLeaderEpoch),
             _ => Ok(()),
@@ -217,8 +250,13 @@ impl Broker {
         let Some(state) = leader.followers.get_mut(&follower) else {
             return Err(KafkaError::UnknownLeaderEpoch);
         };
-        let registered = registered.filter(|_| context.rules().checks_broker_epoch());
-        let previous = (state.last_caught_up, state.last_fetch_leader_leo);
+
+        let registered = if context.rules().checks_broker_epoch() {
+            registered
+        } else {
+            None
+        };
+        let previously_caught_up = state.last_caught_up;
         let position = FetchPosition {
             offset: fetch.fetch_offset,
             log_start: fetch.log_start,
@@ -228,9 +266,10 @@ impl Broker {
         if context.rules().hw_wakes_follower_fetch && fetch.max_wait > Millis(0) {
             state.last_sent_hw = self.log.hw();
         }
+
         let caught_up = state.last_caught_up;
         if changed {
-            let by_previous_fetch = fetch.fetch_offset < leo && previous.0 != caught_up;
+            let by_previous_fetch = fetch.fetch_offset < leo && previously_caught_up != caught_up;
             let rule = if by_previous_fetch {
                 Rule::PreviousFetch
             } else {
@@ -250,6 +289,7 @@ impl Broker {
                 )
             });
         }
+
         if context.settings.isr_mode == IsrMode::Auto {
             self.maybe_expand_isr(context, follower, sink);
         }
@@ -303,6 +343,7 @@ impl Broker {
                 self.serve_cause(rule, fetch, hw, parked),
             )
         });
+
         let response = match read {
             Ok(read) => FetchResponse {
                 error: None,
@@ -372,6 +413,7 @@ impl Broker {
         if self.parked_fetches.is_empty() {
             return;
         }
+
         let parked = std::mem::take(&mut self.parked_fetches);
         for wait in parked {
             let read = self.read(&wait.fetch, context);
@@ -380,10 +422,11 @@ impl Broker {
                 Ok(found) => {
                     found.diverging.is_some()
                         || self.has_new_hw_for(&wait.fetch, context)
-                        || wait.fetch.fetch_offset > self.bound(&wait.fetch)
+                        || wait.fetch.fetch_offset > self.read_limit(&wait.fetch)
                         || bytes(&found.batches, context) >= wait.fetch.min_bytes
                 }
             };
+
             if ready {
                 self.serve(
                     wait.request,

@@ -31,6 +31,7 @@ impl Broker {
         if !self.is_current(response) {
             return self.schedule_next_request(context, sink);
         }
+
         match (response.error, response.diverging) {
             (None, Some(diverging)) => {
                 let leo = self.log.leo();
@@ -77,8 +78,8 @@ impl Broker {
     /// unchanged. It does so when there are no records and the HW was already sent in a diverging-epoch response, whose
     /// HW the follower ignores. Observed on 4.4.0.
     fn omits_partition(&self, response: &FetchResponse) -> bool {
-        let passed_over = self.follower().and_then(|f| f.passed_over_hw);
-        response.batches.is_empty() && passed_over == Some(response.high_watermark)
+        let ignored_hw = self.follower().and_then(|f| f.passed_over_hw);
+        response.batches.is_empty() && ignored_hw == Some(response.high_watermark)
     }
 
     /// Appends the batches, then adopts the leader's HW and log start
@@ -92,7 +93,54 @@ impl Broker {
         let Role::Follower(follower) = &self.role else {
             return;
         };
-        let (id, epoch) = (self.id, follower.epoch);
+
+        let id = self.id;
+        let epoch = follower.epoch;
+        self.append_fetched_batches(context, response, epoch, sink);
+
+        let from = self.log.hw();
+        self.checkpoint_before_hw(context);
+        self.log.set_hw(response.high_watermark);
+        let to = self.log.hw();
+        if to != from {
+            sink.event(|| {
+                (
+                    EventKind::HwChanged {
+                        broker: id,
+                        from,
+                        to,
+                        leads: false,
+                    },
+                    Cause::of(Rule::FollowerHw)
+                        .number(Quantity::ResponseHw, response.high_watermark)
+                        .number(Quantity::Leo(id), self.log.leo())
+                        .number(Quantity::Waited, response.parked),
+                )
+            });
+        }
+
+        self.advance_log_start(response.log_start, Rule::FollowerLogStart, context, sink);
+        // Consumers read from this follower only up to its HW (KIP-392), so a new HW may complete their waiting
+        // fetches.
+        if to != from
+            && context
+                .settings
+                .release()
+                .follower_hw_completes_consumer_fetch()
+        {
+            self.complete_parked_fetches(context, sink);
+        }
+    }
+
+    /// Appends as many of the response's batches as a follower in leader epoch `epoch` accepts.
+    fn append_fetched_batches<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        response: &FetchResponse,
+        epoch: LeaderEpoch,
+        sink: &mut S,
+    ) {
+        let id = self.id;
         let limit = self.fetch_limit.map(|most| self.log.leo().plus(most));
         for (index, batch) in response.batches.iter().enumerate() {
             if context.rules().higher_epoch_batches_skipped && batch.epoch > epoch {
@@ -119,37 +167,6 @@ impl Broker {
                 )
             });
         }
-        let from = self.log.hw();
-        self.checkpoint_before_hw(context);
-        self.log.set_hw(response.high_watermark);
-        let to = self.log.hw();
-        if to != from {
-            sink.event(|| {
-                (
-                    EventKind::HwChanged {
-                        broker: id,
-                        from,
-                        to,
-                        leads: false,
-                    },
-                    Cause::of(Rule::FollowerHw)
-                        .number(Quantity::ResponseHw, response.high_watermark)
-                        .number(Quantity::Leo(id), self.log.leo())
-                        .number(Quantity::Waited, response.parked),
-                )
-            });
-        }
-        self.advance_log_start(response.log_start, Rule::FollowerLogStart, context, sink);
-        // Consumers read from this follower only up to its HW (KIP-392), so a new HW may complete their waiting
-        // fetches.
-        if to != from
-            && context
-                .settings
-                .release()
-                .follower_hw_completes_consumer_fetch()
-        {
-            self.complete_parked_fetches(context, sink);
-        }
     }
 
     /// Stores the current HW in the checkpoint if a periodic write has fallen due. Call this before changing the HW.
@@ -162,7 +179,7 @@ impl Broker {
     fn fetch_failed<S: Sink>(
         &mut self,
         error: KafkaError,
-        asked_in: Option<LeaderEpoch>,
+        request_epoch: Option<LeaderEpoch>,
         context: &Context<'_>,
         sink: &mut S,
     ) {
@@ -170,7 +187,7 @@ impl Broker {
             return;
         };
         match error {
-            KafkaError::FencedLeaderEpoch if asked_in == Some(follower.epoch) => {
+            KafkaError::FencedLeaderEpoch if request_epoch == Some(follower.epoch) => {
                 follower.phase = Phase::Failed;
                 let epoch = follower.epoch;
                 sink.event(|| {
@@ -205,6 +222,7 @@ impl Broker {
         if let Some(error) = response.error {
             return self.fetch_failed(error, response.request_leader_epoch, context, sink);
         }
+
         let leo = self.log.leo();
         let (to, completed) = match (context.rules().truncation, response.answer.end_offset) {
             (_, None) => (self.log.hw(), true),
@@ -221,6 +239,7 @@ impl Broker {
             context,
             sink,
         );
+
         if completed || self.log.epochs().latest().is_none() {
             self.set_phase(Phase::Fetching);
         }
@@ -243,6 +262,7 @@ impl Broker {
             self.set_phase(Phase::Fetching);
             return self.fetch_failed(error, response.request_leader_epoch, context, sink);
         }
+
         let leo = self.log.leo();
         if response.latest < leo {
             if context.rules().exits_rather_than_truncate && !self.metadata.unclean_leader_election
@@ -270,6 +290,7 @@ impl Broker {
                 )
             });
         }
+
         self.set_phase(Phase::Fetching);
         self.record_successful_fetch(true);
         self.ask_leader(context, sink);
@@ -302,13 +323,14 @@ impl Broker {
         context: &Context<'_>,
         sink: &mut S,
     ) {
-        let (from, hw) = (self.log.leo(), self.log.hw());
-        let (id, own_epochs) = (self.id, self.log.epochs().clone());
+        let id = self.id;
+        let from = self.log.leo();
+        let hw = self.log.hw();
         if let Some(answer) = diverging {
             sink.event(|| {
                 let own = answer
                     .epoch
-                    .map(|epoch| own_epochs.end_offset_for(epoch, from));
+                    .map(|epoch| self.log.epochs().end_offset_for(epoch, from));
                 (
                     EventKind::Diverged {
                         broker: id,
@@ -324,6 +346,7 @@ impl Broker {
                 )
             });
         }
+
         self.checkpoint_before_hw(context);
         self.log.truncate_to(to);
         let leo = self.log.leo();

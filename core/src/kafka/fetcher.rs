@@ -36,6 +36,7 @@ impl Broker {
         if !truncating || !by_hw {
             return false;
         }
+
         self.truncate(self.log.hw(), Rule::TruncateToHw, None, context, sink);
         self.set_phase(Phase::Fetching);
         true
@@ -93,33 +94,30 @@ impl Broker {
         if follower.generation != generation || !due || follower.in_flight.is_some() {
             return;
         }
+
         follower.backoff_until = None;
         self.ask_leader(context, sink);
     }
 
     /// Sends the leader a Fetch, OffsetsForLeaderEpoch or ListOffsets request, depending on the follower's [`Phase`].
     pub fn ask_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
-        let (id, broker_epoch) = (self.id, self.epoch);
+        let id = self.id;
         let settings = context.settings;
-        let (leo, log_start, latest) = (
-            self.log.leo(),
-            self.log.log_start(),
-            self.log.epochs().latest(),
-        );
+        let latest_epoch = self.log.epochs().latest();
         let Role::Follower(follower) = &mut self.role else {
             return;
         };
         let Some(leader) = follower.leader else {
             return;
         };
-        let fenced = context.rules().epoch_fencing;
-        let current_leader_epoch = fenced.then_some(follower.epoch);
+
+        let current_leader_epoch = context.rules().epoch_fencing.then_some(follower.epoch);
         let body = match follower.phase {
             Phase::Idle | Phase::Failed => return,
             Phase::Truncating => Body::OffsetsForLeaderEpochRequest(OffsetsForLeaderEpochRequest {
                 replica: Some(id),
                 current_leader_epoch,
-                epoch: latest.unwrap_or_default(),
+                epoch: latest_epoch.unwrap_or_default(),
             }),
             Phase::OutOfRange => Body::ListOffsetsRequest(ListOffsetsRequest {
                 replica: Some(id),
@@ -129,7 +127,7 @@ impl Broker {
             Phase::Fetching => Body::FetchRequest(FetchRequest {
                 replica: Some(id),
                 broker_epoch: if context.rules().checks_broker_epoch() {
-                    broker_epoch
+                    self.epoch
                 } else {
                     None
                 },
@@ -138,16 +136,17 @@ impl Broker {
                 max_bytes: settings.replica_fetch_max_bytes,
                 isolation: Isolation::ReadUncommitted,
                 current_leader_epoch,
-                fetch_offset: leo,
+                fetch_offset: self.log.leo(),
                 last_fetched_epoch: if context.rules().truncation == Truncation::InFetch {
-                    latest
+                    latest_epoch
                 } else {
                     None
                 },
-                log_start,
+                log_start: self.log.log_start(),
                 client_metadata: false,
             }),
         };
+
         follower.in_flight = Some(sink.request(Node::Broker(id), Node::Broker(leader), body));
         follower.backoff_until = None;
     }
@@ -180,7 +179,9 @@ impl Broker {
     /// also clears the back-off stored by an earlier failed fetch.
     pub(super) fn record_successful_fetch(&mut self, with_records: bool) {
         if let Role::Follower(follower) = &mut self.role {
-            follower.keeps_delay &= follower.answered && !with_records;
+            if with_records || !follower.answered {
+                follower.keeps_delay = false;
+            }
             follower.answered = true;
         }
     }

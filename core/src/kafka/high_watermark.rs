@@ -23,6 +23,7 @@ impl Broker {
         if leo <= hw {
             return false;
         }
+
         let min = self.effective_min_isr(context);
         let size = u32::try_from(leader.committed_isr.len()).unwrap_or(u32::MAX);
         if context.rules().hw_gated_by_min_isr && size < min {
@@ -43,6 +44,7 @@ impl Broker {
             });
             return false;
         }
+
         let (candidate, holders) = leader.hw_candidate(leo, &self.metadata, context);
         let Some(to) = candidate.filter(|candidate| *candidate > hw) else {
             sink.event(|| {
@@ -57,6 +59,7 @@ impl Broker {
             });
             return false;
         };
+
         sink.event(|| {
             (
                 EventKind::HwChanged {
@@ -68,6 +71,7 @@ impl Broker {
                 self.hw_cause(leader, hw, context),
             )
         });
+
         self.raise_hw(to, context, sink);
         self.complete_parked_produce(context, sink);
         self.complete_parked_fetches(context, sink);
@@ -99,7 +103,8 @@ impl Broker {
     }
 
     fn raise_hw<S: Sink>(&mut self, to: Offset, context: &Context<'_>, sink: &mut S) {
-        let (from, lso) = (self.log.hw(), self.log.lso());
+        let from = self.log.hw();
+        let lso = self.log.lso();
         self.checkpoint
             .hw_changes(context.settings.hw_checkpoint_interval, context.now, from);
         self.log.raise_hw(to);
@@ -137,12 +142,14 @@ impl Broker {
             return;
         };
         let size = u32::try_from(leader.maximal_isr(context).len()).unwrap_or(u32::MAX);
+
         let mut parked = std::mem::take(&mut leader.parked);
         parked.retain_mut(|produce| {
             let reply = leader.enough_replicas(hw, produce.required, size, min);
             if !produce.status.check(reply) {
                 return true;
             }
+
             let result = produce.result();
             let rule = if result.is_ok() {
                 Rule::DelayedProduceCheck
@@ -182,6 +189,7 @@ impl Broker {
         else {
             return;
         };
+
         let produce = leader.parked.remove(index);
         let cause = || {
             Cause::of(Rule::DelayedProduceExpired)

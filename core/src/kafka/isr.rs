@@ -30,6 +30,7 @@ impl Broker {
         if out.is_empty() {
             return;
         }
+
         let isr = leader.committed_isr.minus(&out);
         let id = self.id;
         let cause = || {
@@ -58,6 +59,7 @@ impl Broker {
             cause
         };
         let cause = cause_if_recorded(sink, cause);
+
         self.propose(IsrChange::Shrink, isr, out, cause, context, sink);
     }
 
@@ -75,6 +77,7 @@ impl Broker {
         if !leader.may_join(follower, hw, &self.metadata, context) {
             return;
         }
+
         let mut isr = leader.committed_isr.clone();
         isr.insert(follower);
         let id = self.id;
@@ -92,6 +95,7 @@ impl Broker {
                 .number(Quantity::CommittedIsr(id), &leader.committed_isr)
         };
         let cause = cause_if_recorded(sink, cause);
+
         self.propose(
             IsrChange::Expand,
             isr,
@@ -115,26 +119,28 @@ impl Broker {
         let Role::Leader(leader) = &self.role else {
             return false;
         };
-        let (gone, new) = (
-            leader.committed_isr.minus(isr),
-            isr.minus(&leader.committed_isr),
-        );
+
+        let gone = leader.committed_isr.minus(isr);
+        let new = isr.minus(&leader.committed_isr);
         let (change, members) = match (gone.len(), new.len()) {
             (1.., 0) => (IsrChange::Shrink, gone),
             (0, 1) => (IsrChange::Expand, new),
             _ => return false,
         };
+
         let hw = self.log.hw();
         let joins = change == IsrChange::Expand;
         let may_join = |id| leader.may_join(id, hw, &self.metadata, context);
         if leader.pending.is_some() || (joins && !members.iter().all(may_join)) {
             return false;
         }
+
         let cause = Cause::of(Rule::Script);
         self.propose(change, isr.clone(), members, cause, context, sink);
         true
     }
 
+    /// Proposes `isr`, which adds or removes `members`.
     fn propose<S: Sink>(
         &mut self,
         change: IsrChange,
@@ -156,12 +162,14 @@ impl Broker {
                 cause,
             )
         });
+
         let zookeeper = context.rules().controller == ControllerKind::ZooKeeper;
         if self.alter_partition_in_flight.is_some() && !zookeeper {
             // Only one AlterPartition request can be in flight, even if newer metadata has made it obsolete
             // (`DefaultAlterPartitionManager.submit`).
             return self.alter_partition_failed(KafkaError::OperationNotAttempted, context, sink);
         }
+
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
@@ -176,7 +184,8 @@ impl Broker {
 
     /// Sends or resends the pending ISR proposal.
     fn send_alter_partition<S: Sink>(&mut self, sink: &mut S) {
-        let (id, epoch) = (self.id, self.epoch);
+        let id = self.id;
+        let epoch = self.epoch;
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
@@ -184,6 +193,7 @@ impl Broker {
             return;
         };
         let Some(broker_epoch) = epoch else { return };
+
         let isr = pending
             .isr
             .iter()
@@ -197,6 +207,7 @@ impl Broker {
             isr,
             recovery: leader.recovery,
         };
+
         let sent = sink.request(
             Node::Broker(id),
             Node::Controller,
@@ -239,14 +250,9 @@ impl Broker {
         if self.alter_partition_in_flight != Some(request) {
             return;
         }
-        let (id, incarnation) = (self.id, self.incarnation);
-        let whole_request =
-            response.is_none_or(|answer| answer.error == Some(KafkaError::StaleBrokerEpoch));
-        if !whole_request {
-            self.alter_partition_in_flight = None;
-        }
+
+        self.alter_partition_in_flight = None;
         let Role::Leader(leader) = &mut self.role else {
-            self.alter_partition_in_flight = None;
             return;
         };
         let Some(pending) = leader
@@ -254,62 +260,84 @@ impl Broker {
             .as_mut()
             .filter(|p| p.request == Some(request))
         else {
-            self.alter_partition_in_flight = None;
             return;
         };
-        let Some(response) = response.filter(|_| !whole_request) else {
-            pending.request = None;
-            sink.timer(
-                context.now.plus(ALTER_PARTITION_RETRY),
-                Timer::AlterPartition {
-                    broker: id,
-                    incarnation,
-                },
-            );
-            return;
-        };
-        match response.error {
-            None => {
-                // Even a successful response counts as a failure if its leader epoch differs from the leader's or its
-                // partition epoch is older. The proposal then stays pending.
-                let mismatch = if response.leader_epoch != leader.epoch {
-                    Some(KafkaError::FencedLeaderEpoch)
-                } else if response.partition_epoch < leader.partition_epoch {
-                    Some(KafkaError::InvalidUpdateVersion)
-                } else {
-                    None
-                };
-                if let Some(error) = mismatch.map(|error| context.rules().isr_change_error(error)) {
-                    pending.stuck = true;
-                    sink.event(|| {
-                        (
-                            EventKind::IsrAnswered {
-                                leader: id,
-                                result: Err(error),
-                            },
-                            Cause::of(Rule::AlterPartitionAnswer),
-                        )
-                    });
-                    return;
+
+        match response {
+            Some(response) if response.error != Some(KafkaError::StaleBrokerEpoch) => {
+                match response.error {
+                    None => self.alter_partition_succeeded(response, context, sink),
+                    Some(error) => self.alter_partition_failed(error, context, sink),
                 }
-                leader.committed_isr = response.isr.clone();
-                leader.partition_epoch = response.partition_epoch;
-                leader.recovery = response.recovery;
-                leader.pending = None;
-                sink.event(|| {
-                    (
-                        EventKind::IsrAnswered {
-                            leader: id,
-                            result: Ok(response.isr.clone()),
-                        },
-                        Cause::of(isr_commit_rule(context))
-                            .number(Quantity::PartitionEpoch, response.partition_epoch),
-                    )
-                });
-                self.isr_changed(context, sink);
             }
-            Some(error) => self.alter_partition_failed(error, context, sink),
+            _ => {
+                // The request counts as in flight until the retry.
+                self.alter_partition_in_flight = Some(request);
+                pending.request = None;
+                sink.timer(
+                    context.now.plus(ALTER_PARTITION_RETRY),
+                    Timer::AlterPartition {
+                        broker: self.id,
+                        incarnation: self.incarnation,
+                    },
+                );
+            }
         }
+    }
+
+    /// Adopts the ISR that the controller committed for the pending proposal.
+    fn alter_partition_succeeded<S: Sink>(
+        &mut self,
+        response: &AlterPartitionResponse,
+        context: &Context<'_>,
+        sink: &mut S,
+    ) {
+        let id = self.id;
+        let Role::Leader(leader) = &mut self.role else {
+            return;
+        };
+        let Some(pending) = &mut leader.pending else {
+            return;
+        };
+
+        // Even a successful response counts as a failure if its leader epoch differs from the leader's or its
+        // partition epoch is older. The proposal then stays pending.
+        let mismatch = if response.leader_epoch != leader.epoch {
+            Some(KafkaError::FencedLeaderEpoch)
+        } else if response.partition_epoch < leader.partition_epoch {
+            Some(KafkaError::InvalidUpdateVersion)
+        } else {
+            None
+        };
+        if let Some(error) = mismatch.map(|error| context.rules().isr_change_error(error)) {
+            pending.stuck = true;
+            sink.event(|| {
+                (
+                    EventKind::IsrAnswered {
+                        leader: id,
+                        result: Err(error),
+                    },
+                    Cause::of(Rule::AlterPartitionAnswer),
+                )
+            });
+            return;
+        }
+
+        leader.committed_isr = response.isr.clone();
+        leader.partition_epoch = response.partition_epoch;
+        leader.recovery = response.recovery;
+        leader.pending = None;
+        sink.event(|| {
+            (
+                EventKind::IsrAnswered {
+                    leader: id,
+                    result: Ok(response.isr.clone()),
+                },
+                Cause::of(isr_commit_rule(context))
+                    .number(Quantity::PartitionEpoch, response.partition_epoch),
+            )
+        });
+        self.isr_changed(context, sink);
     }
 
     /// Drops, keeps or resends the proposed ISR change, depending on the error (`Partition.handleAlterPartitionError`,
@@ -330,6 +358,7 @@ impl Broker {
                 Cause::of(Rule::AlterPartitionError),
             )
         });
+
         let Role::Leader(leader) = &mut self.role else {
             return;
         };

@@ -145,14 +145,17 @@ impl FollowerState {
         {
             return Err(KafkaError::NotLeaderOrFollower);
         }
+
         if fetch.offset >= leader_leo {
             self.last_caught_up = self.last_caught_up.max(Some(now));
         } else if self
             .last_fetch_leader_leo
             .is_some_and(|leo| fetch.offset >= leo)
         {
+            // The follower now has everything that the leader had at its previous fetch.
             self.last_caught_up = self.last_caught_up.max(self.last_fetch);
         }
+
         let changed = self.leo != Some(fetch.offset);
         self.leo = Some(fetch.offset);
         self.log_start = Some(fetch.log_start);
@@ -237,6 +240,7 @@ impl Leader {
         let Some(image) = metadata.broker(replica) else {
             return !context.rules().fenced_kept_out_of_isr;
         };
+
         let rules = context.rules();
         if rules.fenced_kept_out_of_isr && (image.fenced || image.in_controlled_shutdown) {
             return false;
@@ -280,6 +284,7 @@ impl Leader {
             {
                 continue;
             }
+
             // None (unknown) sorts below every offset, as -1 does in Kafka.
             if state.leo < candidate {
                 candidate = state.leo;
@@ -298,7 +303,8 @@ impl Leader {
         if self.pending.is_some() {
             return BrokerSet::new();
         }
-        let by_count = context.rules().replica_lag_max_messages;
+
+        let max_lag_records = context.rules().replica_lag_max_messages;
         self.committed_isr
             .iter()
             .filter(|&member| member != own)
@@ -310,9 +316,9 @@ impl Leader {
                 let late = !idle
                     && !state.caught_up_within(context.now, context.settings.replica_lag_time_max);
                 // Before KIP-16, a follower that lagged by too many records was removed, even if it had just fetched.
-                let far =
-                    by_count.is_some_and(|most| leo.since(state.leo.unwrap_or_default()) > most);
-                late || far
+                let far_behind = max_lag_records
+                    .is_some_and(|most| leo.since(state.leo.unwrap_or_default()) > most);
+                late || far_behind
             })
             .collect()
     }

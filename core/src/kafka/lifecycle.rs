@@ -27,6 +27,7 @@ impl Broker {
         if self.process == Process::Down {
             return;
         }
+
         let how = keep.map_or(Stop::Kill, Stop::PowerLoss);
         let checkpointed = self.checkpointed_hw(context);
         self.clean_shutdown = None;
@@ -45,6 +46,7 @@ impl Broker {
         if let Stop::PowerLoss(keep) = how {
             self.log.lose_tail(keep);
         }
+
         let leo = self.log.leo();
         sink.event(|| {
             let mut cause = Cause::of(rule).number(Quantity::Leo(self.id), leo);
@@ -73,6 +75,7 @@ impl Broker {
         if self.process != Process::Down {
             return;
         }
+
         let checkpointed = self.checkpoint_on_disk();
         let forgotten = self.log.load_from_disk(checkpointed);
         self.process = Process::Registering;
@@ -83,6 +86,7 @@ impl Broker {
         self.announced = false;
         self.shutdown_heard = false;
         self.checkpoint = HwCheckpoint::of(self.log.hw());
+
         sink.event(|| {
             (
                 EventKind::BrokerStarted {
@@ -97,6 +101,7 @@ impl Broker {
                     .number(Quantity::Leo(self.id), self.log.leo()),
             )
         });
+
         sink.timer(
             context.now.plus(context.settings.lag_check_period()),
             Timer::IsrTick {
@@ -138,6 +143,7 @@ impl Broker {
         if self.process != Process::Registering {
             return;
         }
+
         self.registration_attempts = self.registration_attempts.saturating_add(1);
         let previous_broker_epoch = match self.registration_override {
             Some(true) => self.epoch,
@@ -149,6 +155,7 @@ impl Broker {
             incarnation: self.incarnation,
             previous_broker_epoch,
         };
+
         let sent = sink.request(
             Node::Broker(self.id),
             Node::Controller,
@@ -167,6 +174,7 @@ impl Broker {
         if self.process != Process::Registering {
             return;
         }
+
         self.registration_in_flight = None;
         match response.map(|r| r.result) {
             Some(Ok(epoch)) => {
@@ -181,6 +189,7 @@ impl Broker {
                         incarnation,
                     },
                 );
+
                 // Apply any metadata that arrived before this response.
                 let image = std::mem::take(&mut self.metadata);
                 self.apply_metadata(context, &image, sink);
@@ -189,16 +198,7 @@ impl Broker {
                 self.fail_startup(Rule::DuplicateRegistration, sink)
             }
             _ => {
-                let doubled =
-                    REGISTRATION_BACKOFF.0 << self.registration_attempts.saturating_sub(1).min(16);
-                let wait = if response.is_none() {
-                    // The connection failed. Kafka keeps the registration request queued while it reconnects.
-                    Millis(doubled).min(context.settings.heartbeat_interval)
-                } else if context.rules().steady_registration_retry {
-                    context.settings.heartbeat_interval
-                } else {
-                    Millis(doubled).min(context.settings.session_timeout)
-                };
+                let wait = self.registration_backoff(response, context);
                 sink.timer(
                     context.now.plus(wait.max(Millis(1))),
                     Timer::Register {
@@ -207,6 +207,24 @@ impl Broker {
                     },
                 );
             }
+        }
+    }
+
+    /// The wait before the next attempt, after a rejection or, without `response`, a disconnection.
+    fn registration_backoff(
+        &self,
+        response: Option<&RegistrationResponse>,
+        context: &Context<'_>,
+    ) -> Millis {
+        let doubled =
+            REGISTRATION_BACKOFF.0 << self.registration_attempts.saturating_sub(1).min(16);
+        if response.is_none() {
+            // The connection failed. Kafka keeps the registration request queued while it reconnects.
+            Millis(doubled).min(context.settings.heartbeat_interval)
+        } else if context.rules().steady_registration_retry {
+            context.settings.heartbeat_interval
+        } else {
+            Millis(doubled).min(context.settings.session_timeout)
         }
     }
 
@@ -224,12 +242,13 @@ impl Broker {
 
     /// Sends a heartbeat now.
     pub fn send_heartbeat<S: Sink>(&mut self, sink: &mut S) {
-        let Some(broker_epoch) = self
-            .epoch
-            .filter(|_| matches!(self.process, Process::Running | Process::ShuttingDown))
-        else {
+        if !matches!(self.process, Process::Running | Process::ShuttingDown) {
+            return;
+        }
+        let Some(broker_epoch) = self.epoch else {
             return;
         };
+
         let request = HeartbeatRequest {
             broker: self.id,
             broker_epoch,
@@ -278,6 +297,7 @@ impl Broker {
         }
         self.heartbeat_in_flight = None;
         let Some(response) = response else { return };
+
         if self.process == Process::ShuttingDown {
             if response.should_shut_down {
                 return self.stop_now(sink);
@@ -331,8 +351,12 @@ impl Broker {
         if self.process == Process::Down {
             return;
         }
-        let (process, metadata, epoch) = (self.process, self.metadata.clone(), self.epoch);
+
+        let process = self.process;
+        let metadata = self.metadata.clone();
+        let epoch = self.epoch;
         self.crash(context, keep, sink);
+
         let checkpointed = self.checkpoint_on_disk();
         let forgotten_epochs = self.log.load_from_disk(checkpointed);
         self.checkpoint = HwCheckpoint::of(self.log.hw());
@@ -350,6 +374,7 @@ impl Broker {
                 Cause::of(Rule::LogLoad).number(Quantity::Hw(self.id), checkpointed),
             )
         });
+
         // Reset the cached metadata first. Otherwise the broker would skip the image as already applied and become
         // neither leader nor follower.
         self.metadata = MetadataImage::default();

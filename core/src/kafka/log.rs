@@ -60,6 +60,7 @@ impl Log {
                 break;
             }
         }
+
         log.epochs = epochs;
         log.reload(checkpointed_hw);
         log
@@ -144,6 +145,7 @@ impl Log {
             }
             None => {}
         }
+
         let batch = Batch {
             base: self.leo,
             count: if marker { 1 } else { count },
@@ -195,6 +197,7 @@ impl Log {
             self.epochs.truncate_from_end(self.leo);
             return false;
         }
+
         self.log_start = self.log_start.min(to);
         self.cut(to);
         self.epochs.truncate_from_end(to);

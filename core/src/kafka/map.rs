@@ -60,8 +60,8 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let place = self.search(key).ok()?;
-        self.0.get(place).map(|(_, value)| value)
+        let index = self.search(key).ok()?;
+        self.0.get(index).map(|(_, value)| value)
     }
 
     /// A mutable reference to the value of a key.
@@ -69,8 +69,8 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let place = self.search(key).ok()?;
-        self.0.get_mut(place).map(|(_, value)| value)
+        let index = self.search(key).ok()?;
+        self.0.get_mut(index).map(|(_, value)| value)
     }
 
     /// Whether the map contains `key`.
@@ -89,12 +89,12 @@ impl<K: Ord, V> Map<K, V> {
     /// Inserts a value and returns the previous one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.search(&key) {
-            Ok(place) => self
+            Ok(index) => self
                 .0
-                .get_mut(place)
+                .get_mut(index)
                 .map(|(_, own)| std::mem::replace(own, value)),
-            Err(place) => {
-                self.0.insert(place, (key, value));
+            Err(index) => {
+                self.0.insert(index, (key, value));
                 None
             }
         }
@@ -102,14 +102,14 @@ impl<K: Ord, V> Map<K, V> {
 
     /// Returns the value of `key`, inserting the result of `make` if it is absent.
     pub fn get_or(&mut self, key: K, make: impl FnOnce() -> V) -> &mut V {
-        let place = match self.search(&key) {
-            Ok(place) => place,
-            Err(place) => {
-                self.0.insert(place, (key, make()));
-                place
+        let index = match self.search(&key) {
+            Ok(index) => index,
+            Err(index) => {
+                self.0.insert(index, (key, make()));
+                index
             }
         };
-        &mut self.0[place].1
+        &mut self.0[index].1
     }
 
     /// Removes a key and returns its value.
@@ -117,8 +117,8 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let place = self.search(key).ok()?;
-        Some(self.0.remove(place).1)
+        let index = self.search(key).ok()?;
+        Some(self.0.remove(index).1)
     }
 
     /// Keeps the pairs for which `keep` holds.
@@ -197,8 +197,8 @@ impl<T: Ord> Set<T> {
     pub fn insert(&mut self, member: T) -> bool {
         match self.search(&member) {
             Ok(_) => false,
-            Err(place) => {
-                self.0.insert(place, member);
+            Err(index) => {
+                self.0.insert(index, member);
                 true
             }
         }
@@ -207,8 +207,8 @@ impl<T: Ord> Set<T> {
     /// Removes a member. Returns false if it was absent.
     pub fn remove(&mut self, member: &T) -> bool {
         match self.search(member) {
-            Ok(place) => {
-                self.0.remove(place);
+            Ok(index) => {
+                self.0.remove(index);
                 true
             }
             Err(_) => false,

@@ -42,11 +42,12 @@ impl Broker {
         sink: &mut S,
     ) {
         let latest = self.log.epochs().latest();
-        let epoch = match latest.filter(|_| context.rules().higher_epoch_answered) {
-            Some(latest) => asked.epoch.min(latest),
-            None => asked.epoch,
+        let epoch = match latest {
+            Some(latest) if context.rules().higher_epoch_answered => asked.epoch.min(latest),
+            _ => asked.epoch,
         };
         let answer = self.epoch_end(epoch, asked.current_leader_epoch, true);
+
         let body = Body::OffsetsForLeaderEpochResponse(OffsetsForLeaderEpochResponse {
             error: answer.err().map(|error| context.rules().rename(error)),
             asked: asked.epoch,
@@ -75,6 +76,7 @@ impl Broker {
         let Some(leader) = self.leader() else {
             return Err(context.rules().not_leader_error);
         };
+
         if asked.replica.is_some() {
             return Ok(self.log.leo());
         }

@@ -36,6 +36,7 @@ impl Broker {
                 sink,
             );
         };
+
         let min = self.effective_min_isr(context);
         let size = u32::try_from(leader.committed_isr.len()).unwrap_or(u32::MAX);
         if produce.acks == Acks::All && size < min {
@@ -55,14 +56,20 @@ impl Broker {
                 sink,
             );
         }
+
         let epoch = leader.epoch;
         let batch = &produce.batch;
         let lso = self.log.lso();
-        let stamp = batch.producer.filter(|_| context.rules().idempotence);
+        let stamp = if context.rules().idempotence {
+            batch.producer
+        } else {
+            None
+        };
         let appended = self.check_known_producer(stamp, context).and_then(|()| {
             self.log
                 .append_leader(batch.count, epoch, stamp, batch.payload)
         });
+
         match appended {
             Err(error) => {
                 let rule = match error {
@@ -114,7 +121,9 @@ impl Broker {
         if self.is_under_min_isr(context) {
             return false;
         }
-        let (epoch, lso) = (leader.epoch, self.log.lso());
+
+        let epoch = leader.epoch;
+        let lso = self.log.lso();
         if let Ok(Appended::Batch(batch)) =
             self.log
                 .append_leader(1, epoch, Some(stamp), Payload::Marker { commit })
@@ -172,6 +181,7 @@ impl Broker {
         });
     }
 
+    /// Completes a request whose batch is at `base..required`, or under `acks=all` makes it wait.
     fn answer_or_park<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -200,52 +210,65 @@ impl Broker {
                 };
                 self.answer(request, produce, Ok(base), cause, sink);
             }
-            Acks::All => {
-                let until = context.now.plus(produce.timeout);
-                let id = self.id;
-                let hw = self.log.hw();
-                let min = self.effective_min_isr(context);
-                let Role::Leader(leader) = &mut self.role else {
-                    return;
-                };
-                let maximal = leader.maximal_isr(context);
-                let parked = ParkedProduce {
-                    request,
-                    send: produce.send,
-                    attempt: produce.attempt,
-                    base,
-                    required,
-                    until,
-                    status: PartitionStatus::after_append(None),
-                };
-                if hw < required {
-                    sink.event(|| {
-                        (
-                            EventKind::ProduceParked {
-                                broker: id,
-                                send: produce.send,
-                                required,
-                                until,
-                            },
-                            Cause::of(Rule::AcksAll)
-                                .number(Quantity::RequiredOffset, required)
-                                .number(Quantity::Hw(id), hw)
-                                .number(Quantity::MaximalIsr(id), &maximal)
-                                .number(Quantity::MinIsr, min),
-                        )
-                    });
-                    sink.timer(
-                        until,
-                        Timer::ProduceExpires {
-                            broker: id,
-                            request,
-                        },
-                    );
-                }
-                leader.parked.push(parked);
-                self.complete_parked_produce(context, sink);
-            }
+            Acks::All => self.park_produce(context, request, produce, base, required, sink),
         }
+    }
+
+    /// Makes a request wait until the HW reaches `required`. That may already be the case.
+    fn park_produce<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        request: MessageId,
+        produce: &ProduceRequest,
+        base: Offset,
+        required: Offset,
+        sink: &mut S,
+    ) {
+        let until = context.now.plus(produce.timeout);
+        let id = self.id;
+        let hw = self.log.hw();
+        let min = self.effective_min_isr(context);
+        let Role::Leader(leader) = &mut self.role else {
+            return;
+        };
+        let maximal = leader.maximal_isr(context);
+
+        if hw < required {
+            sink.event(|| {
+                (
+                    EventKind::ProduceParked {
+                        broker: id,
+                        send: produce.send,
+                        required,
+                        until,
+                    },
+                    Cause::of(Rule::AcksAll)
+                        .number(Quantity::RequiredOffset, required)
+                        .number(Quantity::Hw(id), hw)
+                        .number(Quantity::MaximalIsr(id), &maximal)
+                        .number(Quantity::MinIsr, min),
+                )
+            });
+            sink.timer(
+                until,
+                Timer::ProduceExpires {
+                    broker: id,
+                    request,
+                },
+            );
+        }
+
+        let parked = ParkedProduce {
+            request,
+            send: produce.send,
+            attempt: produce.attempt,
+            base,
+            required,
+            until,
+            status: PartitionStatus::after_append(None),
+        };
+        leader.parked.push(parked);
+        self.complete_parked_produce(context, sink);
     }
 
     fn answer<S: Sink>(

@@ -33,6 +33,7 @@ pub fn rack_aware(
     let Some(rack) = client_rack.filter(|rack| !rack.is_empty()) else {
         return leader;
     };
+
     let same_rack = || {
         replicas
             .iter()
@@ -72,13 +73,17 @@ impl Broker {
         if !selects || !fetch.client_metadata || fetch.replica.is_some() {
             return None;
         }
+
         let rack_of = |id| settings.rack_of(id).map(str::to_owned);
         let mut views = self.read_replicas(fetch.fetch_offset, rack_of, context);
         views.retain(|view| {
             let image = self.metadata.broker(view.id);
             view.id == self.id || image.is_some_and(|image| !image.fenced)
         });
-        views.first()?;
+        if views.is_empty() {
+            return None;
+        }
+
         let selected = rack_aware(self.id, &views, Some(&settings.client_rack));
         (selected != self.id).then_some(selected)
     }
@@ -120,6 +125,7 @@ impl Broker {
         let Some(leader) = self.leader() else {
             return Vec::new();
         };
+
         let own = ReplicaView {
             id: self.id,
             rack: rack_of(self.id),

@@ -56,12 +56,14 @@ pub(super) fn complete(
     if adding.iter().any(|b| !target_isr.contains(*b)) {
         return None;
     }
+
     let stays = |b: &BrokerId| !removing.contains(b);
     let isr: BrokerSet = target_isr.iter().filter(stays).collect();
     let kept: Vec<BrokerId> = replicas.iter().copied().filter(stays).collect();
     if isr.is_empty() || kept.is_empty() {
         return None;
     }
+
     let original = replicas.iter().filter(|b| !adding.contains(b)).count();
     let needs_all = match rule {
         Completion::Added => false,

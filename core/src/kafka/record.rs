@@ -94,6 +94,7 @@ impl Batch {
         if dropped == 0 {
             return self.up_to(self.end());
         }
+
         let count = self.count.checked_sub(dropped).filter(|count| *count > 0)?;
         let payload = match self.payload {
             Payload::Records { first } => Payload::Records {

@@ -101,7 +101,9 @@ impl Release {
             .split('.')
             .map(|part| part.parse().ok())
             .collect::<Option<_>>()?;
-        let (major, minor) = (*numbers.first()?, numbers.get(1).copied().unwrap_or(0));
+        let major = *numbers.first()?;
+        let minor = numbers.get(1).copied().unwrap_or(0);
+
         let line = format!("{major}.{minor}");
         let Some(version) = Version::ALL.into_iter().find(|v| v.name() == line) else {
             let prefix = format!("{major}.");
@@ -113,6 +115,8 @@ impl Release {
                 ..newest.into()
             });
         };
+
+        // Keep the patch number only if it changes the behaviour.
         let exact = Release {
             version,
             patch: numbers.get(2).copied(),

@@ -5,8 +5,8 @@ use super::cause::{Cause, Quantity, Rule};
 use super::context::Context;
 use super::event::EventKind;
 use super::follower::{Follower, Phase};
-use super::ids::{BrokerId, BrokerSet, LeaderEpoch, MetadataOffset, PartitionEpoch};
-use super::leader::{FollowerState, Leader};
+use super::ids::{BrokerSet, LeaderEpoch, MetadataOffset, PartitionEpoch};
+use super::leader::Leader;
 use super::message::MetadataImage;
 use super::partition::{PartitionState, Recovery};
 use super::rules::Rules;
@@ -23,11 +23,12 @@ impl Broker {
         image: &MetadataImage,
         sink: &mut S,
     ) {
-        let first =
-            self.role == Role::None && !self.announced || self.metadata.offset == MetadataOffset(0);
-        if image.offset <= self.metadata.offset && !first {
+        let is_first_image = (self.role == Role::None && !self.announced)
+            || self.metadata.offset == MetadataOffset(0);
+        if image.offset <= self.metadata.offset && !is_first_image {
             return;
         }
+
         if self.process == Process::Registering {
             self.metadata = image.clone();
         }
@@ -35,10 +36,11 @@ impl Broker {
             .broker(self.id)
             .is_some_and(|b| Some(b.epoch) == self.epoch);
         if !matches!(self.process, Process::Running | Process::ShuttingDown)
-            || (first && !sees_itself)
+            || (is_first_image && !sees_itself)
         {
             return;
         }
+
         let known = std::mem::replace(&mut self.metadata, image.clone());
         sink.event(|| {
             (
@@ -49,14 +51,16 @@ impl Broker {
                 Cause::of(Rule::ApplyMetadata),
             )
         });
+
         let partition = &image.partition;
-        let changed = first || partition.partition_epoch != known.partition.partition_epoch;
+        let changed =
+            is_first_image || partition.partition_epoch != known.partition.partition_epoch;
         if changed && !partition.replicas.contains(&self.id) {
             self.delete_replica(context, sink);
         } else if changed {
             // Kafka applies the partition change before the config change, so the HW check here uses the old min ISR. A
             // lowered min ISR takes effect only at the next append or fetch. Observed on real clusters.
-            if !first {
+            if !is_first_image {
                 self.metadata.min_insync_replicas = known.min_insync_replicas;
             }
             if partition.leader == Some(self.id) {
@@ -66,6 +70,7 @@ impl Broker {
             }
             self.metadata.min_insync_replicas = image.min_insync_replicas;
         }
+
         if !self.announced {
             self.announced = true;
             self.send_heartbeat(sink);
@@ -83,19 +88,22 @@ impl Broker {
         if self.is_outdated(partition) {
             return false;
         }
+
         let newer_epoch = self.is_newer_epoch(partition);
         let before = match std::mem::replace(&mut self.role, Role::None) {
             Role::Leader(leader) => Some(*leader),
             Role::Follower(_) | Role::None => None,
         };
         let was_leader = before.is_some();
-        let newer = newer_epoch || !was_leader;
+        let begins_epoch = newer_epoch || !was_leader;
+
         let mut leader = before.unwrap_or_else(|| self.new_leader(partition));
         leader.partition_epoch = partition.partition_epoch;
         leader.replicas = partition.replicas.clone();
         leader.committed_isr = partition.isr.clone();
         leader.pending = None;
         leader.recovery = Recovery::Recovered;
+
         let own = self.id;
         leader
             .followers
@@ -103,7 +111,8 @@ impl Broker {
         for &replica in partition.replicas.iter().filter(|r| **r != own) {
             leader.followers.entry(replica).or_default();
         }
-        if newer {
+
+        if begins_epoch {
             self.begin_epoch(context, &mut leader, partition, was_leader, sink);
         } else {
             sink.event(|| {
@@ -119,9 +128,10 @@ impl Broker {
                 )
             });
         }
+
         self.role = Role::Leader(Box::new(leader));
         self.isr_changed(context, sink);
-        if newer {
+        if begins_epoch {
             self.complete_parked_fetches(context, sink);
         }
         !was_leader
@@ -154,8 +164,9 @@ impl Broker {
         leader.epoch = partition.leader_epoch;
         leader.epoch_start = leo;
         for (id, state) in &mut leader.followers {
-            reset(state, *id, partition, was_leader, leo, context);
+            state.reset(leo, !was_leader, partition.isr.contains(*id), context.now);
         }
+
         sink.event(|| {
             (
                 EventKind::BecameLeader {
@@ -173,6 +184,7 @@ impl Broker {
                     .number(Quantity::Hw(self.id), self.log.hw()),
             )
         });
+
         if context.rules().epoch_recorded_at_election
             && self.log.assign_epoch(partition.leader_epoch, leo)
         {
@@ -202,7 +214,8 @@ impl Broker {
         if self.is_outdated(partition) {
             return false;
         }
-        let newer = self.is_newer_epoch(partition);
+
+        let begins_epoch = self.is_newer_epoch(partition);
         let refused = match &mut self.role {
             Role::Leader(leader) => std::mem::take(&mut leader.parked),
             Role::Follower(_) | Role::None => Vec::new(),
@@ -210,6 +223,7 @@ impl Broker {
         if !self.follow(partition, context.rules()) {
             return false;
         }
+
         sink.event(|| {
             (
                 EventKind::BecameFollower {
@@ -225,22 +239,23 @@ impl Broker {
                     .number(Quantity::Hw(self.id), self.log.hw()),
             )
         });
+
         self.refuse_parked_produce(refused, context, sink);
         self.complete_parked_fetches(context, sink);
         self.maybe_truncate(context, sink);
         self.ask_leader(context, sink);
-        newer
+        begins_epoch
     }
 
     /// Restarts the fetcher unless the leader and leader epoch are unchanged, and returns whether
     /// it did (`AbstractFetcherThread.addPartitions`).
     pub fn follow(&mut self, partition: &PartitionState, rules: &Rules) -> bool {
-        let newer = self.is_newer_epoch(partition);
+        let begins_epoch = self.is_newer_epoch(partition);
         let stops = self.stops_fetching(partition, rules);
         let mut generation = 0;
         if let Role::Follower(follower) = &mut self.role {
             generation = follower.generation;
-            if !newer && follower.leader == partition.leader {
+            if !begins_epoch && follower.leader == partition.leader {
                 follower.partition_epoch = partition.partition_epoch;
                 if stops {
                     follower.phase = Phase::Idle;
@@ -249,6 +264,7 @@ impl Broker {
                 return false;
             }
         }
+
         let mut follower = Follower::new(partition, generation.saturating_add(1));
         if !stops {
             follower.phase = self.first_phase(partition.leader, rules);
@@ -256,9 +272,7 @@ impl Broker {
         self.role = Role::Follower(follower);
         true
     }
-}
 
-impl Broker {
     /// Whether this broker should stop fetching because it is shutting down and has left the ISR. As a result, a leader
     /// that shuts down does not truncate the records that the new leader lacks (KIP-841, Kafka 3.3;
     /// `ReplicaManager.applyLocalFollowersDelta`).
@@ -288,15 +302,4 @@ impl Broker {
         self.known_epochs()
             .is_none_or(|(known, _)| partition.leader_epoch > known)
     }
-}
-
-fn reset(
-    state: &mut FollowerState,
-    id: BrokerId,
-    partition: &PartitionState,
-    was_leader: bool,
-    leo: super::ids::Offset,
-    context: &Context<'_>,
-) {
-    state.reset(leo, !was_leader, partition.isr.contains(id), context.now);
 }

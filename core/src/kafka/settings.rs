@@ -322,6 +322,7 @@ impl Settings {
         let release = self.release();
         let has = |feature| release.has(feature);
         let lab = Settings::default().with_release(release);
+
         // A ZooKeeper client pings three times per session timeout.
         let (session_timeout, heartbeat_interval) =
             if self.rules.controller == ControllerKind::KRaft {
@@ -331,6 +332,7 @@ impl Settings {
             } else {
                 (Millis(6_000), Millis(2_000))
             };
+
         Settings {
             defaults: Defaults::Kafka,
             acks: if has(Feature::AcksAllByDefault) {
@@ -367,6 +369,7 @@ impl Settings {
         if self.defaults == Defaults::Lab {
             return Settings::default().with_release(release);
         }
+
         let mut baseline = self.release_defaults();
         // Enabling idempotence changes the producer's other defaults (`KafkaProducer.configureAcks`).
         if self.idempotence && !self.idempotence_by_default && release.has(Feature::Idempotence) {
@@ -384,9 +387,11 @@ impl Settings {
         macro_rules! follow {
             ($($field:ident),*) => { $(if self.$field == old.$field { self.$field = new.$field; })* };
         }
+
         follow!(acks, retries, max_in_flight, min_insync_replicas, elr);
         follow!(unclean_leader_election, auto_leader_rebalance);
         follow!(replica_lag_time_max, session_timeout, heartbeat_interval);
+
         if self.same_idempotence(old) {
             self.idempotence = new.idempotence;
             self.idempotence_by_default = new.idempotence_by_default;

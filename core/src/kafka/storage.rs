@@ -27,6 +27,7 @@ impl Broker {
         if start <= self.log.log_start() {
             return;
         }
+
         self.log.raise_log_start(start);
         if !context.rules().producer_outlives_retention {
             self.log.evict_producers();
@@ -61,8 +62,10 @@ impl Broker {
     }
 
     fn delete_log<S: Sink>(&mut self, what: Incident, rule: Rule, sink: &mut S) {
-        let (broker, from) = (self.id, std::mem::take(&mut self.log).leo());
+        let broker = self.id;
+        let from = std::mem::take(&mut self.log).leo();
         self.checkpoint = HwCheckpoint::default();
+
         sink.event(|| (EventKind::Incident { broker, what }, Cause::of(rule)));
         if from > Offset(0) {
             sink.event(|| {

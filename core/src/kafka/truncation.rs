@@ -50,6 +50,7 @@ pub fn decide(
         // The response has no epoch (KIP-101), or the follower cannot resolve it.
         return completed(end.min(leo));
     };
+
     if own_epoch != epoch {
         return Truncate {
             to: own_end.min(leo),

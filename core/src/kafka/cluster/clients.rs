@@ -29,13 +29,15 @@ impl Cluster {
         self.lookup_through(&self.producer.reachability, self.producer.known_leader)
     }
 
+    /// Looks up the leader in the newest metadata of any reachable broker, or else keeps `cached`.
+    /// With [`ProducerMetadata::Fresh`], it asks the controller and ignores network faults.
     fn lookup_through(
         &self,
         reachability: &Reachability,
         cached: Option<BrokerId>,
     ) -> LeaderLookup {
-        let raw = self.settings.producer_metadata == ProducerMetadata::Fresh;
-        let partition = if raw {
+        let asks_controller = self.settings.producer_metadata == ProducerMetadata::Fresh;
+        let partition = if asks_controller {
             Some(&self.controller.partition)
         } else {
             self.brokers
@@ -47,15 +49,17 @@ impl Cluster {
         let (leader, epoch) = partition.map_or((cached, LeaderEpoch(0)), |known| {
             (known.leader, known.leader_epoch)
         });
+
         let up = |id: Option<BrokerId>| {
             id.and_then(|id| self.broker(id)).is_some_and(|broker| {
-                if raw {
+                if asks_controller {
                     broker.is_up()
                 } else {
                     accepts(broker, reachability)
                 }
             })
         };
+
         LeaderLookup {
             leader,
             leader_up: up(leader),
@@ -96,6 +100,7 @@ impl Cluster {
         let (Some(request), Node::Broker(from)) = (message.reply_to, message.from) else {
             return;
         };
+
         match &message.body {
             Body::ProduceResponse(response) => {
                 if let Err(error) = response.result {
@@ -112,6 +117,7 @@ impl Cluster {
                         self.refresh_producer_metadata();
                     }
                 }
+
                 let context = Context {
                     settings: &self.settings,
                     now,
@@ -129,6 +135,7 @@ impl Cluster {
             }
             _ => return,
         }
+
         self.dispatch(now, sink);
     }
 
@@ -157,7 +164,7 @@ impl Cluster {
             now,
         };
         let consumer = &mut self.consumer;
-        let polls = match &message.body {
+        let polls_again = match &message.body {
             Body::FetchResponse(response) => {
                 consumer.answered(&context, message.from, request, Some(response), sink)
             }
@@ -170,7 +177,7 @@ impl Cluster {
             }
             _ => false,
         };
-        if polls {
+        if polls_again {
             self.poll(now, sink);
         }
     }
@@ -222,6 +229,7 @@ impl Cluster {
             Timer::ProducerRetry { .. } => {}
             _ => return,
         }
+
         if self.producer.is_busy() {
             self.dispatch(now, sink);
         }

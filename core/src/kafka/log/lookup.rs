@@ -23,6 +23,7 @@ impl Log {
         if from < self.log_start {
             return found;
         }
+
         for batch in self.batches_after(from) {
             let Some(part) = batch
                 .up_to(bound)
@@ -30,6 +31,7 @@ impl Log {
             else {
                 break;
             };
+
             total = total.saturating_add(part.count.saturating_mul(record_bytes));
             if total > max_bytes && !found.is_empty() {
                 break;
@@ -123,6 +125,7 @@ impl Iterator for Differences<'_> {
                     (false, next_base(self.theirs, end))
                 }
             };
+
             let end = end.min(self.end);
             self.at = end;
             self.mine = after(self.mine, end);

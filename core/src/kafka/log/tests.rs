@@ -184,7 +184,7 @@ fn a_power_loss_takes_what_was_not_flushed() {
 #[test]
 fn logs_differ_first_where_an_epoch_or_a_record_differs() {
     let left = log_of(&[(4, 0), (4, 1)]);
-    // The same records, cut differently.
+    // The same records in different batches.
     assert_eq!(
         left.first_difference(&log_of(&[(1, 0), (3, 0), (2, 1), (1, 1)])),
         None
@@ -230,7 +230,7 @@ enum Step {
     Assign(u32, u64),
 }
 
-/// Mostly small numbers, which meet; sometimes the largest.
+/// Mostly small numbers, so that values often coincide, and sometimes the largest.
 fn offset() -> impl Strategy<Value = u64> {
     prop_oneof![12 => 0..40u64, 1 => any::<u64>(), 1 => Just(u64::MAX)]
 }
