@@ -17,48 +17,42 @@ const MAX_CAUSES: usize = 20;
 /// write, a duplicate and an unknown result.
 pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     let records = &verdict.records;
-    let lost = records
-        .iter()
-        .find(|r| r.lost.is_some() && r.acknowledged.is_some())
-        .or_else(|| records.iter().find(|r| r.lost.is_some()));
+    let lost = verdict
+        .acknowledged_lost()
+        .next()
+        .or_else(|| verdict.lost().next());
+
     let mut chain: Set<EventId> = Set::new();
     if let Some(record) = lost {
-        loss(run, record, &mut chain);
+        explain_loss(run, record, &mut chain);
     } else if let Some(range) = verdict.lost_initial.first() {
-        let cuts = |e: &&Event| matches!(e.kind, EventKind::Truncated { from, to, .. } if to < range.end && range.start < from);
-        chain.extend(run.events.iter().filter(cuts).map(|e| e.id));
-        unavailability(run, &mut chain);
+        let truncations = run.events.iter().filter(|event| match event.kind {
+            EventKind::Truncated { from, to, .. } => to < range.end && range.start < from,
+            _ => false,
+        });
+        chain.extend(truncations.map(|e| e.id));
+        explain_unavailability(run, &mut chain);
     } else if let Some(record) = records.iter().find(|r| r.reordered) {
-        reordering(run, record, records, &mut chain);
+        explain_reordering(run, record, records, &mut chain);
     } else if let Some(record) = records.iter().find(|r| r.skipped) {
-        let resets = run
-            .events
-            .iter()
-            .filter(|e| matches!(e.kind, EventKind::ConsumerFailed { .. }));
-        chain.extend(resets.map(|e| e.id));
-        chain.extend(
-            record
-                .visible
-                .iter()
-                .chain(&record.deleted)
-                .map(|since| since.event),
-        );
-        unavailability(run, &mut chain);
+        explain_skip(run, record, &mut chain);
     } else if verdict.unavailable.is_some() {
-        unavailability(run, &mut chain);
+        explain_unavailability(run, &mut chain);
     } else if let Some(record) = records
         .iter()
         .find(|r| r.refused.is_some_and(|(error, _)| is_refusal(error)))
     {
-        refusal(run, record, &mut chain);
+        explain_refusal(run, record, &mut chain);
     } else if let Some(record) = records.iter().find(|r| r.duplicated) {
         chain.extend(record.appended.iter().map(|append| append.since.event));
-        chain.extend(unanswered(run, record));
+        chain.extend(retry_cause(run, record));
     } else if let Some((record, response)) = records.iter().find_map(in_doubt) {
-        doubt(run, record, response, &mut chain);
+        explain_unknown_result(run, record, response, &mut chain);
     }
+
     add_disruptions(run, &mut chain);
     let mut chain: Vec<_> = chain.into_iter().collect();
+
     // If there are too many causes, keep those at the start and the end of the list, and drop the middle.
     if chain.len() > MAX_CAUSES {
         chain.drain(MAX_CAUSES / 2..chain.len() - MAX_CAUSES / 2);
@@ -72,12 +66,13 @@ fn add_disruptions(run: &Run, chain: &mut Set<EventId>) {
     let (Some(&first), Some(&last)) = (chain.first(), chain.iter().next_back()) else {
         return;
     };
-    // A run made by `run_for_verdict` omits idle events, so an event's id is not always its index.
-    let [first, last] = [first, last].map(|id| run.events.partition_point(|event| event.id < id));
+    let first = run.index_of(first);
+    let last = run.index_of(last);
     let recovery = run.events[..first]
         .iter()
         .rposition(|event| restores_isr(&event.kind));
     let incident = &run.events[recovery.map_or(0, |index| index + 1)..last];
+
     let disruptions = incident.iter().filter(|event| match &event.kind {
         EventKind::LinkChanged {
             state: LinkState::Cut | LinkState::FetchPaused,
@@ -90,7 +85,7 @@ fn add_disruptions(run: &Run, chain: &mut Set<EventId>) {
         | EventKind::ConfigSet { result: Ok(()), .. }
         | EventKind::BrokerStarted { .. }
         | EventKind::ControllerStopped => true,
-        kind => is_fault(kind) || shrinks(kind) || moves_leader(kind),
+        kind => is_fault(kind) || shrinks_isr(kind) || moves_leader(kind),
     });
     chain.extend(disruptions.map(|event| event.id));
 }
@@ -101,20 +96,23 @@ fn restores_isr(kind: &EventKind) -> bool {
 }
 
 /// Adds to `chain` the causes of a record's loss: its acknowledgment, the faults, the election and the last truncation.
-fn loss(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
+fn explain_loss(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     let Some(lost) = record.lost else { return };
     let first_append = record
         .appended
         .first()
         .map_or(record.sent.event, |append| append.since.event);
+
     if let Some(ack) = record.acknowledged.or(record.visible) {
-        chain.insert(completed(run, record, ack.event));
+        chain.insert(success_response(run, record, ack.event));
     }
-    chain.extend(paused(run, first_append, lost.event));
+    chain.extend(fetch_pause(run, first_append, lost.event));
     chain.extend(left_isr(run, lost.event));
+
     let between = |event: &&Event| event.id > first_append && event.id <= lost.event;
     let (held, faults) = holds_and_faults(run, between);
     chain.extend(held.first().into_iter().chain(&faults).copied());
+
     let election = run
         .events
         .iter()
@@ -128,20 +126,25 @@ fn loss(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
         elects_another(&last.kind, append.broker).then_some(last)
     };
     chain.extend(election.or_else(replaced).map(|e| e.id));
+
     chain.insert(lost.event);
     chain.extend(truncation(run, record));
 }
 
 /// Explains a reordered record: its failed attempt, the append that overtook it, and its own
 /// append.
-fn reordering(
+fn explain_reordering(
     run: &Run,
     record: &RecordVerdict,
     records: &[RecordVerdict],
     chain: &mut Set<EventId>,
 ) {
     let appended = |r: &RecordVerdict| r.appended.last().map(|append| append.since.event);
-    let retried = |e: &&Event| matches!(e.kind, EventKind::ProduceAnswered { send, retry: true, .. } if send == record.send);
+    let retried = |event: &&Event| match event.kind {
+        EventKind::ProduceAnswered { send, retry, .. } => retry && send == record.send,
+        _ => false,
+    };
+
     chain.insert(record.sent.event);
     chain.extend(run.events.iter().find(retried).map(|e| e.id));
     chain.extend(
@@ -152,6 +155,23 @@ fn reordering(
             .min(),
     );
     chain.extend(appended(record));
+}
+
+/// Explains a skipped record: the consumer's resets, and when the record was readable and deleted.
+fn explain_skip(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
+    let resets = run
+        .events
+        .iter()
+        .filter(|e| matches!(e.kind, EventKind::ConsumerFailed { .. }));
+    chain.extend(resets.map(|e| e.id));
+    chain.extend(
+        record
+            .visible
+            .iter()
+            .chain(&record.deleted)
+            .map(|since| since.event),
+    );
+    explain_unavailability(run, chain);
 }
 
 /// Returns two lists from the events that satisfy `between`: those in which the HW could not advance (`HwHeld`), and
@@ -173,13 +193,21 @@ fn in_doubt(record: &RecordVerdict) -> Option<(&RecordVerdict, EventId)> {
 
 /// Adds to `chain` the events that explain why the producer cannot tell whether a record was written. If the record is
 /// not in the final log, also adds the causes of its removal.
-fn doubt(run: &Run, record: &RecordVerdict, response: EventId, chain: &mut Set<EventId>) {
+fn explain_unknown_result(
+    run: &Run,
+    record: &RecordVerdict,
+    response: EventId,
+    chain: &mut Set<EventId>,
+) {
     let sent = record.sent.event;
     let (held, faults) = holds_and_faults(run, |event| event.id > sent && event.id < response);
     // Just after an append, the HW waits for every follower. Only the last `HwHeld` event shows which were slow.
     chain.extend(held.last().into_iter().chain(&faults).copied());
     chain.insert(response);
-    if let Some(append) = record.appended.first().filter(|_| !record.in_final_log) {
+
+    if !record.in_final_log
+        && let Some(append) = record.appended.first()
+    {
         let mut after = run.events.iter().filter(|e| e.id > append.since.event);
         let elected =
             after.find(|e| moves_leader(&e.kind) && elects_another(&e.kind, append.broker));
@@ -204,25 +232,33 @@ fn truncation(run: &Run, record: &RecordVerdict) -> Option<EventId> {
 
 /// Finds the event that paused a follower's fetching before `append`, if that follower later became leader in the event
 /// `lost` and so caused the record's loss.
-fn paused(run: &Run, append: EventId, lost: EventId) -> Option<EventId> {
-    let EventKind::BecameLeader { broker, .. } = run.events.get(lost.0 as usize)?.kind else {
+fn fetch_pause(run: &Run, append: EventId, lost: EventId) -> Option<EventId> {
+    let EventKind::BecameLeader { broker, .. } = run.event_by_id(lost)?.kind else {
         return None;
     };
-    let mut before = run.events.get(..append.0 as usize)?.iter();
-    let last = before.rfind(|event| {
-        matches!(event.kind, EventKind::LinkChanged { from, state: LinkState::FetchPaused | LinkState::FetchResumed, .. } if from == Node::Broker(broker))
-    })?;
-    let pause = matches!(last.kind, EventKind::LinkChanged { state, .. } if state == LinkState::FetchPaused);
-    pause.then_some(last.id)
+
+    for event in run.events[..run.index_of(append)].iter().rev() {
+        if let EventKind::LinkChanged { from, state, .. } = event.kind
+            && from == Node::Broker(broker)
+        {
+            match state {
+                LinkState::FetchPaused => return Some(event.id),
+                LinkState::FetchResumed => return None,
+                _ => {}
+            }
+        }
+    }
+    None
 }
 
 /// Finds the event that last removed the new leader (elected in the event `lost`) from the ISR. Writes no longer waited
 /// for that broker afterwards.
 fn left_isr(run: &Run, lost: EventId) -> Option<EventId> {
-    let EventKind::BecameLeader { broker, .. } = run.events.get(lost.0 as usize)?.kind else {
+    let EventKind::BecameLeader { broker, .. } = run.event_by_id(lost)?.kind else {
         return None;
     };
-    let mut before = run.events.get(..lost.0 as usize)?.iter();
+
+    let mut before = run.events[..run.index_of(lost)].iter();
     // Skip the new leader's own election, which puts it back in the ISR.
     let last = before.rfind(|event| match &event.kind {
         EventKind::PartitionChanged { before, after, .. } => {
@@ -230,14 +266,14 @@ fn left_isr(run: &Run, lost: EventId) -> Option<EventId> {
         }
         _ => false,
     })?;
-    shrinks(&last.kind).then_some(last.id)
+    shrinks_isr(&last.kind).then_some(last.id)
 }
 
 /// Finds the lost response or the error that made the producer send a record again.
-fn unanswered(run: &Run, record: &RecordVerdict) -> Option<EventId> {
+fn retry_cause(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     let first = record.appended.first()?.since.event;
-    let after = run.events.get(first.0 as usize..)?.iter();
-    let mut after = after.filter(|event| match event.kind {
+    let after = &run.events[run.index_of(first)..];
+    let failure = after.iter().find(|event| match event.kind {
         EventKind::MessageLost { message, .. } => {
             let lost = run.messages.get(message.0 as usize);
             lost.and_then(|lost| lost.message.body.send()) == Some(record.send)
@@ -247,23 +283,24 @@ fn unanswered(run: &Run, record: &RecordVerdict) -> Option<EventId> {
         }
         _ => false,
     });
-    after.next().map(|event| event.id)
+    failure.map(|event| event.id)
 }
 
 /// Finds the event in which the broker sent its success response for `record`, at or before the producer's
 /// acknowledgment `ack`. Returns `ack` if there is none.
-fn completed(run: &Run, record: &RecordVerdict, ack: EventId) -> EventId {
+fn success_response(run: &Run, record: &RecordVerdict, ack: EventId) -> EventId {
     let answer = run.events.iter().find(|e| {
         e.id <= ack && matches!(e.kind, EventKind::ProduceCompleted { send, result: Ok(_), .. } if send == record.send)
     });
     answer.map_or(ack, |event| event.id)
 }
 
-fn unavailability(run: &Run, chain: &mut Set<EventId>) {
+/// Adds the faults, ISR shrinks and fencings to `chain`, and the last change of leader.
+fn explain_unavailability(run: &Run, chain: &mut Set<EventId>) {
     let last_leader = run.events.iter().rfind(|e| moves_leader(&e.kind));
     for event in &run.events {
         let matters = is_fault(&event.kind)
-            || shrinks(&event.kind)
+            || shrinks_isr(&event.kind)
             || matches!(event.kind, EventKind::BrokerFenced { .. });
         if matters {
             chain.insert(event.id);
@@ -273,15 +310,17 @@ fn unavailability(run: &Run, chain: &mut Set<EventId>) {
     keep_last(chain);
 }
 
-fn refusal(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
+/// Adds a record's rejection to `chain`, with the faults and ISR shrinks before it.
+fn explain_refusal(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     let Some((_, refused)) = record.refused else {
         return;
     };
     for event in run.events.iter().filter(|e| e.id <= refused.event) {
-        if is_fault(&event.kind) || shrinks(&event.kind) {
+        if is_fault(&event.kind) || shrinks_isr(&event.kind) {
             chain.insert(event.id);
         }
     }
+
     let answer = run.events.iter().rfind(|e| {
         e.id <= refused.event
             && matches!(e.kind, EventKind::AppendRefused { send, .. } | EventKind::ProduceCompleted { send, .. } if send == record.send)
@@ -321,7 +360,7 @@ fn is_fault(kind: &EventKind) -> bool {
     }
 }
 
-fn shrinks(kind: &EventKind) -> bool {
+fn shrinks_isr(kind: &EventKind) -> bool {
     matches!(kind, EventKind::PartitionChanged { before, after, .. } if after.isr.len() < before.isr.len())
 }
 

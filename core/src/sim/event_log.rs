@@ -159,11 +159,13 @@ impl Recorder {
     }
 
     fn push(&mut self, kind: EventKind, mut cause: Cause, idle: bool) -> EventId {
+        // Events that are not stored also use up an id, so ids are the same in every mode.
         let id = EventId(self.event_count);
         self.event_count += 1;
         if !idle {
             self.last_significant = self.now;
         }
+
         let about_messages = is_about_message(&kind);
         let kept = match self.mode {
             Mode::All => true,
@@ -171,18 +173,7 @@ impl Recorder {
             Mode::Counts => false,
         };
         if self.keeps_all() {
-            if cause.trigger.is_none() {
-                cause.trigger = self.trigger;
-            }
-            for number in &mut cause.numbers {
-                let set_by = number.quantity.key().and_then(|key| self.set_by.get(&key));
-                number.set_by = set_by.copied();
-            }
-            kind.sets(|quantity| {
-                if let Some(key) = quantity.key() {
-                    self.set_by.insert(key, id);
-                }
-            });
+            self.link_to_earlier_events(id, &kind, &mut cause);
         }
         if kept {
             self.events.push(Event {
@@ -194,11 +185,30 @@ impl Recorder {
                 idle,
             });
         }
+
         self.sequence += 1;
         if !idle && !about_messages {
             self.trigger = Some(id);
         }
         id
+    }
+
+    /// Fills in the trigger of event `id` and the events that set the values it read. Then notes
+    /// the values that it sets itself.
+    fn link_to_earlier_events(&mut self, id: EventId, kind: &EventKind, cause: &mut Cause) {
+        if cause.trigger.is_none() {
+            cause.trigger = self.trigger;
+        }
+        for number in &mut cause.numbers {
+            let set_by = number.quantity.key().and_then(|key| self.set_by.get(&key));
+            number.set_by = set_by.copied();
+        }
+
+        kind.sets(|quantity| {
+            if let Some(key) = quantity.key() {
+                self.set_by.insert(key, id);
+            }
+        });
     }
 
     /// Whether an event is background activity, such as an empty fetch or a message's delivery, rather than a change of
@@ -233,6 +243,7 @@ impl Recorder {
             Cause::of(Rule::Link),
             idle,
         );
+
         if self.keeps_all() {
             self.messages.push(MessageRecord {
                 id,
@@ -255,6 +266,7 @@ impl Recorder {
             Cause::of(Rule::Link),
             idle,
         );
+
         if let Some(record) = self.messages.get_mut(id.0 as usize) {
             record.arrived_at = Some(self.now);
             record.end_event = Some(event);

@@ -105,6 +105,10 @@ pub fn run(scenario: &Scenario) -> Run {
 
 /// Like [`run`], but about twice as fast because it records no idle events, messages or
 /// checkpoints.
+///
+/// Its events keep the ids that they have in a full run, so here alone an id is not an index.
+/// Such a run must not leave this crate, and the verdict and the impact, which read it, must find
+/// events with [`Run::index_of`] or [`Run::event_by_id`].
 pub(super) fn run_for_verdict(scenario: &Scenario) -> Run {
     record(scenario, Recorder::of_facts(), EVENT_LIMIT, &mut |_, _| {})
 }
@@ -120,6 +124,7 @@ pub fn run_watched(
     record(scenario, Recorder::default(), most_events, watch)
 }
 
+/// Simulates a scenario to its end, saving checkpoints and the history of its [`Conditions`].
 fn record(
     scenario: &Scenario,
     mut recorder: Recorder,
@@ -128,14 +133,16 @@ fn record(
 ) -> Run {
     let mut simulation = Simulation::new(scenario, &mut recorder);
     watch(&simulation, &recorder.events);
+
     let mut checkpoints: Vec<Checkpoint> =
         Checkpoint::of(&simulation, &recorder).into_iter().collect();
     let mut conditions = Conditions::default();
     conditions.observe(&simulation);
-    let mut observed = recorder.event_count();
-    let mut marked = recorder.event_count();
+    let mut events_at_observation = recorder.event_count();
+    let mut events_at_checkpoint = recorder.event_count();
     let mut cut_off = false;
     let mut inputs = 0;
+
     let end = loop {
         let events_before = recorder.event_count();
         match settle::run_status(&simulation, &recorder) {
@@ -149,33 +156,39 @@ fn record(
                 watch(&simulation, &recorder.events);
             }
         }
+
         // Only the last state of each millisecond is kept, so wait until nothing else is due in this one.
-        if recorder.event_count() > observed
+        if recorder.event_count() > events_at_observation
             && simulation
                 .agenda
                 .next_at()
                 .is_none_or(|at| at > simulation.now)
         {
-            observed = recorder.event_count();
+            events_at_observation = recorder.event_count();
             conditions.observe(&simulation);
         }
+
         inputs += 1;
         if recorder.event_count() >= most_events || inputs >= INPUT_LIMIT {
             cut_off = true;
             break simulation.now;
         }
+
         // A checkpoint copies every pending message and timer, so space checkpoints further apart when there are many.
         let deferred = u32::try_from(simulation.stalls.deferred.len()).unwrap_or(u32::MAX);
-        let apart = CHECKPOINT_EVENTS.max(simulation.agenda.len()).max(deferred);
+        let spacing = CHECKPOINT_EVENTS.max(simulation.agenda.len()).max(deferred);
         // `Run::at` finds checkpoints by event count, so save one only right after an input that produced events.
-        if recorder.event_count() > events_before && recorder.event_count() - marked >= apart {
-            marked = recorder.event_count();
+        if recorder.event_count() > events_before
+            && recorder.event_count() - events_at_checkpoint >= spacing
+        {
+            events_at_checkpoint = recorder.event_count();
             checkpoints.extend(Checkpoint::of(&simulation, &recorder));
         }
     };
-    if recorder.event_count() > observed {
+    if recorder.event_count() > events_at_observation {
         conditions.observe(&simulation);
     }
+
     let mut steps = std::mem::take(&mut recorder.steps);
     steps.resize(
         scenario.steps.len(),
@@ -202,6 +215,19 @@ fn record(
 }
 
 impl Run {
+    /// The index in `events` of the event `id`, or of the next one if [`run_for_verdict`] omitted
+    /// it. In any other run, this is the id itself.
+    pub(super) fn index_of(&self, id: EventId) -> usize {
+        self.events.partition_point(|event| event.id < id)
+    }
+
+    /// Looks up an event, unless [`run_for_verdict`] omitted it.
+    pub(super) fn event_by_id(&self, id: EventId) -> Option<&Event> {
+        self.events
+            .get(self.index_of(id))
+            .filter(|event| event.id == id)
+    }
+
     /// Returns the number of events that have happened by `instant`.
     pub fn events_before(&self, instant: Instant) -> usize {
         let first = self.events.partition_point(|event| event.at < instant.at);
@@ -229,7 +255,7 @@ impl Run {
     pub fn last_event(&self, instant: Instant) -> Option<&Event> {
         self.events_before(instant)
             .checked_sub(1)
-            .and_then(|place| self.events.get(place))
+            .and_then(|index| self.events.get(index))
     }
 
     /// Returns the state at `instant`, replayed from the nearest checkpoint.
@@ -242,10 +268,11 @@ impl Run {
         if self.cut_off && wanted == self.events.len() && instant.at >= self.end {
             return self.last.clone();
         }
-        let place = self
+
+        let index = self
             .checkpoints
             .partition_point(|c| c.recorder.event_count() as usize <= wanted);
-        let Some(checkpoint) = self.checkpoints.get(place.saturating_sub(1)) else {
+        let Some(checkpoint) = self.checkpoints.get(index.saturating_sub(1)) else {
             return self.last.clone();
         };
         let Checkpoint {
@@ -257,13 +284,14 @@ impl Run {
                 break;
             }
         }
+
         // Also replay the messages and timers that produce no events. Include those due at `instant.at` only if
         // `instant` is after every event with that timestamp.
-        let whole = self
+        let ends_millisecond = self
             .events
             .get(wanted)
             .is_none_or(|event| event.at > instant.at);
-        let until = if whole {
+        let until = if ends_millisecond {
             Some(instant.at)
         } else {
             instant.at.0.checked_sub(1).map(Millis)
@@ -324,12 +352,15 @@ impl Run {
             if self.cut_off {
                 return Outlook::default();
             }
-            let (simulation, recorder) = (self.last.simulation.clone(), self.next_recorder.clone());
-            look_ahead(simulation, recorder, self.decisive_acks())
+            look_ahead(
+                self.last.simulation.clone(),
+                self.next_recorder.clone(),
+                self.decisive_acks(),
+            )
         })
     }
 
-    /// The `acks` by which stops of writes are judged: `all` if any send has it, and otherwise the setting.
+    /// The `acks` by which write outages are judged: `all` if any send has it, or else the setting.
     pub(super) fn decisive_acks(&self) -> Acks {
         let calls = &self.last.cluster().producer.calls;
         if calls.iter().any(|call| call.acks == Acks::All) {

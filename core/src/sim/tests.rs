@@ -9,10 +9,10 @@ use crate::kafka::settings::Acks;
 use crate::scenario::parse;
 use crate::scenario::value::{Action, Produce, Scenario, Step, When};
 
-/// The run, which kept what every run must keep, after every step.
+/// Runs a scenario, and panics if it violates one of the checker's invariants.
 pub(super) fn run(scenario: &Scenario) -> Run {
-    let kept = crate::check::trial(scenario, EVENT_LIMIT).expect("what must hold");
-    kept.run
+    let trial = crate::check::trial(scenario, EVENT_LIMIT).expect("the invariants hold");
+    trial.run
 }
 
 fn at(ms: u64, action: Action) -> Step {
@@ -90,6 +90,7 @@ fn acks_1_record_of_a_killed_leader_is_lost() {
         ..Scenario::default()
     };
     scenario.settings.acks = Acks::Leader;
+
     let run = run(&scenario);
     assert_eq!(
         answers(&run),
@@ -112,6 +113,7 @@ fn acks_1_record_of_a_killed_leader_is_lost() {
     let cluster = run.last().cluster();
     assert_eq!(cluster.controller.partition.isr.len(), 3);
     assert!(cluster.brokers.iter().all(|b| b.leo() == Offset(2)));
+
     let verdict = verdict(&run);
     let lost: Vec<u64> = verdict.acknowledged_lost().map(|r| r.record).collect();
     assert_eq!(lost, [2]);
@@ -122,7 +124,7 @@ fn acks_1_record_of_a_killed_leader_is_lost() {
 }
 
 #[test]
-fn every_instant_is_what_the_run_was() {
+fn replaying_to_an_instant_restores_its_state() {
     let scenario = Scenario {
         steps: vec![
             at(0, produce()),
@@ -132,6 +134,7 @@ fn every_instant_is_what_the_run_was() {
         ..Scenario::default()
     };
     let run = run(&scenario);
+
     let mut recorder = Recorder::default();
     let mut simulation = Simulation::new(&scenario, &mut recorder);
     let mut compared = 0;
@@ -140,7 +143,7 @@ fn every_instant_is_what_the_run_was() {
             at: simulation.now,
             position: u32::MAX,
         };
-        // Only when all of this millisecond has happened.
+        // Compare only once nothing else is due in this millisecond.
         let over = simulation.agenda.next_at() > Some(simulation.now);
         if over && run.events_before(instant) == recorder.event_count() as usize {
             let same = run.at(instant).cluster() == &simulation.cluster;
@@ -152,8 +155,8 @@ fn every_instant_is_what_the_run_was() {
 }
 
 #[test]
-fn a_back_off_of_nothing_does_not_stop_the_clock() {
-    // A random run found it: without a leader to send to, the batch was tried again in the same millisecond, for ever.
+fn a_zero_back_off_does_not_stop_the_clock() {
+    // Without a leader, the batch must not be retried forever within one millisecond.
     let script = "set retry.backoff.ms=0 retries=5 delivery.timeout.ms=900 rf=1\nthen kill 1\nthen produce\n";
     let run = run(&crate::scenario::parse(script).expect("a scenario"));
     assert!(run.end >= Millis(900), "{}", run.end);
@@ -194,14 +197,16 @@ fn a_moment_within_the_first_millisecond_is_not_its_end() {
         });
         state.cluster().brokers[0].leo()
     };
+
     let appended = run
         .events
         .iter()
         .position(|e| matches!(e.kind, EventKind::Appended { .. }))
         .expect("an append");
-    // The append comes a millisecond later; what matters is that the queue of the first one is not run to its end.
+    // The append is in a later millisecond, so no instant of the first one includes it.
     assert_eq!(leo(0), Offset(0));
     assert!(run.events[appended].at > Millis(0));
+
     let early = run.at(Instant {
         at: Millis(0),
         position: 1,
@@ -213,7 +218,7 @@ fn a_moment_within_the_first_millisecond_is_not_its_end() {
     assert_ne!(early.cluster(), late.cluster());
 }
 
-/// As seen on 4.4.0: it does not truncate to its successor on its way out, but when it comes back.
+/// Observed on 4.4.0: the former leader truncates when it restarts, not while it shuts down.
 #[test]
 fn a_leader_in_controlled_shutdown_keeps_what_its_successor_lacks() {
     let (one, two, three) = (BrokerId(1), BrokerId(2), BrokerId(3));
@@ -228,6 +233,7 @@ fn a_leader_in_controlled_shutdown_keeps_what_its_successor_lacks() {
         ],
         ..Scenario::default()
     };
+
     let run = run(&scenario);
     let state = run.last();
     assert_eq!(state.cluster().controller.partition.leader, Some(two));
@@ -236,7 +242,8 @@ fn a_leader_in_controlled_shutdown_keeps_what_its_successor_lacks() {
     assert_eq!(leo(two), Some((true, Offset(1))));
 }
 
-/// As seen on 4.4.0: the answer after the one that told of the divergence has nothing new, so the partition is not in it.
+/// Observed on 4.4.0: after a diverging-epoch response, the next response has nothing new, so it
+/// omits the partition and its HW.
 #[test]
 fn a_follower_that_truncated_keeps_its_hw_until_the_leaders_changes() {
     let script = "
@@ -252,12 +259,13 @@ fn a_follower_that_truncated_keeps_its_hw_until_the_leaders_changes() {
         (hw(1), hw(2))
     };
     assert_eq!(hw(script), (Some(Offset(0)), Some(Offset(1))));
-    // Without a divergence there was no such answer, and the leader's HW is taken.
+    // Without a divergence, the follower adopts the leader's HW from the first response.
     let agrees = script.replace("log=0:2 hw=2", "log=0:1 hw=1");
     assert_eq!(hw(&agrees), (Some(Offset(0)), Some(Offset(0))));
 }
 
-/// As seen on 4.4.0: the delay of the lost fetch is still kept with the partition when the log is truncated, and begins anew.
+/// Observed on 4.4.0: the partition still stores the back-off of the failed fetch, and the
+/// truncation restarts it.
 #[test]
 fn a_truncation_after_a_failed_fetch_waits_again() {
     let appended = |version: &str, lost: &str| {
@@ -280,6 +288,7 @@ fn a_truncation_after_a_failed_fetch_waits_again() {
         });
         last.map(|event| event.at.0 / 1_000)
     };
+
     let lost = "at 16s lose-next 1 2";
     assert_eq!(appended("4.4", ""), Some(16));
     assert_eq!(appended("4.4", lost), Some(18));
@@ -287,14 +296,14 @@ fn a_truncation_after_a_failed_fetch_waits_again() {
 }
 
 #[test]
-fn the_proof_begins_with_the_first_fault() {
+fn the_chain_begins_with_the_first_fault() {
     let chain = |script: &str| -> Vec<EventKind> {
         let run = run(&parse(script).expect("a good script"));
-        let proof = verdict(&run).chain.into_iter();
-        proof
-            .map(|id| run.events[id.0 as usize].kind.clone())
+        let ids = verdict(&run).chain.into_iter();
+        ids.map(|id| run.events[id.0 as usize].kind.clone())
             .collect()
     };
+
     let lost = chain(include_str!("../../../scenarios/acknowledged-by-one.hw"));
     assert!(
         matches!(
@@ -311,6 +320,7 @@ fn the_proof_begins_with_the_first_fault() {
         matches!(lost.last(), Some(EventKind::Truncated { .. })),
         "{lost:?}"
     );
+
     let twice = chain(include_str!("../../../scenarios/input-lost-response.hw"));
     assert!(
         matches!(
@@ -323,7 +333,8 @@ fn the_proof_begins_with_the_first_fault() {
         ),
         "{twice:?}"
     );
-    // acks=all was answered by one broker: the ISR had shrunk to it.
+
+    // The ISR shrank to the leader, which then acknowledged an acks=all write alone.
     let unclean = chain(
         "set acks=all min.insync.replicas=1 unclean.leader.election.enable=true elr=off\nat 0ms produce\n\
          then pause-fetch 2\nthen pause-fetch 3\nthen produce\nthen await-isr 1\nthen produce 2\nthen kill 1\n\
@@ -341,6 +352,25 @@ fn the_proof_begins_with_the_first_fault() {
 }
 
 #[test]
+fn an_events_id_is_its_index_unless_idle_events_are_omitted() {
+    let script = include_str!("../../../scenarios/acknowledged-by-one.hw");
+    let scenario = parse(script).expect("a script");
+
+    let full = run(&scenario);
+    for (index, event) in full.events.iter().enumerate() {
+        assert_eq!(event.id.0 as usize, index);
+    }
+
+    let reduced = super::run::run_for_verdict(&scenario);
+    assert!(reduced.events.len() < full.events.len());
+    for event in &full.events {
+        let found = reduced.event_by_id(event.id).map(|found| &found.kind);
+        assert_eq!(found, (!event.idle).then_some(&event.kind));
+    }
+    assert_eq!(verdict(&reduced).chain, verdict(&full).chain);
+}
+
+#[test]
 fn a_committed_transaction_after_an_aborted_one_is_read() {
     let script = "set isolation.level=read_committed\nat 1ms hold consumer 1\nat 605ms begin-transaction\n\
                   at 610ms produce transactional\nat 630ms abort-transaction\nat 640ms begin-transaction\n\
@@ -355,7 +385,7 @@ fn a_committed_transaction_after_an_aborted_one_is_read() {
 }
 
 /// The chain of a script's verdict, by the names of its events.
-fn chained(script: &str) -> Vec<String> {
+fn chain_event_names(script: &str) -> Vec<String> {
     let run = run(&parse(script).expect("a script"));
     let chain = verdict(&run).chain;
     let kinds = chain
@@ -367,11 +397,11 @@ fn chained(script: &str) -> Vec<String> {
 }
 
 #[test]
-fn an_outcome_that_nobody_knows_has_its_causes_too() {
+fn an_unknown_outcome_has_a_chain() {
     let script = "set acks=all retries=0\nat 0ms produce\nat 20ms pause-fetch 2\nat 20ms pause-fetch 3\n\
         at 522ms produce\nat 530ms kill 1\nthen resume-fetch 2\nthen resume-fetch 3\nat 12s start 1";
     assert_eq!(
-        chained(script),
+        chain_event_names(script),
         [
             "LinkChanged",
             "LinkChanged",
@@ -387,14 +417,14 @@ fn an_outcome_that_nobody_knows_has_its_causes_too() {
 }
 
 #[test]
-fn what_a_replaced_leader_promises_is_lost_with_the_promise_and_because_of_the_election() {
+fn a_stale_leaders_record_is_lost_at_its_ack_because_of_the_election() {
     let script = "set acks=1\nat 0ms produce\nat 600ms isolate 1\nat 12s produce\nat 15s heal 1\nat 40s produce";
     let run = run(&parse(script).expect("a script"));
     let record = verdict(&run).records[1].clone();
     assert_eq!(record.lost, record.acknowledged);
     assert_eq!(record.lost.map(|since| since.at.0), Some(12_002));
     assert_eq!(
-        chained(script)[..5],
+        chain_event_names(script)[..5],
         [
             "LinkChanged",
             "LinkChanged",
@@ -406,7 +436,7 @@ fn what_a_replaced_leader_promises_is_lost_with_the_promise_and_because_of_the_e
 }
 
 #[test]
-fn many_messages_on_their_way_are_not_kept_in_every_checkpoint() {
+fn checkpoints_are_sparse_while_many_messages_are_in_transit() {
     let script = "set link.latency=10s broker.heartbeat.interval.ms=1\nat 0ms produce";
     let run = super::run(&parse(script).expect("a script"));
     assert!(run.events.len() > 100_000);
@@ -418,8 +448,8 @@ fn many_messages_on_their_way_are_not_kept_in_every_checkpoint() {
 }
 
 #[test]
-fn a_broker_that_is_not_registered_yet_answers_nobody() {
-    // The controller refuses it until the session of its last process is over.
+fn an_unregistered_broker_accepts_no_requests() {
+    // The controller rejects the registration until the previous session expires.
     let script = "set acks=1 retries=0\nat 0ms produce\nat 600ms kill 1\nat 1200ms start 1 no-wait\nat 2s produce to=1";
     let run = run(&parse(script).expect("a script"));
     let record = &verdict(&run).records[1];

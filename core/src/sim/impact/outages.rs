@@ -52,6 +52,7 @@ pub(super) fn outages(run: &Run) -> Vec<Outage> {
             } => (OutageKind::BelowMinIsr, blocker),
             Service::Led { .. } => continue,
         };
+
         let continued = outages.pop_if(|last| last.kind == kind && last.wait.end == Some(start));
         let mut outage = continued.unwrap_or(Outage {
             kind,

@@ -75,6 +75,7 @@ enum Stage {
     AtBroker(BrokerId),
 }
 
+/// A produce call's state while the run's events are read in order.
 struct SendProgress {
     acks: Acks,
     /// The index of the send's producer in `Producer::identities`.
@@ -103,6 +104,7 @@ impl SendProgress {
                     continue;
                 }
             };
+
             let previous = waiting.iter().find(|(own, _)| Some(*own) == self.identity);
             match (self.stage, below_min_isr) {
                 (Stage::InProducer, _) if let Some(&(_, number)) = previous => {
@@ -191,6 +193,7 @@ fn sends(run: &Run) -> Vec<SendProgress> {
             _ => {}
         }
     }
+
     for send in sends.iter_mut().filter(pending) {
         send.advance(&run.conditions, FOREVER);
     }
@@ -201,13 +204,14 @@ pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
     let sends = sends(run);
     let is_election = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { .. });
     let elections: Vec<&Event> = run.events.iter().filter(is_election).collect();
+
     let mut writes: Vec<Write> = Vec::new();
     for record in &verdict.records {
         let Some(send) = sends.get(record.send.0 as usize) else {
             continue;
         };
         let aborted_at = aborted_at(run, record);
-        let hidden = hidden(run, record, aborted_at, &elections);
+        let hidden = hidden_wait(run, record, aborted_at, &elections);
         match writes.last_mut() {
             Some(last) if last.send == record.send && last.hidden == hidden => {
                 last.records.end += 1
@@ -234,6 +238,7 @@ fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     let identity = producer.calls.get(record.send.0 as usize)?.identity?;
     let all = &simulation.transactions.all;
     let own = all.iter().position(|t| t.identity == identity)?;
+
     let id = |identity: usize| producer.identities[identity].id;
     let deciding = match is_aborted_in_log(run, record) {
         Some(false) => return None,
@@ -244,23 +249,21 @@ fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     let decision = aborts
         .find(|t| id(t.identity) == id(identity))?
         .decided_by?;
-    // A run made by `run_for_verdict` omits idle events, so an event's id is not always its index.
-    let index = run.events.partition_point(|event| event.id < decision);
-    run.events.get(index).map(|event| event.at)
+    run.event_by_id(decision).map(|event| event.at)
 }
 
 /// Whether the final leader's log marks the record as aborted. `None` if the record is missing or not yet below the LSO.
 fn is_aborted_in_log(run: &Run, record: &RecordVerdict) -> Option<bool> {
-    let (log, append) = (
-        &run.last().cluster().acting_leader()?.log,
-        record.appended.last()?,
-    );
+    let log = &run.last().cluster().acting_leader()?.log;
+    let append = record.appended.last()?;
     let batch = log.batch_at(append.offset)?;
     (batch.epoch == append.epoch && append.offset < log.lso())
         .then(|| log.producers().is_aborted(batch))
 }
 
-fn hidden(
+/// The wait from a record's first append until the consumer may read it: for the leader's HW, then
+/// for its LSO, then for the follower that the consumer reads from.
+fn hidden_wait(
     run: &Run,
     record: &RecordVerdict,
     aborted_at: Option<Millis>,
@@ -268,7 +271,9 @@ fn hidden(
 ) -> Option<Wait> {
     let (first, last) = (record.appended.first()?, record.appended.last()?);
     let conditions = &run.conditions;
+
     let skips_aborted = run.scenario.settings.isolation == Isolation::ReadCommitted;
+    // When the wait at the leader ends, and what hides the record forever after that, if anything.
     let (end, afterwards) = match (record.visible, aborted_at) {
         (Some(visible), _) => (visible.at, None),
         (None, Some(at)) if skips_aborted => (at, Some(Blocker::Aborted)),
@@ -281,6 +286,7 @@ fn hidden(
             )
         }
     };
+
     let mut wait = Wait::starting(first.since.at);
     let committed = record.committed.map_or(end, |since| since.at.min(end));
     extend_from(&mut wait, &conditions.hw, committed, &Blocker::NotInLog);
@@ -291,14 +297,22 @@ fn hidden(
             None => extend_from(&mut wait, &conditions.hw, until, &Blocker::NotInLog),
         }
     }
+
     if let Some(blocker) = afterwards {
         wait.extend(FOREVER, &blocker);
     }
+
     let copy = record
         .appended
         .iter()
         .rfind(|append| append.since.at <= end)
         .unwrap_or(first);
+    extend_for_read_replica(&mut wait, conditions, copy);
+    Some(wait)
+}
+
+/// Extends `wait` for as long as the follower that the consumer reads from does not serve `copy`.
+fn extend_for_read_replica(wait: &mut Wait, conditions: &Conditions, copy: &AppendFact) {
     for (replica, until) in conditions.read_replica.between(wait.reached(), FOREVER) {
         match *replica {
             Some(replica) if replica.readable <= copy.offset => {
@@ -310,7 +324,6 @@ fn hidden(
             _ => break,
         }
     }
-    Some(wait)
 }
 
 /// When an appended record was dropped: at the first later election of a leader whose log ends before it, or else at
