@@ -18,14 +18,8 @@ pub fn compare_state(
     simulation: &Simulation,
 ) -> StepReport {
     let model = observe(simulation);
-    let mut comparable = model.clone();
-    for (broker, log) in &mut comparable.logs {
-        if let Some(recorded) = known.state.logs.get(broker) {
-            drop_unrecorded_epochs(log, recorded);
-        }
-    }
-    let mut model_values = BTreeMap::new();
-    model_values.extend(named_values(&comparable));
+    let model_values = comparable_values(&model, &known.state);
+
     // A recording with scheduled step times stores the full state, or nothing if the state was not read after a step.
     // Other recordings store only changes, so there an empty observation means that nothing changed.
     let observed = trace.schedule.is_empty()
@@ -43,6 +37,7 @@ pub fn compare_state(
             Omission::Unknown
         }
     };
+
     let mut omitted: Vec<_> = known
         .unknown
         .iter()
@@ -51,6 +46,7 @@ pub fn compare_state(
     if step.is_some_and(|step| step.rounds_possible.is_some()) {
         omitted.push(("times_possible".to_owned(), Omission::FetchCount));
     }
+
     let no_leader = matches!(
         known.state.consumer_end,
         Some(End::NoLeader | End::NoAnswer)
@@ -74,6 +70,7 @@ pub fn compare_state(
             });
         }
     }
+
     StepReport {
         step: step.map(|step| step.index),
         at: simulation.now,
@@ -82,6 +79,20 @@ pub fn compare_state(
         observed,
         model,
     }
+}
+
+/// The model's values by name, without the leader epochs that the `recorded` logs lack.
+fn comparable_values(model: &Observation, recorded: &Observation) -> BTreeMap<String, String> {
+    let mut comparable = model.clone();
+    for (broker, log) in &mut comparable.logs {
+        if let Some(recorded) = recorded.logs.get(broker) {
+            drop_unrecorded_epochs(log, recorded);
+        }
+    }
+
+    let mut values = BTreeMap::new();
+    values.extend(named_values(&comparable));
+    values
 }
 
 /// Clears the leader epoch of each `log` entry whose `recorded` counterpart has none. Recordings of ZooKeeper clusters

@@ -85,6 +85,7 @@ impl<'a> Driver<'a> {
                     .max(self.recorder.last_significant)
                     .plus(quiet)
             };
+
             if self.simulation.now >= until {
                 return;
             }

@@ -13,15 +13,20 @@ const MAX_EXPIRY_ORDERS: usize = 24;
 /// Returns the other orders in which to fence brokers whose sessions expire together in `run`. If brokers 1 and 2 tie,
 /// the result is `[[2, 1]]`: the default order, lowest id first, is left out.
 pub(super) fn alternative_orders(run: &Run) -> Vec<Vec<BrokerId>> {
-    let expiries = Vec::from_iter(run.events.iter().filter_map(|event| match event.kind {
-        EventKind::BrokerFenced {
-            broker,
-            session_expired: true,
-        } => Some((event.at, broker)),
-        _ => None,
-    }));
+    let expiries: Vec<_> = run
+        .events
+        .iter()
+        .filter_map(|event| match event.kind {
+            EventKind::BrokerFenced {
+                broker,
+                session_expired: true,
+            } => Some((event.at, broker)),
+            _ => None,
+        })
+        .collect();
+
     let tied: BrokerSet = expiries
-        .chunk_by(|a, b| a.0 == b.0)
+        .chunk_by(|(at, _), (next_at, _)| at == next_at)
         .filter(|together| together.len() > 1)
         .flatten()
         .map(|(_, broker)| *broker)
@@ -52,8 +57,9 @@ pub(super) fn backdate_heartbeats(order: &[BrokerId], simulation: &mut Simulatio
         .now
         .since(simulation.cluster.settings.heartbeat_interval);
     let brokers = &mut simulation.cluster.controller.brokers;
-    for (place, earlier) in order.iter().enumerate() {
-        for later in &order[place + 1..] {
+
+    for (index, earlier) in order.iter().enumerate() {
+        for later in &order[index + 1..] {
             let contact = brokers
                 .get(later)
                 .map(|registration| registration.last_contact);

@@ -25,6 +25,7 @@ pub fn observe(simulation: &Simulation) -> Observation {
             .filter(|b| partition.replicas.contains(&b.id))
     };
     let epochs = |broker: &Broker| broker.log.epochs().entries().to_vec();
+
     Observation {
         leader: Some(partition.leader),
         leader_epoch: Some(partition.leader_epoch),
@@ -121,9 +122,9 @@ pub(super) fn batch_entries(batches: &[Batch]) -> Vec<LogEntry> {
     let mut list = Vec::new();
     let mut before = 0;
     for batch in batches {
-        for place in 0..batch.count.min(MAX_BATCH_ENTRIES) {
+        for index in 0..batch.count.min(MAX_BATCH_ENTRIES) {
             let record = match batch.payload {
-                Payload::Records { first } => Some(first.saturating_add(place)),
+                Payload::Records { first } => Some(first.saturating_add(index)),
                 Payload::Marker { .. } => None,
                 Payload::Before => {
                     before += 1;

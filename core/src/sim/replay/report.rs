@@ -134,14 +134,10 @@ impl Report {
 
     /// Lists, for each step, where the simulation differs from the recorded cluster.
     pub fn comparisons(&self) -> Vec<StepComparison> {
-        let difference = |ComparedValue {
-                              name,
-                              recorded,
-                              model,
-                          }| Difference {
-            name,
-            recorded,
-            model,
+        let difference = |value: ComparedValue| Difference {
+            name: value.name,
+            recorded: value.recorded,
+            model: value.model,
         };
         let summary = |step: &StepReport| StepComparison {
             step: step.step,

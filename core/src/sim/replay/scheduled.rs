@@ -35,6 +35,7 @@ fn best_expiry_order(trace: &Trace, run: &Run) -> Vec<BrokerId> {
     if alternatives.is_empty() || differing(&[]) == 0 {
         return Vec::new();
     }
+
     let orders = std::iter::once(Vec::new()).chain(alternatives);
     orders
         .min_by_key(|order| differing(order))
@@ -53,10 +54,12 @@ fn replay_with_expiry_order(
     let mut known = Known::at_start(trace);
     watch(None, &driver.simulation, &driver.recorder);
     let mut reports = vec![compare_state(trace, None, &known, &driver.simulation)];
+
     for (index, step) in trace.steps.iter().enumerate() {
         let next = run.steps.get(index + 1).and_then(|next| next.began);
         driver.run_until(next.map_or(run.end, |at| at.since(Millis(1))));
         known.after(trace, step);
+
         let simulation = &driver.simulation;
         watch(Some(step.index), simulation, &driver.recorder);
         let mut report = compare_state(trace, Some(step), &known, simulation);

@@ -20,6 +20,7 @@ struct Timeout<'a> {
     at: Millis,
 }
 
+/// Performs the recorded steps one by one. Returns a report for the start and for each step.
 pub(super) fn replay(
     trace: &Trace,
     mut scenario: Scenario,
@@ -32,45 +33,60 @@ pub(super) fn replay(
     driver.settle();
     watch(None, &driver.simulation, &driver.recorder);
     let mut reports = vec![compare_state(trace, None, &known, &driver.simulation)];
+
     let mut previous_at = Millis(0);
     for (index, step) in trace.steps.iter().enumerate() {
         let next = trace.steps.get(index + 1);
         preserve_fencing_order(&mut driver, step, step.at.since(previous_at));
         previous_at = step.at;
+
         let (before, after): (Vec<_>, Vec<_>) =
             timeouts(trace, step).partition(|timeout| timeout.at < step.at);
         await_timeouts(&mut driver, &before);
         align_with_timeouts(&mut driver, &after, step.at);
+
         let first_event = driver.recorder.events.len();
         driver.perform(&step.actions);
         known.after(trace, step);
-        let compare = |Driver {
-                           simulation,
-                           recorder,
-                           ..
-                       }: &Driver<'_>| {
-            let mut report = compare_state(trace, Some(step), &known, simulation);
-            if let Some(recorded) = &step.result {
-                let events = &recorder.events[first_event..];
-                report.values.push(step_result::compare(
-                    recorded,
-                    recorder.steps.last(),
-                    events,
-                    simulation,
-                ));
-            }
-            report
-        };
+
+        let compare = |driver: &Driver<'_>| compare_step(trace, step, &known, driver, first_event);
         let observed_early =
             may_precede_metadata(trace, step, next) && compare(&driver).differences().count() == 0;
         if !observed_early {
             driver.settle_for(quiet_time(trace, step, next));
             await_timeouts(&mut driver, &after);
         }
+
         watch(Some(step.index), &driver.simulation, &driver.recorder);
         reports.push(compare(&driver));
     }
     reports
+}
+
+/// Compares the state after `step`, and its result. The step's events begin at `first_event`.
+fn compare_step(
+    trace: &Trace,
+    step: &TraceStep,
+    known: &Known,
+    driver: &Driver<'_>,
+    first_event: usize,
+) -> StepReport {
+    let Driver {
+        simulation,
+        recorder,
+        ..
+    } = driver;
+    let mut report = compare_state(trace, Some(step), known, simulation);
+    if let Some(recorded) = &step.result {
+        let events = &recorder.events[first_event..];
+        report.values.push(step_result::compare(
+            recorded,
+            recorder.steps.last(),
+            events,
+            simulation,
+        ));
+    }
+    report
 }
 
 /// Returns the time between `step` and `next` in the recording, if it may have been too short for the real cluster to
@@ -113,6 +129,7 @@ fn preserve_fencing_order(driver: &mut Driver<'_>, step: &TraceStep, recorded_pa
         .brokers
         .iter()
         .any(|b| !b.is_up() && !is_fenced(b.id));
+
     if undetected && recorded_pause >= heartbeat && step.actions.iter().any(kills) {
         driver.run_until(driver.simulation.now.plus(heartbeat));
     }
@@ -148,6 +165,7 @@ fn timeouts<'a>(trace: &'a Trace, step: &'a TraceStep) -> impl Iterator<Item = T
                 _ => None,
             })
     };
+
     let acks = step.observed.acks.iter();
     acks.filter(|(_, ack)| **ack == Ack::Error(KafkaError::RequestTimedOut))
         .map(move |(id, _)| Timeout {

@@ -28,6 +28,7 @@ pub(super) fn compare(
         EventKind::QueryAnswered { answer, .. } => Some(answer),
         _ => None,
     });
+
     let model = match step
         .filter(|step| step.done.is_some())
         .map(|step| &step.outcome)
@@ -42,6 +43,7 @@ pub(super) fn compare(
             None => Ok(StepResult::Done(None)),
         },
     };
+
     ComparedValue {
         name: "result".to_owned(),
         recorded: recorded.notation(),
@@ -74,7 +76,11 @@ fn of_query(answer: &QueryAnswer, recorded: &StepResult, simulation: &Simulation
             StepResult::Listed {
                 error: latest.err().map(as_recorded),
                 offset: latest.ok(),
-                epoch: leader.filter(|_| has_epoch).map(|leader| leader.epoch),
+                epoch: if has_epoch {
+                    leader.map(|leader| leader.epoch)
+                } else {
+                    None
+                },
             }
         }
         QueryAnswer::EpochEnd { error, epoch, end } => StepResult::EpochEnd {
@@ -98,6 +104,7 @@ fn fetched_entries(
     let StepResult::Consumed { values, .. } = recorded else {
         return entries;
     };
+
     if values.len() > entries.len()
         && let [part, rest @ ..] = batches
         && let Some(whole) = whole_batch(part, simulation)
