@@ -5,12 +5,13 @@ const LARGEST_TABLE: usize = 1 << 20;
 
 /// Returns the index pairs of a longest common subsequence, preferring early matches.
 pub fn common<T>(a: &[T], b: &[T], same: impl Fn(&T, &T) -> bool) -> Vec<(usize, usize)> {
-    let beginning = a.iter().zip(b).take_while(|(x, y)| same(x, y)).count();
-    let mut pairs: Vec<(usize, usize)> = (0..beginning).map(|place| (place, place)).collect();
-    let (a, b) = (&a[beginning..], &b[beginning..]);
+    let prefix = a.iter().zip(b).take_while(|(x, y)| same(x, y)).count();
+    let mut pairs: Vec<(usize, usize)> = (0..prefix).map(|index| (index, index)).collect();
+    let (a, b) = (&a[prefix..], &b[prefix..]);
     if a.len().saturating_mul(b.len()) > LARGEST_TABLE {
         return pairs;
     }
+
     // `lengths[i][j]` is the length of the longest common subsequence of `a[i..]` and `b[j..]`.
     let width = b.len() + 1;
     let mut lengths = vec![0u32; (a.len() + 1) * width];
@@ -23,10 +24,11 @@ pub fn common<T>(a: &[T], b: &[T], same: impl Fn(&T, &T) -> bool) -> Vec<(usize,
             };
         }
     }
+
     let (mut i, mut j) = (0, 0);
     while i < a.len() && j < b.len() {
         if same(&a[i], &b[j]) {
-            pairs.push((beginning + i, beginning + j));
+            pairs.push((prefix + i, prefix + j));
             (i, j) = (i + 1, j + 1);
         } else if lengths[(i + 1) * width + j] >= lengths[i * width + j + 1] {
             i += 1;

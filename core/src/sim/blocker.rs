@@ -95,7 +95,7 @@ impl Blocker {
             | Blocker::FetchWait(broker)
             | Blocker::Connecting(broker)
             | Blocker::WrongLeader(broker)
-            | Blocker::Unreachable(broker) => BrokerSet::from_iter([*broker]),
+            | Blocker::Unreachable(broker) => [*broker].into_iter().collect(),
             Blocker::NoEligibleLeader(brokers)
             | Blocker::Followers(brokers)
             | Blocker::BelowMinIsr {
@@ -181,6 +181,7 @@ impl Wait {
         if until <= start {
             return;
         }
+
         self.end = (until != FOREVER).then_some(until);
         match self.holds.last_mut() {
             Some(last) if last.by == *by => last.end = self.end,

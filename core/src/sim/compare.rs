@@ -6,7 +6,7 @@
 
 use super::align::common;
 use super::run::Run;
-use super::verdict::{RecordVerdict, Since, Unavailable, Verdict};
+use super::verdict::{Since, Unavailable, Verdict};
 use crate::kafka::event::{Event, EventKind, Outcome};
 use crate::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, SendId};
 use crate::kafka::map::Map;
@@ -130,23 +130,35 @@ impl Comparison {
 
 /// Compares two runs of one script under two settings.
 pub fn compare(a: (&Run, &Verdict), b: (&Run, &Verdict)) -> Comparison {
+    let (run_a, verdict_a) = a;
+    let (run_b, verdict_b) = b;
+
     let mut differences = Vec::new();
-    compare_unique(&answers(a.0), &answers(b.0), &mut differences);
-    compare_unique(&facts(a.1), &facts(b.1), &mut differences);
+    compare_unique(
+        &produce_results(run_a),
+        &produce_results(run_b),
+        &mut differences,
+    );
+    compare_unique(
+        &record_outcomes(verdict_a),
+        &record_outcomes(verdict_b),
+        &mut differences,
+    );
     compare_unique(&final_conditions(a), &final_conditions(b), &mut differences);
     for subject in [Subject::Leader, Subject::Isr, Subject::Elr] {
         compare_sequences(
             subject,
-            &changes(a.0, subject),
-            &changes(b.0, subject),
+            &changes(run_a, subject),
+            &changes(run_b, subject),
             &mut differences,
         );
     }
+
     let key = |d: &Difference| (d.at(), d.kind != Kind::Outcome, d.subject);
     differences.sort_by_key(key);
     Comparison {
         differences,
-        cut_off: a.0.cut_off || b.0.cut_off,
+        cut_off: run_a.cut_off || run_b.cut_off,
     }
 }
 
@@ -174,8 +186,8 @@ fn compare_sequences(
     for (in_a, in_b) in same.into_iter().chain([(a.len(), b.len())]) {
         // The values before the next common one differ between the runs. Pair them up in order.
         while next_a < in_a || next_b < in_b {
-            let of_a = a.get(next_a).filter(|_| next_a < in_a);
-            let of_b = b.get(next_b).filter(|_| next_b < in_b);
+            let of_a = a[..in_a].get(next_a);
+            let of_b = b[..in_b].get(next_b);
             differences.push(Difference {
                 subject,
                 kind: Kind::Outcome,
@@ -185,6 +197,7 @@ fn compare_sequences(
             next_a += usize::from(of_a.is_some());
             next_b += usize::from(of_b.is_some());
         }
+
         differences.extend(difference(subject, a.get(in_a), b.get(in_b)));
         (next_a, next_b) = (in_a + 1, in_b + 1);
     }
@@ -194,13 +207,13 @@ fn difference(subject: Subject, a: Option<&Moment>, b: Option<&Moment>) -> Optio
     let kind = match (a, b) {
         (None, None) => return None,
         (Some(a), Some(b)) if a.value == b.value => {
-            let late = i64::try_from(b.at.0)
+            let delay = i64::try_from(b.at.0)
                 .unwrap_or(i64::MAX)
                 .saturating_sub(i64::try_from(a.at.0).unwrap_or(i64::MAX));
-            if late == 0 {
+            if delay == 0 {
                 return None;
             }
-            Kind::Timing(late)
+            Kind::Timing(delay)
         }
         _ => Kind::Outcome,
     };
@@ -212,7 +225,7 @@ fn difference(subject: Subject, a: Option<&Moment>, b: Option<&Moment>) -> Optio
     })
 }
 
-fn answers(run: &Run) -> Moments {
+fn produce_results(run: &Run) -> Moments {
     let mut moments = Moments::new();
     for event in &run.events {
         if let EventKind::ProduceAnswered {
@@ -235,7 +248,7 @@ fn answers(run: &Run) -> Moments {
     moments
 }
 
-fn facts(verdict: &Verdict) -> Moments {
+fn record_outcomes(verdict: &Verdict) -> Moments {
     let mut moments = Moments::new();
     let mut add = |subject, since: Option<Since>| {
         if let Some(since) = since {
@@ -249,31 +262,24 @@ fn facts(verdict: &Verdict) -> Moments {
             );
         }
     };
+
     for record in &verdict.records {
         add(Subject::Committed(record.record), record.committed);
         add(Subject::Visible(record.record), record.visible);
         add(Subject::Lost(record.record), record.lost);
-        add(Subject::Duplicated(record.record), duplicate(record));
+
         let appended = record.appended.last().map(|append| append.since);
-        add(
-            Subject::Reordered(record.record),
-            appended.filter(|_| record.reordered),
-        );
-        add(
-            Subject::Skipped(record.record),
-            record.visible.filter(|_| record.skipped),
-        );
+        if record.duplicated {
+            add(Subject::Duplicated(record.record), appended);
+        }
+        if record.reordered {
+            add(Subject::Reordered(record.record), appended);
+        }
+        if record.skipped {
+            add(Subject::Skipped(record.record), record.visible);
+        }
     }
     moments
-}
-
-/// Returns the time and event of a record's last append, if the final log has the record more than once.
-fn duplicate(record: &RecordVerdict) -> Option<Since> {
-    record
-        .appended
-        .last()
-        .filter(|_| record.duplicated)
-        .map(|append| append.since)
 }
 
 fn final_conditions((run, verdict): (&Run, &Verdict)) -> Moments {
@@ -294,6 +300,7 @@ fn final_conditions((run, verdict): (&Run, &Verdict)) -> Moments {
             unavailable.map(|word| Told::Unavailable(word.to_owned())),
         ),
     ];
+
     let at_end = |value| Moment {
         at: run.end,
         event: None,
@@ -382,6 +389,7 @@ pub fn pairs(a: &Run, b: &Run) -> Vec<(EventId, EventId)> {
         }
         keys
     };
+
     let in_b = keyed(b);
     let mut pairs: Vec<_> = keyed(a)
         .into_iter()

@@ -92,7 +92,7 @@ fn one_election_more_does_not_shift_what_follows() {
 }
 
 #[test]
-fn the_recorded_pair_parts_where_elr_makes_the_difference() {
+fn the_recorded_pair_diverges_where_elr_makes_the_difference() {
     let read = |name: &str| {
         let path = format!(
             "{}/cases/cluster-traces/{name}.json",

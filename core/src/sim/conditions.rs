@@ -28,6 +28,10 @@ impl<T: PartialEq> Series<T> {
         }
     }
 
+    fn into_last(mut self) -> Option<T> {
+        self.0.pop().map(|(_, value)| value)
+    }
+
     /// Returns each value that applies between `from` and `to`, with the time at which it stops applying.
     pub fn between(&self, from: Millis, to: Millis) -> impl Iterator<Item = (&T, Millis)> {
         let first = self.0.partition_point(|(since, _)| *since <= from);
@@ -56,6 +60,7 @@ pub(super) enum Service {
     },
 }
 
+/// The history of everything that can block a write or a read.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Conditions {
     pub service: Series<Service>,
@@ -78,9 +83,12 @@ pub(super) struct ReadReplica {
 }
 
 impl Conditions {
+    /// Adds the simulation's current state to each series.
     pub fn observe(&mut self, simulation: &Simulation) {
-        let (cluster, now) = (&simulation.cluster, simulation.now);
+        let cluster = &simulation.cluster;
+        let now = simulation.now;
         self.read_replica.set(now, read_replica(simulation));
+
         let (broker, leader) = match serving_leader(simulation) {
             Ok(serving) => serving,
             Err(blocker) => {
@@ -94,21 +102,13 @@ impl Conditions {
                 return self.service.set(now, Service::NoLeader(blocker));
             }
         };
+
         let context = Context {
             settings: &cluster.settings,
             now,
         };
-        let (isr, min) = (&leader.committed_isr, broker.effective_min_isr(&context));
-        let below_min_isr = (isr.len() < min as usize).then(|| Blocker::BelowMinIsr {
-            isr: isr.clone(),
-            min,
-            missing: leader
-                .replicas
-                .iter()
-                .copied()
-                .filter(|id| !isr.contains(*id))
-                .collect(),
-        });
+        let below_min_isr = min_isr_blocker(leader, broker.effective_min_isr(&context));
+
         if broker.hw() >= broker.leo() {
             self.hw.set(now, None);
         } else if let HwLimit::Followers { holders, .. } = hw_limit(broker, leader, &context) {
@@ -120,6 +120,7 @@ impl Conditions {
         } else {
             self.hw.set(now, below_min_isr.clone());
         }
+
         if cluster.settings.isolation == Isolation::ReadCommitted {
             let blocker = open_transaction(simulation, broker).map(|(open, offset)| {
                 Blocker::OpenTransaction {
@@ -129,6 +130,7 @@ impl Conditions {
             });
             self.lso.set(now, blocker);
         }
+
         let reachable = cluster.producer.reachability.responds(broker.id);
         self.service.set(
             now,
@@ -143,11 +145,30 @@ impl Conditions {
     }
 }
 
+/// Returns [`Blocker::BelowMinIsr`] if the leader's committed ISR has fewer than `min` members.
+fn min_isr_blocker(leader: &Leader, min: u32) -> Option<Blocker> {
+    let isr = &leader.committed_isr;
+    if isr.len() >= min as usize {
+        return None;
+    }
+
+    Some(Blocker::BelowMinIsr {
+        isr: isr.clone(),
+        min,
+        missing: leader
+            .replicas
+            .iter()
+            .copied()
+            .filter(|id| !isr.contains(*id))
+            .collect(),
+    })
+}
+
 /// The reason that a send with `acks` could get no ack now, if the partition or the producer's link has one.
 pub(super) fn write_blocker(simulation: &Simulation, acks: Acks) -> Option<Blocker> {
     let mut now = Conditions::default();
     now.observe(simulation);
-    match now.service.0.pop()?.1 {
+    match now.service.into_last()? {
         Service::NoLeader(blocker) => Some(blocker),
         Service::Led {
             leader,
@@ -155,7 +176,7 @@ pub(super) fn write_blocker(simulation: &Simulation, acks: Acks) -> Option<Block
             ..
         } => Some(Blocker::Unreachable(leader)),
         _ if acks != Acks::All => None,
-        Service::Led { below_min_isr, .. } => below_min_isr.or(now.hw.0.pop()?.1),
+        Service::Led { below_min_isr, .. } => below_min_isr.or(now.hw.into_last()?),
     }
 }
 
@@ -184,6 +205,7 @@ pub(super) fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leade
         }
         return Err(Blocker::NoEligibleLeader(eligible));
     };
+
     let id = broker.id;
     if matches!(broker.process, Process::Down | Process::Registering) {
         return Err(Blocker::LeaderDown(id));
@@ -219,12 +241,16 @@ fn read_replica(simulation: &Simulation) -> Option<ReadReplica> {
     let follower = cluster
         .broker(id)
         .filter(|broker| broker.follower().is_some())?;
+
     let readable = match settings.isolation {
         Isolation::ReadUncommitted => follower.hw(),
         Isolation::ReadCommitted => follower.log.lso(),
     };
-    let waiting = follower.parked_fetches.first();
-    let waiting = waiting.filter(|_| !settings.release().follower_hw_completes_consumer_fetch());
+    let waiting = if settings.release().follower_hw_completes_consumer_fetch() {
+        None
+    } else {
+        follower.parked_fetches.first()
+    };
     Some(ReadReplica {
         broker: id,
         readable,

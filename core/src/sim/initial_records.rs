@@ -23,10 +23,13 @@ pub(super) fn lost(start: &Start, survivors: &[&Broker]) -> Vec<Range<Offset>> {
         .filter(|batch| batch.payload == Payload::Before)
         .collect();
     kept.sort_by_key(|batch| batch.base);
+
     let mut lost = Vec::new();
     for replica in &start.replicas {
         for initial in replica.batches() {
-            let (mut from, end) = (initial.base.max(retained), initial.end().min(replica.hw));
+            // The gaps between the surviving batches of the same epoch are lost.
+            let mut from = initial.base.max(retained);
+            let end = initial.end().min(replica.hw);
             for batch in kept.iter().filter(|batch| batch.epoch == initial.epoch) {
                 lost.push(from..batch.base.min(end));
                 from = from.max(batch.end());
@@ -34,14 +37,20 @@ pub(super) fn lost(start: &Start, survivors: &[&Broker]) -> Vec<Range<Offset>> {
             lost.push(from..end);
         }
     }
-    lost.retain(|range| !range.is_empty());
-    lost.sort_by_key(|range| range.start);
-    lost.dedup_by(|next, merged| {
+
+    merge_ranges(lost)
+}
+
+/// Sorts ranges, drops the empty ones, and joins those that touch or overlap.
+fn merge_ranges(mut ranges: Vec<Range<Offset>>) -> Vec<Range<Offset>> {
+    ranges.retain(|range| !range.is_empty());
+    ranges.sort_by_key(|range| range.start);
+    ranges.dedup_by(|next, merged| {
         let touches = next.start <= merged.end;
         if touches {
             merged.end = merged.end.max(next.end);
         }
         touches
     });
-    lost
+    ranges
 }

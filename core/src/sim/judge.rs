@@ -26,11 +26,18 @@ pub fn verdict(run: &Run) -> Verdict {
     judge.finish(run)
 }
 
+/// The records of one produce call, and its `acks`.
+struct SentBatch {
+    first_record: u64,
+    count: u64,
+    acks: Acks,
+}
+
 /// Accumulates each record's outcome while reading a run's events in order.
 struct Judge<'a> {
     run: &'a Run,
     records: Vec<RecordVerdict>,
-    acks: Map<SendId, (u64, u64, Acks)>,
+    sends: Map<SendId, SentBatch>,
     /// The batches that each broker appended during the run and has not truncated.
     logs: Map<BrokerId, Vec<Batch>>,
     /// The broker that most recently became leader.
@@ -53,7 +60,7 @@ impl<'a> Judge<'a> {
         Judge {
             run,
             records: Vec::new(),
-            acks: Map::new(),
+            sends: Map::new(),
             logs: Map::new(),
             leader: None,
             ambiguous: Set::new(),
@@ -74,9 +81,9 @@ impl<'a> Judge<'a> {
 
     fn records_of_send(&mut self, send: SendId) -> impl Iterator<Item = &mut RecordVerdict> {
         let (first, count) = self
-            .acks
+            .sends
             .get(&send)
-            .map_or((0, 0), |(first, count, _)| (*first, *count));
+            .map_or((0, 0), |batch| (batch.first_record, batch.count));
         let start = self.records.partition_point(|r| r.record < first);
         self.records[start..]
             .iter_mut()
@@ -153,7 +160,13 @@ impl<'a> Judge<'a> {
     }
 
     fn called(&mut self, send: SendId, first: u64, count: u64, acks: Acks, since: Since) {
-        self.acks.insert(send, (first, count, acks));
+        let batch = SentBatch {
+            first_record: first,
+            count,
+            acks,
+        };
+        self.sends.insert(send, batch);
+
         for number in first..first.saturating_add(count) {
             if self.record(number).is_some() {
                 // This produce call is a retry, so the record is already in `self.records`.
@@ -189,6 +202,7 @@ impl<'a> Judge<'a> {
         if self.in_flight.remove(&send) && !excludes_append {
             self.ambiguous.insert(send);
         }
+
         for record in self.records_of_send(send) {
             record.last_outcome = Some((outcome, since));
             match outcome {
@@ -209,6 +223,8 @@ impl<'a> Judge<'a> {
         let Payload::Records { first } = batch.payload else {
             return;
         };
+
+        // Only a leader's append has a `send`.
         if send.is_some() {
             for index in 0..batch.count {
                 let fact = AppendFact {
@@ -222,6 +238,7 @@ impl<'a> Judge<'a> {
                 }
             }
         }
+
         for number in first..first.saturating_add(batch.count) {
             if self.leader == Some(broker) {
                 self.missing_since.remove(&number);
@@ -238,6 +255,7 @@ impl<'a> Judge<'a> {
             let kept: Vec<Batch> = log.iter().filter_map(|batch| batch.up_to(to)).collect();
             *log = kept;
         }
+
         // One truncation does not lose a record while another replica, which may be elected, still has it.
         for number in gone {
             if self.logs.values().all(|log| copies_of(log, number) == 0) {
@@ -254,6 +272,7 @@ impl<'a> Judge<'a> {
             log.map(Vec::as_slice).unwrap_or_default(),
             Offset(0),
         );
+
         for (record, copies) in self
             .records
             .iter()
@@ -277,6 +296,7 @@ impl<'a> Judge<'a> {
             .map(Vec::as_slice)
             .unwrap_or_default();
         let first = batches.partition_point(|batch| batch.end() <= from);
+
         let mut numbers = Vec::new();
         for batch in batches[first..].iter().take_while(|batch| batch.base < to) {
             let Payload::Records { first } = batch.payload else {
@@ -324,7 +344,10 @@ impl<'a> Judge<'a> {
             .get(&broker)
             .map(Vec::as_slice)
             .unwrap_or_default();
-        let (mut commits, mut aborted) = (Map::new(), BTreeSet::new());
+
+        // Read backwards, so that `commits` holds each producer's next marker.
+        let mut commits = Map::new();
+        let mut aborted = BTreeSet::new();
         for batch in log.iter().rev().take_while(|batch| batch.end() > from) {
             match (
                 batch.producer.filter(|stamp| stamp.transactional),
@@ -368,12 +391,12 @@ impl<'a> Judge<'a> {
             else {
                 continue;
             };
-            if seen.contains(&send) {
+            if !seen.insert(send) {
                 continue;
             }
-            seen.insert(send);
+
             // `acks` is a producer setting, so treat produce calls with different `acks` as different producers.
-            let acks = self.acks.get(&send).map(|(.., acks)| *acks);
+            let acks = self.sends.get(&send).map(|batch| batch.acks);
             let latest = latest
                 .entry((acks, batch.producer.map(|stamp| stamp.id)))
                 .or_default();
@@ -385,13 +408,10 @@ impl<'a> Judge<'a> {
         }
     }
 
-    fn finish(mut self, run: &Run) -> Verdict {
-        let cluster = run.last().cluster();
-        let electable = electable(cluster);
-        let acting = cluster.acting_leader().map(|b| b.id);
-        let ids: Vec<BrokerId> =
-            acting.map_or_else(|| electable.iter().collect(), |leader| vec![leader]);
-        let logs: Vec<&Broker> = ids.iter().filter_map(|id| cluster.broker(*id)).collect();
+    /// Decides from the final `logs` which records are duplicated, skipped, lost or unknown.
+    fn mark_outcomes(&mut self, logs: &[&Broker]) {
+        let run = self.run;
+        let consumer_position = run.last().cluster().consumer.position;
         let end = run.events.last().map(|e| Since {
             at: e.at,
             event: e.id,
@@ -400,24 +420,18 @@ impl<'a> Judge<'a> {
             .iter()
             .map(|b| count_copies(&self.records, b.log.batches(), b.log.log_start()))
             .collect();
+
         for (index, record) in self.records.iter_mut().enumerate() {
             let most = copies.iter().map(|counts| counts[index]).max().unwrap_or(0);
             record.in_final_log = most > 0;
             record.duplicated = most > 1;
-            let promised = record.acknowledged.is_some() || record.visible.is_some();
+
             if record.visible.is_some() && !self.consumed.contains(&record.record) {
-                let kept = logs
-                    .iter()
-                    .flat_map(|b| b.log.offsets_of_record(record.record))
-                    .max();
-                let deleted = record
-                    .deleted
-                    .and(record.appended.last())
-                    .map(|append| append.offset);
-                record.skipped = kept
-                    .or(deleted)
-                    .is_some_and(|offset| offset < cluster.consumer.position);
+                record.skipped =
+                    last_offset(record, logs).is_some_and(|offset| offset < consumer_position);
             }
+
+            let promised = record.acknowledged.is_some() || record.visible.is_some();
             if promised && !record.in_final_log && record.deleted.is_none() {
                 let missing_since = self.missing_since.get(&record.record).copied().or(end);
                 // A record that went missing before it was acknowledged counts as lost from the acknowledgment on.
@@ -427,6 +441,7 @@ impl<'a> Judge<'a> {
                     .chain(promise)
                     .max_by_key(|since| since.event);
             }
+
             record.unknown = record.acknowledged.is_none()
                 && !matches!(
                     record.last_outcome,
@@ -434,9 +449,15 @@ impl<'a> Judge<'a> {
                 )
                 && (self.ambiguous.contains(&record.send) || self.in_flight.contains(&record.send));
         }
+    }
+
+    fn finish(mut self, run: &Run) -> Verdict {
+        let logs = final_logs(run.last().cluster());
+        self.mark_outcomes(&logs);
         if let Some(longest) = logs.iter().max_by_key(|b| b.leo()) {
             self.mark_reordered(longest.log.batches());
         }
+
         let simulation = &run.last().simulation;
         let start = run.scenario.start.as_ref();
         let mut verdict = Verdict {
@@ -451,6 +472,30 @@ impl<'a> Judge<'a> {
         verdict.chain = super::chain::chain(run, &verdict);
         verdict
     }
+}
+
+/// The brokers whose logs decide what survived: the leader, or else every electable replica.
+fn final_logs(cluster: &Cluster) -> Vec<&Broker> {
+    match cluster.acting_leader() {
+        Some(leader) => vec![leader],
+        None => electable(cluster)
+            .iter()
+            .filter_map(|id| cluster.broker(id))
+            .collect(),
+    }
+}
+
+/// The highest offset of a record in `logs`, or the one that it had if retention deleted it.
+fn last_offset(record: &RecordVerdict, logs: &[&Broker]) -> Option<Offset> {
+    let kept = logs
+        .iter()
+        .flat_map(|b| b.log.offsets_of_record(record.record))
+        .max();
+    let deleted = record
+        .deleted
+        .and(record.appended.last())
+        .map(|append| append.offset);
+    kept.or(deleted)
 }
 
 /// Counts the copies of each record in `log` from offset `start` on, in one pass.
@@ -471,7 +516,10 @@ fn count_copies(records: &[RecordVerdict], log: &[Batch], start: Offset) -> Vec<
 /// The number of copies of a record in a log.
 fn copies_of(log: &[Batch], number: u64) -> usize {
     log.iter()
-        .filter(|batch| matches!(batch.payload, Payload::Records { first } if number >= first && number - first < batch.count))
+        .filter(|batch| match batch.payload {
+            Payload::Records { first } => number >= first && number - first < batch.count,
+            _ => false,
+        })
         .count()
 }
 
@@ -485,6 +533,7 @@ fn electable(cluster: &Cluster) -> BrokerSet {
     if unclean_leader_election && cluster.settings.rules.reads_unclean_config() {
         return partition.replicas.iter().copied().collect();
     }
+
     let clean = partition.isr.union(&partition.elr);
     if !clean.is_empty() {
         clean
@@ -516,6 +565,7 @@ fn unavailable(simulation: &Simulation) -> Option<Unavailable> {
     else {
         return Some(Unavailable::LeaderUnresponsive(leader));
     };
+
     let size = u32::try_from(broker.committed_isr().len()).unwrap_or(u32::MAX);
     let min = broker.effective_min_isr(&Context {
         settings: &cluster.settings,

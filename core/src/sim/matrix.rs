@@ -102,15 +102,16 @@ impl Toggles {
 /// Lists every combination of acks, min ISR (1 to the replication factor), unclean election and, if the release has
 /// it, ELR.
 pub fn combinations(settings: &Settings) -> Vec<Toggles> {
-    let most = u32::try_from(settings.replicas.len()).unwrap_or(1).max(1);
+    let replication_factor = u32::try_from(settings.replicas.len()).unwrap_or(1).max(1);
     let elr_values: &[bool] = if settings.rules.elr_available {
         &[false, true]
     } else {
         &[false]
     };
+
     let mut all = Vec::new();
     for acks in [Acks::None, Acks::Leader, Acks::All] {
-        for min_insync_replicas in 1..=most {
+        for min_insync_replicas in 1..=replication_factor {
             for unclean_leader_election in [false, true] {
                 for &elr in elr_values {
                     all.push(Toggles {
@@ -189,16 +190,25 @@ fn classify(toggles: Toggles, run: &Run, verdict: &Verdict) -> Cell {
     let duplicated = count(|r| r.duplicated);
     let refused = count(super::RecordVerdict::is_refused);
     let unavailable = verdict.unavailable.is_some();
-    let worst = match (lost, duplicated, unavailable, refused) {
-        (1.., ..) => Worst::Lost,
-        (_, 1.., ..) => Worst::Duplicated,
-        _ if count(|r| r.reordered) > 0 => Worst::Reordered,
-        _ if count(|r| r.skipped) > 0 => Worst::Skipped,
-        _ if run.cut_off => Worst::Incomplete,
-        (_, _, true, _) => Worst::Unavailable,
-        (_, _, _, 1..) => Worst::Refused,
-        _ => Worst::Safe,
+
+    let worst = if lost > 0 {
+        Worst::Lost
+    } else if duplicated > 0 {
+        Worst::Duplicated
+    } else if count(|r| r.reordered) > 0 {
+        Worst::Reordered
+    } else if count(|r| r.skipped) > 0 {
+        Worst::Skipped
+    } else if run.cut_off {
+        Worst::Incomplete
+    } else if unavailable {
+        Worst::Unavailable
+    } else if refused > 0 {
+        Worst::Refused
+    } else {
+        Worst::Safe
     };
+
     Cell {
         toggles,
         worst,
@@ -207,13 +217,14 @@ fn classify(toggles: Toggles, run: &Run, verdict: &Verdict) -> Cell {
         refused,
         unknown: count(|r| r.unknown),
         unavailable,
-        asks_unclean: asks_unclean(run),
+        asks_unclean: unclean_election_may_matter(run),
     }
 }
 
-fn asks_unclean(run: &Run) -> bool {
+/// Computes [`Cell::asks_unclean`].
+fn unclean_election_may_matter(run: &Run) -> bool {
     let start = run.scenario.start.as_ref();
-    let asks = |kind: &EventKind| match kind {
+    let may_matter = |kind: &EventKind| match kind {
         EventKind::PartitionChanged { after, .. } => {
             after.leader.is_none() || after.is_reassigning()
         }
@@ -222,7 +233,7 @@ fn asks_unclean(run: &Run) -> bool {
     };
     run.scenario.settings.rules.controller == ControllerKind::ZooKeeper
         || start.is_some_and(|start| start.leader.is_none())
-        || run.events.iter().any(|event| asks(&event.kind))
+        || run.events.iter().any(|event| may_matter(&event.kind))
 }
 
 #[cfg(test)]
@@ -241,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_is_what_the_whole_run_comes_to() {
+    fn a_cell_matches_the_fully_recorded_run() {
         for seed in 0..300 {
             let scenario = random::scenario(seed);
             let toggles = Toggles::of(&scenario.settings);

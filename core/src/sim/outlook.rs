@@ -82,6 +82,7 @@ pub(super) fn look_ahead(mut simulation: Simulation, recorder: Recorder, acks: A
         outlook: Outlook::default(),
     };
     ahead.extend_horizon();
+
     // Reads go first, because a probe could free a consumer that would otherwise stay stuck.
     ahead.watch_reads();
     ahead.probe_writes(acks);
@@ -93,7 +94,11 @@ pub(super) fn look_ahead(mut simulation: Simulation, recorder: Recorder, acks: A
 fn slow_down_polling(simulation: &mut Simulation) {
     let settings = &mut simulation.cluster.settings;
     settings.retry_backoff = settings.retry_backoff.max(POLL_PAUSE);
-    let spare_time = (settings.consumer_request_timeout).since(settings.consumer_fetch_wait_max);
+
+    // Slow the consumer's links too, but not so much that its fetches time out.
+    let spare_time = settings
+        .consumer_request_timeout
+        .since(settings.consumer_fetch_wait_max);
     let pause = POLL_PAUSE.min(Millis(spare_time.0 / 4));
     for broker in &simulation.cluster.brokers {
         let link = (Node::Consumer, Node::Broker(broker.id));
@@ -123,6 +128,7 @@ impl LookAhead {
             return false;
         }
         self.inputs += 1;
+
         while let Some(event) = self.recorder.events.pop() {
             match event.kind {
                 EventKind::PartitionChanged { reason, .. } => {
@@ -155,7 +161,8 @@ impl LookAhead {
     }
 
     fn leader(&self) -> Option<&Broker> {
-        Some(serving_leader(&self.simulation).ok()?.0)
+        let (broker, _) = serving_leader(&self.simulation).ok()?;
+        Some(broker)
     }
 
     /// Lets time pass until the consumer has caught up and the LSO has moved on, or until the horizon.
@@ -164,8 +171,11 @@ impl LookAhead {
         let is_read_committed = cluster.settings.isolation == Isolation::ReadCommitted;
         let unstable = cluster.acting_leader().and_then(|b| b.log.first_unstable());
         let mut log_end = Offset(u64::MAX);
-        let (mut is_served, mut read_at, mut is_closed) = (false, None, unstable.is_none());
-        while !(is_served && read_at.is_some() && is_closed) {
+        let mut is_served = false;
+        let mut read_at = None;
+        let mut transaction_ended = unstable.is_none();
+
+        while !(is_served && read_at.is_some() && transaction_ended) {
             let consumer = &self.simulation.cluster.consumer;
             let before = consumer.in_flight.zip(consumer.connected_to);
             if !self.advance(self.horizon) {
@@ -174,6 +184,7 @@ impl LookAhead {
             let Some(leader) = self.leader() else {
                 continue;
             };
+
             let cluster = &self.simulation.cluster;
             let consumer = &cluster.consumer;
             // Only after a successful response does the consumer fetch from the same broker again without a pause.
@@ -184,6 +195,8 @@ impl LookAhead {
                 is_served |=
                     id == leader.id || cluster.broker(id).and_then(Broker::follower).is_some();
             }
+
+            // Aim for the leader's lowest LEO so far, because an election can shorten the log.
             log_end = log_end.min(leader.leo());
             let readable = if is_read_committed {
                 leader.log.lso()
@@ -193,24 +206,28 @@ impl LookAhead {
             if consumer.position.min(readable) >= log_end {
                 read_at.get_or_insert(self.simulation.now);
             }
-            is_closed |= leader.log.first_unstable() != unstable;
+            transaction_ended |= leader.log.first_unstable() != unstable;
         }
+
         self.outlook.reads = self.recovery(is_served);
         self.outlook.records = self.recovery(read_at.is_some());
         self.outlook.records_read_at = read_at;
-        self.outlook.transaction = self.recovery(is_closed);
+        self.outlook.transaction = self.recovery(transaction_ended);
     }
 
     /// Sends one record after another until the leader takes one, or until the horizon.
     fn probe_writes(&mut self, acks: Acks) {
-        let patience = self.reaction_time();
+        let timeout = self.reaction_time();
         let settings = &mut self.simulation.cluster.settings;
         let is_manual = settings.fetch_mode == FetchMode::Manual;
-        (settings.retries, settings.idempotence) = (0, false);
-        (settings.request_timeout, settings.delivery_timeout) = (patience, patience);
+        settings.retries = 0;
+        settings.idempotence = false;
+        settings.request_timeout = timeout;
+        settings.delivery_timeout = timeout;
+
         let is_in_doubt = loop {
             self.send_probe(acks);
-            let deadline = self.simulation.now.plus(patience);
+            let deadline = self.simulation.now.plus(timeout);
             while self.advance(deadline) {
                 if self.is_probe_written(acks) && self.appended_by == self.leader().map(|b| b.id) {
                     self.outlook.writes = Recovery::ByItself;
@@ -222,6 +239,7 @@ impl LookAhead {
                 break self.is_probe_written(acks) || (is_manual && self.appended_by.is_some());
             }
         };
+
         if !is_in_doubt {
             self.outlook.writes = self.recovery(false);
             self.outlook.writes_blocked_by = write_blocker(&self.simulation, acks);
@@ -235,7 +253,8 @@ impl LookAhead {
             ..Produce::default()
         };
         self.appended_by = None;
-        (self.simulation).perform_produce(&probe, EventId(0), &mut self.recorder);
+        self.simulation
+            .perform_produce(&probe, EventId(0), &mut self.recorder);
     }
 
     /// Whether the latest probe was acknowledged, or appended under `acks=0`.

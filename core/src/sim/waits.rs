@@ -141,6 +141,7 @@ pub fn waits(run: &Run, record: &RecordVerdict, instant: Instant) -> Vec<(Fact, 
     if !has_happened(Some(record.sent)) {
         return vec![(Fact::Acknowledged, Wait::NotProduced(record.sent.at))];
     }
+
     let state = run.at(instant);
     let current = RecordState {
         run,
@@ -153,15 +154,16 @@ pub fn waits(run: &Run, record: &RecordVerdict, instant: Instant) -> Vec<(Fact, 
         .iter()
         .any(|fact| has_happened(Some(fact.since)));
     let call = state.cluster().producer.calls.get(record.send.0 as usize);
+
     let mut lacking = Vec::new();
     if !has_happened(record.acknowledged)
         && let Some(call) = call
     {
-        lacking.push((Fact::Acknowledged, current.acknowledged(call)));
+        lacking.push((Fact::Acknowledged, current.why_not_acknowledged(call)));
     }
     if !has_happened(record.committed) {
         let why = if appended {
-            current.committed()
+            current.why_not_committed()
         } else {
             Wait::InNoLog
         };
@@ -169,7 +171,7 @@ pub fn waits(run: &Run, record: &RecordVerdict, instant: Instant) -> Vec<(Fact, 
     }
     if !has_happened(record.visible) {
         let why = if has_happened(record.committed) {
-            current.visible()
+            current.why_not_visible()
         } else {
             Wait::NotCommitted
         };
@@ -182,12 +184,13 @@ pub fn waits(run: &Run, record: &RecordVerdict, instant: Instant) -> Vec<(Fact, 
 struct RecordState<'a> {
     run: &'a Run,
     state: &'a State,
+    /// The number of events that have happened by the instant.
     happened: usize,
     record: u64,
 }
 
 impl<'a> RecordState<'a> {
-    fn acknowledged(&self, call: &Call) -> Wait {
+    fn why_not_acknowledged(&self, call: &Call) -> Wait {
         if call.acks == Acks::None {
             return Wait::NoPromise;
         }
@@ -226,6 +229,7 @@ impl<'a> RecordState<'a> {
         {
             return Wait::RequestOnItsWay(broker);
         }
+
         let broker = self.state.cluster().broker(broker);
         let parked = broker.and_then(|broker| {
             let leader = broker.leader()?;
@@ -235,25 +239,29 @@ impl<'a> RecordState<'a> {
         parked.unwrap_or(Wait::AnswerOnItsWay)
     }
 
-    fn committed(&self) -> Wait {
+    fn why_not_committed(&self) -> Wait {
         let cluster = self.state.cluster();
         let partition = &cluster.controller.partition;
-        let Some(named) = advertised_leader(cluster).map(|broker| broker.id) else {
+        let Some(leader_id) = advertised_leader(cluster).map(|broker| broker.id) else {
             return Wait::NoLeader {
                 isr: partition.isr.clone(),
                 elr: partition.elr.clone(),
             };
         };
-        if cluster.broker(named).is_some_and(|broker| !broker.is_up()) {
-            return Wait::LeaderDown(named);
+        if cluster
+            .broker(leader_id)
+            .is_some_and(|broker| !broker.is_up())
+        {
+            return Wait::LeaderDown(leader_id);
         }
         let Some((broker, leader)) = self.leader() else {
-            return Wait::LeaderNotReady(named);
+            return Wait::LeaderNotReady(leader_id);
         };
+
         match broker.log.contains_record(self.record) {
             Some(offset) => self.hw_blocker(broker, leader, offset.plus(1)),
             None => Wait::NotInLeadersLog {
-                leader: named,
+                leader: leader_id,
                 has: cluster
                     .brokers
                     .iter()
@@ -264,20 +272,21 @@ impl<'a> RecordState<'a> {
         }
     }
 
-    fn visible(&self) -> Wait {
+    fn why_not_visible(&self) -> Wait {
         let cluster = self.state.cluster();
         let settings = &cluster.settings;
-        let reads_from = settings
-            .consumer_reads_from
-            .filter(|_| settings.rules.follower_reads)
-            .and_then(|b| cluster.broker(b));
+        let reads_from = match settings.consumer_reads_from {
+            Some(id) if settings.rules.follower_reads => cluster.broker(id),
+            _ => None,
+        };
         let broker = reads_from.or(self.leader().map(|(broker, _)| broker));
         let Some(broker) = broker else {
-            return self.committed();
+            return self.why_not_committed();
         };
         let Some(offset) = broker.log.contains_record(self.record) else {
-            return self.committed();
+            return self.why_not_committed();
         };
+
         if broker.hw() <= offset {
             return Wait::FollowersHw {
                 broker: broker.id,
@@ -313,6 +322,7 @@ impl<'a> RecordState<'a> {
             HwLimit::MinIsr(min) => return self.below_min(broker, leader, min),
             HwLimit::Followers { candidate, holders } => (candidate, holders),
         };
+
         if candidate >= Some(required) {
             return Wait::NextLook;
         }
@@ -324,6 +334,7 @@ impl<'a> RecordState<'a> {
                 brokers: holders,
             };
         }
+
         // List every follower that the record waits for, not just the slowest.
         let maximal = leader.maximal_isr(&context);
         let behind = leader.followers.iter().filter(|(id, state)| {
@@ -331,6 +342,7 @@ impl<'a> RecordState<'a> {
             counts && state.leo < Some(required)
         });
         let behind: BrokerSet = behind.map(|(id, _)| *id).collect();
+
         let has = |id: &BrokerId| {
             let broker = cluster.broker(*id).filter(|broker| broker.is_up());
             broker.is_some_and(|broker| broker.log.contains_record(self.record).is_some())
@@ -350,19 +362,19 @@ impl<'a> RecordState<'a> {
     fn below_min(&self, broker: &Broker, leader: &Leader, min: u32) -> Wait {
         let isr = leader.committed_isr.clone();
         let early = leader.followers.iter().find(|(id, state)| {
-            let leo = state.leo.is_some_and(|leo| leo < leader.epoch_start);
-            leo && !isr.contains(**id)
+            let before_epoch_start = state.leo.is_some_and(|leo| leo < leader.epoch_start);
+            before_epoch_start && !isr.contains(**id)
         });
         let epoch_rule = self.state.cluster().settings.rules.epoch_start_rule;
-        match early.filter(|_| epoch_rule) {
-            Some((follower, _)) => Wait::BeforeEpochStart {
+        match early {
+            Some((follower, _)) if epoch_rule => Wait::BeforeEpochStart {
                 isr,
                 min,
                 follower: *follower,
                 epoch: leader.epoch,
                 start: leader.epoch_start,
             },
-            None => Wait::BelowMinIsr {
+            _ => Wait::BelowMinIsr {
                 isr,
                 min,
                 hw: broker.hw(),
