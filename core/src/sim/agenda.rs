@@ -75,6 +75,13 @@ impl Ord for Entry {
     }
 }
 
+impl Entry {
+    fn at(&self) -> Millis {
+        let Reverse((at, ..)) = self.key;
+        at
+    }
+}
+
 /// A priority queue of scheduled inputs.
 #[derive(Clone, Debug, Default)]
 pub struct Agenda {
@@ -94,6 +101,7 @@ impl Agenda {
             Due::Timer { timer, .. } => (2, timer_owner(*timer)),
             Due::Coordinator(_) => (3, Node::Producer),
         };
+
         let key = Reverse((at, rank(kind, receiver), self.sequence));
         match due {
             Due::Timer { .. } => self.timers.push(Entry { key, due }),
@@ -109,10 +117,8 @@ impl Agenda {
 
     /// The time of the earliest pending message arrival or timer.
     pub fn next_at(&self) -> Option<Millis> {
-        self.entries
-            .peek()
-            .max(self.timers.peek())
-            .map(|entry| entry.key.0.0)
+        // Entries compare in reverse, so the greater one is the earlier one.
+        self.entries.peek().max(self.timers.peek()).map(Entry::at)
     }
 
     /// The time of the latest pending input. The producer's timers do not count, because they outlive their sends.
@@ -120,18 +126,18 @@ impl Agenda {
         let timers = self.timers.iter().filter(|entry| {
             !matches!(entry.due, Due::Timer { timer, .. } if timer_owner(timer) == Node::Producer)
         });
-        let times = self.entries.iter().chain(timers).map(|entry| entry.key.0.0);
+        let times = self.entries.iter().chain(timers).map(Entry::at);
         times.max().unwrap_or_default()
     }
 
     /// Cancels the arrival of a message and returns the message.
     pub fn withdraw(&mut self, message: MessageId) -> Option<Arc<Message>> {
-        let is_it = |due: &Due| matches!(due, Due::Arrival { id, .. } if *id == message);
+        let is_its_arrival = |due: &Due| matches!(due, Due::Arrival { id, .. } if *id == message);
         let found = self.entries.iter().find_map(|entry| match &entry.due {
             Due::Arrival { id, message: body } if *id == message => Some(Arc::clone(body)),
             _ => None,
         })?;
-        self.entries.retain(|entry| !is_it(&entry.due));
+        self.entries.retain(|entry| !is_its_arrival(&entry.due));
         Some(found)
     }
 
@@ -142,7 +148,7 @@ impl Agenda {
         } else {
             self.entries.pop()
         };
-        next.map(|entry| (entry.key.0.0, entry.due))
+        next.map(|entry| (entry.at(), entry.due))
     }
 }
 
@@ -160,6 +166,7 @@ impl Stalls {
         if self.frozen.is_empty() && self.blackholed.is_empty() {
             return false;
         }
+
         let among = |set: &BrokerSet, node| matches!(node, Node::Broker(id) if set.contains(id));
         let (from, to) = match due {
             Due::Arrival { message, .. } => (message.from, message.to),

@@ -73,6 +73,7 @@ impl Simulation {
                 },
             );
         }
+
         if request.acks == Acks::None {
             self.connections.complete(id, true);
         }

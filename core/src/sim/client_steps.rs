@@ -7,7 +7,7 @@ use crate::kafka::context::Context;
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::Outcome;
 use crate::kafka::ids::{EventId, LeaderEpoch, Offset, SendId};
-use crate::kafka::producer::CallSpec;
+use crate::kafka::producer::{Call, CallSpec};
 use crate::kafka::record::{Payload, ProducerStamp};
 use crate::kafka::settings::Acks;
 use crate::scenario::value::{Produce, StepOutcome};
@@ -19,59 +19,25 @@ impl Simulation {
         event: EventId,
         recorder: &mut Recorder,
     ) -> StepOutcome {
-        let settings = &self.cluster.settings;
-        let acks = produce.acks.unwrap_or(settings.acks);
-        let timeout = produce.timeout.unwrap_or(settings.request_timeout);
-        let in_force = settings.idempotence_in_force() && acks == Acks::All;
-        let again = produce
+        let retried = produce
             .retry_of
             .as_ref()
             .and_then(|id| self.progress.named.get(id))
             .copied();
-        if let Some(first) = again {
+        if let Some(first) = retried {
             self.cluster
                 .producer
                 .assign_sequences_through(first.0 as usize);
         }
-        let (spec, identity) = match again
-            .and_then(|send| self.cluster.producer.calls.get(send.0 as usize))
-        {
-            Some(first) => {
-                let Payload::Records { first: record } = first.batch.payload else {
-                    return StepOutcome::Done;
-                };
-                let (count, stamp) = (first.batch.count, first.batch.producer);
-                let spec = CallSpec {
-                    first_record: record,
-                    count,
-                    acks: produce.acks.unwrap_or(first.acks),
-                    timeout,
-                    to: produce.to,
-                    stamp,
-                    own_sequence: true,
-                };
-                // Link the retry to its producer only if the producer id is unchanged, because a retry under an old id
-                // must not affect the new id's sequence numbers.
-                let identities = &self.cluster.producer.identities;
-                let owns = |own: &usize| stamp.is_some_and(|stamp| stamp.id == identities[*own].id);
-                (spec, first.identity.filter(owns))
-            }
-            None => {
-                let first_record = self.progress.next_record;
-                self.progress.next_record = first_record.saturating_add(produce.records);
-                let (identity, stamp) = self.choose_producer_stamp(produce, in_force).unzip();
-                let spec = CallSpec {
-                    first_record,
-                    count: produce.records,
-                    acks,
-                    timeout,
-                    to: produce.to,
-                    stamp,
-                    own_sequence: produce.sequence.is_some(),
-                };
-                (spec, identity)
-            }
+        let original = retried.and_then(|send| self.cluster.producer.calls.get(send.0 as usize));
+        let call = match original {
+            Some(original) => self.repeated_call(produce, original),
+            None => Some(self.new_call(produce)),
         };
+        let Some((spec, identity)) = call else {
+            return StepOutcome::Done;
+        };
+
         let now = self.now;
         let send = SendId(u32::try_from(self.cluster.producer.calls.len()).unwrap_or(u32::MAX));
         if produce.lose_request {
@@ -83,14 +49,18 @@ impl Simulation {
         if let Some(id) = &produce.id {
             self.progress.named.insert(id.clone(), send);
         }
-        let closed = self
-            .progress
-            .transaction
-            .is_none()
-            .then_some(KafkaError::InvalidTxnState);
-        let thrown = self.transaction_error().or(closed).filter(|_| {
-            produce.transactional && self.cluster.settings.rules.transactions && again.is_none()
-        });
+
+        // The producer throws on a transactional send unless a usable transaction is open.
+        let needs_transaction =
+            produce.transactional && self.cluster.settings.rules.transactions && retried.is_none();
+        let thrown = if needs_transaction {
+            let is_closed = self.progress.transaction.is_none();
+            self.transaction_error()
+                .or(is_closed.then_some(KafkaError::InvalidTxnState))
+        } else {
+            None
+        };
+
         self.with_outputs(recorder, Some(event), |simulation, outputs| {
             let cluster = &mut simulation.cluster;
             let context = Context {
@@ -112,6 +82,57 @@ impl Simulation {
         StepOutcome::Done
     }
 
+    /// Describes a call with new records, and returns it with its index in `Producer::identities`.
+    fn new_call(&mut self, produce: &Produce) -> (CallSpec, Option<usize>) {
+        let settings = &self.cluster.settings;
+        let acks = produce.acks.unwrap_or(settings.acks);
+        let timeout = produce.timeout.unwrap_or(settings.request_timeout);
+        let idempotent = settings.idempotence_in_force() && acks == Acks::All;
+
+        let first_record = self.progress.next_record;
+        self.progress.next_record = first_record.saturating_add(produce.records);
+        let (identity, stamp) = self.choose_producer_stamp(produce, idempotent).unzip();
+        let spec = CallSpec {
+            first_record,
+            count: produce.records,
+            acks,
+            timeout,
+            to: produce.to,
+            stamp,
+            own_sequence: produce.sequence.is_some(),
+        };
+        (spec, identity)
+    }
+
+    /// Like [`Self::new_call`], for a call that repeats the records and sequence of `original`.
+    fn repeated_call(
+        &self,
+        produce: &Produce,
+        original: &Call,
+    ) -> Option<(CallSpec, Option<usize>)> {
+        let Payload::Records { first } = original.batch.payload else {
+            return None;
+        };
+        let stamp = original.batch.producer;
+        let spec = CallSpec {
+            first_record: first,
+            count: original.batch.count,
+            acks: produce.acks.unwrap_or(original.acks),
+            timeout: produce
+                .timeout
+                .unwrap_or(self.cluster.settings.request_timeout),
+            to: produce.to,
+            stamp,
+            own_sequence: true,
+        };
+
+        // Link the retry to its producer only if the producer id is unchanged, because a retry under an old id
+        // must not affect the new id's sequence numbers.
+        let identities = &self.cluster.producer.identities;
+        let owns = |own: &usize| stamp.is_some_and(|stamp| stamp.id == identities[*own].id);
+        Some((spec, original.identity.filter(owns)))
+    }
+
     /// Chooses the producer of a batch: the open transaction's producer, a named one, or the default idempotent one.
     /// Returns its index in `Producer::identities` and the batch's stamp, or `None` if the batch has no producer id.
     fn choose_producer_stamp(
@@ -120,13 +141,14 @@ impl Simulation {
         idempotent: bool,
     ) -> Option<(usize, ProducerStamp)> {
         let transactional = produce.transactional && self.progress.transaction.is_some();
-        let place = match (&produce.producer, self.progress.transaction) {
-            (_, Some(place)) if transactional => place,
+        let index = match (&produce.producer, self.progress.transaction) {
+            (_, Some(index)) if transactional => index,
             (Some(name), _) => self.progress.producer_index(name.clone()),
             (None, _) if idempotent => 0,
             _ => return None,
         };
-        let identity = self.cluster.producer.identity(place);
+
+        let identity = self.cluster.producer.identity(index);
         // Unless the script chooses a sequence number, the producer assigns one when it sends the batch.
         let stamp = ProducerStamp {
             id: identity.id,
@@ -137,7 +159,7 @@ impl Simulation {
         if produce.sequence.is_some() {
             identity.next_sequence = stamp.advanced(produce.records).first_sequence;
         }
-        Some((place, stamp))
+        Some((index, stamp))
     }
 
     pub(super) fn restart_consumer(

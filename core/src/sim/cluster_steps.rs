@@ -124,15 +124,16 @@ impl Simulation {
             return;
         }
         self.link_changed(a, b, LinkState::Open, recorder);
-        let (Node::Broker(broker), Node::Controller) = (
-            if a == Node::Controller { b } else { a },
-            if a == Node::Controller { a } else { b },
-        ) else {
+
+        let ((Node::Broker(broker), Node::Controller) | (Node::Controller, Node::Broker(broker))) =
+            (a, b)
+        else {
             return;
         };
         if !self.cluster.controller.running {
             return;
         }
+
         let image: MetadataImage = self.cluster.controller.image();
         self.with_outputs(recorder, Some(event), |_, outputs| {
             outputs.request(
@@ -158,6 +159,7 @@ impl Simulation {
         {
             return outcome;
         }
+
         let result = match action.clone() {
             Action::Fence(broker) => self.on_controller(event, recorder, |c, context, out| {
                 c.fence(context.rules(), context.settings, context.now, broker, out)
@@ -173,12 +175,7 @@ impl Simulation {
             }
             Action::Unfence(broker) => {
                 let result = self.cluster.controller.unfence(broker);
-                let now = self.now;
-                self.with_outputs(recorder, Some(event), |simulation, outputs| {
-                    simulation
-                        .cluster
-                        .with_broker(now, broker, |b, _| b.send_heartbeat(outputs));
-                });
+                self.on_broker(broker, event, recorder, |b, _, out| b.send_heartbeat(out));
                 result
             }
             Action::Elect(kind) => self.on_controller(event, recorder, |c, context, out| {
@@ -188,37 +185,43 @@ impl Simulation {
                 c.set_config(context.rules(), context.settings, context.now, change, out)
             }),
             Action::ProposeIsr(isr) if self.isr_is_manual() => {
-                return match self.leader_proposes(&isr, event, recorder) {
-                    true => StepOutcome::Done,
-                    false => StepOutcome::Impossible("no leader may propose that ISR now"),
+                return if self.leader_proposes(&isr, event, recorder) {
+                    StepOutcome::Done
+                } else {
+                    StepOutcome::Impossible("no leader may propose that ISR now")
                 };
             }
-            Action::ProposeIsr(isr) => {
-                let before = self.cluster.controller.partition.isr.clone();
-                let result = self.on_controller(event, recorder, |c, context, out| {
-                    c.propose(context.rules(), context.settings, context.now, &isr, out)
-                });
-                // A real leader removes only lagging followers from the ISR, so mark those that this step removes as
-                // lagging.
-                let leader = self.cluster.controller.partition.leader;
-                let leader = leader.and_then(|id| self.cluster.broker_mut(id));
-                if let (Ok(()), Some(leader)) = (&result, leader.and_then(|b| b.leader_mut())) {
-                    leader.take_as_late(&before.minus(&isr));
-                }
-                result
-            }
+            Action::ProposeIsr(isr) => self.force_isr(&isr, event, recorder),
             Action::IsrCheck(broker) => {
-                let now = self.now;
-                self.with_outputs(recorder, Some(event), |simulation, outputs| {
-                    simulation.cluster.with_broker(now, broker, |b, context| {
-                        b.maybe_shrink_isr(context, outputs)
-                    });
+                self.on_broker(broker, event, recorder, |b, context, out| {
+                    b.maybe_shrink_isr(context, out)
                 });
                 Ok(())
             }
             _ => Ok(()),
         };
         result.map_or_else(StepOutcome::Error, |()| StepOutcome::Done)
+    }
+
+    /// Commits `isr` at the controller, as if the leader had proposed it.
+    fn force_isr(
+        &mut self,
+        isr: &BrokerSet,
+        event: EventId,
+        recorder: &mut Recorder,
+    ) -> Result<(), KafkaError> {
+        let before = self.cluster.controller.partition.isr.clone();
+        self.on_controller(event, recorder, |c, context, out| {
+            c.propose(context.rules(), context.settings, context.now, isr, out)
+        })?;
+
+        // A real leader removes only lagging followers, so mark the removed ones as lagging.
+        let leader = self.cluster.controller.partition.leader;
+        let leader = leader.and_then(|id| self.cluster.broker_mut(id));
+        if let Some(leader) = leader.and_then(Broker::leader_mut) {
+            leader.take_as_late(&before.minus(isr));
+        }
+        Ok(())
     }
 
     /// Whether ISR changes happen only in `propose-isr` steps.
@@ -236,12 +239,10 @@ impl Simulation {
         let Some(leader) = self.cluster.acting_leader().map(|b| b.id) else {
             return false;
         };
-        let now = self.now;
+
         let mut proposed = false;
-        self.with_outputs(recorder, Some(event), |simulation, outputs| {
-            simulation.cluster.with_broker(now, leader, |b, context| {
-                proposed = b.propose_isr(context, isr, outputs);
-            });
+        self.on_broker(leader, event, recorder, |b, context, out| {
+            proposed = b.propose_isr(context, isr, out);
         });
         proposed
     }
@@ -268,6 +269,7 @@ impl Simulation {
             settings: &self.cluster.settings,
             now: self.now,
         };
+
         let (answer, rule) = match (action, broker) {
             (_, None) => (QueryAnswer::NoLeader, Rule::FetchNotLeader),
             (
@@ -305,6 +307,7 @@ impl Simulation {
             }
             _ => return StepOutcome::Done,
         };
+
         let step = u32::try_from(index).unwrap_or(u32::MAX);
         recorder.event(|| (EventKind::QueryAnswered { step, answer }, Cause::of(rule)));
         StepOutcome::Done
@@ -326,12 +329,17 @@ fn fetch_once(
         min_bytes: 1,
         max_bytes: 50 << 20,
         isolation,
-        current_leader_epoch: leader_epoch.filter(|_| context.rules().epoch_fencing),
+        current_leader_epoch: if context.rules().epoch_fencing {
+            leader_epoch
+        } else {
+            None
+        },
         fetch_offset: offset,
         last_fetched_epoch: None,
         log_start: Offset(0),
         client_metadata: from_follower,
     };
+
     match broker.read(&fetch, context) {
         Err(error) => QueryAnswer::Fetch {
             error: Some(error),

@@ -66,15 +66,17 @@ impl Connections {
 
     /// Accepts a request; returns false if it has to wait for an earlier one.
     pub fn admit(&mut self, request: Waiting) -> bool {
-        let Some(connection) = self.connection_of(request.0) else {
+        let (id, _) = request;
+        let Some(connection) = self.connection_of(id) else {
             return true;
         };
+
         let socket = self.sockets.entry(connection).or_default();
         if socket.serving.is_some() {
             socket.unread.push_back(request);
             return false;
         }
-        socket.serving = Some(request.0);
+        socket.serving = Some(id);
         true
     }
 
@@ -96,6 +98,7 @@ impl Connections {
         let Some(socket) = self.sockets.get_mut(&connection) else {
             return;
         };
+
         if socket.reset {
             socket.lost_from = Some(request);
             for (unread, _) in socket.unread.drain(..) {
@@ -103,9 +106,11 @@ impl Connections {
             }
         }
         socket.reset |= !delivered;
+
         let next = socket.unread.pop_front();
         socket.serving = next.as_ref().map(|(id, _)| *id);
         self.readable.extend(next);
+
         if socket.serving.is_none() && socket.lost_from.is_none() && !socket.reset {
             self.sockets.remove(&connection);
         }

@@ -91,6 +91,7 @@ impl Simulation {
         let Some(failover) = self.failover.filter(|failover| failover.ends <= self.now) else {
             return;
         };
+
         let cause = Cause::of(Rule::Script)
             .by(failover.trigger)
             .number(Quantity::Waited, QUORUM_FETCH_TIMEOUT);

@@ -33,18 +33,20 @@ impl Simulation {
 
     /// Why a script step cannot run: the Kafka release does not support it, or the target broker is unresponsive.
     pub(super) fn obstacle(&self, action: &Action) -> Option<&'static str> {
-        let (settings, controller) = (&self.cluster.settings, &self.cluster.controller);
-        let replaces_move =
+        let settings = &self.cluster.settings;
+        let controller = &self.cluster.controller;
+        let replaces_reassignment =
             matches!(action, Action::Reassign(_)) && controller.partition.is_reassigning();
         if missing_for(action, settings, controller.config.unclean_leader_election).is_some()
-            || (replaces_move && !settings.release().has(Feature::CancelReassignment))
+            || (replaces_reassignment && !settings.release().has(Feature::CancelReassignment))
             || (*action == Action::CONTROLLER_FAILOVER
                 && settings.rules.controller == ControllerKind::ZooKeeper)
         {
             return Some("the release does not support it");
         }
+
         let leader = controller.partition.leader;
-        let silent = match *action {
+        let is_unresponsive = match *action {
             Action::Stop(broker) | Action::Freeze(broker) | Action::IsrCheck(broker) => {
                 self.is_frozen(broker)
             }
@@ -58,7 +60,7 @@ impl Simulation {
             Action::ListOffset { .. } => self.is_unresponsive(leader?),
             _ => false,
         };
-        silent.then_some("the broker does not respond")
+        is_unresponsive.then_some("the broker does not respond")
     }
 
     pub(super) fn perform_incident(
@@ -67,7 +69,6 @@ impl Simulation {
         event: EventId,
         recorder: &mut Recorder,
     ) -> StepOutcome {
-        let now = self.now;
         match *action {
             Action::Freeze(broker) => {
                 if !self.cluster.is_up(Node::Broker(broker)) {
@@ -94,21 +95,18 @@ impl Simulation {
                 {
                     self.new_disks.insert(broker);
                 }
+
                 self.unfreeze(broker);
-                self.with_outputs(recorder, Some(event), |simulation, outputs| {
-                    simulation
-                        .cluster
-                        .with_broker(now, broker, |b, context| b.wipe(context, outputs));
+                self.on_broker(broker, event, recorder, |b, context, out| {
+                    b.wipe(context, out)
                 });
             }
             Action::Retention(start) => {
                 let Some(leader) = self.cluster.acting_leader().map(|b| b.id) else {
                     return StepOutcome::Impossible("there is no leader");
                 };
-                self.with_outputs(recorder, Some(event), |simulation, outputs| {
-                    simulation.cluster.with_broker(now, leader, |b, context| {
-                        b.apply_retention(context, start, outputs)
-                    });
+                self.on_broker(leader, event, recorder, |b, context, out| {
+                    b.apply_retention(context, start, out)
                 });
             }
             _ => {}
@@ -126,7 +124,8 @@ impl Simulation {
         body: &Body,
         recorder: &mut Recorder,
     ) {
-        let (now, trigger) = (self.now, recorder.trigger());
+        let now = self.now;
+        let trigger = recorder.trigger();
         let was_active = self.cluster.controller.is_active(broker);
         self.with_outputs(recorder, trigger, |simulation, outputs| {
             simulation
@@ -135,6 +134,7 @@ impl Simulation {
                     controller.handle_from_new_disk(context, id, broker, body, outputs);
                 });
         });
+
         if !was_active && self.cluster.controller.is_active(broker) {
             self.new_disks.remove(broker);
         }

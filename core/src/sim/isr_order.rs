@@ -28,6 +28,7 @@ impl IsrOrder {
         if self.epoch == partition.partition_epoch {
             return;
         }
+
         let last = if sorted {
             partition.isr.clone()
         } else {

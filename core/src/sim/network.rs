@@ -92,6 +92,7 @@ impl Network {
             }
             None => {}
         }
+
         let link = (message.from, message.to);
         if self.is_dropped(message) {
             return Fate::Dropped;
@@ -105,6 +106,7 @@ impl Network {
         Fate::Arrives(self.arrival(settings, now, message))
     }
 
+    /// Whether the script asked for this message to be dropped. Uses up a one-time request to drop.
     fn is_dropped(&mut self, message: &Message) -> bool {
         let link = (message.from, message.to);
         if let Some(left) = self.lose_next.get_mut(&link) {
@@ -114,6 +116,7 @@ impl Network {
             }
             return true;
         }
+
         match &message.body {
             Body::ProduceRequest(request) => {
                 request.attempt == 1 && self.lose_request_of.remove(&request.send)
@@ -178,6 +181,7 @@ impl Network {
             }
             _ => {}
         }
+
         if let Some(queue) = self.held.get_mut(&(message.from, message.to)) {
             queue.push_back((id, Arc::clone(message)));
             return true;
@@ -221,32 +225,32 @@ impl Network {
     /// Drops a stopped node's traffic. Returns the failed requests to it as `(request, sender,
     /// receiver)`.
     pub fn node_died(&mut self, node: Node) -> Vec<(MessageId, Node, Node)> {
-        let broken = self.broken_where(|from, to| to == node && from != node);
+        let broken = self.break_requests_where(|from, to| to == node && from != node);
         self.outstanding.retain(|_, (from, _)| *from != node);
+
         if let Node::Broker(broker) = node {
             if let Some(gate) = self.gates.get_mut(&broker) {
                 gate.waiting = None;
                 gate.in_round = None;
             }
-            for queue in [
-                self.alter_partition_held.get_mut(&broker),
-                self.metadata_held.get_mut(&broker),
-            ]
-            .into_iter()
-            .flatten()
-            {
+            if let Some(queue) = self.alter_partition_held.get_mut(&broker) {
+                queue.clear();
+            }
+            if let Some(queue) = self.metadata_held.get_mut(&broker) {
                 queue.clear();
             }
         }
-        for (link, queue) in &mut self.held {
-            if link.0 == node || link.1 == node {
+
+        for (&(from, to), queue) in &mut self.held {
+            if from == node || to == node {
                 queue.clear();
             }
         }
         broken
     }
 
-    fn broken_where(
+    /// Removes and returns the outstanding requests whose sender and receiver satisfy `breaks`.
+    fn break_requests_where(
         &mut self,
         breaks: impl Fn(Node, Node) -> bool,
     ) -> Vec<(MessageId, Node, Node)> {
@@ -267,7 +271,7 @@ impl Network {
     pub fn cut_link(&mut self, a: Node, b: Node) -> Vec<(MessageId, Node, Node)> {
         self.cut.insert((a, b));
         self.cut.insert((b, a));
-        self.broken_where(|from, to| (from, to) == (a, b) || (from, to) == (b, a))
+        self.break_requests_where(|from, to| (from, to) == (a, b) || (from, to) == (b, a))
     }
 
     /// Restores a link. Returns false if it was not cut.

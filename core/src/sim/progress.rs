@@ -4,6 +4,7 @@ use crate::kafka::ids::{Millis, SendId};
 use crate::kafka::map::Map;
 use crate::kafka::producer::Producer;
 use crate::kafka::record::ProducerStamp;
+
 /// A step that is still in progress, such as `wait`, `await-isr` or `fetch`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ActiveStep {
@@ -40,8 +41,8 @@ impl Progress {
     /// Opens the transaction that is declared in the script's initial state, and returns the producer id, epoch and
     /// sequence number of its first record. The script's next commit or abort ends it.
     pub(super) fn open_transaction(&mut self, producer: &mut Producer) -> ProducerStamp {
-        let place = self.begin_transaction();
-        let identity = producer.identity(place);
+        let index = self.begin_transaction();
+        let identity = producer.identity(index);
         identity.next_sequence = 1;
         ProducerStamp {
             id: identity.id,
@@ -54,9 +55,9 @@ impl Progress {
     /// Begins a transaction, and returns the index of its entry in `Producer::identities`.
     pub(super) fn begin_transaction(&mut self) -> usize {
         self.transactions += 1;
-        let place = self.producer_index(format!("transaction {}", self.transactions));
-        self.transaction = Some(place);
-        place
+        let index = self.producer_index(format!("transaction {}", self.transactions));
+        self.transaction = Some(index);
+        index
     }
 
     /// The index of a named producer, assigned on first use. Index 0 is the default producer.

@@ -40,6 +40,7 @@ pub fn report(trace: &Trace) -> Report {
             &mut |_, _, _| {},
         )
     };
+
     let mut best = with_phase(0);
     for index in 1..TICK_PHASES {
         if best.differing() == 0 {

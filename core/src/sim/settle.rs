@@ -36,28 +36,32 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
     if let Some(failover) = simulation.failover {
         return RunStatus::Until(failover.ends);
     }
+
     let producer = &simulation.cluster.producer;
     if producer.is_busy() && simulation.now <= producer.deadline {
         return RunStatus::Until(producer.deadline.plus(Millis(1)));
     }
+
     let limit = progress.done_at.max(producer.completed_at).plus(TAIL_LIMIT);
     // Wait for any starting broker, which will eventually either register or give up.
     let starting = |broker: &Broker| broker.process == Process::Registering;
     if simulation.now < limit && simulation.cluster.brokers.iter().any(starting) {
         return RunStatus::Until(limit);
     }
+
     let last = recorder.last_significant.max(progress.done_at);
     let settings = &simulation.cluster.settings;
-    let quiet = if is_due(simulation) {
+    let quiet = if has_pending_work(simulation) {
         longest_pending_work(settings)
     } else {
         quiet_polling(settings).plus(Millis(10))
     };
+
     let until = last.plus(quiet).min(limit);
     if simulation.now < until {
         return RunStatus::Until(until);
     }
-    if until == limit && is_due(simulation) {
+    if until == limit && has_pending_work(simulation) {
         RunStatus::CutOff(limit.max(simulation.now))
     } else {
         RunStatus::Over(last)
@@ -65,7 +69,9 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
 }
 
 fn quiet_polling(settings: &Settings) -> Millis {
-    let wait = (settings.replica_fetch_wait_max).max(settings.consumer_fetch_wait_max);
+    let wait = settings
+        .replica_fetch_wait_max
+        .max(settings.consumer_fetch_wait_max);
     Millis(wait.0.saturating_mul(QUIET_ROUNDS))
 }
 
@@ -79,7 +85,7 @@ pub(super) fn longest_pending_work(settings: &Settings) -> Millis {
 
 /// Whether work is pending, such as a session expiry, an ISR change, a follower catching up, a
 /// producer retry or unread records.
-pub fn is_due(simulation: &Simulation) -> bool {
+pub fn has_pending_work(simulation: &Simulation) -> bool {
     let cluster = &simulation.cluster;
     cluster.producer.is_busy()
         || simulation.transactions.has_pending_marker()
@@ -87,39 +93,43 @@ pub fn is_due(simulation: &Simulation) -> bool {
             .cluster
             .brokers
             .iter()
-            .any(|broker| broker_is_due(simulation, broker))
+            .any(|broker| broker_has_work(simulation, broker))
         || cluster
             .acting_leader()
-            .is_some_and(|leader| leader_is_due(simulation, leader))
+            .is_some_and(|leader| leader_has_work(simulation, leader))
 }
 
-fn broker_is_due(simulation: &Simulation, broker: &Broker) -> bool {
+/// Whether a broker has yet to be fenced, register, shut down, be unfenced or catch up.
+fn broker_has_work(simulation: &Simulation, broker: &Broker) -> bool {
     let controller = &simulation.cluster.controller;
     let Some(registration) = controller.brokers.get(&broker.id) else {
         return false;
     };
-    let reaches = controller.running
+    let reaches_controller = controller.running
         && !simulation
             .network
             .is_cut(Node::Broker(broker.id), Node::Controller)
         && !simulation
             .network
             .is_cut(Node::Controller, Node::Broker(broker.id));
+
+    let session_will_expire = controller.running && !registration.fenced;
     if simulation.is_unresponsive(broker.id) {
-        return controller.running && !registration.fenced;
+        return session_will_expire;
     }
     match broker.process {
-        Process::Down => controller.running && !registration.fenced,
-        Process::Registering | Process::ShuttingDown => reaches,
-        Process::Running if !reaches => controller.running && !registration.fenced,
+        Process::Down => session_will_expire,
+        Process::Registering | Process::ShuttingDown => reaches_controller,
+        Process::Running if !reaches_controller => session_will_expire,
         Process::Running => {
             (registration.fenced && !registration.kept_fenced)
-                || follower_is_due(simulation, broker)
+                || follower_has_work(simulation, broker)
         }
     }
 }
 
-fn follower_is_due(simulation: &Simulation, broker: &Broker) -> bool {
+/// Whether a follower can fetch, and still differs from its leader or is outside the ISR.
+fn follower_has_work(simulation: &Simulation, broker: &Broker) -> bool {
     let Some(follower) = broker.follower() else {
         return false;
     };
@@ -130,6 +140,7 @@ fn follower_is_due(simulation: &Simulation, broker: &Broker) -> bool {
     else {
         return false;
     };
+
     let gate_open = simulation
         .network
         .gates
@@ -144,6 +155,7 @@ fn follower_is_due(simulation: &Simulation, broker: &Broker) -> bool {
     if !gate_open || !link_open || follower.phase == Phase::Failed {
         return false;
     }
+
     let Some(state) = leader.leader() else {
         return false;
     };
@@ -152,18 +164,21 @@ fn follower_is_due(simulation: &Simulation, broker: &Broker) -> bool {
         || !state.committed_isr.contains(broker.id)
 }
 
-fn leader_is_due(simulation: &Simulation, leader: &Broker) -> bool {
+/// Whether the leader has an ISR change to make, a consumer to serve or a write to acknowledge.
+fn leader_has_work(simulation: &Simulation, leader: &Broker) -> bool {
     let Some(state) = leader.leader() else {
         return false;
     };
-    let reaches = simulation.cluster.controller.running
+    let reaches_controller = simulation.cluster.controller.running
         && !simulation
             .network
             .is_cut(Node::Broker(leader.id), Node::Controller);
     let held = simulation.network.holds_alter_partition(leader.id);
-    let pending = state.pending.as_ref().is_some_and(|p| !p.stuck) && reaches && !held;
-    let behind =
-        reaches && !held && (lags(state, leader) || drops_idle_follower(simulation, state, leader));
+    let pending = state.pending.as_ref().is_some_and(|p| !p.stuck) && reaches_controller && !held;
+    let behind = reaches_controller
+        && !held
+        && (has_lagging_member(state, leader) || drops_idle_follower(simulation, state, leader));
+
     let consumer = &simulation.cluster.consumer;
     let unread = match consumer.state {
         PositionState::Valid => {
@@ -188,7 +203,7 @@ fn drops_idle_follower(simulation: &Simulation, state: &Leader, leader: &Broker)
 }
 
 /// Whether an ISR member is behind: it will catch up or be removed.
-fn lags(state: &Leader, leader: &Broker) -> bool {
+fn has_lagging_member(state: &Leader, leader: &Broker) -> bool {
     state
         .committed_isr
         .iter()

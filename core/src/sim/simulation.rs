@@ -99,44 +99,53 @@ impl Sink for Outputs<'_> {
     }
 }
 
+/// Builds the nodes, with the logs and the open transaction of the script's `start` section.
+fn initial_cluster(scenario: &Scenario, progress: &mut Progress) -> Cluster {
+    let settings = &scenario.settings;
+    let controller_start = scenario
+        .start
+        .as_ref()
+        .map(|start| controller_start(scenario, start));
+    let controller = Controller::new(settings, controller_start.as_ref());
+    let mut brokers: Vec<Broker> = controller
+        .brokers
+        .iter()
+        .map(|(&id, registration)| Broker::new(id, registration.epoch))
+        .collect();
+
+    let mut producer = Producer::default();
+    let open = scenario.start.as_ref().and_then(|s| s.open_transaction);
+    let open = open.map(|first| (first, progress.open_transaction(&mut producer)));
+    for broker in &mut brokers {
+        if let Some(replica) = scenario
+            .start
+            .iter()
+            .flat_map(|s| &s.replicas)
+            .find(|r| r.broker == broker.id)
+        {
+            load(broker, replica, open);
+        }
+    }
+
+    Cluster {
+        settings: settings.clone(),
+        controller,
+        brokers,
+        producer,
+        consumer: Consumer::default(),
+    }
+}
+
 impl Simulation {
     /// Builds a scenario's initial state and records its start-up events.
     pub fn new(scenario: &Scenario, recorder: &mut Recorder) -> Simulation {
         let settings = &scenario.settings;
-        let controller_start = scenario
-            .start
-            .as_ref()
-            .map(|start| controller_start(scenario, start));
-        let controller = Controller::new(settings, controller_start.as_ref());
-        let mut brokers: Vec<Broker> = controller
-            .brokers
-            .iter()
-            .map(|(&id, registration)| Broker::new(id, registration.epoch))
-            .collect();
-        let mut producer = Producer::default();
         let mut progress = Progress {
             next_record: 1,
             ..Progress::default()
         };
-        let open = scenario.start.as_ref().and_then(|s| s.open_transaction);
-        let open = open.map(|first| (first, progress.open_transaction(&mut producer)));
-        for broker in &mut brokers {
-            if let Some(replica) = scenario
-                .start
-                .iter()
-                .flat_map(|s| &s.replicas)
-                .find(|r| r.broker == broker.id)
-            {
-                load(broker, replica, open);
-            }
-        }
-        let cluster = Cluster {
-            settings: settings.clone(),
-            controller,
-            brokers,
-            producer,
-            consumer: Consumer::default(),
-        };
+        let cluster = initial_cluster(scenario, &mut progress);
+
         let mut simulation = Simulation {
             scenario: Arc::new(scenario.clone()),
             network: Network::new(settings),
@@ -153,6 +162,7 @@ impl Simulation {
             failover: None,
             has_unhandled_session_ends: false,
         };
+
         if let Some(identity) = simulation.progress.transaction {
             simulation.track_transaction(identity, None);
             simulation.add_partition(0);
@@ -179,10 +189,11 @@ impl Simulation {
                 if simulation.scenario.start.is_some() {
                     establish_leader(cluster, id, began);
                 }
-                let half = settings.lag_check_period();
-                let phase = Millis(settings.isr_tick_phase.0 % half.0);
+
+                let period = settings.lag_check_period();
+                let phase = Millis(settings.isr_tick_phase.0 % period.0);
                 outputs.timer(
-                    half.since(phase),
+                    period.since(phase),
                     Timer::IsrTick {
                         broker: id,
                         incarnation: 0,
@@ -196,6 +207,7 @@ impl Simulation {
                     },
                 );
             }
+
             outputs.timer(settings.session_check_period(), Timer::SessionCheck);
             outputs.timer(settings.unclean_election_interval, Timer::UncleanElection);
             outputs.timer(
@@ -203,6 +215,7 @@ impl Simulation {
                 Timer::LeaderRebalance,
             );
             outputs.timer(METADATA_MAX_AGE, Timer::ClientMetadata);
+
             let cluster = &mut simulation.cluster;
             cluster.refresh_producer_metadata();
             // The consumer has read everything that is visible at the start.
@@ -226,6 +239,7 @@ impl Simulation {
         self.finish_active(recorder);
         let due = self.agenda.next_at();
         let step = self.next_step_at(recorder.last_significant);
+
         match (step, due) {
             (Some(at), due) if at <= until && due.is_none_or(|due| at <= due) => {
                 self.now = at.max(self.now);
@@ -256,6 +270,7 @@ impl Simulation {
         if self.stalls.blocks(&due) {
             return self.stalls.deferred.push(due);
         }
+
         match due {
             Due::Arrival { id, message } => self.arrive(id, &message, recorder),
             Due::Broken {
@@ -297,24 +312,13 @@ impl Simulation {
 
     fn arrive(&mut self, id: MessageId, message: &Arc<Message>, recorder: &mut Recorder) {
         recorder.begin(self.now, None);
-        let is_produce = matches!(message.body, Body::ProduceRequest(_));
-        let loss = if self.network.is_cut(message.from, message.to) {
-            Some(Loss::LinkCut)
-        } else if self.receiver_is_down(message) {
-            Some(Loss::ReceiverDown)
-        } else if (is_request(&message.body) && !self.network.is_outstanding(id))
-            || (is_produce && self.connections.is_severed(id))
-        {
-            Some(Loss::ConnectionClosed)
-        } else {
-            None
-        };
-        if let Some(why) = loss {
+        if let Some(why) = self.loss_on_arrival(id, message) {
             recorder.lost(id, message, why);
             return self.notify_disconnect(id, message, false);
         }
+
         recorder.arrived(id, message);
-        if is_produce {
+        if matches!(message.body, Body::ProduceRequest(_)) {
             return self.receive_produce(id, message, recorder);
         }
         if let Body::HeartbeatRequest(heartbeat) = &message.body
@@ -322,6 +326,7 @@ impl Simulation {
         {
             return self.heartbeat_from_new_disk(id, heartbeat.broker, &message.body, recorder);
         }
+
         if let Some(request) = message.reply_to {
             self.round_ends(request);
         }
@@ -335,6 +340,22 @@ impl Simulation {
                 response_lost: false,
             },
         );
+    }
+
+    /// Why a message that is due now cannot be delivered, if it cannot.
+    fn loss_on_arrival(&self, id: MessageId, message: &Message) -> Option<Loss> {
+        let is_produce = matches!(message.body, Body::ProduceRequest(_));
+        if self.network.is_cut(message.from, message.to) {
+            Some(Loss::LinkCut)
+        } else if self.receiver_is_down(message) {
+            Some(Loss::ReceiverDown)
+        } else if (is_request(&message.body) && !self.network.is_outstanding(id))
+            || (is_produce && self.connections.is_severed(id))
+        {
+            Some(Loss::ConnectionClosed)
+        } else {
+            None
+        }
     }
 
     /// Whether the receiver is down or not yet accepting connections.
@@ -367,6 +388,7 @@ impl Simulation {
             }
             None => return,
         };
+
         let settings = &self.cluster.settings;
         let at = match requester {
             // The producer notices the disconnection when the lost message would have arrived, so after the responses
@@ -410,19 +432,13 @@ impl Simulation {
         act: impl FnOnce(&mut Simulation, &mut Outputs<'_>) -> R,
     ) -> R {
         recorder.begin(self.now, trigger);
-        // This runs for every input, so track running brokers in a bit mask. There are never more
-        // than 64.
-        let bit = |place: usize| 1_u64.checked_shl(place as u32).unwrap_or(0);
-        let up = |simulation: &Simulation| {
-            let brokers = simulation.cluster.brokers.iter().enumerate();
-            let up = brokers.filter(|(_, broker)| broker.is_up());
-            up.fold(0, |bits, (place, _)| bits | bit(place))
-        };
-        let running = up(self);
+        let running = self.running_brokers();
+
         let mut outputs = Outputs::new(recorder);
         let result = act(self, &mut outputs);
         self.isr_order
             .follow(&self.cluster.controller.partition, false);
+
         let Outputs {
             mut sends,
             mut timers,
@@ -436,15 +452,26 @@ impl Simulation {
             self.send(id, message, recorder);
         }
         recorder.keep_lists(sends, timers);
-        let died = running & !up(self);
+
+        let died = running & !self.running_brokers();
         if died != 0 {
-            for place in 0..self.cluster.brokers.len() {
-                if died & bit(place) != 0 {
-                    self.node_died(Node::Broker(self.cluster.brokers[place].id));
+            for index in 0..self.cluster.brokers.len() {
+                if died & broker_bit(index) != 0 {
+                    self.node_died(Node::Broker(self.cluster.brokers[index].id));
                 }
             }
         }
         result
+    }
+
+    /// The running brokers. This is needed for every input, so it is a bit mask rather than a set.
+    fn running_brokers(&self) -> u64 {
+        self.cluster
+            .brokers
+            .iter()
+            .enumerate()
+            .filter(|(_, broker)| broker.is_up())
+            .fold(0, |bits, (index, _)| bits | broker_bit(index))
     }
 
     fn send(&mut self, id: MessageId, message: Arc<Message>, recorder: &mut Recorder) {
@@ -457,12 +484,14 @@ impl Simulation {
             recorder.lost(id, &message, Loss::ConnectionClosed);
             return;
         }
+
         let fate = self
             .network
             .send(&self.cluster.settings, self.now, id, &message);
         if message.from == Node::Producer || message.to == Node::Producer {
             self.track_connection(id, &message, matches!(fate, Fate::Dropped | Fate::Cut));
         }
+
         match fate {
             Fate::Arrives(at) => self.agenda.add(at, Due::Arrival { id, message }),
             Fate::Dropped => {
@@ -511,11 +540,13 @@ impl Simulation {
         let Some((id, message)) = &gate.waiting else {
             return;
         };
+
         let is_fetch = matches!(message.body, Body::FetchRequest(_));
         // Do not deliver a stale request, sent by a fetcher that has since been replaced.
         if current.is_some() && current != Some(*id) {
             return;
         }
+
         if gate.held {
             if gate.rounds == 0 || gate.in_round.is_some() {
                 return;
@@ -523,6 +554,7 @@ impl Simulation {
             // Only a Fetch request counts towards the `fetch` step, not the truncation requests before it.
             gate.in_round = is_fetch.then_some(*id);
         }
+
         let waiting = gate.waiting.take();
         self.let_go(waiting.into_iter().collect());
     }
@@ -566,4 +598,9 @@ impl Simulation {
     pub fn tell(&self, recorder: &mut Recorder, kind: EventKind, rule: Rule) -> EventId {
         recorder.event(|| (kind, Cause::of(rule)))
     }
+}
+
+/// The bit for the broker at `index` of `Cluster::brokers`. There are never more than 64 brokers.
+fn broker_bit(index: usize) -> u64 {
+    1_u64.checked_shl(index as u32).unwrap_or(0)
 }

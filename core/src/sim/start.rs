@@ -36,6 +36,7 @@ pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<Ope
             .flat_map(|batch| split_at_transaction(batch, first, stamp))
             .collect();
     }
+
     let from_log = || EpochCache::from_entries(batches.iter().map(|b| (b.epoch, b.base)));
     let epochs = replica
         .epochs
@@ -46,14 +47,16 @@ pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<Ope
     } else {
         Log::load(batches, epochs.clone(), replica.hw)
     };
+    // Loading drops an epoch that begins at the LEO, but the script may declare one.
     for &(epoch, start) in epochs.entries() {
         broker.log.assign_epoch(epoch, start);
     }
+
     broker.checkpoint = HwCheckpoint::of(replica.hw);
     if replica.down {
         broker.process = Process::Down;
         broker.role = Role::None;
-        broker.clean_shutdown = broker.epoch.filter(|_| replica.clean);
+        broker.clean_shutdown = if replica.clean { broker.epoch } else { None };
     }
 }
 
@@ -72,13 +75,15 @@ pub(super) fn establish_leader(cluster: &mut Cluster, leader: BrokerId, began: O
     let Some(state) = broker.leader_mut() else {
         return;
     };
+
     state.epoch_start = began.unwrap_or(state.epoch_start);
     let isr = state.committed_isr.clone();
     let members = || replicas.iter().filter(|(id, ..)| isr.contains(*id));
-    let allowed = members().map(|(.., leo)| *leo).min().unwrap_or(leo);
-    if hw != allowed {
+    let lowest_leo = members().map(|(.., leo)| *leo).min().unwrap_or(leo);
+    if hw != lowest_leo {
         return;
     }
+
     for &(id, epoch, log_start, leo) in members() {
         if let Some(follower) = state.followers.get_mut(&id) {
             follower.leo = Some(leo);

@@ -17,6 +17,20 @@ use crate::scenario::value::{AWAIT_LIMIT, Action, StepOutcome, When};
 /// The time that a script's `fetch` step allows for each round trip. It exceeds one fetch back-off plus one fetch wait.
 const ROUND_LIMIT: Millis = Millis(10_000);
 
+/// The longest time that a step may stay in progress.
+fn time_limit(action: &Action) -> Millis {
+    match action {
+        Action::Wait(time) => *time,
+        Action::Fetch { rounds, .. } => Millis(
+            ROUND_LIMIT
+                .0
+                .saturating_mul(u64::from(*rounds).max(1))
+                .min(AWAIT_LIMIT.0),
+        ),
+        _ => AWAIT_LIMIT,
+    }
+}
+
 impl Simulation {
     /// Returns when the script's next step is due, or `None` if there is none or it must wait for the step in progress.
     pub(super) fn next_step_at(&self, last_significant: Millis) -> Option<Millis> {
@@ -46,12 +60,14 @@ impl Simulation {
             return;
         };
         let action = step.action.clone();
+
         let next_at = self.agenda.next_at().unwrap_or(Millis(u64::MAX));
         let done = self.is_done(&action);
-        let over = next_at > active.deadline;
-        if !done && !over {
+        let timed_out = next_at > active.deadline;
+        if !done && !timed_out {
             return;
         }
+
         let at = if done { self.now } else { active.deadline };
         let outcome = match action {
             Action::Wait(_) => StepOutcome::Done,
@@ -61,6 +77,7 @@ impl Simulation {
             _ if done => StepOutcome::Done,
             _ => StepOutcome::NeverHappened,
         };
+
         self.progress.active = None;
         self.progress.done_at = at;
         self.now = self.now.max(at);
@@ -130,6 +147,7 @@ impl Simulation {
         let Some(step) = scenario.steps.get(index) else {
             return;
         };
+
         if let Some(active) = self.progress.active.take() {
             // A step scheduled for a fixed time (`at 5s ...`) interrupts the step in progress.
             let action = scenario.steps.get(active.step).map(|s| s.action.clone());
@@ -138,6 +156,7 @@ impl Simulation {
             }
             recorder.step_done(active.step, self.now, StepOutcome::NeverHappened);
         }
+
         self.progress.next = index + 1;
         recorder.begin(self.now, None);
         let kind = EventKind::Step {
@@ -145,23 +164,15 @@ impl Simulation {
         };
         let event = self.tell(recorder, kind, Rule::Script);
         recorder.step_began(index, self.now, event);
+
         let outcome = self.perform(index, &step.action, event, recorder);
         self.progress.done_at = self.now;
-        let limit = match &step.action {
-            Action::Wait(time) => *time,
-            Action::Fetch { rounds, .. } => Millis(
-                ROUND_LIMIT
-                    .0
-                    .saturating_mul(u64::from(*rounds).max(1))
-                    .min(AWAIT_LIMIT.0),
-            ),
-            _ => AWAIT_LIMIT,
-        };
+
         if outcome == StepOutcome::Done && !self.is_done(&step.action) {
             self.progress.active = Some(ActiveStep {
                 step: index,
                 began: self.now,
-                deadline: self.now.plus(limit),
+                deadline: self.now.plus(time_limit(&step.action)),
             });
         } else {
             recorder.step_done(index, self.now, outcome);
@@ -246,19 +257,22 @@ impl Simulation {
         }
     }
 
+    /// Pauses a follower's fetching if `held`, and otherwise resumes it.
     fn set_gate(&mut self, broker: BrokerId, held: bool, recorder: &mut Recorder) -> StepOutcome {
         // Pausing also holds back a fetch request that is in transit. A request that already waits at the leader still
         // gets its response.
         let follower = self.cluster.broker(broker).and_then(Broker::follower);
-        let in_transit = follower.and_then(|f| f.in_flight).filter(|_| held);
-        let withdrawn =
-            in_transit.and_then(|id| self.agenda.withdraw(id).map(|message| (id, message)));
+        let withdrawn = match follower.and_then(|f| f.in_flight) {
+            Some(id) if held => self.agenda.withdraw(id).map(|message| (id, message)),
+            _ => None,
+        };
         if let Some(gate) = self.network.gates.get_mut(&broker) {
             gate.held = held;
             if withdrawn.is_some() {
                 gate.waiting = withdrawn;
             }
         }
+
         let state = if held {
             LinkState::FetchPaused
         } else {
@@ -271,6 +285,7 @@ impl Simulation {
             state,
         };
         self.tell(recorder, kind, Rule::Script);
+
         if !held {
             self.pass_rounds(broker);
         }
@@ -290,29 +305,31 @@ impl Simulation {
             | Action::Bounce { broker, .. } => *broker,
             _ => return StepOutcome::Done,
         };
-        let now = self.now;
+
         let up = self.cluster.is_up(Node::Broker(broker));
         let starts = matches!(action, Action::Start { .. });
-        if up == starts {
-            return StepOutcome::Impossible(if up {
-                "the broker is running"
-            } else {
-                "the broker is down"
-            });
+        if starts && up {
+            return StepOutcome::Impossible("the broker is running");
         }
+        if !starts && !up {
+            return StepOutcome::Impossible("the broker is down");
+        }
+
         self.unfreeze(broker);
-        self.with_outputs(recorder, Some(event), |simulation, outputs| {
-            simulation
-                .cluster
-                .with_broker(now, broker, |b, context| match action {
-                    Action::Stop(_) => b.begin_shutdown(outputs),
-                    Action::Kill(_) => b.crash(context, None, outputs),
-                    Action::PowerLoss { keep, .. } => b.crash(context, Some(*keep), outputs),
-                    Action::Start { clean, .. } => b.start(context, *clean, outputs),
-                    Action::Bounce { keep, .. } => b.bounce(context, *keep, outputs),
-                    _ => {}
-                });
-        });
+        self.on_broker(
+            broker,
+            event,
+            recorder,
+            |b, context, outputs| match action {
+                Action::Stop(_) => b.begin_shutdown(outputs),
+                Action::Kill(_) => b.crash(context, None, outputs),
+                Action::PowerLoss { keep, .. } => b.crash(context, Some(*keep), outputs),
+                Action::Start { clean, .. } => b.start(context, *clean, outputs),
+                Action::Bounce { keep, .. } => b.bounce(context, *keep, outputs),
+                _ => {}
+            },
+        );
+
         if matches!(action, Action::Bounce { .. }) {
             self.close_connections(Node::Broker(broker));
         }
@@ -328,6 +345,22 @@ impl Simulation {
     /// The current leader's HW, which no consumer may read past. `None` if no leader is running in the current epoch.
     pub fn consumer_bound(&self) -> Option<Offset> {
         self.cluster.acting_leader().map(Broker::hw)
+    }
+
+    /// Runs a closure on a broker, and schedules the messages and timers that it produces.
+    pub(super) fn on_broker(
+        &mut self,
+        id: BrokerId,
+        event: EventId,
+        recorder: &mut Recorder,
+        act: impl FnOnce(&mut Broker, &Context<'_>, &mut Outputs<'_>),
+    ) {
+        let now = self.now;
+        self.with_outputs(recorder, Some(event), |simulation, outputs| {
+            simulation
+                .cluster
+                .with_broker(now, id, |broker, context| act(broker, context, outputs));
+        });
     }
 
     /// Runs a closure on the controller, and schedules the messages and timers that it produces.

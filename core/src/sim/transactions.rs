@@ -56,12 +56,14 @@ impl Simulation {
         if let Some(error) = self.transaction_error() {
             return StepOutcome::Error(error);
         }
+
         // A transaction that begins while another is open belongs to a second producer.
         let all = &self.transactions.all;
         let has_ended = |last: &usize| self.progress.transaction.is_none() || all[*last].timed_out;
         let follows = all.len().checked_sub(1).filter(has_ended);
         let identity = self.progress.begin_transaction();
         self.track_transaction(identity, follows);
+
         let kind = EventKind::TransactionChanged {
             transaction: self.progress.transactions,
             state: TransactionState::Began,
@@ -76,6 +78,7 @@ impl Simulation {
         if let Some(error) = self.transactions.fatal {
             return StepOutcome::Error(error);
         }
+
         let transactions = &mut self.transactions;
         let (Some(_), Some(open)) = (
             self.progress.transaction.take(),
@@ -100,6 +103,7 @@ impl Simulation {
         }
     }
 
+    /// Moves a transaction to `phase`, and schedules a wake-up for that phase's deadline.
     fn enter(&mut self, index: usize, phase: Phase) {
         self.transactions.all[index].phase = phase;
         if let Phase::Ongoing { expires: at }
@@ -113,7 +117,8 @@ impl Simulation {
     /// The index of the transaction in which a batch was produced. For a marker or a batch from the initial logs, it is
     /// the first transaction that has the batch's producer id.
     pub(super) fn transaction_index_of(&self, batch: &Batch) -> Option<usize> {
-        let (id, identities) = (batch.producer?.id, &self.cluster.producer.identities);
+        let id = batch.producer?.id;
+        let identities = &self.cluster.producer.identities;
         let is_own = |transaction: &Transaction| identities[transaction.identity].id == id;
         let mut all = self.transactions.all.iter();
         match batch.payload {
@@ -142,17 +147,20 @@ impl Simulation {
         let (Some(index), Some(leader)) = (index, leader) else {
             return true;
         };
+
         let open_in_log = leader
             .log
             .producers()
             .entry(stamp.id)
             .is_some_and(|entry| entry.open.is_some());
         self.add_partition(index);
+
         let transaction = &self.transactions.all[index];
         let rules = &self.cluster.settings.rules;
         if transaction.decided_by.is_none() || open_in_log || !rules.transaction_verification {
             return true;
         }
+
         let (error, rule) = if transaction.timed_out || rules.transaction_v2 {
             (KafkaError::InvalidProducerEpoch, Rule::ProducerEpochCheck)
         } else {
@@ -172,6 +180,7 @@ impl Simulation {
         for index in self.transactions.active_from..self.transactions.all.len() {
             self.advance_producer(index, recorder);
             self.advance_coordinator(index, recorder);
+
             let transaction = &self.transactions.all[index];
             let finished = transaction.phase == Phase::Complete
                 && transaction.ending.is_none()
@@ -182,6 +191,8 @@ impl Simulation {
         }
     }
 
+    /// Does the producer's part: waits for the previous transaction, sends or fails the batches,
+    /// and sends EndTxn once they are complete.
     fn advance_producer(&mut self, index: usize, recorder: &mut Recorder) {
         let Transaction {
             identity,
@@ -189,6 +200,7 @@ impl Simulation {
             follows,
             ..
         } = self.transactions.all[index];
+
         let blocked = follows.is_some_and(|previous| {
             let previous = &self.transactions.all[previous];
             previous.ending.is_some() || !matches!(previous.phase, Phase::Empty | Phase::Complete)
@@ -196,16 +208,17 @@ impl Simulation {
         if !blocked {
             self.take_over_from_predecessor(index);
         }
+
         let producer = &mut self.cluster.producer;
         let released = producer.set_blocked(identity, blocked) && !blocked;
-        let aborting = ending.is_some_and(|call| !call.commit).then(|| {
-            self.cluster
-                .settings
-                .release()
-                .error_for(KafkaError::TransactionAbortable)
-        });
+        let release = self.cluster.settings.release();
+        let aborting = match ending {
+            Some(call) if !call.commit => Some(release.error_for(KafkaError::TransactionAbortable)),
+            _ => None,
+        };
         let failure = self.send_failure(identity).or(aborting);
-        if self.cluster.producer.open_calls(identity).next().is_some() {
+
+        if !self.is_flushed(identity) {
             // Before transactions V2 (KIP-890), the client itself adds the partition to the transaction before it sends
             // a batch.
             if !blocked && !self.cluster.settings.rules.transaction_v2 {
@@ -215,6 +228,7 @@ impl Simulation {
                 self.release_batches(identity, failure, recorder);
             }
         }
+
         if let Some(call) = ending
             && !blocked
             && self.is_flushed(identity)
@@ -249,7 +263,8 @@ impl Simulation {
     ) {
         let trigger = recorder.trigger();
         self.with_outputs(recorder, trigger, |simulation, outputs| {
-            let (cluster, now) = (&mut simulation.cluster, simulation.now);
+            let now = simulation.now;
+            let cluster = &mut simulation.cluster;
             match failure {
                 Some(error) => cluster.producer.abort_unsent(
                     identity,
@@ -270,6 +285,7 @@ impl Simulation {
         self.cluster.producer.open_calls(identity).next().is_none()
     }
 
+    /// Commits or aborts a transaction (EndTxn), or fails the script step that asked for it.
     fn send_end(&mut self, index: usize, call: EndCall, recorder: &mut Recorder) {
         let Transaction {
             number,
@@ -279,6 +295,7 @@ impl Simulation {
             ..
         } = self.transactions.all[index];
         let v2 = self.cluster.settings.rules.transaction_v2;
+
         let (error, rule) = match self.send_failure(identity) {
             Some(error) if call.commit => {
                 // The transaction stays open until the application or the coordinator aborts it.
@@ -307,6 +324,7 @@ impl Simulation {
             }
             _ => return self.decide(index, call.commit, Rule::Transaction, recorder),
         };
+
         self.tell(
             recorder,
             EventKind::TransactionEndFailed {
@@ -319,6 +337,7 @@ impl Simulation {
         recorder.step_done(call.step, self.now, StepOutcome::Error(error));
     }
 
+    /// Records the coordinator's decision, and writes its marker unless the transaction is empty.
     fn decide(&mut self, index: usize, commit: bool, rule: Rule, recorder: &mut Recorder) {
         let kind = EventKind::TransactionChanged {
             transaction: self.transactions.all[index].number,
@@ -329,8 +348,10 @@ impl Simulation {
             },
         };
         let event = self.tell(recorder, kind, rule);
+
         let transaction = &mut self.transactions.all[index];
-        (transaction.committed, transaction.decided_by) = (commit, Some(event));
+        transaction.committed = commit;
+        transaction.decided_by = Some(event);
         match transaction.phase {
             Phase::Empty => transaction.phase = Phase::Complete,
             _ => self.write_marker(index, recorder),
@@ -379,6 +400,7 @@ impl Simulation {
         }
     }
 
+    /// Sends a transaction's marker to the leader. Schedules a retry unless the leader appends it.
     fn write_marker(&mut self, index: usize, recorder: &mut Recorder) {
         let Transaction {
             number,
@@ -396,6 +418,7 @@ impl Simulation {
             first_sequence: 0,
             transactional: true,
         };
+
         let now = self.now;
         let mut phase = Phase::MarkerDue {
             at: now.plus(MARKER_BACKOFF),
@@ -427,6 +450,7 @@ impl Simulation {
                     });
             });
         }
+
         let first = &mut self.transactions.all[index].rejection;
         *first = first.or(rejection);
         self.enter(index, phase);

@@ -42,6 +42,7 @@ impl Simulation {
                         });
             });
         }
+
         // Mark the controller as stopped for this call, so that it only reschedules the timer.
         self.cluster.controller.running = false;
         self.input(recorder, None, &Input::Timer(timer));
