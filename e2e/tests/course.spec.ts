@@ -466,12 +466,32 @@ test("a challenge is solved after a near miss, and its link replays the solution
   await expect(page.getByText(/1 of \d+ challenges solved/)).toBeVisible();
 });
 
-test("nothing moves or is forgotten when the app arrives @phone", async ({ page }) => {
+/** Holds back the app until the returned function is called. */
+async function holdWasm(page: Page): Promise<() => void> {
   let release = () => {};
   const held = new Promise<void>((resolve) => {
     release = resolve;
   });
   await page.route("**/*.wasm", (route) => held.then(() => route.continue()));
+  return release;
+}
+
+test("an order that was entered before the app arrived is kept, also if its rows were permuted", async ({ page }) => {
+  const release = await holdWasm(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./lessons/en/fetch-from-follower/?step=1");
+  const events = [/Broker 2 copies m2/, /producer/, /Broker 2's HW passes m2/, /The consumer reads m2/];
+  await expect(page.locator("#question-1").getByRole("combobox").first()).not.toHaveAccessibleName(events[3]);
+  for (const [index, name] of events.entries()) await page.getByRole("combobox", { name }).selectOption({ index });
+
+  release();
+  await ready(page);
+  await page.getByRole("button", { name: "Check answer" }).click();
+  await expect(page.getByText("Correct.")).toBeVisible();
+});
+
+test("nothing moves or is forgotten when the app arrives @phone", async ({ page }) => {
+  const release = await holdWasm(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`./${FETCH}?step=3`);
   await radio(page, "HW 1").check();

@@ -357,7 +357,7 @@ fn StaticOrderChoices(form: QuestionForm) -> impl IntoView {
                     {inline(&choice.label)}" "
                     <small>{say!(text, QuestionPosition, n = position + 1)}</small>
                 </span>
-                <select class="field" aria-label=form.plain_label(index)>
+                <select class="field" aria-label=form.plain_label(index) data-choice=index>
                     {positions.collect_view()}
                 </select>
                 <p class="question-reason">{inline(&choice.reason)}</p>

@@ -28,12 +28,12 @@ impl StaticPageAnswers {
 }
 
 fn read_answer(question: &Element) -> StaticPageAnswer {
-    let positions: Vec<HtmlSelectElement> = select(question, "select");
+    let mut positions: Vec<HtmlSelectElement> = select(question, "select");
     let inputs: Vec<HtmlInputElement> = select(question, "input");
 
     // An ordering question has only menus, and any other question has only inputs.
-    let mut picks: Vec<usize> = (0..positions.len()).collect();
-    picks.sort_by_key(|index| positions[*index].selected_index());
+    positions.sort_by_key(HtmlSelectElement::selected_index);
+    let mut picks: Vec<usize> = positions.iter().filter_map(choice_of).collect();
     picks.extend((0..inputs.len()).filter(|index| inputs[*index].checked()));
 
     StaticPageAnswer {
@@ -41,6 +41,11 @@ fn read_answer(question: &Element) -> StaticPageAnswer {
         picks,
         submitted: !select::<Element>(question, ":scope > [open]").is_empty(),
     }
+}
+
+/// The index of the choice that a menu places. The rows may be shown in another order.
+fn choice_of(menu: &HtmlSelectElement) -> Option<usize> {
+    menu.get_attribute("data-choice")?.parse().ok()
 }
 
 fn select<T: JsCast>(parent: &Element, selector: &str) -> Vec<T> {
