@@ -8,6 +8,7 @@ import { open, ready } from "../helpers/page";
 import { button, openBuilder, openShare, snippetOf } from "../helpers/share";
 import { layoutShift } from "../helpers/shift";
 import { continueButton, sentence } from "../helpers/walkthrough";
+import { holdWasm } from "../helpers/wasm";
 
 const PUBLIC = "https://lab.example/kafka/";
 const DAY_MS = 86_400_000;
@@ -35,16 +36,6 @@ async function expectPicture(picture: Locator, width: number): Promise<void> {
   await expect(picture).toBeVisible();
   await expect(picture).toHaveJSProperty("naturalWidth", width);
   expect((await picture.boundingBox())?.width, "the picture is not shrunk much").toBeGreaterThan(0.75 * width);
-}
-
-/** Holds back every wasm module until the returned function is called. */
-async function holdWasm(page: Page): Promise<() => void> {
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route("**/*.wasm", (route) => released.then(() => route.continue()));
-  return release;
 }
 
 test("the widget files work below a sub-path of another site, in three languages", async ({ page, site, watched, baseURL }, info) => {

@@ -8,6 +8,7 @@ import { coveredClusterText } from "../helpers/labels";
 import { overlappingText } from "../helpers/overlap";
 import { expect, fits, open, ready } from "../helpers/page";
 import { continueButton, expectSentenceOnScreen, sentence, settle } from "../helpers/walkthrough";
+import { holdWasm } from "../helpers/wasm";
 
 const HW = "lessons/en/hw-is-the-lowest-leo/";
 const FETCH = "lessons/en/the-fetch-is-the-ack/";
@@ -465,16 +466,6 @@ test("a challenge is solved after a near miss, and its link replays the solution
   await open(page, "lessons/en/");
   await expect(page.getByText(/1 of \d+ challenges solved/)).toBeVisible();
 });
-
-/** Holds back the app until the returned function is called. */
-async function holdWasm(page: Page): Promise<() => void> {
-  let release = () => {};
-  const held = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route("**/*.wasm", (route) => held.then(() => route.continue()));
-  return release;
-}
 
 test("an order that was entered before the app arrived is kept, also if its rows were permuted", async ({ page }) => {
   const release = await holdWasm(page);
