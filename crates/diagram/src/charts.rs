@@ -14,7 +14,7 @@ mod size;
 mod tests;
 mod waits;
 
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::arg::{millis, record_range};
 use highwater_i18n::{Text, say};
 
@@ -81,6 +81,7 @@ impl Charts {
             .unwrap_or_default();
         let (from, to) = options.range.unwrap_or((Millis(0), end));
         let range = (from, to.max(from.plus(Millis(1))));
+
         let side = |source: &Source<'_>| {
             let panels = Panel::ALL
                 .into_iter()
@@ -93,6 +94,7 @@ impl Charts {
                     .collect(),
             }
         };
+
         Charts {
             range,
             form: Form::Full,
@@ -170,6 +172,7 @@ pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
             }),
         ];
         values.dedup();
+
         let records = record_range(send.records.first, send.records.count);
         parts.push(say!(
             text,
@@ -179,22 +182,34 @@ pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
         ));
         parts.extend(send.lost.then(|| say!(text, TimelineLost, records)));
     }
+
     for &broker in &timeline.brokers {
-        let (mut hw, mut leo) = (None, None);
-        for span in timeline
-            .spans_of(broker)
-            .filter(|span| span.overlaps(at, at))
-        {
-            match span.kind {
-                SpanKind::HwLag(n) => hw = Some(n),
-                SpanKind::LeoLag(n) => leo = Some(n),
-                _ => {}
-            }
-        }
-        parts.extend(
-            hw.zip(leo)
-                .map(|(hw, leo)| of_broker(text, broker, &say!(text, ChartLagValues, hw, leo))),
-        );
+        parts.extend(describe_lags_at(timeline, broker, at, text));
     }
     parts.join(" · ")
+}
+
+/// Describes a broker's HW lag and LEO lag. Returns `None` unless it follows a leader at `at`.
+fn describe_lags_at(
+    timeline: &Timeline,
+    broker: BrokerId,
+    at: Millis,
+    text: &Text,
+) -> Option<String> {
+    let (mut hw, mut leo) = (None, None);
+    let spans = timeline.spans_of(broker);
+    for span in spans.filter(|span| span.overlaps(at, at)) {
+        match span.kind {
+            SpanKind::HwLag(n) => hw = Some(n),
+            SpanKind::LeoLag(n) => leo = Some(n),
+            _ => {}
+        }
+    }
+
+    let (hw, leo) = (hw?, leo?);
+    Some(of_broker(
+        text,
+        broker,
+        &say!(text, ChartLagValues, hw, leo),
+    ))
 }

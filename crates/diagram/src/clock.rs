@@ -77,6 +77,7 @@ impl Clock {
             times.extend([Millis(0), run.end]);
         }
         let times: Vec<u64> = times.into_iter().map(|at| at.0).collect();
+
         let mut clock = Clock::default();
         for rate in RATES {
             clock.segments = segments(&times, rate, unfolded);
@@ -130,6 +131,7 @@ impl Segment {
         if height <= 0 {
             return self.from;
         }
+
         let down = (i128::from(y) - i128::from(self.top)).clamp(0, height);
         let round = if height <= span {
             height - 1
@@ -141,54 +143,52 @@ impl Segment {
     }
 }
 
+/// Divides the axis at the long pauses between the sorted `times`. `rate` is the height of 1 ms.
 fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment> {
-    let longest = MAX_UNCOLLAPSED_IDLE_MS.max(u64::from(
-        (2 * COLLAPSED_IDLE_HEIGHT / rate.max(1)).unsigned_abs(),
-    ));
-    let mut list: Vec<Segment> = Vec::new();
-    let mut y = 0_i64;
-    let mut add = |list: &mut Vec<Segment>, from: u64, to: u64, height: i64, kind| {
-        let top = clamp_y(y);
-        y = y.saturating_add(height).min(MAX_Y);
-        list.push(Segment {
-            from: Millis(from),
-            to: Millis(to),
-            top,
-            bottom: clamp_y(y),
-            kind,
-        });
-    };
-    let mut start = 0_u64;
+    let ms_in_two_folds = (2 * COLLAPSED_IDLE_HEIGHT / rate.max(1)).unsigned_abs();
+    let longest_uncollapsed = MAX_UNCOLLAPSED_IDLE_MS.max(u64::from(ms_in_two_folds));
+
+    let mut segments = Vec::new();
     for pair in times.windows(2) {
         let [before, after] = pair else { continue };
-        let pause = after.saturating_sub(*before);
-        if pause <= longest {
+        if after.saturating_sub(*before) <= longest_uncollapsed {
             continue;
         }
-        let (rest, lead) = (
-            before.saturating_add(MARGIN_AFTER_EVENTS_MS),
-            after.saturating_sub(MARGIN_BEFORE_EVENTS_MS),
-        );
-        let span =
-            i64::from(rate).saturating_mul(saturating_i64(Millis(rest.saturating_sub(start))));
-        add(&mut list, start, rest, span, SegmentKind::Span);
-        let open = unfolded.contains(&Millis(rest));
-        let (height, kind) = if open {
-            (EXPANDED_IDLE_HEIGHT, SegmentKind::Opened)
+
+        let idle_start = Millis(before.saturating_add(MARGIN_AFTER_EVENTS_MS));
+        let idle_end = Millis(after.saturating_sub(MARGIN_BEFORE_EVENTS_MS));
+        let idle_kind = if unfolded.contains(&idle_start) {
+            SegmentKind::Opened
         } else {
-            (COLLAPSED_IDLE_HEIGHT, SegmentKind::Folded)
+            SegmentKind::Folded
         };
-        add(&mut list, rest, lead, i64::from(height), kind);
-        start = lead;
+        push_segment(&mut segments, idle_start, SegmentKind::Span, rate);
+        push_segment(&mut segments, idle_end, idle_kind, rate);
     }
-    let end = times
-        .last()
-        .copied()
-        .unwrap_or(0)
-        .saturating_add(MARGIN_AFTER_EVENTS_MS);
-    let span = i64::from(rate).saturating_mul(saturating_i64(Millis(end.saturating_sub(start))));
-    add(&mut list, start, end, span, SegmentKind::Span);
-    list
+
+    let last_time = times.last().copied().unwrap_or(0);
+    let end = Millis(last_time.saturating_add(MARGIN_AFTER_EVENTS_MS));
+    push_segment(&mut segments, end, SegmentKind::Span, rate);
+    segments
+}
+
+/// Appends a segment that reaches from the end of the previous one to `to`.
+fn push_segment(segments: &mut Vec<Segment>, to: Millis, kind: SegmentKind, rate: Tenths) {
+    let from = segments.last().map_or(Millis(0), |last| last.to);
+    let top = segments.last().map_or(0, |last| last.bottom);
+    let height = match kind {
+        SegmentKind::Span => i64::from(rate).saturating_mul(saturating_i64(to.since(from))),
+        SegmentKind::Folded => i64::from(COLLAPSED_IDLE_HEIGHT),
+        SegmentKind::Opened => i64::from(EXPANDED_IDLE_HEIGHT),
+    };
+
+    segments.push(Segment {
+        from,
+        to,
+        top,
+        bottom: clamp_y(i64::from(top).saturating_add(height)),
+        kind,
+    });
 }
 
 fn saturating_i64(t: Millis) -> i64 {

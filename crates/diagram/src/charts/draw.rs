@@ -24,8 +24,9 @@ const TITLE_FONT: Font = Font {
     size: 13,
     bold: true,
 };
-/// A plot's height: first for a single run, then for a comparison of two runs, which has less room.
-const PLOT_HEIGHTS: [i32; 2] = [88, 54];
+const PLOT_HEIGHT: i32 = 88;
+/// A plot's height in a comparison of two runs, which has less room.
+const COMPARED_PLOT_HEIGHT: i32 = 54;
 /// The least distance between the labels of a y axis at which they do not overlap.
 const MIN_Y_TICK_SPACING: i32 = 15;
 const MAX_Y_INTERVALS: i32 = 4;
@@ -42,7 +43,7 @@ const LINE_SHIFT: i32 = 2;
 const LEGEND_SAMPLE_WIDTH: i32 = 20;
 const MAX_PEAK_LABELS: usize = 4;
 /// The height of the solid edge above an outage's shading, which keeps a short outage visible.
-const STOP_EDGE_HEIGHT: i32 = 2;
+const OUTAGE_EDGE_HEIGHT: i32 = 2;
 
 /// The symbol before a name in a chart's legend.
 #[derive(Clone, Copy)]
@@ -51,6 +52,15 @@ enum Sample<'a> {
     Series(&'a Series),
     /// The shading of an outage, with its CSS class.
     Outage(&'a str),
+}
+
+/// An entry of a chart's legend, with its position.
+struct LegendItem<'a> {
+    x: i32,
+    /// The line of the heading, from 0 for the title's line.
+    line: i32,
+    name: &'a str,
+    sample: Sample<'a>,
 }
 
 #[derive(Clone, Copy)]
@@ -87,6 +97,7 @@ impl Charts {
         let Some(own) = self.sides.get(side) else {
             return ChartDrawing::default();
         };
+
         let max_rows = match size.plots {
             PlotSize::Full => MAX_SENDS_DRAWN_AS_BARS,
             PlotSize::Compact | PlotSize::Tight => COMPACT_MAX_SENDS_DRAWN_AS_BARS,
@@ -94,6 +105,7 @@ impl Charts {
         };
         let mut all_charts = self.sides.iter().flat_map(|side| &side.charts);
         let has_bars = all_charts.all(|chart| chart.send_count <= max_rows);
+
         let width = width.clamp(200, 10_000);
         let left = if has_bars { MARGIN } else { Y_AXIS_WIDTH };
         let mut writer = ChartWriter {
@@ -107,6 +119,7 @@ impl Charts {
             },
             has_time_labels: true,
         };
+
         let mut y = writer.draw_incidents(side, size);
         for (index, chart) in own.charts.iter().enumerate() {
             let peers: Vec<&Chart> = self.sides.iter().map(|side| &side.charts[index]).collect();
@@ -117,6 +130,7 @@ impl Charts {
                 writer.draw_as_plot(chart, &peers, y + 4)
             };
         }
+
         ChartDrawing {
             height: y.unsigned_abs(),
             ..writer.drawing
@@ -185,11 +199,13 @@ impl ChartWriter<'_> {
             TextKind::Time => ("chart-time", x - width / 2),
             TextKind::Peak => ("chart-peak", x - width / 2),
         };
+
         let out = &mut self.drawing.markup;
         let start = out.len();
         let _ = write!(out, r#"<text class="chart-text {class}" x="{x}" y="{y}">"#);
         escape(out, text);
         out.push_str("</text>");
+
         self.drawing.texts.push(TextBox {
             x: left..left + width,
             y: y - 12..y + 4,
@@ -208,7 +224,8 @@ impl ChartWriter<'_> {
     fn rectangles_path(&self, intervals: &[(Millis, Millis)], top: i32, height: i32) -> String {
         let mut path = String::new();
         for &(from, to) in intervals {
-            let (left, width) = (self.x(from), (self.x(to) - self.x(from)).max(2));
+            let left = self.x(from);
+            let width = (self.x(to) - self.x(from)).max(2);
             let _ = write!(path, "M{left} {top}h{width}v{height}h-{width}z");
         }
         path
@@ -217,8 +234,8 @@ impl ChartWriter<'_> {
     /// Adds `plot` to the drawing's plots, and shades it during each of `outages`.
     fn register_and_shade_plot(&mut self, outages: &[LabelledBar], plot: Range<i32>) {
         for outage in outages {
-            let [band, edge] = [plot.end - plot.start, STOP_EDGE_HEIGHT]
-                .map(|height| self.rectangles_path(&outage.intervals, plot.start, height));
+            let band = self.rectangles_path(&outage.intervals, plot.start, plot.end - plot.start);
+            let edge = self.rectangles_path(&outage.intervals, plot.start, OUTAGE_EDGE_HEIGHT);
             self.write_path("chart-band", outage.class, &band);
             self.write_path("chart-bar", outage.class, &edge);
         }
@@ -228,35 +245,41 @@ impl ChartWriter<'_> {
     /// Draws a chart's title and legend, and returns the top of its plot. Compared runs get the same top.
     fn draw_heading(&mut self, chart: &Chart, peers: &[&Chart], is_plot: bool, top: i32) -> i32 {
         self.write_text(TextKind::Title, 0, top + 13, &chart.title);
-        for (x, line, name, sample) in self.layout_legend(chart, is_plot) {
-            let y = top + line * LINE_HEIGHT + 13;
-            self.write_text(TextKind::Plain, x + sample.width(), y, name);
-            match sample {
-                Sample::None => {}
-                Sample::Series(series) => {
-                    let shape = match series.style {
-                        SeriesStyle::Symbol(symbol) => symbol,
-                        SeriesStyle::Stems | SeriesStyle::Line => "m-8 0h14",
-                    };
-                    self.write_path(
-                        "chart-line",
-                        &series.class,
-                        &format!("M{} {}{shape}", x + 10, y - 4),
-                    );
-                }
-                Sample::Outage(class) => {
-                    for (base_class, height) in
-                        [("chart-band", 11), ("chart-bar", STOP_EDGE_HEIGHT)]
-                    {
-                        let path = format!("M{} {}h14v{height}h-14z", x + 2, y - 10);
-                        self.write_path(base_class, class, &path);
-                    }
+        for item in self.layout_legend(chart, is_plot) {
+            let y = top + item.line * LINE_HEIGHT + 13;
+            self.write_text(TextKind::Plain, item.x + item.sample.width(), y, item.name);
+            self.draw_sample(item.sample, item.x, y);
+        }
+
+        let last_lines = peers
+            .iter()
+            .filter_map(|peer| Some(self.layout_legend(peer, is_plot).last()?.line));
+        top + (last_lines.max().unwrap_or(0) + 1) * LINE_HEIGHT + 4
+    }
+
+    /// Draws the symbol of a legend entry whose baseline is at `y`.
+    fn draw_sample(&mut self, sample: Sample<'_>, x: i32, y: i32) {
+        match sample {
+            Sample::None => {}
+            Sample::Series(series) => {
+                let shape = match series.style {
+                    SeriesStyle::Symbol(symbol) => symbol,
+                    SeriesStyle::Stems | SeriesStyle::Line => "m-8 0h14",
+                };
+                self.write_path(
+                    "chart-line",
+                    &series.class,
+                    &format!("M{} {}{shape}", x + 10, y - 4),
+                );
+            }
+            Sample::Outage(class) => {
+                for (base_class, height) in [("chart-band", 11), ("chart-bar", OUTAGE_EDGE_HEIGHT)]
+                {
+                    let path = format!("M{} {}h14v{height}h-14z", x + 2, y - 10);
+                    self.write_path(base_class, class, &path);
                 }
             }
         }
-        let last_lines =
-            (peers.iter()).filter_map(|peer| Some(self.layout_legend(peer, is_plot).last()?.1));
-        top + (last_lines.max().unwrap_or(0) + 1) * LINE_HEIGHT + 4
     }
 
     /// Draws a chart as a plot and returns its bottom edge. `peers` holds the same chart of each compared run, so that
@@ -270,7 +293,8 @@ impl ChartWriter<'_> {
             .unwrap_or(0) as i32;
         let chart_count = self.charts.sides[0].charts.len() as i32;
         let height = match self.plot_size {
-            PlotSize::Full => PLOT_HEIGHTS[usize::from(peers.len() > 1)],
+            PlotSize::Full if peers.len() > 1 => COMPARED_PLOT_HEIGHT,
+            PlotSize::Full => PLOT_HEIGHT,
             PlotSize::Compact => COMPACT_TOTAL_PLOT_HEIGHT / chart_count,
             PlotSize::Tight | PlotSize::Minimal => MINIMAL_TOTAL_PLOT_HEIGHT / chart_count,
         };
@@ -282,6 +306,16 @@ impl ChartWriter<'_> {
         let y = move |value: u64| {
             bottom - (value as f64 / maximum as f64 * f64::from(height)).round() as i32
         };
+        self.draw_y_axis(chart.panel, maximum, height, &y);
+        self.draw_time_axis(bottom);
+        self.draw_all_series(chart, &y, top);
+        self.label_peaks(chart, &y);
+
+        bottom + self.time_axis_height()
+    }
+
+    /// Draws the grid lines and their labels. `y` maps a value to its position.
+    fn draw_y_axis(&mut self, panel: Panel, maximum: u64, height: i32, y: &dyn Fn(u64) -> i32) {
         let intervals = (height / MIN_Y_TICK_SPACING).clamp(1, MAX_Y_INTERVALS);
         let step = tick_step(maximum, intervals.unsigned_abs().into());
         for value in (0..=maximum / step).map(|index| index * step) {
@@ -290,47 +324,53 @@ impl ChartWriter<'_> {
                 "",
                 &format!("M{Y_AXIS_WIDTH} {}H{}", y(value), self.width - MARGIN),
             );
-            let label = if chart.panel == Panel::Lag {
+            let label = if panel == Panel::Lag {
                 count_tick(value)
             } else {
                 time_tick(value)
             };
             self.write_text(TextKind::Value, Y_AXIS_WIDTH - 6, y(value) + 3, &label);
         }
-        self.draw_time_axis(bottom);
+    }
+
+    /// Draws a chart's series. Each series of symbols gets its own strip, from `top` downwards.
+    fn draw_all_series(&mut self, chart: &Chart, y: &dyn Fn(u64) -> i32, top: i32) {
         let mut strip = top + SYMBOL_STRIP_HEIGHT / 2;
         let mut lines = 0;
         for series in &chart.series {
             // Followers often have the same lag. A small shift keeps each of their lines visible.
             let shift = lines % 3 * LINE_SHIFT;
             self.draw_series(series, &|value| y(value) - shift, strip);
-            lines += i32::from(series.style == SeriesStyle::Line && !series.name.is_empty());
+
+            if series.style == SeriesStyle::Line && !series.name.is_empty() {
+                lines += 1;
+            }
             if matches!(series.style, SeriesStyle::Symbol(_)) {
                 strip += SYMBOL_STRIP_HEIGHT;
             }
         }
-        self.label_peaks(chart, &y);
-        bottom + self.time_axis_height()
     }
 
-    /// Lays out the chart's legend after its title: the unit, the outages and, for a plot, the name of each series. Returns each
-    /// entry's x, line number, text and symbol.
-    fn layout_legend<'c>(
-        &self,
-        chart: &'c Chart,
-        is_plot: bool,
-    ) -> Vec<(i32, i32, &'c str, Sample<'c>)> {
+    /// Lays out the chart's legend after its title: the unit, the outages and, for a plot, the name
+    /// of each series.
+    fn layout_legend<'c>(&self, chart: &'c Chart, is_plot: bool) -> Vec<LegendItem<'c>> {
         let unit = if is_plot {
             &chart.unit
         } else {
             &chart.row_unit
         };
-        let outages =
-            (chart.outages.iter()).map(|outage| (&outage.label, Sample::Outage(outage.class)));
-        let named = (chart.series.iter()).filter(|series| is_plot && !series.name.is_empty());
+        let outages = chart
+            .outages
+            .iter()
+            .map(|outage| (&outage.label, Sample::Outage(outage.class)));
+        let named = chart
+            .series
+            .iter()
+            .filter(|series| is_plot && !series.name.is_empty());
         let entries = std::iter::once((unit, Sample::None))
             .chain(outages)
             .chain(named.map(|series| (&series.name, Sample::Series(series))));
+
         let (mut x, mut line) = (bold_width(&chart.title) + 8, 0);
         let mut placed = Vec::new();
         for (name, sample) in entries {
@@ -338,7 +378,12 @@ impl ChartWriter<'_> {
             if x + width > self.width {
                 (x, line) = (0, line + 1);
             }
-            placed.push((x, line, name.as_str(), sample));
+            placed.push(LegendItem {
+                x,
+                line,
+                name,
+                sample,
+            });
             x += width + 4;
         }
         placed
@@ -353,20 +398,22 @@ impl ChartWriter<'_> {
     }
 
     fn draw_time_axis(&mut self, y: i32) {
-        let ((from, to), origin) = (self.charts.range, self.charts.origin());
+        let (from, to) = self.charts.range;
+        let origin = self.charts.origin();
         let step = tick_step(to.since(from).0, u64::from(self.width.unsigned_abs() / 70));
         let mut path = format!("M{} {y}H{}", self.drawing.axis.start, self.drawing.axis.end);
-        let ticks = from.since(origin).0.div_ceil(step)..=to.since(origin).0 / step;
-        for ms in ticks
-            .map(|index| index * step)
-            .filter(|_| self.charts.has_scale)
-        {
-            let (x, label) = (self.x(origin.plus(Millis(ms))), time_tick(ms));
-            let _ = write!(path, "M{x} {y}v4");
-            if self.has_time_labels {
-                let half = text_width(&label) / 2;
-                let x = x.min(self.width - half).max(half);
-                self.write_text(TextKind::Time, x, y + LINE_HEIGHT + 1, &label);
+
+        if self.charts.has_scale {
+            let ticks = from.since(origin).0.div_ceil(step)..=to.since(origin).0 / step;
+            for ms in ticks.map(|index| index * step) {
+                let x = self.x(origin.plus(Millis(ms)));
+                let label = time_tick(ms);
+                let _ = write!(path, "M{x} {y}v4");
+                if self.has_time_labels {
+                    let half = text_width(&label) / 2;
+                    let x = x.min(self.width - half).max(half);
+                    self.write_text(TextKind::Time, x, y + LINE_HEIGHT + 1, &label);
+                }
             }
         }
         self.write_path("chart-axis", "", &path);
@@ -389,6 +436,7 @@ impl ChartWriter<'_> {
             };
             previous_end = Some(point.to);
         }
+
         if path.is_empty() {
             return;
         }
@@ -416,6 +464,7 @@ impl ChartWriter<'_> {
             .iter()
             .map(|(point, label)| (point.value, label, extent(point, label)))
             .collect();
+
         for _ in 0..MAX_PEAK_LABELS {
             let Some(&(value, label, (left, right))) =
                 candidates.iter().rev().max_by_key(|(value, ..)| *value)

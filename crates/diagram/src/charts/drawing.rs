@@ -66,18 +66,22 @@ impl ChartDrawing {
 
     /// The top and bottom of each piece of a vertical line at `x`. The line crosses every plot, and breaks at every text.
     pub fn line_at(&self, x: i32) -> Vec<Range<i32>> {
-        let mut gaps = Vec::from_iter(self.texts.iter().filter(|text| text.is_near(x, x)));
+        let mut gaps: Vec<_> = self
+            .texts
+            .iter()
+            .filter(|text| text.is_near(x, x))
+            .collect();
         gaps.sort_by_key(|text| text.y.start);
-        let (mut top, bottom) = (
-            self.plots.first().map_or(0, |plot| plot.start),
-            self.bottom_axis(),
-        );
+
+        let mut top = self.plots.first().map_or(0, |plot| plot.start);
+        let bottom = self.bottom_axis();
         let mut pieces = Vec::new();
         for gap in gaps {
             pieces.push(top..gap.y.start.min(bottom));
             top = top.max(gap.y.end);
         }
         pieces.push(top..bottom);
+
         pieces.retain(|piece| piece.end - piece.start >= MIN_LINE_PIECE);
         pieces
     }
@@ -107,6 +111,8 @@ impl ChartDrawing {
     }
 
     fn bottom_labels(&self) -> impl DoubleEndedIterator<Item = &TextBox> {
-        (self.texts.iter()).filter(|text| text.y.start > self.bottom_axis())
+        self.texts
+            .iter()
+            .filter(|text| text.y.start > self.bottom_axis())
     }
 }

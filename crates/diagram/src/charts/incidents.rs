@@ -66,7 +66,25 @@ pub struct LabelledBar {
 }
 
 /// A period on the time axis, and its duration if it has one. The duration does not depend on the range shown.
-pub type Occurrence = ((Millis, Millis), Option<Millis>);
+#[derive(Clone, Copy)]
+pub struct Occurrence {
+    pub interval: (Millis, Millis),
+    pub duration: Option<Millis>,
+}
+
+impl Occurrence {
+    fn instant(at: Millis) -> Occurrence {
+        Occurrence {
+            interval: (at, at),
+            duration: None,
+        }
+    }
+
+    fn is_instant(&self) -> bool {
+        let (from, to) = self.interval;
+        from == to
+    }
+}
 
 impl LabelledBar {
     /// A bar with one piece.
@@ -90,11 +108,13 @@ impl LabelledBar {
     ) -> Vec<LabelledBar> {
         let bar = |has_duration: bool| {
             let own: Vec<usize> = (0..occurrences.len())
-                .filter(|index| occurrences[*index].1.is_some() == has_duration)
+                .filter(|index| occurrences[*index].duration.is_some() == has_duration)
                 .collect();
+            // Searching backwards picks the earliest of equally long occurrences.
             let labelled = (0..own.len())
                 .rev()
-                .max_by_key(|place| occurrences[own[*place]].1)?;
+                .max_by_key(|place| occurrences[own[*place]].duration)?;
+
             let mut label = label(own[labelled]);
             if has_duration && own.len() > 1 {
                 label = say!(text, ChartLongestOf, value = label, n = own.len());
@@ -102,7 +122,10 @@ impl LabelledBar {
             Some(LabelledBar {
                 label,
                 class,
-                intervals: own.iter().map(|index| occurrences[*index].0).collect(),
+                intervals: own
+                    .iter()
+                    .map(|index| occurrences[*index].interval)
+                    .collect(),
                 labelled,
                 is_open: false,
             })
@@ -120,8 +143,11 @@ impl LabelledBar {
         if occurrences.len() > MAX_SEPARATE_LABELS {
             return LabelledBar::merged(text, occurrences, class, label);
         }
-        let each = occurrences.iter().enumerate();
-        each.map(|(index, (interval, _))| LabelledBar::single(label(index), class, *interval))
+
+        occurrences
+            .iter()
+            .enumerate()
+            .map(|(index, one)| LabelledBar::single(label(index), class, one.interval))
             .collect()
     }
 }
@@ -146,24 +172,57 @@ struct IncidentGroup {
 impl IncidentGroup {
     fn incidents(&self, text: &Text) -> impl Iterator<Item = Incident> {
         let label = |index: usize| {
-            let label = with_duration(text, self.name.clone(), self.occurrences[index].1);
+            let label = with_duration(text, self.name.clone(), self.occurrences[index].duration);
             match self.broker {
                 Some(broker) => of_broker(text, broker, &label),
                 None => label,
             }
         };
         let class = match self.kind {
-            _ if self.occurrences.iter().all(|((from, to), _)| from == to) => "chart-instant",
+            _ if self.occurrences.iter().all(Occurrence::is_instant) => "chart-instant",
             IncidentKind::Hold => WARNING_CLASS,
             // The state of the partition is only a cause. Each chart shows its own outages, which can last longer.
             _ => "chart-quiet",
         };
+
         let bars = LabelledBar::separate_or_merged(text, &self.occurrences, class, &label);
         bars.into_iter().map(|bar| Incident {
             bar,
             kind: self.kind,
             is_cause: false,
         })
+    }
+}
+
+/// Incidents grouped by broker and name, in the order in which they were first added.
+#[derive(Default)]
+struct IncidentGroups(Vec<IncidentGroup>);
+
+impl IncidentGroups {
+    fn add(
+        &mut self,
+        kind: IncidentKind,
+        broker: Option<BrokerId>,
+        name: String,
+        occurrence: Occurrence,
+    ) {
+        let mut groups = self.0.iter_mut();
+        match groups.find(|group| group.broker == broker && group.name == name) {
+            Some(group) => group.occurrences.push(occurrence),
+            None => self.0.push(IncidentGroup {
+                kind,
+                broker,
+                name,
+                occurrences: vec![occurrence],
+            }),
+        }
+    }
+
+    fn incidents(&self, text: &Text) -> Vec<Incident> {
+        self.0
+            .iter()
+            .flat_map(|group| group.incidents(text))
+            .collect()
     }
 }
 
@@ -175,63 +234,57 @@ pub(super) fn incident_bars(
     is_shown: &dyn Fn(IncidentKind) -> bool,
     text: &Text,
 ) -> Vec<Incident> {
-    let mut groups: Vec<IncidentGroup> = Vec::new();
-    let mut add = |kind, broker, name, occurrence| match groups
-        .iter_mut()
-        .find(|group| (group.broker, &group.name) == (broker, &name))
-    {
-        Some(group) => group.occurrences.push(occurrence),
-        None => groups.push(IncidentGroup {
-            kind,
-            broker,
-            name,
-            occurrences: vec![occurrence],
-        }),
-    };
-    let marks = (source.timeline.marks.iter()).filter(|mark| is_shown(IncidentKind::of_mark(mark)));
+    let mut groups = IncidentGroups::default();
+
+    let marks = source
+        .timeline
+        .marks
+        .iter()
+        .filter(|mark| is_shown(IncidentKind::of_mark(mark)));
     for mark in marks.filter(|mark| (from..=to).contains(&mark.at)) {
         if let Some(name) = point_event_label(text, source.run, mark) {
-            add(
-                IncidentKind::of_mark(mark),
-                None,
-                name,
-                ((mark.at, mark.at), None),
-            );
+            let kind = IncidentKind::of_mark(mark);
+            groups.add(kind, None, name, Occurrence::instant(mark.at));
         }
     }
-    let spans =
-        (source.timeline.spans.iter()).filter(|span| is_shown(IncidentKind::of_span(span.kind)));
+
+    let spans = source
+        .timeline
+        .spans
+        .iter()
+        .filter(|span| is_shown(IncidentKind::of_span(span.kind)));
     for span in spans.filter(|span| span.overlaps(from, to)) {
         let Some(name) = incident(text, span.kind) else {
             continue;
         };
         let is_brief = span.duration().is_some_and(|length| length < NOTICEABLE);
-        let occurrence = ((span.start, span.end.unwrap_or(to)), span.duration());
+        let occurrence = Occurrence {
+            interval: (span.start, span.end.unwrap_or(to)),
+            duration: span.duration(),
+        };
         let kind = IncidentKind::of_span(span.kind);
         match (span.lane, span.kind) {
             // A brief shutdown would have no visible width, so draw it as a point event.
             (Lane::Broker(broker), SpanKind::ShuttingDown) if is_brief => {
                 let name = say!(text, TimelineShutsDown, broker);
-                add(kind, None, name, ((span.start, span.start), None));
+                groups.add(kind, None, name, Occurrence::instant(span.start));
             }
             (Lane::Broker(id), SpanKind::Fault(BrokerFault::Down))
                 if source.index.at(span.start).crashed.contains(id) =>
             {
-                add(kind, Some(id), say!(text, ChartCrashed), occurrence);
+                groups.add(kind, Some(id), say!(text, ChartCrashed), occurrence);
             }
-            (Lane::Broker(id), _) => add(kind, Some(id), name, occurrence),
+            (Lane::Broker(id), _) => groups.add(kind, Some(id), name, occurrence),
             // The cluster above the lanes still marks a failed leader as the leader.
             (_, SpanKind::NoLeader) if form != Form::Full => {
                 let name = failed_leader_label(text, source.index, span, to).unwrap_or(name);
-                add(kind, None, name, occurrence);
+                groups.add(kind, None, name, occurrence);
             }
-            _ => add(kind, None, name, occurrence),
+            _ => groups.add(kind, None, name, occurrence),
         }
     }
-    groups
-        .iter()
-        .flat_map(|group| group.incidents(text))
-        .collect()
+
+    groups.incidents(text)
 }
 
 /// "leader down" or "leader silent", for an outage in which the controller has listed a leader at all times up to `now`.

@@ -27,10 +27,13 @@ impl Lanes {
         let now = now.min(to);
         let is_growing = now < to;
         let form = Form::Lanes { now, is_growing };
+
         let is_chosen = |kind| self.incidents.contains(&kind);
         let lane = |panel, source: &Source<'_>| {
             let mut chart = Chart::new(panel, source, range, form, text);
-            chart.outages.retain(|_| is_chosen(IncidentKind::Outages));
+            if !is_chosen(IncidentKind::Outages) {
+                chart.outages.clear();
+            }
             if !chart.rows.is_empty() {
                 let bars = chart.rows.iter().chain(&chart.outages);
                 let labels: Vec<_> = bars.map(|bar| bar.label.as_str()).collect();
@@ -41,11 +44,13 @@ impl Lanes {
         let side = |source: &Source<'_>| RunCharts {
             name: source.name.clone(),
             incidents: incident_bars(source, form, (from, now), &is_chosen, text),
-            charts: (Panel::ALL.into_iter())
+            charts: Panel::ALL
+                .into_iter()
                 .filter(|panel| self.panels.has(*panel))
                 .map(|panel| lane(panel, source))
                 .collect(),
         };
+
         Charts {
             range,
             form,
@@ -58,6 +63,7 @@ impl Lanes {
 impl Charts {
     /// Takes the height and the scales of `finished`, so that nothing moves while the bars grow.
     pub fn with_layout_of(mut self, finished: &Charts) -> Charts {
+        // All sides share one layout, so the finished charts count as further sides.
         self.sides.extend(finished.sides.iter().cloned());
         self
     }
@@ -70,10 +76,16 @@ impl Charts {
 
     /// The times at which a bar of a lane begins or ends, in any run. Empty for the full Charts view.
     pub fn bar_edges(&self) -> Vec<Millis> {
-        let sides = self.sides.iter().filter(|_| self.form != Form::Full);
-        let bars = sides.flat_map(|side| {
+        if self.form == Form::Full {
+            return Vec::new();
+        }
+
+        let bars = self.sides.iter().flat_map(|side| {
             let rows = side.charts.iter().flat_map(|chart| &chart.rows);
-            (side.incidents.iter().map(|incident| &incident.bar)).chain(rows)
+            side.incidents
+                .iter()
+                .map(|incident| &incident.bar)
+                .chain(rows)
         });
         bars.flat_map(|bar| &bar.intervals)
             .flat_map(|&(from, to)| [from, to])

@@ -21,6 +21,7 @@ pub fn outage_bars(
         Panel::Visibility => (say!(text, StoryReadsName), &timeline.outages.reads),
         Panel::Lag => return Vec::new(),
     };
+
     // An outage can begin after the run's end, when a broker receives the last metadata.
     let start = |outage: &ServiceOutage| outage.period.start.min(source.run.end);
     // While a question hides the rest of the run, an unfinished outage could reveal the answer.
@@ -29,12 +30,12 @@ pub fn outage_bars(
         start(outage) <= to && from < end && (end <= timeline.end || timeline.end == source.run.end)
     };
     let outages: Vec<&ServiceOutage> = outages.iter().filter(is_shown).collect();
-    let occurrences: Vec<Occurrence> = (outages.iter())
-        .map(|outage| {
-            (
-                (start(outage), outage.period.end.unwrap_or(to)),
-                outage.period.duration(),
-            )
+
+    let occurrences: Vec<Occurrence> = outages
+        .iter()
+        .map(|outage| Occurrence {
+            interval: (start(outage), outage.period.end.unwrap_or(to)),
+            duration: outage.period.duration(),
         })
         .collect();
     let label = |index: usize| {
@@ -47,6 +48,7 @@ pub fn outage_bars(
         }
     };
     let mut bars = LabelledBar::separate_or_merged(text, &occurrences, WARNING_CLASS, &label);
+
     // Only the last outage can lack an end, and it has the last bar to itself.
     if let Some((bar, outage)) = bars.last_mut().zip(outages.last())
         && outage.endless

@@ -21,6 +21,7 @@ pub(super) fn send_row(send: &SendLatency, wait: &Wait, panel: Panel, text: &Tex
         (None, Panel::Acks) => (label, "chart-acked"),
         (None, _) => (label, "chart-readable"),
     };
+
     let end = send.at.plus(wait.length.unwrap_or_default());
     LabelledBar {
         is_open: wait.failure == Some(NoLatency::Pending),
@@ -35,28 +36,33 @@ pub(super) fn lag_rows(
     form: Form,
     text: &Text,
 ) -> Vec<LabelledBar> {
-    let (timeline, now) = (source.timeline, form.now(source));
+    let timeline = source.timeline;
+    let now = form.now(source);
+
     let mut rows = Vec::new();
     for &broker in &timeline.brokers {
-        let lags: Vec<Occurrence> = (timeline.hw_lags(broker).iter())
+        let lags: Vec<Occurrence> = timeline
+            .hw_lags(broker)
+            .iter()
             .filter(|lag| lag.overlaps(from, to))
-            .map(|lag| {
-                (
-                    (lag.start, lag.end.unwrap_or(now)),
-                    timeline.hw_lateness(lag),
-                )
+            .map(|lag| Occurrence {
+                interval: (lag.start, lag.end.unwrap_or(now)),
+                duration: timeline.hw_lateness(lag),
             })
             .collect();
-        let label = |index: usize| match (form, lags[index]) {
-            // A bare duration reads as the length of its bar, which is longer if it spans several HWs.
-            (Form::Lanes { .. }, ((start, end), Some(late))) if late == end.since(start) => {
-                of_broker(text, broker, &duration(late))
-            }
-            (_, (_, late)) => of_broker(text, broker, &hw_lag_label(text, late)),
-        };
+        let label = |index: usize| of_broker(text, broker, &lag_label(lags[index], form, text));
         rows.extend(LabelledBar::merged(text, &lags, "chart-quiet", &label));
     }
     rows
+}
+
+fn lag_label(lag: Occurrence, form: Form, text: &Text) -> String {
+    let (start, end) = lag.interval;
+    match (form, lag.duration) {
+        // A bare duration reads as the length of its bar, which is longer if it spans several HWs.
+        (Form::Lanes { .. }, Some(late)) if late == end.since(start) => duration(late),
+        (_, late) => hw_lag_label(text, late),
+    }
 }
 
 /// Returns a label without a bar, such as "no record sent", for a chart that has no data.

@@ -1,6 +1,6 @@
 //! The data of one chart: its series, its peaks, and symbols for records that were lost or whose wait did not end well.
 
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::{Arg, Text, say};
 
 use super::incidents::LabelledBar;
@@ -76,6 +76,16 @@ pub struct Point {
     pub value: u64,
 }
 
+impl Point {
+    fn of_wait((send, wait): &(&SendLatency, Wait)) -> Point {
+        Point {
+            from: send.at,
+            to: send.at,
+            value: wait.length.unwrap_or_default().0,
+        }
+    }
+}
+
 const CROSS: &str = "m-3-3l6 6m0-6l-6 6";
 const SQUARE: &str = "m-2.5-2.5h5v5h-5z";
 const TRIANGLE: &str = "m0-3l3 5.5h-6z";
@@ -124,6 +134,7 @@ impl Chart {
             send_count: 0,
             rows: Vec::new(),
         };
+
         let sends: Vec<_> = timeline
             .sends
             .iter()
@@ -134,10 +145,11 @@ impl Chart {
             sends.iter().copied().map(wait)
         };
         match panel {
-            Panel::Acks => chart.add_waits(&Vec::from_iter(waits()), "chart-ack", text),
+            Panel::Acks => chart.add_waits(&waits().collect::<Vec<_>>(), "chart-ack", text),
             Panel::Lag => chart.add_lags(timeline, range, text),
-            Panel::Visibility => chart.add_waits(&Vec::from_iter(waits()), "chart-read", text),
+            Panel::Visibility => chart.add_waits(&waits().collect::<Vec<_>>(), "chart-read", text),
         }
+
         chart.send_count = sends.len();
         if sends.len() <= MAX_SENDS_DRAWN_AS_BARS {
             chart.rows = match panel {
@@ -150,15 +162,21 @@ impl Chart {
                 chart.rows.push(rows::placeholder_row(panel, form, text));
             }
         }
-        let highest = chart.peaks.iter().max_by_key(|(point, _)| point.value);
-        let mut facts = vec![highest.map_or_else(
-            || say!(text, ChartNoPeak),
-            |(_, label)| say!(text, ChartPeak, value = *label),
-        )];
-        facts.extend(chart.symbols().map(|series| series.name.clone()));
-        facts.extend(chart.outages.iter().map(|outage| outage.label.clone()));
-        chart.summary = say!(text, TimelineDetail, a = chart.title, b = facts.join(", "));
+
+        chart.summary = chart.describe(text);
         chart
+    }
+
+    fn describe(&self, text: &Text) -> String {
+        let peak = match self.peaks.iter().max_by_key(|(point, _)| point.value) {
+            Some((_, label)) => say!(text, ChartPeak, value = *label),
+            None => say!(text, ChartNoPeak),
+        };
+
+        let mut facts = vec![peak];
+        facts.extend(self.symbols().map(|series| series.name.clone()));
+        facts.extend(self.outages.iter().map(|outage| outage.label.clone()));
+        say!(text, TimelineDetail, a = self.title, b = facts.join(", "))
     }
 
     /// The series drawn as symbols: records that were lost or whose wait did not end well.
@@ -180,30 +198,31 @@ impl Chart {
     }
 
     fn add_waits(&mut self, waits: &[(&SendLatency, Wait)], class: &str, text: &Text) {
-        let point = |(send, wait): &(&SendLatency, Wait)| Point {
-            from: send.at,
-            to: send.at,
-            value: wait.length.unwrap_or_default().0,
-        };
         let measured = || waits.iter().filter(|(_, wait)| wait.length.is_some());
-        let points: Vec<Point> = measured().map(point).collect();
+        let points: Vec<Point> = measured().map(Point::of_wait).collect();
+
         let label = |peak| {
-            Some((
-                peak,
-                measured().find(|wait| point(wait) == peak)?.1.label.clone(),
-            ))
+            let (_, wait) = measured().find(|wait| Point::of_wait(wait) == peak)?;
+            Some((peak, wait.label.clone()))
         };
         self.peaks = peaks(&points).filter_map(label).collect();
+
         for (has_failed, class) in [(false, class), (true, "chart-rejected")] {
             let own = measured().filter(|(_, wait)| wait.failure.is_some() == has_failed);
             self.series.push(Series {
                 style: SeriesStyle::Stems,
                 class: class.to_owned(),
                 name: String::new(),
-                points: own.map(point).collect(),
+                points: own.map(Point::of_wait).collect(),
             });
         }
 
+        self.add_failure_symbols(waits, text);
+    }
+
+    /// Adds a series of symbols for each kind of failure that occurs in `waits`.
+    fn add_failure_symbols(&mut self, waits: &[(&SendLatency, Wait)], text: &Text) {
+        // `None` is for records that were lost although their wait ended well.
         let failures = [
             (None, CROSS, "chart-lost"),
             (Some(NoLatency::NotDelivered), TRIANGLE, "chart-rejected"),
@@ -227,7 +246,7 @@ impl Chart {
                     style: SeriesStyle::Symbol(symbol),
                     class: class.to_owned(),
                     name: say!(text, TimelineDetail, a = name, b = Arg::SomeRecords(count)),
-                    points: failed.map(point).collect(),
+                    points: failed.map(Point::of_wait).collect(),
                 });
             }
         }
@@ -240,6 +259,7 @@ impl Chart {
             name,
             points,
         };
+
         let mut lag_peaks = Vec::new();
         for (index, &broker) in timeline.brokers.iter().enumerate() {
             let (mut hw, mut leo) = (Vec::new(), Vec::new());
@@ -261,6 +281,7 @@ impl Chart {
             if hw.is_empty() {
                 continue;
             }
+
             lag_peaks.extend(peaks(&hw).map(|peak| (broker, peak)));
             let colour = format!("chart-broker-{}", index % BROKER_COLOUR_COUNT + 1);
             self.series
@@ -268,29 +289,29 @@ impl Chart {
             self.series
                 .push(line(colour, say!(text, TimelineBroker, broker), hw));
         }
+
         for &(broker, peak) in &lag_peaks {
-            // If several followers reach this peak lag, name none: naming one would suggest that the others have no
-            // lag.
-            let is_shared = self
-                .series
-                .iter()
-                .filter(|series| !series.name.is_empty() && series.has_value(peak))
-                .count()
-                > 1;
-            let value = say!(text, SomeRecords, n = peak.value);
-            self.peaks.push((
-                peak,
-                if is_shared {
-                    value
-                } else {
-                    of_broker(text, broker, &value)
-                },
-            ));
+            let label = self.lag_peak_label(broker, peak, text);
+            self.peaks.push((peak, label));
         }
+
+        // A series without points gives the thin LEO lines one shared legend entry.
         if !self.series.is_empty() {
             let class = "chart-thin chart-pending".to_owned();
             self.series
                 .push(line(class, say!(text, ChartLeoLag), Vec::new()));
+        }
+    }
+
+    fn lag_peak_label(&self, broker: BrokerId, peak: Point, text: &Text) -> String {
+        let value = say!(text, SomeRecords, n = peak.value);
+        let hw_lines = self.series.iter().filter(|series| !series.name.is_empty());
+
+        // If several followers reach this lag, naming one would suggest that the others have none.
+        if hw_lines.filter(|series| series.has_value(peak)).count() > 1 {
+            value
+        } else {
+            of_broker(text, broker, &value)
         }
     }
 }

@@ -41,7 +41,7 @@ impl ChartSize {
     /// Returns the bars of the incidents in the order in which they take the top rows. When rows are folded, the latest fault
     /// that caused the result comes first.
     pub(super) fn order_incidents(self, incidents: &[Incident]) -> Vec<&LabelledBar> {
-        let mut ordered = Vec::from_iter(incidents);
+        let mut ordered: Vec<_> = incidents.iter().collect();
         if self.folded_rows > 0 {
             ordered.sort_by_key(|incident| {
                 let rank = match (incident.kind, incident.is_cause) {
@@ -63,7 +63,12 @@ impl Charts {
     /// Notes which incidents caused each run's result, given its `scenes`, so that those are the last to be folded.
     pub fn with_causes<'a>(mut self, scenes: impl Iterator<Item = &'a Scenes>) -> Charts {
         for (side, scenes) in self.sides.iter_mut().zip(scenes) {
-            let causes = || (scenes.all().iter()).filter(|scene| scene.role != Role::Context);
+            let causes = || {
+                scenes
+                    .all()
+                    .iter()
+                    .filter(|scene| scene.role != Role::Context)
+            };
             for incident in &mut side.incidents {
                 incident.is_cause = incident.bar.intervals.iter().any(|(from, _)| {
                     causes().any(|scene| (scene.start.at..=scene.end.at).contains(from))
@@ -78,6 +83,7 @@ impl Charts {
     pub fn smaller_size(&self, size: ChartSize, excess: u32) -> Option<ChartSize> {
         let counts = self.sides.iter().map(|side| side.incidents.len());
         let can_fold = size.folded_rows + 1 < counts.max().unwrap_or(0);
+
         match size.plots {
             PlotSize::Full => Some(PlotSize::Compact.into()),
             _ if can_fold => {

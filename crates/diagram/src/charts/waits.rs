@@ -28,7 +28,8 @@ impl Wait {
         text: &Text,
     ) -> Wait {
         let is_ack = panel == Panel::Acks;
-        let why = match if is_ack { send.ack } else { send.readable } {
+        let latency = if is_ack { send.ack } else { send.readable };
+        let why = match latency {
             Ok(length) => {
                 return Wait {
                     length: Some(length),
@@ -38,6 +39,7 @@ impl Wait {
             }
             Err(why) => why,
         };
+
         let end = match why {
             NoLatency::Pending => Some(form.now(source)),
             NoLatency::NotRequested => None,
@@ -45,6 +47,7 @@ impl Wait {
             _ => send.ended_without_ack,
         };
         let length = end.map(|end| end.since(send.at));
+
         let ending = match why {
             NoLatency::Pending if !is_ack => say!(text, ChartNotReadable),
             _ => missing_latency_label(text, why),
@@ -57,6 +60,7 @@ impl Wait {
             (NoLatency::NeverReadable, Some(wait)) => say!(text, ChartWaitsInVain, ending, wait),
             (_, Some(wait)) => say!(text, ChartEndsAfter, ending, wait),
         };
+
         Wait {
             length,
             failure: Some(why),

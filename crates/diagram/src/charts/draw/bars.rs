@@ -27,22 +27,29 @@ impl ChartWriter<'_> {
     /// Draws the incidents of run `side` and returns their bottom edge, which compared runs share.
     pub(super) fn draw_incidents(&mut self, side: usize, size: ChartSize) -> i32 {
         let sides = self.charts.sides.iter();
-        let bars = Vec::from_iter(sides.map(|side| size.order_incidents(&side.incidents)));
+        let bars: Vec<_> = sides
+            .map(|side| size.order_incidents(&side.incidents))
+            .collect();
         let unfolded = bars
             .iter()
             .flat_map(|bars| self.place_incidents(bars, None));
         let all_rows = unfolded.map(|(_, row)| row + 1).max().unwrap_or(0);
+        // The first row is never folded.
         let rows = (all_rows - size.folded_rows as i32).max(all_rows.min(1));
+
         let mut places = self.place_incidents(&bars[side], None);
         if places.iter().any(|(_, row)| *row >= rows) {
+            // Some incidents are folded, so the last row must leave room for the button.
             places = self.place_incidents(&bars[side], Some(rows - 1));
         }
+
         for (bar, &(x, row)) in bars[side].iter().zip(&places) {
             let top = 2 + row * ROW_HEIGHT;
             self.write_text(TextKind::Plain, x, top + 12, &bar.label);
             let path = self.rectangles_path(&bar.intervals, top + LINE_HEIGHT, THIN_BAR);
             self.write_path("chart-bar", bar.class, &path);
         }
+
         self.drawing.folded_incidents = bars[side].len() - places.len();
         self.drawing.fold_top = (rows - 1).max(0) * ROW_HEIGHT;
         2 + rows * ROW_HEIGHT
@@ -56,12 +63,14 @@ impl ChartWriter<'_> {
             let width = text_width(&bar.label);
             let start = bar.intervals.first().map_or(0, |(from, _)| self.x(*from));
             let end = bar.intervals.last().map_or(0, |(_, to)| self.x(*to));
+
             let place_in = |row| {
                 let has_button = Some(row) == last_row;
                 let room = self.width - i32::from(has_button) * FOLD_BUTTON_WIDTH;
                 let left = start.min(room - width).max(0);
                 let right = end.max(left + width) + 8;
-                let is_taken = (placed.iter())
+                let is_taken = placed
+                    .iter()
                     .any(|(other, line)| *line == row && other.start < right && left < other.end);
                 (!is_taken && (width <= room || !has_button)).then_some((left..right, row))
             };
@@ -70,6 +79,7 @@ impl ChartWriter<'_> {
                 None => break,
             }
         }
+
         placed.into_iter().map(|(x, row)| (x.start, row)).collect()
     }
 
@@ -83,6 +93,7 @@ impl ChartWriter<'_> {
         };
         let bottom = top + count as i32 * row_height + 6;
         self.register_and_shade_plot(&chart.outages, top..bottom);
+
         for (index, row) in (0..).zip(&chart.rows) {
             self.draw_row(row, top + 4 + index * row_height, row_height - ROW_GAP);
         }
@@ -92,19 +103,34 @@ impl ChartWriter<'_> {
 
     /// Draws a bar with its label inside or beside it or, without room there, a thin bar under its label.
     fn draw_row(&mut self, row: &LabelledBar, top: i32, height: i32) {
-        let pieces = Vec::from_iter(row.intervals.iter().map(|&(from, to)| {
-            let left = self.x(from);
-            left..self.x(to).max(left + MIN_BAR_WIDTH)
-        }));
+        let pieces: Vec<_> = row
+            .intervals
+            .iter()
+            .map(|&(from, to)| {
+                let left = self.x(from);
+                left..self.x(to).max(left + MIN_BAR_WIDTH)
+            })
+            .collect();
         let width = text_width(&row.label);
         let axis_start = self.drawing.axis.start;
-        let own = (pieces.get(row.labelled).cloned()).unwrap_or(axis_start..axis_start);
+        let own = pieces
+            .get(row.labelled)
+            .cloned()
+            .unwrap_or(axis_start..axis_start);
+
         let Some(x) = self.place_label(&pieces, &own, width) else {
             let path = self.rectangles_path(&row.intervals, top + height - THIN_BAR + 1, THIN_BAR);
             self.write_path("chart-bar", row.class, &path);
             let x = own.start.min(self.width - width).max(0);
             return self.write_text(TextKind::Row, x, top + height - 7, &row.label);
         };
+
+        self.draw_pieces(row, &pieces, top, height);
+        self.write_text(TextKind::Row, x, top + height / 2 + 4, &row.label);
+    }
+
+    /// Draws the pieces of a row's bar: solid if narrow, and otherwise outlined.
+    fn draw_pieces(&mut self, row: &LabelledBar, pieces: &[Range<i32>], top: i32, height: i32) {
         let (mut solid, mut outlined) = (String::new(), String::new());
         for piece in pieces {
             let (left, width) = (piece.start, piece.end - piece.start);
@@ -118,12 +144,12 @@ impl ChartWriter<'_> {
                 write!(outlined, "M{left} {top}h{width}v{height}h-{width}z")
             };
         }
+
         for (base_class, path) in [("chart-bar chart-outlined", outlined), ("chart-bar", solid)] {
             if !path.is_empty() {
                 self.write_path(base_class, row.class, &path);
             }
         }
-        self.write_text(TextKind::Row, x, top + height / 2 + 4, &row.label);
     }
 
     /// Finds the x of a label that is `width` wide: inside the piece that it describes (`own`), or else as close as possible
@@ -132,12 +158,14 @@ impl ChartWriter<'_> {
         if own.start + width + 2 * LABEL_GAP <= own.end {
             return Some(own.start + LABEL_GAP);
         }
+
         let later = pieces.iter().filter(|piece| piece.start > own.start);
         let after = std::iter::once(own)
             .chain(later)
             .map(|piece| piece.end + LABEL_GAP);
         let earlier = pieces.iter().rev().filter(|piece| piece.start <= own.start);
         let before = earlier.map(|piece| piece.start - LABEL_GAP - width);
+
         after.chain(before).find(|&x| {
             let touches = |piece: &Range<i32>| piece.start <= x + width && x <= piece.end;
             0 <= x && x + width <= self.width && !pieces.iter().any(touches)
