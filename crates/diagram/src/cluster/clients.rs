@@ -75,6 +75,26 @@ pub struct Sent {
 
 /// Returns the producer's most recent sends, and whether any earlier sends were left out.
 pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
+    let sends = all_sends(events);
+    let first_recent = sends.len().saturating_sub(LATEST_SENDS);
+
+    let mut listed = Vec::new();
+    for (index, mut sent) in sends.values().copied().enumerate() {
+        let is_open = matches!(sent.state, SendState::Waiting | SendState::Retrying);
+        if index >= first_recent || is_open {
+            if is_missing_on_leader(cluster, &sent) {
+                sent.state = SendState::Missing;
+            }
+            listed.push(sent);
+        }
+    }
+
+    let has_earlier_sends = listed.len() < sends.len();
+    (listed, has_earlier_sends)
+}
+
+/// Every send in `events`, in the state that the producer knows.
+fn all_sends(events: &[Event]) -> Map<SendId, Sent> {
     let mut sends = Map::new();
     for event in events {
         match event.kind {
@@ -116,37 +136,27 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
             _ => {}
         }
     }
+
     for (send, failure) in SendFailure::of_sends(events) {
         if let Some(sent) = sends.get_mut(&send) {
             sent.state = SendState::Failed(failure);
         }
     }
-    let first_recent = sends.len().saturating_sub(LATEST_SENDS);
-    let is_listed = |(index, sent): &(usize, &Sent)| {
-        *index >= first_recent || matches!(sent.state, SendState::Waiting | SendState::Retrying)
+    sends
+}
+
+/// Whether a running leader lacks an acknowledged send that retention has not deleted.
+fn is_missing_on_leader(cluster: &Cluster, sent: &Sent) -> bool {
+    let (SendState::Acknowledged(offset), Some(first)) = (sent.state, sent.records.first) else {
+        return false;
     };
-    let listed = sends.values().enumerate().filter(is_listed);
-    let mut latest = Vec::from_iter(listed.map(|(_, sent)| *sent));
-    let leader = cluster
-        .controller
-        .partition
-        .leader
-        .and_then(|id| cluster.broker(id));
-    for sent in &mut latest {
-        if let (SendState::Acknowledged(offset), Some(first), Some(leader)) =
-            (sent.state, sent.records.first, leader)
-            && leader.is_up()
-            && offset >= leader.log.log_start()
-            && leader
-                .log
-                .contains_record(first + sent.records.count.saturating_sub(1))
-                .is_none()
-        {
-            sent.state = SendState::Missing;
-        }
-    }
-    let has_earlier_sends = latest.len() < sends.len();
-    (latest, has_earlier_sends)
+    let leader = cluster.controller.partition.leader;
+    let Some(leader) = leader.and_then(|id| cluster.broker(id)) else {
+        return false;
+    };
+
+    let last = first + sent.records.count.saturating_sub(1);
+    leader.is_up() && offset >= leader.log.log_start() && leader.log.contains_record(last).is_none()
 }
 
 /// The broker that the producer is using: that of its last request, while the request travels or awaits its response, or
@@ -168,6 +178,7 @@ pub(super) fn producer_target(run: &Run, cluster: &Cluster, events: &[Event]) ->
                 .is_some_and(|end| end.0 as usize >= events.len());
             Some((to, is_awaited || (travels && record.arrived_at.is_some())))
         });
+
     let leads = |id| cluster.broker(id).and_then(Broker::leader).is_some();
     match last_request {
         Some((broker, is_open)) if is_open || leads(broker) => Some(broker),
@@ -207,42 +218,17 @@ pub struct Consumer {
 impl Consumer {
     pub(super) fn new(run: &Run, cluster: &Cluster, events: &[Event]) -> Consumer {
         let read_committed = cluster.settings.isolation == Isolation::ReadCommitted;
-        let aborted = |batch: &Batch| {
-            read_committed
-                && cluster
-                    .brokers
-                    .iter()
-                    .any(|broker| broker.log.producers().is_aborted(batch))
-        };
-        let mut response: &[Batch] = &[];
-        let mut read = Vec::new();
-        for event in events.iter().filter(|event| !event.idle) {
-            match event.kind {
-                EventKind::MessageArrived { message } => {
-                    if let Body::FetchResponse(body) =
-                        &run.messages[message.0 as usize].message.body
-                    {
-                        response = &body.batches;
-                    }
-                }
-                EventKind::Consumed {
-                    from, to, skipped, ..
-                } => {
-                    let batches = response
-                        .iter()
-                        .filter_map(|batch| batch.starting_at(from)?.up_to(to));
-                    read.extend(batches.filter(|batch| skipped == 0 || !aborted(batch)));
-                }
-                _ => {}
-            }
-        }
         let source = consumer_source(run, cluster, events);
         let serving = source
             .and_then(|id| cluster.broker(id))
             .filter(|broker| broker.is_up());
-        let bound = |broker: &Broker| match read_committed {
-            true => broker.log.lso(),
-            false => broker.hw(),
+
+        let bound = |broker: &Broker| {
+            if read_committed {
+                broker.log.lso()
+            } else {
+                broker.hw()
+            }
         };
         let offsets = serving.map(|broker| {
             let bound = bound(broker).min(broker.leo());
@@ -256,7 +242,8 @@ impl Consumer {
                 .iter()
                 .filter_map(move |batch| batch.starting_at(bound))
         });
-        let read = Records::of(read);
+
+        let read = Records::of(consumed_batches(run, cluster, events));
         let hidden = Records::of(hidden.filter_map(|batch| unread_part(batch, &read)));
 
         Consumer {
@@ -267,6 +254,38 @@ impl Consumer {
             offsets: offsets.unwrap_or_default(),
         }
     }
+}
+
+/// The batches that the consumer delivered to the application in `events`.
+fn consumed_batches(run: &Run, cluster: &Cluster, events: &[Event]) -> Vec<Batch> {
+    let read_committed = cluster.settings.isolation == Isolation::ReadCommitted;
+    let is_skipped = |batch: &Batch| {
+        let mut brokers = cluster.brokers.iter();
+        read_committed && brokers.any(|broker| broker.log.producers().is_aborted(batch))
+    };
+
+    // A `Consumed` event has only offsets. Its records are in the response that arrived last.
+    let mut response: &[Batch] = &[];
+    let mut read = Vec::new();
+    for event in events.iter().filter(|event| !event.idle) {
+        match event.kind {
+            EventKind::MessageArrived { message } => {
+                if let Body::FetchResponse(body) = &run.messages[message.0 as usize].message.body {
+                    response = &body.batches;
+                }
+            }
+            EventKind::Consumed {
+                from, to, skipped, ..
+            } => {
+                let batches = response
+                    .iter()
+                    .filter_map(|batch| batch.starting_at(from)?.up_to(to));
+                read.extend(batches.filter(|batch| skipped == 0 || !is_skipped(batch)));
+            }
+            _ => {}
+        }
+    }
+    read
 }
 
 /// Drops the leading records of `batch` that the consumer has already read at other offsets.

@@ -34,6 +34,10 @@ const CONNECTION_Y_OFFSET: i32 = 18;
 /// The distance between neighbouring wires in the gutter, and between neighbouring arrowheads.
 const WIRE_PITCH: i32 = 9;
 const BAND_HEIGHT: i32 = 15;
+const BAND_FONT: Font = Font {
+    size: 11,
+    bold: false,
+};
 /// The fill of a silent broker's box.
 const HATCH_PATTERN: &str = r#"<defs><pattern id="hw-hatch-silent" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="cl-hatch" d="M0 0h3v9h-3z"/></pattern></defs>"#;
 
@@ -54,30 +58,31 @@ pub fn draw_cluster(
     } else {
         0
     };
-    let has_long_names = run.events.iter().any(
-        |event| matches!(event.kind, EventKind::ProduceCalled { first_record, count, .. } if first_record + count > 10),
-    );
+
     let narrowest = if parts.tree { width / 2 } else { width - left };
-    let columns = COLUMNS.min(narrowest as u64 / if has_long_names { 44 } else { 38 });
+    let columns = COLUMNS.min(narrowest as u64 / min_cell_pitch(run));
     let mut snapshot = ClusterSnapshot::with_zones(script, run, instant, columns);
     if !shows_messages {
         snapshot.keep_only_held_messages();
     }
+
     let mut canvas = Canvas {
         text,
         snapshot: &snapshot,
         parts,
         left,
-        width,
+        right: width,
         out: String::new(),
     };
     if snapshot.brokers.iter().any(Replica::is_silent) {
         canvas.out.push_str(HATCH_PATTERN);
     }
-    let y = match parts.tree {
-        true => canvas.draw_tree(1),
-        false => canvas.draw_rows(1),
+    let y = if parts.tree {
+        canvas.draw_tree(1)
+    } else {
+        canvas.draw_rows(1)
     };
+
     let mut figure = Figure {
         markup: canvas.out,
         width: width.unsigned_abs(),
@@ -88,6 +93,19 @@ pub fn draw_cluster(
         figure.place(&draw_legend(&entries, figure.width), 0, figure.height);
     }
     (figure, labels::describe_cluster(text, &snapshot, parts))
+}
+
+/// The least width of a log cell, which is greater if the run has names from "m10" on.
+fn min_cell_pitch(run: &Run) -> u64 {
+    let has_long_names = run.events.iter().any(|event| match event.kind {
+        EventKind::ProduceCalled {
+            first_record,
+            count,
+            ..
+        } => first_record + count > 10,
+        _ => false,
+    });
+    if has_long_names { 44 } else { 38 }
 }
 
 fn text_width(size: u32, words: &str) -> i32 {
@@ -104,23 +122,29 @@ struct Canvas<'a> {
     parts: Parts,
     /// The x coordinate of the left edge of the nodes' boxes.
     left: i32,
-    width: i32,
+    /// The x coordinate of their right edge.
+    right: i32,
     out: String,
 }
 
 impl Canvas<'_> {
     /// Draws a row for each node, grouped by zone, and the connections if messages are shown. Returns the bottom edge.
     fn draw_rows(&mut self, mut y: i32) -> i32 {
-        let (snapshot, mut ports) = (self.snapshot, Vec::new());
+        let snapshot = self.snapshot;
+        let mut ports = Vec::new();
         let zone_of = |row: &Row| match *row {
             Row::Zone(index) => Some(index),
             Row::Node(node) => snapshot.zones.index_of(node),
         };
         let rows = snapshot.rows_grouped_by_zone(self.parts);
+
         for group in rows.chunk_by(|a, b| zone_of(a) == zone_of(b)) {
-            let (start, top, is_zone) = (self.out.len(), y, zone_of(&group[0]).is_some());
+            let start = self.out.len();
+            let top = y;
+            let is_zone = zone_of(&group[0]).is_some();
             let inset = if is_zone { BOX_GAP } else { 0 };
-            (self.left, self.width) = (self.left + inset, self.width - inset);
+
+            (self.left, self.right) = (self.left + inset, self.right - inset);
             for row in group {
                 ports.push(y + CONNECTION_Y_OFFSET);
                 y = match *row {
@@ -128,12 +152,14 @@ impl Canvas<'_> {
                     Row::Node(node) => self.draw_node_card(node, y) + BOX_GAP,
                 };
             }
-            (self.left, self.width) = (self.left - inset, self.width + inset);
+            (self.left, self.right) = (self.left - inset, self.right + inset);
+
             if is_zone {
                 self.insert_background(start, "cl-zone", top, y);
                 y += BOX_GAP;
             }
         }
+
         if self.parts.has(FigurePart::Messages) {
             self.draw_wires(&rows, &ports);
             y = self.draw_messages(&rows, &ports, y);
@@ -153,7 +179,13 @@ impl Canvas<'_> {
 
     /// Draws a node's box, with its labels and log, and returns its bottom edge.
     fn draw_node_card(&mut self, node: Node, top: i32) -> i32 {
-        let (text, snapshot, parts, left) = (self.text, self.snapshot, self.parts, self.left);
+        let Canvas {
+            text,
+            snapshot,
+            parts,
+            left,
+            ..
+        } = *self;
         let start = self.out.len();
         let name = labels::name(text, node);
         self.write_text(
@@ -162,6 +194,7 @@ impl Canvas<'_> {
             top + CONNECTION_Y_OFFSET + 4,
             &name,
         );
+
         let after_name = left + 2 * PADDING + text_width(14, &name);
         let roles = labels::role_labels(text, snapshot, node, parts);
         let status = labels::status_and_timer_labels(text, snapshot, node, parts);
@@ -169,6 +202,7 @@ impl Canvas<'_> {
         if let Some(replica) = snapshot.replica(node).filter(|replica| replica.has_log()) {
             bottom = self.draw_log(replica, bottom) + 4;
         }
+
         self.insert_background(
             start,
             labels::card_class(snapshot, node, self.parts),
@@ -184,7 +218,7 @@ impl Canvas<'_> {
         let content = self.out.split_off(start);
         self.rect(
             class,
-            [self.left, top, self.width - self.left, bottom - top],
+            [self.left, top, self.right - self.left, bottom - top],
             8,
         );
         self.out.push_str(&content);
@@ -192,35 +226,35 @@ impl Canvas<'_> {
 
     /// Draws a replica's log cells and its LSO, HW and LEO lines, with their values beside the log. Returns the bottom edge.
     fn draw_log(&mut self, replica: &Replica, top: i32) -> i32 {
-        let (left, marks) = (
-            self.left + PADDING,
-            labels::offset_marks(replica, self.parts),
-        );
+        let left = self.left + PADDING;
+        let marks = labels::offset_marks(replica, self.parts);
         let longest = self.snapshot.brokers.iter().map(|other| other.leo).max();
-        let marks_width = match marks.is_empty() {
-            true => 0,
-            false => text_width(12, &format!("LEO {}", longest.unwrap_or_default())) + PADDING,
+        let marks_width = if marks.is_empty() {
+            0
+        } else {
+            text_width(12, &format!("LEO {}", longest.unwrap_or_default())) + PADDING
         };
         let columns = replica.cells.len().max(1) as i32;
-        let pitch = ((self.width - PADDING - marks_width - left) / columns).min(MAX_CELL_PITCH);
+        let pitch = ((self.right - PADDING - marks_width - left) / columns).min(MAX_CELL_PITCH);
+
         let cells = labels::cell_labels(self.text, replica, self.parts);
         for (column, cell) in (0..).zip(cells) {
-            let (x, middle) = (left + column * pitch, left + column * pitch + pitch / 2);
+            let x = left + column * pitch;
+            let middle = x + pitch / 2;
             let name_y = if cell.offset.is_empty() { 23 } else { 17 };
             self.rect(cell.class, [x + 3, top, (pitch - 6).max(1), CELL_HEIGHT], 5);
             let class = |own: &str| format!("{} {own}", cell.class);
             self.write_text(&class("cl-record"), middle, top + name_y, &cell.name);
             self.write_text(&class("cl-offset"), middle, top + 31, &cell.offset);
         }
+
         let names = left + columns * pitch + 5;
         let first = top + (CELL_HEIGHT - marks.len() as i32 * OFFSET_LABEL_HEIGHT) / 2;
         // Draw the LEO line first, so that the thicker HW and LSO lines cover it.
         for (row, mark) in marks.iter().enumerate().rev() {
             let would_cover_hw = mark.term == "lso" && replica.lso == replica.hw;
-            let (class, y) = (
-                format!("cl-{}", mark.term),
-                first + row as i32 * OFFSET_LABEL_HEIGHT,
-            );
+            let class = format!("cl-{}", mark.term);
+            let y = first + row as i32 * OFFSET_LABEL_HEIGHT;
             let thickness = if mark.term == "leo" { 1 } else { 3 };
             if let Some(column) = mark.column
                 && !would_cover_hw
@@ -230,6 +264,7 @@ impl Canvas<'_> {
             }
             self.write_text(&class, names + 5, y + 11, &mark.label());
         }
+
         self.draw_bands(replica, pitch, top + CELL_HEIGHT + 3) + 2
     }
 
@@ -239,12 +274,7 @@ impl Canvas<'_> {
             for (columns, band) in row {
                 let x = self.left + PADDING + columns.start as i32 * pitch + 1;
                 let width = (columns.len() as i32 * pitch - 2).max(1);
-                let fits = Font {
-                    size: 11,
-                    bold: false,
-                }
-                .width(&band.text) as i32
-                    <= width;
+                let fits = BAND_FONT.width(&band.text) as i32 <= width;
                 let words = if fits { &band.text } else { &band.short };
                 self.rect(band.class, [x, y, width, BAND_HEIGHT], 3);
                 self.write_text(
@@ -263,8 +293,9 @@ impl Canvas<'_> {
     fn draw_wires(&mut self, rows: &[Row], ports: &[i32]) {
         let left = self.left;
         for wire in wires(&self.snapshot.links, rows) {
-            let from = ports[wire.rows[0]];
-            let to = ports[wire.rows[1]] + wire.port as i32 * WIRE_PITCH;
+            let [sender_row, receiver_row] = wire.rows;
+            let from = ports[sender_row];
+            let to = ports[receiver_row] + wire.port as i32 * WIRE_PITCH;
             let (top, bottom) = (from.min(to), from.max(to));
             let corner = 12 + wire.track as i32 * WIRE_PITCH;
             let _ = write!(
@@ -273,6 +304,7 @@ impl Canvas<'_> {
                 labels::link_class(wire.link.state),
                 bottom - 8
             );
+
             let label = labels::link_label(self.text, &wire.link);
             let y = if from < to { from - 5 } else { from + 14 };
             self.write_text("cl-flow", left - 3 - text_width(11, &label) / 2, y, &label);
@@ -281,7 +313,7 @@ impl Canvas<'_> {
 
     /// Draws each message in a row of its own from `y` on, and one that travels also as a dot on its wire. Returns the bottom edge.
     fn draw_messages(&mut self, rows: &[Row], ports: &[i32], mut y: i32) -> i32 {
-        let (text, snapshot) = (self.text, self.snapshot);
+        let Canvas { text, snapshot, .. } = *self;
         let wires = wires(&snapshot.links, rows);
         for flight in snapshot.shown_flights(self.parts) {
             let (from, to) = (flight.message.from, flight.message.to);
@@ -293,6 +325,7 @@ impl Canvas<'_> {
                 let x = wire.track as i32 * WIRE_PITCH;
                 self.rect("mark mark-strong", [x, start + along as i32 - 4, 8, 8], 4);
             }
+
             let route = Tone::Quiet.label(say!(text, ClusterRoute, from, to));
             let message = labels::in_flight_message_label(text, &flight, self.parts);
             y = self.draw_pills(&[route, message], self.left, y);
@@ -303,7 +336,7 @@ impl Canvas<'_> {
     /// Draws labels in a row that wraps, and returns its bottom edge.
     fn draw_pills(&mut self, labels: &[Label], mut x: i32, mut y: i32) -> i32 {
         for label in labels {
-            if x > self.left + PADDING && x + pill_width(label) > self.width - PADDING {
+            if x > self.left + PADDING && x + pill_width(label) > self.right - PADDING {
                 (x, y) = (self.left + PADDING, y + LINE_HEIGHT);
             }
             self.draw_pill(label, x, y);

@@ -21,6 +21,7 @@ pub fn events(run: &Run, instant: Instant) -> &[Event] {
             )
             && trigger.is_some_and(|trigger| trigger.at == event.at)
     };
+
     let before = run.events_before(instant);
     &run.events[..before + run.events[before..].iter().take_while(continues).count()]
 }
@@ -36,9 +37,10 @@ pub fn batches(run: &Run, events: &[Event], brokers: &[BrokerId]) -> Vec<Vec<Bat
     let initial = |id: &BrokerId| {
         let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
         let own = replicas.filter(|replica| replica.broker == *id);
-        Vec::from_iter(own.flat_map(|replica| replica.batches()))
+        own.flat_map(|replica| replica.batches()).collect()
     };
-    let mut logs = Vec::from_iter(brokers.iter().map(initial));
+
+    let mut logs: Vec<Vec<Batch>> = brokers.iter().map(initial).collect();
     for event in events {
         if let EventKind::Appended { broker, batch, .. } = &event.kind
             && let Some(row) = brokers.iter().position(|id| id == broker)

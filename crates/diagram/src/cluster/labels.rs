@@ -148,6 +148,7 @@ pub fn timer_label(text: &Text, timer: Timer, node: Node, now: Millis) -> Label 
     // Always show one decimal, so that the label's width does not change on every tick of the countdown.
     let tenths = timer.deadline.since(now).0.div_ceil(100);
     let time = format!("{}.{}\u{a0}s", tenths / 10, tenths % 10);
+
     let state = match (timer.kind, tenths) {
         (TimerKind::Session, 0) => say!(text, ClusterSessionExpired),
         (TimerKind::Session, _) => say!(text, ClusterSessionLeft, time),
@@ -186,19 +187,22 @@ pub fn describe_cluster(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -
             sentence = format!("{name}: {}", facts.join("; "))
         )
     };
-    let of_topic = parts
-        .tree
-        .then(|| sentence(say!(text, ClusterTopic), topic_labels(text, snapshot), None));
-    let of_nodes = snapshot.rows(parts).into_iter().map(|node| {
-        let labels = [role_labels, status_and_timer_labels]
-            .map(|labels| labels(text, snapshot, node, parts));
+
+    let mut sentences = Vec::new();
+    if parts.tree {
+        let labels = topic_labels(text, snapshot);
+        sentences.push(sentence(say!(text, ClusterTopic), labels, None));
+    }
+    for node in snapshot.rows(parts) {
+        let mut labels = role_labels(text, snapshot, node, parts);
+        labels.extend(status_and_timer_labels(text, snapshot, node, parts));
         let log = snapshot
             .replica(node)
             .filter(|replica| replica.has_log())
             .map(|replica| describe_log(text, replica, parts));
-        sentence(name(text, node), labels.concat(), log)
-    });
-    text.sentences(of_topic.into_iter().chain(of_nodes))
+        sentences.push(sentence(name(text, node), labels, log));
+    }
+    text.sentences(sentences)
 }
 
 fn isr(text: &Text, members: impl Iterator<Item = BrokerId>) -> String {
@@ -212,7 +216,10 @@ fn isr(text: &Text, members: impl Iterator<Item = BrokerId>) -> String {
 /// Formats the last four ranges of records, such as "m1–m3, m5".
 fn records(text: &Text, ranges: &[Records]) -> String {
     let skipped = ranges.len().saturating_sub(4);
-    let mut names = Vec::from_iter((skipped > 0).then(|| "…".to_owned()));
+    let mut names = Vec::new();
+    if skipped > 0 {
+        names.push("…".to_owned());
+    }
     names.extend(ranges[skipped..].iter().map(|range| match range.first {
         Some(first) => record_range(first, range.count),
         None => Arg::SomeRecords(range.count).write(text),

@@ -32,6 +32,7 @@ pub struct Cell {
 }
 
 impl Cell {
+    /// `history` has every batch that the broker has held, so that a cell can show a dropped one.
     pub(super) fn new(
         marks: &LogMarks<'_>,
         history: &[Batch],
@@ -55,6 +56,7 @@ impl Cell {
             };
         };
         let last = batch_at(Offset(offsets.end.0.saturating_sub(1)));
+
         let is_aborted = last == Some(first)
             && !matches!(first.payload, Payload::Marker { .. })
             && log.producers().is_aborted(&first)
@@ -72,13 +74,15 @@ impl Cell {
             }
             mark => mark,
         };
+
         Cell {
             mark: Some(mark),
             payload: Some(first.payload),
             epoch: last
                 .map(|last| last.epoch)
                 .filter(|epoch| has_epochs && *epoch == first.epoch),
-            is_duplicate: (duplicates.iter())
+            is_duplicate: duplicates
+                .iter()
                 .any(|range| range.start <= offsets.start && offsets.end <= range.end),
             offsets,
         }
@@ -104,18 +108,25 @@ pub(super) fn duplicates(log: &Log) -> Vec<Range<Offset>> {
         Payload::Records { first } => Some(first..first + batch.count),
         _ => None,
     };
-    let (batches, mut next_new, mut found) = (log.batches(), 0, Vec::new());
+
+    let batches = log.batches();
+    let mut next_new = 0;
+    let mut found = Vec::new();
     for (index, batch) in batches.iter().enumerate() {
         let Some(own) = numbers(batch) else { continue };
+        // Only a batch that starts at or below the highest number so far can repeat records.
         if own.start < next_new {
             let offset = |number: u64| batch.base.plus(number - own.start);
-            let shared = (batches[..index].iter().filter_map(numbers))
+            let shared = batches[..index]
+                .iter()
+                .filter_map(numbers)
                 .map(|other| other.start.max(own.start)..other.end.min(own.end))
                 .filter(|shared| !shared.is_empty());
             found.extend(shared.map(|shared| offset(shared.start)..offset(shared.end)));
         }
         next_new = next_new.max(own.end);
     }
+
     merge_ranges(&mut found);
     found
 }
@@ -128,7 +139,8 @@ pub(super) fn column_ranges(
     logs: &[(LogMarks<'_>, Vec<Batch>)],
     wanted: u64,
 ) -> Vec<Range<Offset>> {
-    let (mut bounds, mut epoch_starts) = (Set::new(), Set::new());
+    let mut bounds = Set::new();
+    let mut epoch_starts = Set::new();
     for (marks, history) in logs {
         let log = &marks.broker.log;
         bounds.extend([log.log_start(), log.lso().min(log.leo()), log.leo()]);
@@ -140,36 +152,43 @@ pub(super) fn column_ranges(
             .filter(|pair| pair[0].epoch != pair[1].epoch);
         epoch_starts.extend(changes.map(|pair| pair[1].base));
     }
+
     let start = bounds.first().copied().unwrap_or_default();
     let end = bounds.iter().next_back().copied().unwrap_or_default();
     bounds.insert(end.plus(1));
 
-    let mut split = |limit: u64, offsets: &mut dyn Iterator<Item = Offset>| {
-        while bounds.len() as u64 <= limit
-            && let Some(offset) = offsets.next()
-        {
-            bounds.insert(offset);
-        }
-    };
+    let mut newest_epochs = epoch_starts.iter().rev().copied();
+    split_columns(&mut bounds, MAX_COLUMNS_FOR_EPOCHS, &mut newest_epochs);
+
+    // The remaining columns go to divergences, then to duplicates, then to the newest records.
     let wanted = match end.since(start) {
         ..=MAX_UNCONDENSED_OFFSETS => MAX_UNCONDENSED_OFFSETS + 1,
         _ => wanted,
     };
     let divergences = logs
-        .windows(2)
-        .filter_map(|pair| (pair[0].0.broker.log).first_difference(&pair[1].0.broker.log));
-    let newest = (start.0..end.0).rev().map(Offset);
-    split(
-        MAX_COLUMNS_FOR_EPOCHS,
-        &mut epoch_starts.iter().rev().copied(),
-    );
-    let copies = (logs.iter())
+        .iter()
+        .zip(logs.iter().skip(1))
+        .filter_map(|((a, _), (b, _))| a.broker.log.first_difference(&b.broker.log));
+    let copies = logs
+        .iter()
         .flat_map(|(marks, _)| duplicates(&marks.broker.log))
         .flat_map(|range| [range.start, range.end]);
-    split(wanted, &mut divergences.chain(copies).chain(newest));
+    let newest = (start.0..end.0).rev().map(Offset);
+    let mut candidates = divergences.chain(copies).chain(newest);
+    split_columns(&mut bounds, wanted, &mut candidates);
+
     bounds
         .iter()
         .zip(bounds.iter().skip(1))
         .map(|(from, to)| *from..*to)
         .collect()
+}
+
+/// Adds `offsets` to the column boundaries, in order, until there are `limit` columns.
+fn split_columns(bounds: &mut Set<Offset>, limit: u64, offsets: &mut dyn Iterator<Item = Offset>) {
+    while bounds.len() as u64 <= limit
+        && let Some(offset) = offsets.next()
+    {
+        bounds.insert(offset);
+    }
 }

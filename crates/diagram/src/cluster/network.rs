@@ -42,7 +42,8 @@ pub struct Link {
 
 impl Link {
     pub(super) fn new(simulation: &Simulation, slow: &SlowLinks, from: Node, to: Node) -> Link {
-        let (cluster, directions) = (&simulation.cluster, [(from, to), (to, from)]);
+        let cluster = &simulation.cluster;
+        let directions = [(from, to), (to, from)];
         let is_held = |(from, to): (Node, Node)| simulation.network.is_held(from, to);
         let delays_fetches = matches!(from, Node::Broker(id)
             if cluster.broker(id).is_some_and(|broker| broker.fetch_delay > Millis(0)));
@@ -161,6 +162,7 @@ impl Flight {
         let FlightState::Travelling { departure, arrival } = self.state else {
             return resting;
         };
+
         let still = resting.min(arrival.since(now).0 as f64);
         let ahead = motion.map_or(still, |motion| motion.ms_ahead_of(now));
         (now.since(departure).0 as f64 + ahead) / arrival.since(departure).0.max(1) as f64
@@ -174,62 +176,16 @@ pub(super) fn flights(
     events: &[Event],
     now: Millis,
 ) -> Vec<Flight> {
-    let was_held = |record: &MessageRecord| {
-        let mut since_sent = events[record.sent_event.0 as usize..].iter();
-        since_sent.any(|event| matches!(event.kind, EventKind::MessageHeld { message } if message == record.id))
-    };
-    let at_gate = |id| {
-        simulation
-            .network
-            .gates
-            .values()
-            .flat_map(|gate| &gate.waiting)
-            .any(|(waiting, _)| *waiting == id)
-    };
-    let state = |record: &MessageRecord| {
-        let end = record.end_event.map(|id| id.0 as usize);
-        if let Some(end) = end.and_then(|end| events.get(end)) {
-            let lost = record.arrived_at.is_none() && end.at == now && !end.idle;
-            return lost.then_some(FlightState::Lost);
-        }
-        let arrival = end.map(|end| run.events[end].at);
-        let latency = simulation.cluster.settings.link_latency;
-        if at_gate(record.id) || is_abandoned(record, events) {
-            None
-        } else if is_stalled(simulation, record.message.from, record.message.to) {
-            // Hide idle polling on a stalled connection. Only the oldest message is drawn, so a poll would hide the
-            // significant messages behind it.
-            (!run.events[record.sent_event.0 as usize].idle).then_some(FlightState::Held)
-        } else if was_held(record) {
-            match arrival.filter(|arrival| arrival.since(latency) <= now) {
-                Some(arrival) => Some(FlightState::Travelling {
-                    departure: arrival.since(latency),
-                    arrival,
-                }),
-                None => should_draw_held_message(simulation, record).then_some(FlightState::Held),
-            }
-        } else if record.arrived_at.is_none() && !simulation.cluster.is_up(record.message.to) {
-            let under_way = now <= arrival.unwrap_or(record.sent_at.plus(latency));
-            (under_way && !run.events[record.sent_event.0 as usize].idle)
-                .then_some(FlightState::Lost)
-        } else {
-            let arrival = arrival.unwrap_or(record.sent_at.plus(latency));
-            (now <= arrival).then_some(FlightState::Travelling {
-                departure: record.sent_at,
-                arrival,
-            })
-        }
-    };
-
     let mut flights: Vec<Flight> = Vec::new();
     for record in history::messages(run, events) {
         let message = &record.message;
-        let Some(state) = state(record).filter(|_| Flight::is_shown(&message.body)) else {
+        let Some(state) = flight_state(run, simulation, events, now, record) else {
             continue;
         };
-        if is_routine_metadata(simulation, message) {
+        if !Flight::is_shown(&message.body) || is_routine_metadata(simulation, message) {
             continue;
         }
+
         match flights
             .iter_mut()
             .find(|flight| (flight.message.from, flight.message.to) == (message.from, message.to))
@@ -245,6 +201,70 @@ pub(super) fn flights(
         }
     }
     flights
+}
+
+/// The state of a message after `events`, or `None` if it is not drawn then.
+fn flight_state(
+    run: &Run,
+    simulation: &Simulation,
+    events: &[Event],
+    now: Millis,
+    record: &MessageRecord,
+) -> Option<FlightState> {
+    let end = record.end_event.map(|id| id.0 as usize);
+    if let Some(end) = end.and_then(|end| events.get(end)) {
+        let is_just_lost = record.arrived_at.is_none() && end.at == now && !end.idle;
+        return is_just_lost.then_some(FlightState::Lost);
+    }
+    if is_waiting_at_gate(simulation, record.id) || is_abandoned(record, events) {
+        return None;
+    }
+
+    let is_idle = run.events[record.sent_event.0 as usize].idle;
+    if is_stalled(simulation, record.message.from, record.message.to) {
+        // Only the oldest message is drawn, so an idle poll would hide the ones behind it.
+        return (!is_idle).then_some(FlightState::Held);
+    }
+
+    let arrival = end.map(|end| run.events[end].at);
+    let latency = simulation.cluster.settings.link_latency;
+    if was_held(record, events) {
+        return match arrival.filter(|arrival| arrival.since(latency) <= now) {
+            Some(arrival) => Some(FlightState::Travelling {
+                departure: arrival.since(latency),
+                arrival,
+            }),
+            None => should_draw_held_message(simulation, record).then_some(FlightState::Held),
+        };
+    }
+
+    let arrival = arrival.unwrap_or(record.sent_at.plus(latency));
+    if now > arrival {
+        None
+    } else if record.arrived_at.is_none() && !simulation.cluster.is_up(record.message.to) {
+        (!is_idle).then_some(FlightState::Lost)
+    } else {
+        Some(FlightState::Travelling {
+            departure: record.sent_at,
+            arrival,
+        })
+    }
+}
+
+fn was_held(record: &MessageRecord, events: &[Event]) -> bool {
+    let since_sent = &events[record.sent_event.0 as usize..];
+    since_sent.iter().any(|event| match event.kind {
+        EventKind::MessageHeld { message } => message == record.id,
+        _ => false,
+    })
+}
+
+/// Whether the message is a fetch that a paused follower has not been allowed to send.
+fn is_waiting_at_gate(simulation: &Simulation, id: MessageId) -> bool {
+    let gates = simulation.network.gates.values();
+    gates
+        .flat_map(|gate| &gate.waiting)
+        .any(|(waiting, _)| *waiting == id)
 }
 
 /// Whether the message is a write that never arrives, and that the producer has given up on.

@@ -86,6 +86,7 @@ impl Replica {
             .leader
             .and_then(|id| cluster.broker(id)?.leader());
         let peers = cluster.brokers.iter().map(|other| Node::Broker(other.id));
+
         Replica {
             id: broker.id,
             process: broker.process,
@@ -106,7 +107,8 @@ impl Replica {
                 .filter(|(from, _)| *from == node)
                 .map(|(_, to)| to)
                 .collect(),
-            isolated: (peers.chain([Node::Controller]))
+            isolated: peers
+                .chain([Node::Controller])
                 .all(|peer| peer == node || simulation.network.is_cut(node, peer)),
             has_slow_link: slow.iter().any(|(from, to)| match from {
                 Node::Broker(_) => *from == node,
@@ -138,12 +140,20 @@ impl Replica {
 
     /// Whether an open question hides the broker's HW.
     pub fn is_hw_masked(&self, parts: Parts) -> bool {
-        parts.masks(self.leading.map_or(Mask::FollowerHw, |_| Mask::LeaderHw))
+        parts.masks(if self.leading.is_some() {
+            Mask::LeaderHw
+        } else {
+            Mask::FollowerHw
+        })
     }
 
     /// Whether an open question hides the broker's LEO.
     pub fn is_leo_masked(&self, parts: Parts) -> bool {
-        parts.masks(self.leading.map_or(Mask::FollowerLeo, |_| Mask::LeaderLeo))
+        parts.masks(if self.leading.is_some() {
+            Mask::LeaderLeo
+        } else {
+            Mask::FollowerLeo
+        })
     }
 
     /// The number of cells in the drawing of this log that start before `offset`.
@@ -215,6 +225,17 @@ fn starts_in_transaction(run: &Run) -> bool {
     start.is_some_and(|start| start.open_transaction.is_some())
 }
 
+fn is_in_transaction(run: &Run, events: &[Event]) -> bool {
+    let last_state = events.iter().rev().find_map(|event| match event.kind {
+        EventKind::TransactionChanged { state, .. } => Some(state),
+        _ => None,
+    });
+    match last_state {
+        Some(state) => state == TransactionState::Began,
+        None => starts_in_transaction(run),
+    }
+}
+
 fn has_transactions(run: &Run) -> bool {
     let is_transaction = |event: &Event| matches!(event.kind, EventKind::TransactionChanged { .. });
     starts_in_transaction(run) || run.events.iter().any(is_transaction)
@@ -270,54 +291,60 @@ impl ClusterSnapshot {
         let columns = log::column_ranges(&replicas, columns);
         let has_epochs = logs_have_epochs(&cluster.settings);
         let slow = network::slow_links(events, cluster.settings.link_latency);
-        let mut brokers = Vec::from_iter(replicas.iter().map(|(marks, history)| {
-            let duplicates = log::duplicates(&marks.broker.log);
-            let cell = |column| Cell::new(marks, history, &duplicates, column, has_epochs);
-            Replica::new(
-                run,
-                simulation,
-                events,
-                &slow,
-                marks.broker,
-                columns.iter().cloned().map(cell).collect(),
-            )
-        }));
+
+        let mut brokers: Vec<_> = replicas
+            .iter()
+            .map(|(marks, history)| {
+                let duplicates = log::duplicates(&marks.broker.log);
+                let cell = |column| Cell::new(marks, history, &duplicates, column, has_epochs);
+                Replica::new(
+                    run,
+                    simulation,
+                    events,
+                    &slow,
+                    marks.broker,
+                    columns.iter().cloned().map(cell).collect(),
+                )
+            })
+            .collect();
         let others = others.iter().filter_map(|id| cluster.broker(*id));
         brokers.extend(
             others.map(|broker| Replica::new(run, simulation, events, &slow, broker, Vec::new())),
         );
-        let running = |replica| timer::timers_to_show(simulation, replica, events, instant.at);
+
         // Show no timers after the end of the run, where heartbeats stop and every session would seem to expire. The
         // playhead gets there when this run is compared with a longer one.
-        let simulated = brokers.iter().filter(|_| instant.at <= run.end);
-        let mut timers = Vec::from_iter(simulated.flat_map(running));
+        let mut timers = Vec::new();
+        if instant.at <= run.end {
+            for replica in &brokers {
+                timers.extend(timer::timers_to_show(
+                    simulation, replica, events, instant.at,
+                ));
+            }
+        }
         timers.sort_by_key(|timer| timer.deadline);
 
         let consumer = Consumer::new(run, cluster, events);
+        let producer_target = clients::producer_target(run, cluster, events);
         let followers = replicas
             .iter()
             .map(|(marks, _)| marks.broker)
             .filter_map(|broker| Some((Node::Broker(broker.id), broker.follower()?.leader)));
         let links = followers
             .chain([
-                (
-                    Node::Producer,
-                    clients::producer_target(run, cluster, events),
-                ),
+                (Node::Producer, producer_target),
                 (Node::Consumer, consumer.source),
             ])
             .filter_map(|(from, to)| Some(Link::new(simulation, &slow, from, Node::Broker(to?))));
+
         let (sends, has_earlier_sends) = clients::sends(cluster, events);
-        let in_transaction = events.iter().rev().find_map(|event| match event.kind {
-            EventKind::TransactionChanged { state, .. } => Some(state == TransactionState::Began),
-            _ => None,
-        });
         ClusterSnapshot {
             at: instant.at,
             partition: partition.clone(),
             controller_up: cluster.controller.running,
             min_isr: cluster.controller.config.min_insync_replicas,
-            needed_isr: (cluster.settings)
+            needed_isr: cluster
+                .settings
                 .effective_min_isr(cluster.controller.config.min_insync_replicas),
             acks: cluster.settings.acks,
             awaited_followers: awaited_followers(cluster).unwrap_or_default(),
@@ -339,7 +366,7 @@ impl ClusterSnapshot {
             ),
             sends,
             has_earlier_sends,
-            in_transaction: in_transaction.unwrap_or_else(|| starts_in_transaction(run)),
+            in_transaction: is_in_transaction(run, events),
             links: links.collect(),
             consumer,
             flights: network::flights(run, simulation, events, instant.at),
@@ -370,14 +397,16 @@ impl ClusterSnapshot {
 
     /// The messages whose sender and receiver are both drawn. The controller's are left out while they could answer a question.
     pub fn shown_flights(&self, parts: Parts) -> Vec<Flight> {
+        if !parts.has(FigurePart::Messages) {
+            return Vec::new();
+        }
+
         let mut nodes = self.rows(parts);
         if parts.masks(Mask::ControllerReasons) {
             nodes.retain(|node| *node != Node::Controller);
         }
         let is_shown = |flight: &&Flight| {
-            parts.has(FigurePart::Messages)
-                && nodes.contains(&flight.message.from)
-                && nodes.contains(&flight.message.to)
+            nodes.contains(&flight.message.from) && nodes.contains(&flight.message.to)
         };
         self.flights.iter().filter(is_shown).cloned().collect()
     }
@@ -398,10 +427,15 @@ impl ClusterSnapshot {
     /// or on their broker if `parts` hides the controller.
     pub fn timer_shown_on(&self, node: Node, parts: Parts) -> Option<Timer> {
         let shows_lag = parts.has(FigurePart::Isr) && !parts.masks(Mask::Isr) && !parts.tree;
-        let all = (self.timers.iter().copied()).filter(|timer| !timer.is_outdated);
+        let all = self
+            .timers
+            .iter()
+            .copied()
+            .filter(|timer| !timer.is_outdated);
         let mut timers = all.filter(|timer| shows_lag || timer.kind == TimerKind::Session);
         let is_on_controller =
             |timer: &Timer| parts.has(FigurePart::Controller) && timer.kind == TimerKind::Session;
+
         match node {
             Node::Controller => timers.find(is_on_controller),
             Node::Broker(id) => timers
@@ -430,24 +464,30 @@ impl ClusterSnapshot {
             parts.has(FigurePart::Followers)
                 || self.partition.leader.is_none_or(|leader| leader == *id)
         });
-        let mut rows = Vec::from_iter(parts.has(FigurePart::Producer).then_some(Node::Producer));
+
+        let mut rows = Vec::new();
+        if parts.has(FigurePart::Producer) {
+            rows.push(Node::Producer);
+        }
         rows.extend(brokers.map(Node::Broker));
-        rows.extend(parts.has(FigurePart::Consumer).then_some(Node::Consumer));
-        rows.extend(
-            parts
-                .has(FigurePart::Controller)
-                .then_some(Node::Controller),
-        );
+        if parts.has(FigurePart::Consumer) {
+            rows.push(Node::Consumer);
+        }
+        if parts.has(FigurePart::Controller) {
+            rows.push(Node::Controller);
+        }
         rows
     }
 
     /// Like [`ClusterSnapshot::rows`], with the brokers grouped under zone headings. Brokers without a zone precede them.
     pub fn rows_grouped_by_zone(&self, parts: Parts) -> Vec<Row> {
-        let shows_zones = self.zones.has_racks() || parts.has(FigurePart::Controller);
-        let headings = (0..self.zones.all.len())
-            .filter(|_| shows_zones)
-            .map(Row::Zone);
-        let mut rows = Vec::from_iter(headings.chain(self.rows(parts).into_iter().map(Row::Node)));
+        let mut rows = Vec::new();
+        if self.zones.has_racks() || parts.has(FigurePart::Controller) {
+            rows.extend((0..self.zones.all.len()).map(Row::Zone));
+        }
+        rows.extend(self.rows(parts).into_iter().map(Row::Node));
+
+        // The sort is stable, so each heading stays above its brokers.
         rows.sort_by_key(|row| match *row {
             Row::Node(Node::Producer) => (0, None),
             Row::Node(node @ Node::Broker(_)) => (1, self.zones.index_of(node)),

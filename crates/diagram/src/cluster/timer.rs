@@ -45,57 +45,90 @@ pub(super) fn timers_to_show(
     events: &[Event],
     now: Millis,
 ) -> Vec<Timer> {
-    let (cluster, network) = (&simulation.cluster, &simulation.network);
-    let (settings, node) = (&cluster.settings, Node::Broker(replica.id));
-    let is_silent_to = |other: Node| {
-        !replica.is_up()
-            || replica.frozen
-            || replica.blackholed
-            || network.is_cut(node, other)
-            || network.is_held(node, other)
-    };
-    let timer = |kind, since: Millis, limit: Millis, has_fault: bool| {
-        (has_fault || now.since(since).0 >= limit.0 / 2).then_some(Timer {
-            kind,
-            broker: replica.id,
-            deadline: since.plus(limit),
-            limit,
-            is_outdated: kind == TimerKind::Lag
-                && has_rejoined_since(events, replica.id, since.plus(limit)),
-        })
-    };
-    let session = || {
-        let registration = cluster.controller.brokers.get(&replica.id)?;
-        let is_running = cluster.controller.running && !registration.fenced;
-        let has_fault = replica.process == Process::Registering || is_silent_to(Node::Controller);
-        let since = is_running.then_some(registration.last_contact)?;
-        timer(
-            TimerKind::Session,
-            since,
-            settings.session_timeout,
-            has_fault,
-        )
-    };
-    let lag = || {
-        let broker = cluster.broker(cluster.controller.partition.leader?)?;
-        let leader = broker.leader()?;
-        let follower = leader.followers.get(&replica.id)?;
-        let is_exempt = settings.rules.idle_follower_stays && follower.leo == Some(broker.leo());
-        // Show no countdown with `replica.lag.max.messages`, because that limit can remove the follower before the deadline.
-        let is_running = leader.committed_isr.contains(replica.id)
-            && !is_exempt
-            && settings.rules.replica_lag_max_messages.is_none();
-        let is_paused = replica.paused && settings.fetch_mode != FetchMode::Manual;
-        let has_fault = is_paused || replica.slow || is_silent_to(Node::Broker(broker.id));
-        let since = follower.last_caught_up.filter(|_| is_running)?;
-        timer(
-            TimerKind::Lag,
-            since,
-            settings.replica_lag_time_max,
-            has_fault,
-        )
-    };
-    session().into_iter().chain(lag()).collect()
+    let running = [
+        session_timeout(simulation, replica),
+        lag_timeout(simulation, replica),
+    ];
+
+    let mut timers = Vec::new();
+    for timeout in running.into_iter().flatten() {
+        let is_half_over = now.since(timeout.since).0 >= timeout.limit.0 / 2;
+        if timeout.has_fault || is_half_over {
+            let deadline = timeout.since.plus(timeout.limit);
+            timers.push(Timer {
+                kind: timeout.kind,
+                broker: replica.id,
+                deadline,
+                limit: timeout.limit,
+                is_outdated: timeout.kind == TimerKind::Lag
+                    && has_rejoined_since(events, replica.id, deadline),
+            });
+        }
+    }
+    timers
+}
+
+/// A timeout that applies to a broker, whether or not it is shown.
+struct RunningTimeout {
+    kind: TimerKind,
+    /// When the broker last reset the timeout.
+    since: Millis,
+    limit: Millis,
+    /// Whether a fault may keep the broker from resetting it again.
+    has_fault: bool,
+}
+
+fn session_timeout(simulation: &Simulation, replica: &Replica) -> Option<RunningTimeout> {
+    let cluster = &simulation.cluster;
+    let registration = cluster.controller.brokers.get(&replica.id)?;
+    if !cluster.controller.running || registration.fenced {
+        return None;
+    }
+
+    Some(RunningTimeout {
+        kind: TimerKind::Session,
+        since: registration.last_contact,
+        limit: cluster.settings.session_timeout,
+        has_fault: replica.process == Process::Registering
+            || is_silent_to(simulation, replica, Node::Controller),
+    })
+}
+
+fn lag_timeout(simulation: &Simulation, replica: &Replica) -> Option<RunningTimeout> {
+    let cluster = &simulation.cluster;
+    let settings = &cluster.settings;
+    let broker = cluster.broker(cluster.controller.partition.leader?)?;
+    let leader = broker.leader()?;
+    let follower = leader.followers.get(&replica.id)?;
+
+    let is_exempt = settings.rules.idle_follower_stays && follower.leo == Some(broker.leo());
+    // Show no countdown with `replica.lag.max.messages`, because that limit can remove the follower before the deadline.
+    let is_running = leader.committed_isr.contains(replica.id)
+        && !is_exempt
+        && settings.rules.replica_lag_max_messages.is_none();
+    if !is_running {
+        return None;
+    }
+
+    let is_paused = replica.paused && settings.fetch_mode != FetchMode::Manual;
+    Some(RunningTimeout {
+        kind: TimerKind::Lag,
+        since: follower.last_caught_up?,
+        limit: settings.replica_lag_time_max,
+        has_fault: is_paused
+            || replica.slow
+            || is_silent_to(simulation, replica, Node::Broker(broker.id)),
+    })
+}
+
+/// Whether `other` receives nothing from the replica's broker.
+fn is_silent_to(simulation: &Simulation, replica: &Replica, other: Node) -> bool {
+    let node = Node::Broker(replica.id);
+    !replica.is_up()
+        || replica.frozen
+        || replica.blackholed
+        || simulation.network.is_cut(node, other)
+        || simulation.network.is_held(node, other)
 }
 
 fn has_rejoined_since(events: &[Event], broker: BrokerId, time: Millis) -> bool {

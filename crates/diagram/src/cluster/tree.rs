@@ -27,18 +27,23 @@ pub fn tree_levels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> [Ve
             arrow: link.map(|link| (link.state, labels::link_label(text, link))),
         }
     };
+
     let topic = TreeBox {
         node: None,
         arrow: leader.map(|_| (LinkState::Open, say!(text, ClusterApplies))),
     };
-    let producer = (parts.has(FigurePart::Producer)).then(|| branch(Node::Producer));
+    let producer = parts
+        .has(FigurePart::Producer)
+        .then(|| branch(Node::Producer));
+
     let mut brokers = snapshot.rows(parts);
     brokers.retain(|node| matches!(node, Node::Broker(_)));
     brokers.sort_by_key(|node| Some(*node) != leader);
     let mut brokers = brokers.into_iter().map(branch);
+
     [
         producer.into_iter().chain([topic]).collect(),
-        Vec::from_iter(brokers.next()),
+        brokers.next().into_iter().collect(),
         brokers.collect(),
     ]
 }

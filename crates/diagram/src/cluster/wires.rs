@@ -7,7 +7,8 @@ use highwater_core::kafka::message::Node;
 use super::network::Link;
 use super::snapshot::Row;
 
-/// The ports that a node keeps for the start and the label of its own connection.
+/// The number of attachment points (ports) that a node reserves for the start and the label of its
+/// own connection.
 const OWN_PORTS: usize = 2;
 
 /// A connection with its place in the gutter.
@@ -26,7 +27,15 @@ pub struct Wire {
 
 impl Wire {
     pub fn points_up(&self) -> bool {
-        self.rows[1] < self.rows[0]
+        self.receiver_row() < self.sender_row()
+    }
+
+    fn sender_row(&self) -> usize {
+        self.rows[0]
+    }
+
+    fn receiver_row(&self) -> usize {
+        self.rows[1]
     }
 
     /// Whether the wire joins the two nodes, in either direction.
@@ -51,8 +60,8 @@ impl Wire {
 
     /// Whether the two wires would overlap on one track. Wires that reach a node from opposite sides do not.
     fn overlaps(&self, other: &Wire) -> bool {
-        let ((top, bottom), (other_top, other_bottom)) =
-            (self.top_and_bottom(), other.top_and_bottom());
+        let (top, bottom) = self.top_and_bottom();
+        let (other_top, other_bottom) = other.top_and_bottom();
         let (start, end) = (top.max(other_top), bottom.min(other_bottom));
         start < end || (start == end && self.link.to != other.link.to)
     }
@@ -61,23 +70,29 @@ impl Wire {
 /// Returns a wire for each of `links` that joins two of `rows`. Shorter wires run nearer to the nodes.
 pub fn wires(links: &[Link], rows: &[Row]) -> Vec<Wire> {
     let row = |node: Node| rows.iter().position(|row| *row == Row::Node(node));
-    let mut wires = Vec::from_iter(links.iter().filter_map(|link| {
-        Some(Wire {
-            link: *link,
-            rows: [row(link.from)?, row(link.to)?],
-            track: 0,
-            depth: 0,
-            port: 0,
+    let mut wires: Vec<_> = links
+        .iter()
+        .filter_map(|link| {
+            Some(Wire {
+                link: *link,
+                rows: [row(link.from)?, row(link.to)?],
+                track: 0,
+                depth: 0,
+                port: 0,
+            })
         })
-    }));
-    wires.sort_by_key(|wire| wire.rows[0].abs_diff(wire.rows[1]));
+        .collect();
+
+    // Each wire runs just outside all the shorter ones that it overlaps.
+    wires.sort_by_key(|wire| wire.sender_row().abs_diff(wire.receiver_row()));
     for index in 0..wires.len() {
         let inside = wires[..index].iter().filter(|w| w.overlaps(&wires[index]));
         wires[index].depth = inside.map(|wire| wire.depth + 1).max().unwrap_or(0);
     }
     let deepest = wires.iter().map(|wire| wire.depth).max().unwrap_or(0);
+
     // In this order of arrowheads, the wires into one node do not cross.
-    let order = |wire: &Wire| (wire.points_up(), Reverse(wire.rows[0]));
+    let order = |wire: &Wire| (wire.points_up(), Reverse(wire.sender_row()));
     let place = |wire: &Wire| {
         let receiver = wire.link.to;
         let is_above = |other: &&Wire| other.link.to == receiver && order(other) < order(wire);

@@ -47,13 +47,12 @@ impl Zones {
         let last = begun.last();
 
         let is_available = |place| !last.is_some_and(|last| last.leaves_voter_failed(place));
-        let voters = Vec::from_iter(
-            placement
-                .voters()
-                .iter()
-                .cloned()
-                .zip((0..).map(is_available)),
-        );
+        let voters: Vec<_> = placement
+            .voters()
+            .iter()
+            .cloned()
+            .zip((0..).map(is_available))
+            .collect();
 
         // The failover is among a statement's last steps, so the successor is not active before those have run.
         let finished = begun
@@ -110,14 +109,23 @@ impl Zones {
 /// The brokers that are drawn although they never hold a replica: voters, and those of a zone that would be empty.
 pub(super) fn brokers_without_replica(script: &Script, replicas: &[BrokerId]) -> Vec<BrokerId> {
     let placement = script.placement();
-    let has_replica = |zone| (replicas.iter()).any(|id| placement.zone_of(*id) == Some(zone));
+    let has_replica = |zone| {
+        replicas
+            .iter()
+            .any(|id| placement.zone_of(*id) == Some(zone))
+    };
     let is_drawn = |id: &BrokerId| {
         let fills_zone = placement
             .zone_of(*id)
             .is_some_and(|zone| !has_replica(zone));
         !replicas.contains(id) && (fills_zone || placement.voters().contains(&Voter::Broker(*id)))
     };
-    (script.settings().brokers.iter().copied())
+
+    script
+        .settings()
+        .brokers
+        .iter()
+        .copied()
         .filter(is_drawn)
         .collect()
 }

@@ -14,18 +14,21 @@ impl Canvas<'_> {
     /// Draws the tree's three levels and the arrows between them. Returns the bottom edge.
     pub(super) fn draw_tree(&mut self, top: i32) -> i32 {
         let [above, leader, below] = tree_levels(self.text, self.snapshot, self.parts);
+
         let ends = self.draw_level(&above, top);
         let middle = ends.iter().map(|(_, y)| y + LEVEL_GAP).max().unwrap_or(top);
         for (branch, (x, y)) in above.iter().zip(ends) {
             self.draw_arrow(branch, x, y, middle);
         }
-        let mut bottom = self
-            .draw_level(&leader, middle)
-            .first()
-            .map_or(middle, |(_, y)| *y);
-        let start = bottom;
-        for (branch, (x, y)) in below.iter().zip(self.draw_level(&below, start + LEVEL_GAP)) {
-            self.draw_arrow(branch, x, start + LEVEL_GAP, start);
+
+        let ends = self.draw_level(&leader, middle);
+        let leader_bottom = ends.first().map_or(middle, |(_, y)| *y);
+
+        let followers_top = leader_bottom + LEVEL_GAP;
+        let ends = self.draw_level(&below, followers_top);
+        let mut bottom = leader_bottom;
+        for (branch, (x, y)) in below.iter().zip(ends) {
+            self.draw_arrow(branch, x, followers_top, leader_bottom);
             bottom = bottom.max(y);
         }
         bottom + PADDING
@@ -33,30 +36,35 @@ impl Canvas<'_> {
 
     /// Draws boxes side by side. Returns, for each box, the x of its arrow and the y of its bottom edge.
     fn draw_level(&mut self, branches: &[TreeBox], top: i32) -> Vec<(i32, i32)> {
-        let whole = (self.left, self.width);
-        let pitch = (self.width - self.left + PADDING) / branches.len().max(1) as i32;
-        let mut draw = |(branch, index): (&TreeBox, i32)| {
-            self.left = whole.0 + index * pitch;
-            self.width = self.left + pitch - PADDING;
+        let (left, right) = (self.left, self.right);
+        let pitch = (right - left + PADDING) / branches.len().max(1) as i32;
+
+        let mut ends = Vec::new();
+        for (branch, index) in branches.iter().zip(0..) {
+            // A box fills the canvas from side to side, so narrow the canvas to its column.
+            self.left = left + index * pitch;
+            self.right = self.left + pitch - PADDING;
             let bottom = match branch.node {
                 Some(node) => self.draw_node_card(node, top),
                 None => self.draw_topic(top),
             };
-            (self.left + pitch / 3, bottom)
-        };
-        let ends = branches.iter().zip(0..).map(&mut draw).collect();
-        (self.left, self.width) = whole;
+            ends.push((self.left + pitch / 3, bottom));
+        }
+
+        (self.left, self.right) = (left, right);
         ends
     }
 
     fn draw_topic(&mut self, top: i32) -> i32 {
-        let (start, left) = (self.out.len(), self.left);
+        let start = self.out.len();
+        let left = self.left;
         self.write_text(
             "cl-name",
             left + PADDING,
             top + CONNECTION_Y_OFFSET + 4,
             &say!(self.text, ClusterTopic),
         );
+
         let labels = labels::topic_labels(self.text, self.snapshot);
         let bottom = 4 + self.draw_pills(&labels, left + PADDING, top + 8 + LINE_HEIGHT);
         self.insert_background(start, "cl-card", top, bottom);
@@ -67,6 +75,7 @@ impl Canvas<'_> {
         let Some((state, label)) = &branch.arrow else {
             return;
         };
+
         let head = if from < to { -8 } else { 8 };
         let _ = write!(
             self.out,

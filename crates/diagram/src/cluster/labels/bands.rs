@@ -56,6 +56,7 @@ pub fn band_rows(
             term: None,
         })
     };
+
     let mut rows = Vec::new();
     if parts.has(FigurePart::Epochs) && !parts.masks(Mask::Epochs) && snapshot.are_epochs_relevant()
     {

@@ -27,18 +27,17 @@ pub struct CellLabel {
 
 /// The text and style of each cell in a replica's log.
 pub fn cell_labels(text: &Text, replica: &Replica, parts: Parts) -> Vec<CellLabel> {
-    let label = |cell: &Cell| CellLabel {
+    replica
+        .cells
+        .iter()
+        .map(|cell| cell_label(text, replica, cell, parts))
+        .collect()
+}
+
+fn cell_label(text: &Text, replica: &Replica, cell: &Cell, parts: Parts) -> CellLabel {
+    let mut label = CellLabel {
         name: cell_name(cell),
-        offset: match cell.offsets.start.0 {
-            offset @ ..1000 if cell.mark.is_none() => offset.to_string(),
-            offset if cell.count() > 1 && cell.offsets.end.0 <= 100 => {
-                format!("{offset}–{}", cell.offsets.end.0 - 1)
-            }
-            1000.. if cell.count() > 1 => "…".to_owned(),
-            offset if cell.count() > 1 => format!("{offset}…"),
-            offset @ 1000.. => format!("…{:02}", offset % 100),
-            offset => offset.to_string(),
-        },
+        offset: short_offsets(cell),
         tooltip: cell_tooltip(text, cell, parts),
         class: match displayed_record_state(replica, cell, parts) {
             Some(mark) => mark.class(),
@@ -47,18 +46,29 @@ pub fn cell_labels(text: &Text, replica: &Replica, parts: Parts) -> Vec<CellLabe
         },
         record: cell.record(),
     };
-    let label_or_offset = |cell: &Cell| {
-        let mut label = label(cell);
-        let is_record = matches!(
-            cell.payload,
-            Some(Payload::Records { .. } | Payload::Before)
-        );
-        if !parts.has(FigurePart::Names) && is_record && cell.count() == 1 {
-            label.name = std::mem::take(&mut label.offset);
-        }
-        label
-    };
-    replica.cells.iter().map(label_or_offset).collect()
+
+    let is_record = matches!(
+        cell.payload,
+        Some(Payload::Records { .. } | Payload::Before)
+    );
+    if !parts.has(FigurePart::Names) && is_record && cell.count() == 1 {
+        label.name = std::mem::take(&mut label.offset);
+    }
+    label
+}
+
+/// The text of [`CellLabel::offset`].
+fn short_offsets(cell: &Cell) -> String {
+    let is_range = cell.count() > 1;
+    let end = cell.offsets.end.0;
+    match cell.offsets.start.0 {
+        offset @ ..1000 if cell.mark.is_none() => offset.to_string(),
+        offset if is_range && end <= 100 => format!("{offset}–{}", end - 1),
+        1000.. if is_range => "…".to_owned(),
+        offset if is_range => format!("{offset}…"),
+        offset @ 1000.. => format!("…{:02}", offset % 100),
+        offset => offset.to_string(),
+    }
 }
 
 /// The record state to draw, or `None` for an empty cell. A figure that hides the HW must not show which records are
@@ -75,12 +85,10 @@ fn displayed_record_state(replica: &Replica, cell: &Cell, parts: Parts) -> Optio
 fn cell_tooltip(text: &Text, cell: &Cell, parts: Parts) -> String {
     let (from, end) = (cell.offsets.start, cell.offsets.end);
     let offsets = say!(text, TimelineOffsets, offsets = Arg::Offsets { from, end });
-    match cell
-        .epoch
-        .filter(|_| parts.has(FigurePart::Epochs) && !parts.masks(Mask::Epochs))
-    {
-        Some(epoch) => say!(text, ClusterCellEpoch, offsets = offsets, epoch = epoch),
-        None => offsets,
+    let shows_epochs = parts.has(FigurePart::Epochs) && !parts.masks(Mask::Epochs);
+    match cell.epoch {
+        Some(epoch) if shows_epochs => say!(text, ClusterCellEpoch, offsets, epoch),
+        _ => offsets,
     }
 }
 
@@ -119,7 +127,8 @@ impl OffsetMark {
 /// Returns the LSO, HW and LEO lines that `parts` shows, from left to right. The LSO is included only while it is below
 /// the HW, is asked for, or is the leader's in a run with transactions.
 pub fn offset_marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
-    let (has_hw, is_hw_masked) = (parts.has(FigurePart::Hw), replica.is_hw_masked(parts));
+    let has_hw = parts.has(FigurePart::Hw);
+    let is_hw_masked = replica.is_hw_masked(parts);
     let is_lso_masked = parts.masks(Mask::Lso);
     let is_lso_relevant = replica.always_shows_lso || replica.lso < replica.hw;
     let has_lso = has_hw && (is_lso_masked || (is_lso_relevant && !is_hw_masked));
@@ -130,19 +139,29 @@ pub fn offset_marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
         term,
         column: (!is_masked).then(|| replica.column(offset)),
     };
-    let marks = [
-        has_lso.then(|| mark("LSO", "lso", replica.lso, is_lso_masked)),
-        has_hw.then(|| mark("HW", "hw", replica.hw, is_hw_masked)),
-        (parts.has(FigurePart::Leo))
-            .then(|| mark("LEO", "leo", replica.leo, replica.is_leo_masked(parts))),
-    ];
-    marks.into_iter().flatten().collect()
+    let mut marks = Vec::new();
+    if has_lso {
+        marks.push(mark("LSO", "lso", replica.lso, is_lso_masked));
+    }
+    if has_hw {
+        marks.push(mark("HW", "hw", replica.hw, is_hw_masked));
+    }
+    if parts.has(FigurePart::Leo) {
+        marks.push(mark(
+            "LEO",
+            "leo",
+            replica.leo,
+            replica.is_leo_masked(parts),
+        ));
+    }
+    marks
 }
 
 /// Returns the legend entries for the record states and symbols (such as `⋯`) that the visible cells use.
 pub fn legend_entries(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<LegendEntry> {
     let rows = snapshot.rows(parts).into_iter();
-    let replicas = Vec::from_iter(rows.filter_map(|node| snapshot.replica(node)));
+    let replicas: Vec<_> = rows.filter_map(|node| snapshot.replica(node)).collect();
+
     let notation = |cell: &Cell| match (cell.payload?, cell.count()) {
         (_, 2..) => Some(say!(text, ClusterKeyFolded)),
         (Payload::Marker { .. }, _) => Some(say!(text, ClusterKeyMarkers)),
@@ -153,6 +172,7 @@ pub fn legend_entries(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> 
         .iter()
         .flat_map(|replica| &replica.cells)
         .filter_map(notation);
+
     let states = replicas.iter().flat_map(|replica| {
         let cells = replica.cells.iter();
         cells.filter_map(move |cell| displayed_record_state(replica, cell, parts))
@@ -164,31 +184,32 @@ pub fn legend_entries(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> 
 
 /// Describes a replica's log for screen readers, omitting the details that `parts` hides.
 pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
-    let is_unnamed =
-        |cell: &Cell| matches!(cell.payload, Some(Payload::Before)) || cell.count() > 1;
-    let name = |cells: &[&Cell]| match cells {
-        [only] if !is_unnamed(only) => cell_name(only),
-        _ => Arg::SomeRecords(cells.iter().map(|cell| cell.count()).sum()).write(text),
-    };
+    let mut clauses = Vec::new();
     let markers: Vec<_> = offset_marks(replica, parts)
         .iter()
         .map(OffsetMark::label)
         .collect();
-    let mut clauses = Vec::from_iter((!markers.is_empty()).then(|| markers.join(", ")));
-    let cells = Vec::from_iter(&replica.cells);
+    if !markers.is_empty() {
+        clauses.push(markers.join(", "));
+    }
+
     let state = |cell: &Cell| displayed_record_state(replica, cell, parts);
-    for group in cells.chunk_by(|a, b| state(a) == state(b)) {
-        if let Some(mark) = state(group[0]) {
-            let names = Vec::from_iter(
-                group
-                    .chunk_by(|a, b| is_unnamed(a) && is_unnamed(b))
-                    .map(name),
-            );
+    for group in replica.cells.chunk_by(|a, b| state(a) == state(b)) {
+        if let Some(mark) = state(&group[0]) {
+            let names = group
+                .chunk_by(|a, b| is_unnamed(a) && is_unnamed(b))
+                .map(|cells| name_or_count(text, cells))
+                .collect();
             clauses.push(format!("{}: {}", mark.meaning(text), list(text, names)));
         }
     }
-    let copies = cells.iter().filter(|cell| cell.is_duplicate);
-    let copies = Vec::from_iter(copies.map(|cell| name(&[*cell])));
+
+    let copies: Vec<_> = replica
+        .cells
+        .iter()
+        .filter(|cell| cell.is_duplicate)
+        .map(|cell| name_or_count(text, std::slice::from_ref(cell)))
+        .collect();
     if !copies.is_empty() && !parts.masks(Mask::Duplicates) {
         clauses.push(format!(
             "{}: {}",
@@ -196,8 +217,21 @@ pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
             list(text, copies)
         ));
     }
+
     if clauses.is_empty() {
         return say!(text, ClusterNoRecords);
     }
     clauses.join("; ")
+}
+
+fn is_unnamed(cell: &Cell) -> bool {
+    matches!(cell.payload, Some(Payload::Before)) || cell.count() > 1
+}
+
+/// The name of a single named cell, or else the number of records in `cells`.
+fn name_or_count(text: &Text, cells: &[Cell]) -> String {
+    match cells {
+        [only] if !is_unnamed(only) => cell_name(only),
+        _ => Arg::SomeRecords(cells.iter().map(Cell::count).sum()).write(text),
+    }
 }

@@ -17,6 +17,7 @@ pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> La
     if flight.queued > 0 {
         label.text = say!(text, ClusterQueued, message = label.text, n = flight.queued);
     }
+
     let has_client = [flight.message.from, flight.message.to]
         .iter()
         .any(|node| matches!(node, Node::Producer | Node::Consumer));
@@ -73,6 +74,7 @@ pub fn short_label(text: &Text, body: &Body, truncation: Truncation, parts: Part
         error.map_or(label, |error| Tone::Bad.label(error.name()))
     };
     let quiet = |words: String| Tone::Quiet.label(words);
+
     match body {
         Body::ProduceRequest(request) => {
             Tone::Strong.label(records(text, &Records::of([request.batch])))
@@ -155,6 +157,7 @@ fn fetch_response_label(text: &Text, response: &FetchResponse, parts: Parts) -> 
     if let Some(broker) = response.preferred_read_replica {
         return Tone::Quiet.label(say!(text, ClusterRedirect, broker = broker));
     }
+
     let hw = format!("HW {}", response.high_watermark);
     let Some(last) = response.batches.last() else {
         return Tone::Info.label(if parts.has(FigurePart::Hw) {
@@ -163,10 +166,9 @@ fn fetch_response_label(text: &Text, response: &FetchResponse, parts: Parts) -> 
             say!(text, ClusterNoRecords)
         });
     };
-    let content = match (
-        Records::of(response.batches.iter().copied()).as_slice(),
-        last.payload,
-    ) {
+
+    let ranges = Records::of(response.batches.iter().copied());
+    let content = match (ranges.as_slice(), last.payload) {
         ([], Payload::Marker { commit: true }) => "COMMIT".to_owned(),
         ([], _) => "ABORT".to_owned(),
         (ranges, _) => records(text, ranges),

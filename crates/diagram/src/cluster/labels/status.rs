@@ -28,11 +28,15 @@ pub fn role_labels(
         Node::Broker(id) => broker_role_labels(text, snapshot, id, parts),
         Node::Controller => isr_and_elr_labels(text, snapshot, parts),
         Node::Consumer => {
+            let mut labels = Vec::new();
             let name = &snapshot.consumer.rack;
-            let rack = (!name.is_empty()).then(|| Tone::Quiet.label(say!(text, ClusterRack, name)));
-            let isolation =
-                (snapshot.reads_committed).then(|| Tone::Quiet.label("read_committed").term("lso"));
-            rack.into_iter().chain(isolation).collect()
+            if !name.is_empty() {
+                labels.push(Tone::Quiet.label(say!(text, ClusterRack, name)));
+            }
+            if snapshot.reads_committed {
+                labels.push(Tone::Quiet.label("read_committed").term("lso"));
+            }
+            labels
         }
         Node::Producer => Vec::new(),
     }

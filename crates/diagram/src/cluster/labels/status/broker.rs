@@ -10,7 +10,7 @@ use highwater_core::scenario::Voter;
 use highwater_i18n::arg::{broker_list, list};
 use highwater_i18n::{Arg, Key, Text, say};
 
-use super::controller::{is_elr_masked, voter_label};
+use super::controller::{available_voter_label, is_elr_masked};
 use super::masked;
 use crate::cluster::labels::{Label, Tone};
 use crate::cluster::{ClusterSnapshot, Replica};
@@ -22,33 +22,42 @@ pub(super) fn broker_role_labels(
     id: BrokerId,
     parts: Parts,
 ) -> Vec<Label> {
-    let (partition, node) = (&snapshot.partition, Node::Broker(id));
+    let partition = &snapshot.partition;
+    let node = Node::Broker(id);
     let mut labels = Vec::new();
+
     if parts.has(FigurePart::Followers) && partition.leader == Some(id) {
-        let label = match snapshot.is_leader_takeover_pending() {
-            true => Tone::Quiet.label(say!(text, ClusterElected)),
-            false => Tone::Strong.label(say!(text, ClusterLeader)),
+        let label = if snapshot.is_leader_takeover_pending() {
+            Tone::Quiet.label(say!(text, ClusterElected))
+        } else {
+            Tone::Strong.label(say!(text, ClusterLeader))
         };
         labels.push(label.term("leader"));
     } else if snapshot.replica(node).is_some_and(|own| own.follows) {
         let words = say!(text, ClusterFollower);
         labels.push(Tone::Quiet.label(words).term("follower"));
     }
-    let (is_assigned, is_in_isr) = (partition.replicas.contains(&id), partition.isr.contains(id));
+
+    let is_assigned = partition.replicas.contains(&id);
+    let is_in_isr = partition.isr.contains(id);
     if parts.masks(Mask::Isr) {
-        let is_shown = parts.has(FigurePart::Isr) && is_assigned;
-        labels.extend(is_shown.then(|| masked(Tone::Info, "ISR", "isr")));
+        if parts.has(FigurePart::Isr) && is_assigned {
+            labels.push(masked(Tone::Info, "ISR", "isr"));
+        }
     } else if parts.has(FigurePart::Isr) && is_in_isr {
         labels.push(Tone::Info.label("ISR").term("isr"));
     } else if parts.has(FigurePart::Controller) && is_elr_masked(snapshot, parts) {
-        labels.extend((is_assigned && !is_in_isr).then(|| masked(Tone::Outline, "ELR", "elr")));
+        if is_assigned && !is_in_isr {
+            labels.push(masked(Tone::Outline, "ELR", "elr"));
+        }
     } else if parts.has(FigurePart::Controller) && partition.elr.contains(id) {
         labels.push(Tone::Outline.label("ELR").term("elr"));
     }
+
     if parts.has(FigurePart::Controller) && snapshot.zones.is_voter(id) {
         let is_active =
             snapshot.zones.active == Some(Voter::Broker(id)) && !parts.masks(Mask::Controller);
-        labels.push(voter_label(text, true, is_active));
+        labels.push(available_voter_label(text, is_active));
     }
     labels
 }
@@ -59,15 +68,55 @@ pub(super) fn broker_status_labels(
     replica: &Replica,
     parts: Parts,
 ) -> Vec<Label> {
-    let (partition, id) = (&snapshot.partition, replica.id);
+    let mut labels = state_labels(text, snapshot, replica, parts);
+
+    if replica.leading.is_some() {
+        if snapshot.partition.leader != Some(replica.id) {
+            // A frozen or blackholed broker answers no client, so its own view has no effect.
+            if !replica.frozen && !replica.blackholed {
+                labels.push(Tone::Warning.label(say!(text, ClusterStaleLeader)));
+            }
+        } else if parts.tree {
+            labels.extend(acks_all_labels(text, snapshot));
+        }
+    }
+
+    let unreachable = cuts_to_name(snapshot, replica, parts);
+    if !unreachable.is_empty() {
+        let names = unreachable
+            .into_iter()
+            .map(|node| Arg::Node(node).write(text));
+        let nodes = list(text, names.collect());
+        labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
+    }
+
+    labels.extend(reported_leo_label(text, snapshot, replica, parts));
+    labels
+}
+
+/// With `fetch=manual`, waiting to fetch is normal and does not count as a pause.
+fn is_paused(snapshot: &ClusterSnapshot, replica: &Replica) -> bool {
+    replica.paused && !snapshot.manual_fetch
+}
+
+/// The grey labels of a broker's faults and transitions, such as a crash or a reassignment.
+fn state_labels(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    replica: &Replica,
+    parts: Parts,
+) -> Vec<Label> {
+    let partition = &snapshot.partition;
+    let id = replica.id;
     let is_assigned = partition.replicas.contains(&id);
     let is_in_isr = partition.isr.contains(id);
     let fetches = replica.is_up() && replica.leading.is_none();
-    let is_paused = replica.paused && !snapshot.manual_fetch;
+    let is_paused = is_paused(snapshot, replica);
     let shows_isr = parts.has(FigurePart::Isr) && !parts.masks(Mask::Isr);
     let is_fenced =
         parts.has(FigurePart::Controller) && replica.fenced && !parts.masks(Mask::Fencing);
     let is_out_of_isr = shows_isr && is_assigned && !is_in_isr && replica.is_up() && !is_fenced;
+
     let fenced = match snapshot.controller_kind {
         ControllerKind::ZooKeeper => Key::ClusterDeclaredDead,
         ControllerKind::KRaft => Key::ClusterFenced,
@@ -79,6 +128,7 @@ pub(super) fn broker_status_labels(
         None => Key::ClusterDown,
     };
 
+    // Each state: whether it applies, its text and its glossary term.
     let states = [
         (!replica.is_up(), stopped, None),
         (
@@ -112,50 +162,46 @@ pub(super) fn broker_status_labels(
         ),
     ];
     let present = states.into_iter().filter(|(is_present, ..)| *is_present);
-    let mut labels = Vec::from_iter(present.map(|(_, key, term)| Label {
-        text: text.fill(key, &[]),
-        tone: Tone::Offline,
-        term,
-    }));
-    match replica.leading {
-        // A frozen or blackholed broker answers no client, so its own view has no effect.
-        Some(_) if partition.leader != Some(id) => {
-            let answers = !replica.frozen && !replica.blackholed;
-            labels.extend(answers.then(|| Tone::Warning.label(say!(text, ClusterStaleLeader))));
-        }
-        Some(_) if parts.tree => labels.extend(acks_all_labels(text, snapshot)),
-        _ => {}
+    present
+        .map(|(_, key, term)| Label {
+            text: text.fill(key, &[]),
+            tone: Tone::Offline,
+            term,
+        })
+        .collect()
+}
+
+/// "leader sees LEO 2", for a paused follower whose log is longer than it last reported. The leader
+/// computes the HW from the reported LEO, so the label explains why the HW does not advance.
+fn reported_leo_label(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    replica: &Replica,
+    parts: Parts,
+) -> Option<Label> {
+    let is_shown =
+        parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo) && !parts.masks(Mask::ReportedLeo);
+    if !is_shown || !is_paused(snapshot, replica) || !snapshot.partition.isr.contains(replica.id) {
+        return None;
     }
-    let unreachable = cuts_to_name(snapshot, replica, parts);
-    if !unreachable.is_empty() {
-        let names = unreachable
-            .into_iter()
-            .map(|node| Arg::Node(node).write(text));
-        let nodes = list(text, names.collect());
-        labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
-    }
-    // Show "leader sees LEO 2" on a paused follower whose log is longer than it last reported. The leader computes the HW
-    // from the reported LEO, so the label explains why the HW does not advance.
-    let shows_offsets = parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo);
-    let shows_reported = shows_offsets && !parts.masks(Mask::ReportedLeo) && is_paused && is_in_isr;
-    if let Some(offset) = replica
-        .reported_leo
-        .filter(|leo| shows_reported && *leo < replica.leo)
-    {
-        let words = say!(text, ClusterReportedLeo, offset);
-        labels.push(Tone::Quiet.label(words).term("leo"));
-    }
-    labels
+
+    let offset = replica.reported_leo.filter(|leo| *leo < replica.leo)?;
+    let words = say!(text, ClusterReportedLeo, offset);
+    Some(Tone::Quiet.label(words).term("leo"))
 }
 
 /// The leader's labels for `acks=all` writes, such as "writes need ISR ≥ 2" and "ack waits for broker 3".
-fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
-    let needs = (snapshot.acks == Acks::All)
-        .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = snapshot.needed_isr)));
+fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
+    let mut labels = Vec::new();
+    if snapshot.acks == Acks::All {
+        labels.push(Tone::Info.label(say!(text, ClusterNeedsIsr, n = snapshot.needed_isr)));
+    }
+
     let brokers = broker_list(&snapshot.awaited_followers);
-    let waits = (!brokers.is_empty())
-        .then(|| Tone::Warning.label(say!(text, ClusterAckWaits, brokers = brokers)));
-    needs.into_iter().chain(waits)
+    if !brokers.is_empty() {
+        labels.push(Tone::Warning.label(say!(text, ClusterAckWaits, brokers)));
+    }
+    labels
 }
 
 /// The unreachable nodes that `replica` names. A cut between two drawn brokers is named once, by the one that is worse off.
@@ -163,6 +209,7 @@ fn cuts_to_name(snapshot: &ClusterSnapshot, replica: &Replica, parts: Parts) -> 
     if replica.isolated || !replica.is_up() {
         return Vec::new();
     }
+
     let rank = |broker: &Replica| {
         let has_lost_controller = broker.cut_from.contains(&Node::Controller);
         (
@@ -173,10 +220,16 @@ fn cuts_to_name(snapshot: &ClusterSnapshot, replica: &Replica, parts: Parts) -> 
             broker.id,
         )
     };
+
     let drawn = snapshot.rows(parts);
-    let is_named_here = |node: &Node| {
-        let other = snapshot.replica(*node).filter(|_| drawn.contains(node));
-        other.is_none_or(|other| rank(other) < rank(replica))
+    let is_named_here = |node: &Node| match snapshot.replica(*node) {
+        Some(other) if drawn.contains(node) => rank(other) < rank(replica),
+        _ => true,
     };
-    Vec::from_iter(replica.cut_from.iter().copied().filter(is_named_here))
+    replica
+        .cut_from
+        .iter()
+        .copied()
+        .filter(is_named_here)
+        .collect()
 }

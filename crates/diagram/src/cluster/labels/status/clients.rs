@@ -20,28 +20,28 @@ pub fn send_labels(
     if parts.masks(Mask::Producer) {
         return vec![Tone::Quiet.label(MASKED)];
     }
+
     let mut labels = Vec::new();
     if parts.tree {
         let acks = Arg::from(&snapshot.acks).write(text);
         labels.push(Tone::Info.label(format!("acks={acks}")).term("acks"));
         // The tree has arrows only to the leader.
-        let link = (snapshot.links.iter()).find(|link| link.from == Node::Producer);
+        let link = snapshot
+            .links
+            .iter()
+            .find(|link| link.from == Node::Producer);
         if let Some(Node::Broker(broker)) = link.map(|link| link.to)
             && snapshot.partition.leader != Some(broker)
         {
             labels.push(Tone::Warning.label(say!(text, ClusterWritesTo, broker)));
         }
     }
+
     if snapshot.has_earlier_sends {
         labels.push(Tone::Quiet.label("…"));
     }
-    let can_merge = |a: &Sent, b: &Sent| {
-        let is_acked = |sent: &Sent| matches!(sent.state, SendState::Acknowledged(_));
-        (a.state == b.state || (is_acked(a) && is_acked(b)))
-            && a.records.first.map(|first| first + a.records.count) == b.records.first
-            && detail(a) == detail(b)
-    };
-    labels.extend(snapshot.sends.chunk_by(can_merge).map(|group| {
+    let can_merge = |a: &Sent, b: &Sent| continues_in_same_state(a, b) && detail(a) == detail(b);
+    for group in snapshot.sends.chunk_by(can_merge) {
         let count = group.iter().map(|sent| sent.records.count).sum();
         let first = group[0].records.first;
         let mut label = send_label(text, Records { first, count }, group[0].state);
@@ -49,8 +49,9 @@ pub fn send_labels(
             let state = label.text.trim_end_matches('…').to_owned();
             label.text = say!(text, TimelineDetail, a = state, b = detail);
         }
-        label
-    }));
+        labels.push(label);
+    }
+
     if snapshot.in_transaction {
         let words = say!(text, ClusterInTransaction);
         labels.push(Tone::Quiet.label(words).term("lso"));
@@ -59,6 +60,14 @@ pub fn send_labels(
         labels.push(Tone::Quiet.label(say!(text, ClusterNothingSent)));
     }
     labels
+}
+
+/// Whether `next` has the records just after those of `sent`, and the same result.
+fn continues_in_same_state(sent: &Sent, next: &Sent) -> bool {
+    let is_acked = |sent: &Sent| matches!(sent.state, SendState::Acknowledged(_));
+    let is_same_state = sent.state == next.state || (is_acked(sent) && is_acked(next));
+    is_same_state
+        && sent.records.first.map(|first| first + sent.records.count) == next.records.first
 }
 
 fn send_label(text: &Text, range: Records, state: SendState) -> Label {
@@ -79,9 +88,12 @@ fn send_label(text: &Text, range: Records, state: SendState) -> Label {
     }
 }
 
-/// The consumer's reads end at the HW of its present broker, so they are hidden with that.
+/// The consumer's reads end at its broker's HW, so they are also hidden whenever that HW is.
 pub(super) fn is_consumer_masked(snapshot: &ClusterSnapshot, parts: Parts) -> bool {
-    let source = (snapshot.consumer.source).and_then(|id| snapshot.replica(Node::Broker(id)));
+    let source = snapshot
+        .consumer
+        .source
+        .and_then(|id| snapshot.replica(Node::Broker(id)));
     parts.masks(Mask::Consumer) || source.is_some_and(|source| source.is_hw_masked(parts))
 }
 
@@ -99,13 +111,18 @@ pub(super) fn consumer_status_labels(
             (from < end).then(|| say!(text, TimelineOffsets, offsets = Arg::Offsets { from, end }))
         })
     };
-    let mut labels = Vec::from_iter(read.map(|records| {
-        Tone::Info.label(match parts.has(FigurePart::Names) {
-            true => say!(text, ClusterRead, records),
-            false => say!(text, ClusterCanRead, records),
-        })
-    }));
-    if let Some(records) = hidden.filter(|_| parts.has(FigurePart::Hw)) {
+
+    let mut labels = Vec::new();
+    if let Some(records) = read {
+        labels.push(Tone::Info.label(if parts.has(FigurePart::Names) {
+            say!(text, ClusterRead, records)
+        } else {
+            say!(text, ClusterCanRead, records)
+        }));
+    }
+    if let Some(records) = hidden
+        && parts.has(FigurePart::Hw)
+    {
         labels.push(Tone::Quiet.label(say!(text, ClusterHidden, records)));
     }
     if labels.is_empty() && consumer.read.is_empty() {

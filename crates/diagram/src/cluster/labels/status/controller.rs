@@ -1,4 +1,6 @@
-//! The labels of the controller and its voters.
+//! The labels on the controller's card, and those of the voters in the controller quorum.
+//!
+//! A value is *masked*, and drawn as "?", while a lesson's open question asks for it.
 
 use highwater_core::kafka::event::Election;
 use highwater_core::kafka::message::Node;
@@ -10,6 +12,7 @@ use crate::cluster::labels::{Label, Tone, isr};
 use crate::cluster::{ClusterSnapshot, Zone};
 use crate::part::{FigurePart, Mask, Parts};
 
+/// The labels beside the controller's name: the ISR, `min.insync.replicas` and the ELR.
 pub(super) fn isr_and_elr_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
@@ -17,16 +20,19 @@ pub(super) fn isr_and_elr_labels(
 ) -> Vec<Label> {
     let partition = &snapshot.partition;
     let mut labels = Vec::new();
+
     if parts.has(FigurePart::Isr) {
-        labels.push(match parts.masks(Mask::Isr) {
-            true => masked(Tone::Info, "ISR", "isr"),
-            false => Tone::Info
+        labels.push(if parts.masks(Mask::Isr) {
+            masked(Tone::Info, "ISR", "isr")
+        } else {
+            Tone::Info
                 .label(isr(text, partition.isr.iter()))
-                .term("isr"),
+                .term("isr")
         });
         let min_isr = say!(text, ClusterMinIsr, n = snapshot.min_isr);
         labels.push(Tone::Quiet.label(min_isr).term("min-isr"));
     }
+
     if is_elr_masked(snapshot, parts) {
         labels.push(masked(Tone::Outline, "ELR", "elr"));
     } else if !partition.elr.is_empty() {
@@ -36,20 +42,23 @@ pub(super) fn isr_and_elr_labels(
     labels
 }
 
-/// Whether "ELR ?" is drawn.
+/// Whether "ELR ?" is drawn. An empty ELR normally has no label, so it has a separate mask.
 pub(super) fn is_elr_masked(snapshot: &ClusterSnapshot, parts: Parts) -> bool {
-    parts.masks(match snapshot.partition.elr.is_empty() {
-        true => Mask::EmptyElr,
-        false => Mask::Elr,
+    parts.masks(if snapshot.partition.elr.is_empty() {
+        Mask::EmptyElr
+    } else {
+        Mask::Elr
     })
 }
 
+/// The controller's status: its quorum, and the leader and epoch that it has chosen.
 pub(super) fn controller_status_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
     parts: Parts,
 ) -> Vec<Label> {
-    let voters = voters_label(text, snapshot);
+    let mut labels = Vec::new();
+
     // A controller that is down decides nothing, and "down leader 1" would read as if the leader were down.
     if !snapshot.controller_up {
         let state = if snapshot.zones.is_electing {
@@ -57,21 +66,23 @@ pub(super) fn controller_status_labels(
         } else {
             say!(text, ClusterDown)
         };
-        return [Tone::Offline.label(state)]
-            .into_iter()
-            .chain(voters)
-            .collect();
+        labels.push(Tone::Offline.label(state));
+        labels.extend(quorum_label(text, snapshot));
+        return labels;
     }
-    let mut labels = Vec::from_iter(voters);
+    labels.extend(quorum_label(text, snapshot));
+
     // A timer's label takes most of the line, so omit the election reason and the epoch while a timer is shown.
     let has_room = snapshot.timer_shown_on(Node::Controller, parts).is_none();
     let with_reason = has_room && !parts.masks(Mask::ControllerReasons);
     labels.push(elected_leader_label(text, snapshot, with_reason).term("leader"));
+
     if parts.has(FigurePart::Epochs) && snapshot.has_epochs && has_room {
         let epoch = format!("epoch {}", snapshot.partition.leader_epoch);
-        labels.push(match parts.masks(Mask::Epochs) {
-            true => masked(Tone::Quiet, "epoch", "epoch"),
-            false => Tone::Quiet.label(epoch).term("epoch"),
+        labels.push(if parts.masks(Mask::Epochs) {
+            masked(Tone::Quiet, "epoch", "epoch")
+        } else {
+            Tone::Quiet.label(epoch).term("epoch")
         });
     }
     labels
@@ -82,12 +93,15 @@ fn elected_leader_label(text: &Text, snapshot: &ClusterSnapshot, with_reason: bo
     let Some(broker) = snapshot.partition.leader else {
         return Tone::Warning.label(say!(text, ClusterNoLeader));
     };
+
+    // The election is emphasized until the broker takes up its role.
     let tone = if snapshot.is_leader_takeover_pending() {
         Tone::Strong
     } else {
         Tone::Quiet
     };
-    tone.label(match snapshot.election.filter(|_| with_reason) {
+    let election = if with_reason { snapshot.election } else { None };
+    tone.label(match election {
         Some(Election::FromIsr) => say!(text, ClusterElectedFrom, broker, set = "ISR".to_owned()),
         Some(Election::FromElr) => say!(text, ClusterElectedFrom, broker, set = "ELR".to_owned()),
         Some(Election::Unclean) => say!(text, ClusterElectedUnclean, broker),
@@ -97,24 +111,29 @@ fn elected_leader_label(text: &Text, snapshot: &ClusterSnapshot, with_reason: bo
 }
 
 /// "2 of 3 voters" or, for a controller that is down, "✓✕✕ 1 of 3 up, 2 needed". `None` if the script declares no voters.
-fn voters_label(text: &Text, snapshot: &ClusterSnapshot) -> Option<Label> {
-    let voters = snapshot.zones.voters.iter().map(|(_, is_up)| *is_up);
-    let (n, max) = (voters.clone().filter(|is_up| *is_up).count(), voters.len());
-    let marks = String::from_iter(voters.map(|is_up| if is_up { '✓' } else { '✕' }));
-    if max == 0 {
+fn quorum_label(text: &Text, snapshot: &ClusterSnapshot) -> Option<Label> {
+    let voters = &snapshot.zones.voters;
+    if voters.is_empty() {
         return None;
     }
 
+    let up = voters.iter().filter(|(_, is_up)| *is_up).count();
+    let total = voters.len();
     let words = if snapshot.controller_up || snapshot.zones.is_electing {
-        say!(text, ClusterVoters, n, max)
+        say!(text, ClusterVoters, n = up, max = total)
     } else {
+        let marks: String = voters
+            .iter()
+            .map(|(_, is_up)| if *is_up { '✓' } else { '✕' })
+            .collect();
+        let majority = total / 2 + 1;
         say!(
             text,
             ClusterVotersNeeded,
             marks,
-            n,
-            max,
-            needed = max / 2 + 1
+            n = up,
+            max = total,
+            needed = majority
         )
     };
     Some(Tone::Quiet.label(words))
@@ -125,18 +144,26 @@ pub fn zone_voter_labels(text: &Text, zone: &Zone, parts: Parts) -> Vec<Label> {
     if !parts.has(FigurePart::Controller) {
         return Vec::new();
     }
-    let label = |(place, is_available): (usize, &bool)| {
-        let is_active = zone.active == Some(place) && !parts.masks(Mask::Controller);
-        voter_label(text, *is_available, is_active)
-    };
-    zone.controllers.iter().enumerate().map(label).collect()
+
+    let mut labels = Vec::new();
+    for (index, &is_available) in zone.controllers.iter().enumerate() {
+        if is_available {
+            let is_active = zone.active == Some(index) && !parts.masks(Mask::Controller);
+            labels.push(available_voter_label(text, is_active));
+        } else {
+            let failed = say!(text, ClusterVoterFailed);
+            labels.push(Tone::Offline.label(failed).term("controller"));
+        }
+    }
+    labels
 }
 
-pub(super) fn voter_label(text: &Text, is_available: bool, is_active: bool) -> Label {
-    let label = match (is_available, is_active) {
-        (false, _) => Tone::Offline.label(say!(text, ClusterVoterFailed)),
-        (true, true) => Tone::Info.label(say!(text, ClusterVoterActive)),
-        (true, false) => Tone::Quiet.label(say!(text, ClusterVoter)),
+/// Labels a voter as the active controller or as a standby.
+pub(super) fn available_voter_label(text: &Text, is_active: bool) -> Label {
+    let label = if is_active {
+        Tone::Info.label(say!(text, ClusterVoterActive))
+    } else {
+        Tone::Quiet.label(say!(text, ClusterVoter))
     };
     label.term("controller")
 }
