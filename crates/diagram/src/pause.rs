@@ -22,28 +22,31 @@ pub fn describe_timer_that_ended_pause(
 ) -> Option<String> {
     let find = |id: EventId| run.events.get(id.0 as usize);
     let last = find(event)?;
+
     std::iter::successors(Some(last), |event| find(event.cause.trigger?))
         .take_while(|event| last.at.since(event.at) < MAX_TRIGGER_LOOKBACK)
         .find_map(|event| match event.kind {
-            // The decision to send a message is not recorded as the trigger of `MessageSent`. It is the event just
-            // before, so look there.
-            EventKind::MessageSent { .. } => find(EventId(event.id.0.checked_sub(1)?))
-                .filter(|decision| {
-                    decision.at == event.at
-                        && matches!(
-                            decision.kind,
-                            EventKind::FetchServed { .. }
-                                | EventKind::ProduceCompleted { .. }
-                                | EventKind::ProduceSent { .. }
-                                | EventKind::IsrProposed { .. }
-                        )
-                })
-                .and_then(|decision| {
-                    describe_expired_fetches(text, run, from, decision)
-                        .or_else(|| describe_timer(text, decision))
-                }),
+            EventKind::MessageSent { .. } => {
+                let decision = decision_to_send(run, event)?;
+                describe_expired_fetches(text, run, from, decision)
+                    .or_else(|| describe_timer(text, decision))
+            }
             _ => describe_timer(text, event),
         })
+}
+
+/// The event in which a node decided to send a message. It is not recorded as the trigger of
+/// `MessageSent`, but is the event just before.
+fn decision_to_send<'a>(run: &'a Run, sent: &Event) -> Option<&'a Event> {
+    let previous = run.events.get(sent.id.0.checked_sub(1)? as usize)?;
+    let is_decision = matches!(
+        previous.kind,
+        EventKind::FetchServed { .. }
+            | EventKind::ProduceCompleted { .. }
+            | EventKind::ProduceSent { .. }
+            | EventKind::IsrProposed { .. }
+    );
+    (is_decision && previous.at == sent.at).then_some(previous)
 }
 
 /// Summarizes one node's fetches that timed out between `from` and the event `last`, such as "3 empty fetches, 500 ms
@@ -55,10 +58,12 @@ fn describe_expired_fetches(text: &Text, run: &Run, from: Millis, last: &Event) 
         }
         _ => None,
     };
-    let (by, settings) = (fetcher(last)?, &run.scenario.settings);
+    let by = fetcher(last)?;
     let earlier = run.events[..=last.id.0 as usize].iter().rev();
     let during = earlier.take_while(|event| event.at > from);
     let n = during.filter(|event| fetcher(event) == Some(by)).count();
+
+    let settings = &run.scenario.settings;
     let wait = match by {
         Node::Consumer => settings.consumer_fetch_wait_max,
         _ => settings.replica_fetch_wait_max,

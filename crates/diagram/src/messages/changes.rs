@@ -58,7 +58,10 @@ impl<'a> NoteWriter<'a> {
                 follower,
                 leo,
                 ..
-            } => (self.follower_leos.get(&(leader, follower))).is_some_and(|known| *known < leo),
+            } => self
+                .follower_leos
+                .get(&(leader, follower))
+                .is_some_and(|known| *known < leo),
             _ => false,
         })
     }
@@ -86,10 +89,8 @@ impl<'a> NoteWriter<'a> {
                     };
                     return Some((broker, say!(text, MessagesDuplicate, records, note)));
                 }
-                let next = later
-                    .iter()
-                    .find(|next| !matches!(next.kind, EventKind::EpochAssigned { .. }));
-                if next.is_some_and(|next| next.at == event.at && matches!(next.kind, EventKind::Appended { broker: same, .. } if same == broker)) {
+
+                if is_followed_by_append(broker, event.at, later) {
                     self.append_start = Some(from);
                     return None;
                 }
@@ -98,7 +99,8 @@ impl<'a> NoteWriter<'a> {
             EventKind::Truncated {
                 broker, from, to, ..
             } if from != to => {
-                let (a, b) = (say!(text, TimelineTruncates), format!("LEO {from} → {to}"));
+                let a = say!(text, TimelineTruncates);
+                let b = format!("LEO {from} → {to}");
                 Some((broker, say!(text, TimelineDetail, a, b)))
             }
             EventKind::HwChanged {
@@ -110,13 +112,12 @@ impl<'a> NoteWriter<'a> {
                 leo,
                 ..
             } => {
-                let has_changed = self.follower_leos.insert((leader, follower), leo) != Some(leo);
-                has_changed.then(|| {
-                    (
-                        leader,
-                        say!(text, MessagesReported, broker = follower, offset = leo),
-                    )
-                })
+                let known = self.follower_leos.insert((leader, follower), leo);
+                if known == Some(leo) {
+                    return None;
+                }
+                let note = say!(text, MessagesReported, broker = follower, offset = leo);
+                Some((leader, note))
             }
             EventKind::BecameLeader { broker, epoch, .. } => {
                 // The initial leader needs no note, because it is already labelled above the first row.
@@ -128,6 +129,7 @@ impl<'a> NoteWriter<'a> {
                 {
                     return None;
                 }
+
                 self.follower_leos
                     .retain(|(leader, _), _| *leader != broker);
                 Some((
@@ -148,4 +150,14 @@ impl<'a> NoteWriter<'a> {
             _ => None,
         }
     }
+}
+
+/// Whether `later` begins with another append by broker `id` at time `at`, ignoring a new epoch.
+fn is_followed_by_append(id: BrokerId, at: Millis, later: &[Event]) -> bool {
+    later
+        .iter()
+        .find(|next| !matches!(next.kind, EventKind::EpochAssigned { .. }))
+        .is_some_and(|next| {
+            next.at == at && matches!(next.kind, EventKind::Appended { broker, .. } if broker == id)
+        })
 }

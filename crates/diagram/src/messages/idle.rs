@@ -37,6 +37,7 @@ impl MessageIndex {
                 .map(|m| records(run, &m.message))
                 .collect(),
         };
+
         index.classify_by_effects(run);
         index.classify_lost_messages(run);
         index.share_significance_with_responses(run);
@@ -77,6 +78,7 @@ impl MessageIndex {
                 _ => trigger.and_then(|place| roots.get(place).copied().flatten()),
             };
             roots.push(root);
+
             if let EventKind::BecameLeader { broker, .. } = event.kind {
                 followers.retain(|(leader, _), _| *leader != broker);
             }
@@ -92,7 +94,7 @@ impl MessageIndex {
                     Prominence::Activity.is_reached_by(event) || is_failed_or_diverging_fetch(event)
                 }
             };
-            if let Some(id) = root.filter(|_| has_effect) {
+            if has_effect && let Some(id) = root {
                 self.is_significant[id.0 as usize] = true;
             }
         }
@@ -101,14 +103,14 @@ impl MessageIndex {
     /// Hides the repeated losses on a broken link by marking only the first as significant, and no lost heartbeat. A message
     /// that the script drops is always significant.
     fn classify_lost_messages(&mut self, run: &Run) {
-        let mut last: Map<(Node, Node, &'static str), Option<Loss>> = Map::default();
+        let mut last: Map<(Node, Node, Category), Option<Loss>> = Map::default();
         for message in &run.messages {
             let loss = loss(run, message);
             let Message { from, to, body, .. } = &*message.message;
             let is_repeat = last.insert((*from, *to, message_category(body)), loss) == Some(loss);
             if let Some(loss) = loss {
-                self.is_significant[message.id.0 as usize] =
-                    loss == Loss::Dropped || (!is_repeat && message_category(body) != "heartbeat");
+                self.is_significant[message.id.0 as usize] = loss == Loss::Dropped
+                    || (!is_repeat && message_category(body) != Category::Heartbeat);
             }
         }
     }
@@ -120,6 +122,7 @@ impl MessageIndex {
             let Some(request) = message.message.reply_to.map(|id| id.0 as usize) else {
                 continue;
             };
+
             let own = message.id.0 as usize;
             let was_parked = matches!(&message.message.body, Body::FetchResponse(response) if response.parked.0 > 0);
             let is_significant =
@@ -140,12 +143,14 @@ impl MessageIndex {
             let (Some(request), Some(_)) = (message.reply_to, record.arrived_at) else {
                 continue;
             };
-            let result = (rejection_error(&message.body), message.body.send());
+
+            let error = rejection_error(&message.body);
+            let result = (error, message.body.send());
             let previous = last.insert(
                 (message.from, message.to, message_category(&message.body)),
                 result,
             );
-            if result.0.is_some() && previous == Some(result) {
+            if error.is_some() && previous == Some(result) {
                 self.is_significant[request.0 as usize] = false;
                 self.is_significant[record.id.0 as usize] = false;
             }
@@ -188,17 +193,30 @@ fn is_always_significant(body: &Body) -> bool {
     )
 }
 
-/// Returns a message's category, for detecting repeated losses. Each message type that is retried indefinitely has a
-/// separate category.
-fn message_category(body: &Body) -> &'static str {
+/// A kind of message, for detecting repeated losses. Each message type that is retried indefinitely
+/// has a separate category.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Category {
+    Fetch,
+    Heartbeat,
+    Metadata,
+    AlterPartition,
+    Registration,
+    Disconnected,
+    Other,
+}
+
+fn message_category(body: &Body) -> Category {
     match body {
-        Body::FetchRequest(_) | Body::FetchResponse(_) => "fetch",
-        Body::HeartbeatRequest(_) | Body::HeartbeatResponse(_) => "heartbeat",
-        Body::Metadata(_) => "metadata",
-        Body::AlterPartitionRequest(_) | Body::AlterPartitionResponse(_) => "alter",
-        Body::RegistrationRequest(_) | Body::RegistrationResponse(_) => "registration",
-        Body::Disconnected => "disconnected",
-        _ => "other",
+        Body::FetchRequest(_) | Body::FetchResponse(_) => Category::Fetch,
+        Body::HeartbeatRequest(_) | Body::HeartbeatResponse(_) => Category::Heartbeat,
+        Body::Metadata(_) => Category::Metadata,
+        Body::AlterPartitionRequest(_) | Body::AlterPartitionResponse(_) => {
+            Category::AlterPartition
+        }
+        Body::RegistrationRequest(_) | Body::RegistrationResponse(_) => Category::Registration,
+        Body::Disconnected => Category::Disconnected,
+        _ => Category::Other,
     }
 }
 
@@ -225,11 +243,13 @@ pub fn loss(run: &Run, message: &MessageRecord) -> Option<Loss> {
     }
 }
 
+/// The first record and the count of each batch that a message carries or responds to.
 fn records(run: &Run, message: &Message) -> Vec<(u64, u64)> {
     let of = |batch: &Batch| match batch.payload {
         Payload::Records { first } => Some((first, batch.count)),
         _ => None,
     };
+
     match &message.body {
         Body::ProduceRequest(request) => of(&request.batch).into_iter().collect(),
         Body::ProduceResponse(_) => message

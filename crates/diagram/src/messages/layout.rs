@@ -7,7 +7,7 @@ use highwater_i18n::{Arg, Text, arg, say};
 
 use super::changes::BrokerRoles;
 use super::idle::MessageIndex;
-use super::rows::{Arrow, MessageRow, RowKind, build_rows};
+use super::rows::{Arrow, MessageRow, RowKind, UnplacedRows, build_rows};
 use crate::clock::Clock;
 use crate::cluster::labels;
 use crate::part::Parts;
@@ -67,8 +67,10 @@ pub struct Diagram {
     pub(super) lane_spacing: u32,
     /// The width in px of the left column, which shows each row's time.
     pub(super) time_width: u32,
-    /// The brokers' roles before the first row, and the role labels to draw there, such as "leader" on broker 1's line.
-    pub(super) start: (BrokerRoles, Vec<(BrokerId, String)>),
+    /// The brokers' roles before the first row.
+    pub(super) initial_roles: BrokerRoles,
+    /// The labels to draw above the first row, such as "leader" on broker 1's line.
+    pub(super) role_labels: Vec<(BrokerId, String)>,
 }
 
 impl Diagram {
@@ -83,10 +85,15 @@ impl Diagram {
         clock: &Clock,
         layout: Layout,
     ) -> Diagram {
-        let (roles, rows, omits_idle) = build_rows(text, source, index, clock, layout);
+        let UnplacedRows {
+            initial_roles,
+            rows,
+            omits_idle,
+        } = build_rows(text, source, index, clock, layout);
         let width = layout.width.clamp(240, 10_000);
         let times = rows.iter().map(|row| FONT.width(&arg::millis(row.at)));
         let time_width = times.max().unwrap_or(0) + PADDING;
+
         let replicas = &source.timeline.brokers;
         let nodes = lifeline_nodes(replicas, &rows);
         let lane_spacing = (width - time_width) / nodes.len().max(1) as u32;
@@ -102,17 +109,8 @@ impl Diagram {
                 x: time_width + lane_spacing * place + lane_spacing / 2,
             }
         });
-        let follower = Some(say!(text, MessagesFollower))
-            .filter(|word| FONT.width(word) + 2 * PADDING < lane_spacing);
-        let role = |&id: &BrokerId| match roles.leaders.contains(id) {
-            true => Some((id, say!(text, ClusterLeader))),
-            false => follower
-                .clone()
-                .filter(|_| !roles.down.contains(id))
-                .map(|word| (id, word)),
-        };
-        let words = replicas.iter().filter_map(role).collect();
-        let start = (roles, words);
+
+        let role_labels = role_labels(text, replicas, &initial_roles, lane_spacing);
         let mut diagram = Diagram {
             rows: Vec::new(),
             width,
@@ -120,19 +118,25 @@ impl Diagram {
             lanes: lanes.collect(),
             lane_spacing,
             time_width,
-            start,
+            initial_roles,
+            role_labels,
         };
         for row in rows {
-            let spacing = match row.kind {
-                RowKind::Message(_) => 12,
-                RowKind::Note(_) => 7,
-                RowKind::Step | RowKind::Pause(_) => 15,
-            };
-            let top = diagram.height();
-            let bottom = top + diagram.label_lines(&row).len() as u32 * LINE_HEIGHT + spacing;
-            diagram.rows.push(MessageRow { top, bottom, ..row });
+            diagram.push_row(row);
         }
         diagram
+    }
+
+    /// Places `row` below the last row.
+    fn push_row(&mut self, row: MessageRow) {
+        let spacing = match row.kind {
+            RowKind::Message(_) => 12,
+            RowKind::Note(_) => 7,
+            RowKind::Step | RowKind::Pause(_) => 15,
+        };
+        let top = self.height();
+        let bottom = top + self.label_lines(&row).len() as u32 * LINE_HEIGHT + spacing;
+        self.rows.push(MessageRow { top, bottom, ..row });
     }
 
     /// The diagram's height in px, without the heading of node names.
@@ -192,6 +196,7 @@ impl Diagram {
             let sentence = say!(text, TimelineDetail, a = route, b = row.label.as_str());
             Some(say!(text, FullStop, sentence))
         });
+
         text.sentences(
             [about]
                 .into_iter()
@@ -207,9 +212,10 @@ impl Diagram {
     pub(super) fn label_lines<'a>(&self, row: &'a MessageRow) -> Vec<&'a str> {
         let room = self.width - self.time_width - 2 * PADDING;
         // Wrap only a label that does not fit. Wrapping every label of a long run would be slow.
-        match row.font().width(&row.label) <= room {
-            true => vec![&row.label],
-            false => wrap(&row.label, row.font(), 0, room),
+        if row.font().width(&row.label) <= room {
+            vec![&row.label]
+        } else {
+            wrap(&row.label, row.font(), 0, room)
         }
     }
 }
@@ -221,6 +227,27 @@ impl MessageRow {
             RowKind::Note(_) | RowKind::Pause(_) => FONT,
         }
     }
+}
+
+/// Labels the leaders, and the running followers if that word fits between two lifelines.
+fn role_labels(
+    text: &Text,
+    replicas: &[BrokerId],
+    roles: &BrokerRoles,
+    lane_spacing: u32,
+) -> Vec<(BrokerId, String)> {
+    let follower = say!(text, MessagesFollower);
+    let follower_fits = FONT.width(&follower) + 2 * PADDING < lane_spacing;
+
+    let mut labels = Vec::new();
+    for &id in replicas {
+        if roles.leaders.contains(id) {
+            labels.push((id, say!(text, ClusterLeader)));
+        } else if follower_fits && !roles.down.contains(id) {
+            labels.push((id, follower.clone()));
+        }
+    }
+    labels
 }
 
 /// Returns the nodes that get a vertical line, from left to right: every replica, and any other node that appears in a

@@ -20,27 +20,31 @@ pub struct Retries {
 impl Retries {
     pub fn new(run: &Run) -> Retries {
         let mut found = Retries::default();
-        let (mut sent, mut skipped) = (Set::new(), Set::new());
+        // The first record of each batch that has been sent.
+        let mut sent = Set::new();
+        // The sends that a leader recognized as duplicates, and has not appended since.
+        let mut skipped = Set::new();
         // The lowest offset of each batch in each log, by the batch's first record.
         let mut stored: Map<(BrokerId, u64), Offset> = Map::default();
+
         for event in &run.events {
             match event.kind {
                 EventKind::MessageSent { message: id } => {
                     let Message { body, reply_to, .. } = &*run.messages[id.0 as usize].message;
                     match body {
-                        Body::ProduceRequest(request)
-                            if first_record(request.batch)
-                                .is_some_and(|first| !sent.insert(first)) =>
-                        {
-                            found.requests.insert(id);
+                        Body::ProduceRequest(request) => {
+                            let is_retry = first_record(request.batch)
+                                .is_some_and(|first| !sent.insert(first));
+                            if is_retry {
+                                found.requests.insert(id);
+                            }
                         }
-                        Body::ProduceResponse(response)
-                            if reply_to
-                                .is_some_and(|request| found.requests.contains(&request))
-                                && skipped.contains(&response.send)
-                                && response.result.is_ok() =>
-                        {
-                            found.acks_of_skipped.insert(id);
+                        Body::ProduceResponse(response) if response.result.is_ok() => {
+                            let answers_retry =
+                                reply_to.is_some_and(|request| found.requests.contains(&request));
+                            if answers_retry && skipped.contains(&response.send) {
+                                found.acks_of_skipped.insert(id);
+                            }
                         }
                         _ => {}
                     }
@@ -58,11 +62,12 @@ impl Retries {
                         continue;
                     };
                     let lowest = *stored.entry((broker, first)).or_insert(batch.base);
+                    // Only a leader's append belongs to a send.
                     if let Some(send) = send {
                         skipped.remove(&send);
-                        found
-                            .duplicates
-                            .extend((lowest < batch.base).then_some(event.id));
+                        if lowest < batch.base {
+                            found.duplicates.insert(event.id);
+                        }
                     }
                 }
                 EventKind::Truncated {

@@ -103,28 +103,39 @@ impl MessageRow {
     }
 }
 
-/// Returns three values: the brokers' roles at the start of the layout's range, the rows (not yet positioned), and
-/// whether any idle message was left out.
+/// The rows of a diagram before they are positioned.
+pub struct UnplacedRows {
+    /// The brokers' roles at the start of the layout's range.
+    pub initial_roles: BrokerRoles,
+    pub rows: Vec<MessageRow>,
+    /// Whether any idle message was left out.
+    pub omits_idle: bool,
+}
+
+/// Turns each event in the layout's range into a message, a step, a note or nothing.
 pub fn build_rows(
     text: &Text,
     source: &Source<'_>,
     index: &MessageIndex,
     clock: &Clock,
     layout: Layout,
-) -> (BrokerRoles, Vec<MessageRow>, bool) {
+) -> UnplacedRows {
     let run = source.run;
     let (from, to) = layout.range.unwrap_or((Millis(0), clock.end()));
     let known = layout
         .until
         .map_or(run.events.len(), |until| run.events_before(until));
+
     let mut steps = Map::default();
     for mark in &source.timeline.marks {
         if mark.lane == Lane::Story {
             steps.insert(mark.event, mark);
         }
     }
-    let (labeller, retries) = (Labeller::new(text, source), Retries::new(run));
-    let mut brokers = NoteWriter::new(run, &retries);
+
+    let labeller = Labeller::new(text, source);
+    let retries = Retries::new(run);
+    let mut notes = NoteWriter::new(run, &retries);
     let mut start = source.index.status_after_events(0);
     let mut list = RowCollector {
         text,
@@ -135,12 +146,16 @@ pub fn build_rows(
         idle: Vec::new(),
         omits_idle: false,
     };
+
     // Remember whether the last message was idle or hidden, because an idle or hidden fetch gets no note when it is parked.
     let mut is_idle_or_hidden = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
-        let note = brokers.note_for_event(text, source.index, event, &events[place + 1..]);
+        let later = &events[place + 1..];
+        let note = notes.note_for_event(text, source.index, event, later);
         let status = source.index.status_after_events(event.id.0 + 1);
+        let new_row = |kind, label| MessageRow::new(kind, label, event, status);
+
         if event.at < from {
             start = status;
         } else if let Some((record, end)) = message_drawn_at(run, event) {
@@ -149,7 +164,8 @@ pub fn build_rows(
                 is_idle_or_hidden = true;
                 continue;
             }
-            let is_ack = end == ArrowEnd::Arrived && brokers.is_follower_ack(&events[place + 1..]);
+
+            let is_ack = end == ArrowEnd::Arrived && notes.is_follower_ack(later);
             let is_routine = end == ArrowEnd::Arrived
                 && !is_ack
                 && is_fetch_without_records(&record.message.body);
@@ -158,24 +174,18 @@ pub fn build_rows(
                 list.idle.push(None);
                 continue;
             }
-            let (arrow, label) =
+
+            let (mut arrow, label) =
                 arrow_and_label(text, run, &retries, record, end, event.at, is_ack);
-            let carries = layout
+            arrow.idle = is_idle_or_hidden;
+            arrow.carries = layout
                 .record
                 .is_some_and(|number| index.carries(record.id, number));
-            let row = MessageRow::new(
-                RowKind::Message(Arrow {
-                    idle: is_idle_or_hidden,
-                    carries,
-                    ..arrow
-                }),
-                label,
-                event,
-                status,
-            );
-            match is_idle_or_hidden && !layout.idle {
-                true => list.idle.push(Some(row)),
-                false => list.push(row),
+            let row = new_row(RowKind::Message(arrow), label);
+            if is_idle_or_hidden && !layout.idle {
+                list.idle.push(Some(row));
+            } else {
+                list.push(row);
             }
         } else if let Some(label) = steps
             .get(&Some(event.id))
@@ -183,32 +193,23 @@ pub fn build_rows(
         {
             let mut parts = vec![label.strong, label.rest];
             parts.retain(|part| !part.is_empty());
-            list.push(MessageRow::new(
-                RowKind::Step,
-                parts.join(" · "),
-                event,
-                status,
-            ));
+            list.push(new_row(RowKind::Step, parts.join(" · ")));
         } else if layout.brief && is_detail_of_fetch(event) {
             continue;
         } else if let Some((broker, note)) = note {
-            list.push(MessageRow::new(RowKind::Note(broker), note, event, status));
-        } else if let (EventKind::FetchParked { broker, .. }, false) =
-            (&event.kind, is_idle_or_hidden)
+            list.push(new_row(RowKind::Note(broker), note));
+        } else if let EventKind::FetchParked { broker, .. } = event.kind
+            && !is_idle_or_hidden
         {
-            list.push(MessageRow::new(
-                RowKind::Note(*broker),
-                say!(text, MessagesParked),
-                event,
-                status,
-            ));
+            list.push(new_row(RowKind::Note(broker), say!(text, MessagesParked)));
         }
     }
+
     // Add a final pause row if the range ends with a long stretch of only idle messages, such as minutes of retries.
-    if let Some(last) = events
-        .last()
-        .filter(|_| !layout.brief)
-        .filter(|last| last.at.since(list.latest) > LONG_PAUSE && !list.idle.is_empty())
+    if !layout.brief
+        && !list.idle.is_empty()
+        && let Some(last) = events.last()
+        && last.at.since(list.latest) > LONG_PAUSE
     {
         list.fill_gap_before(&MessageRow::new(
             RowKind::Pause(None),
@@ -217,8 +218,12 @@ pub fn build_rows(
             source.index.status_after_events(last.id.0 + 1),
         ));
     }
-    let omits_idle = list.omits_idle || !list.idle.is_empty();
-    (start.into(), list.rows, omits_idle)
+
+    UnplacedRows {
+        initial_roles: start.into(),
+        omits_idle: list.omits_idle || !list.idle.is_empty(),
+        rows: list.rows,
+    }
 }
 
 /// Whether the event's note only repeats the fields of a fetch or its response, or says that the fetch waits.
@@ -256,6 +261,7 @@ fn arrow_and_label(
     let message = &record.message;
     let truncation = run.scenario.settings.rules.truncation;
     let mut label = message::sequence_diagram_label(text, &message.body, truncation);
+
     let is_retry = retries.requests.contains(&record.id);
     if is_retry {
         label.text = say!(text, MessagesRetry, message = label.text);
@@ -278,6 +284,7 @@ fn arrow_and_label(
             sent = record.sent_at
         );
     }
+
     let arrow = Arrow {
         message: record.id,
         from: message.from,
@@ -327,19 +334,31 @@ impl RowCollector<'_> {
 
     /// Adds a pause row before `next` if the gap is long enough, and the gap's idle messages if the user has expanded them.
     fn fill_gap_before(&mut self, next: &MessageRow) {
-        let (wait, n) = (next.at.since(self.latest), self.idle.len());
+        let wait = next.at.since(self.latest);
+        let n = self.idle.len();
         let middle = self.latest.plus(Millis(wait.0 / 2));
-        let fold = self.idle_period_at(middle).copied().filter(|_| n > 0);
-        let is_folded = fold.is_some_and(|fold| fold.kind != SegmentKind::Opened);
-        let shown = Vec::from_iter(self.idle.drain(..).flatten().filter(|_| !is_folded));
+        let fold = if n > 0 {
+            self.idle_period_at(middle).copied()
+        } else {
+            None
+        };
+
+        if fold.is_some_and(|fold| fold.kind != SegmentKind::Opened) {
+            self.idle.clear();
+        }
+        let shown: Vec<_> = self.idle.drain(..).flatten().collect();
         self.omits_idle |= shown.len() < n;
         if let Some(first) = shown.first() {
             if wait > MAX_UNLABELLED_DELAY {
                 self.push_pause(fold, say!(self.text, FoldOpened, n), first);
             }
-            shown.into_iter().for_each(|row| self.push(row));
+            for row in shown {
+                self.push(row);
+            }
+            // A gap may remain between the last idle message and `next`.
             return self.fill_gap_before(next);
         }
+
         if wait > LONG_PAUSE || (wait > MAX_UNLABELLED_DELAY && n > 0) {
             let text = self.text;
             let mut label = say!(text, TimelineLater, wait = duration(wait));

@@ -334,7 +334,9 @@ fn a_pause_gives_the_time_of_each_fetch_whether_folded_or_expanded() {
     let pauses = |diagram: &Diagram| {
         let rows = diagram.rows.iter();
         let pauses = rows.filter(|row| matches!(row.kind, RowKind::Pause(_)));
-        Vec::from_iter(pauses.map(|row| row.label.replace('\u{a0}', " ")))
+        pauses
+            .map(|row| row.label.replace('\u{a0}', " "))
+            .collect::<Vec<_>>()
     };
     let closed = diagram(&run, WIDE);
     let expected = "1 s later: 2 empty fetches, 500 ms each";
@@ -360,7 +362,7 @@ fn a_pause_gives_the_time_of_each_fetch_whether_folded_or_expanded() {
 #[test]
 fn a_line_is_dotted_only_while_the_model_has_its_broker_down() {
     let (run, _) = of("start leader=1 isr=1,2\nbroker 1\nbroker 2\nbroker 3 down\nthen produce");
-    assert!(diagram(&run, WIDE).start.0.down.contains(BrokerId(3)));
+    assert!(diagram(&run, WIDE).initial_roles.down.contains(BrokerId(3)));
     let (run, _) = of(include_str!(
         "../../../../core/tests/engine/scripts/exit-on-truncation-1-0.hw"
     ));
@@ -381,7 +383,7 @@ fn a_range_starts_with_the_roles_of_its_time_and_a_question_hides_the_rest() {
         .unwrap();
     let range = Some((elected.at.plus(Millis(1)), run.end));
     let late = diagram(&run, Layout { range, ..WIDE });
-    assert_eq!(late.start.0, elected.roles);
+    assert_eq!(late.initial_roles, elected.roles);
     assert!(late.rows.iter().all(|row| row.at > elected.at));
     let until = Some(run.after(elected.event));
     assert_eq!(
@@ -456,7 +458,10 @@ fn a_brief_diagram_keeps_every_record_and_ack() {
                 .any(|word| line.contains(word))
     });
     assert_eq!(
-        Vec::from_iter(brief.into_iter().filter(|line| line.contains(" > "))),
+        brief
+            .into_iter()
+            .filter(|line| line.contains(" > "))
+            .collect::<Vec<_>>(),
         expected
     );
 }

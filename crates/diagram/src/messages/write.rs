@@ -15,28 +15,24 @@ use crate::svg::escape;
 /// The distance from the top of a line of text to its baseline.
 const BASELINE: u32 = 12;
 
+/// A node's name in the diagram's heading.
+struct PlacedName<'a> {
+    name: &'a str,
+    /// The x of the name's centre.
+    x: u32,
+    half_width: u32,
+    /// The line of the heading, from 0 at the bottom.
+    line: u32,
+}
+
 impl Diagram {
     /// Draws each node's name above its lifeline. Names that would overlap are stacked, with the brokers' names lowest.
     pub fn draw_heading(&self) -> Figure {
-        let mut names: Vec<(&str, u32, u32, u32)> = Vec::new();
-        for brokers in [true, false] {
-            for lane in self
-                .lanes
-                .iter()
-                .filter(|lane| matches!(lane.node, Node::Broker(_)) == brokers)
-            {
-                let half = BOLD_FONT.width(&lane.name).div_ceil(2);
-                let x = lane.x.min(self.width - half).max(half);
-                let touching = names
-                    .iter()
-                    .filter(|(_, other, reach, _)| other.abs_diff(x) < reach + half);
-                let line = touching.map(|(.., line)| line + 1).max().unwrap_or(0);
-                names.push((&lane.name, x, half, line));
-            }
-        }
-        let highest = names.iter().map(|(.., line)| *line).max().unwrap_or(0);
+        let names = self.place_names();
+        let highest = names.iter().map(|name| name.line).max().unwrap_or(0);
+
         let mut markup = String::new();
-        for (name, x, _, line) in names {
+        for PlacedName { name, x, line, .. } in names {
             write_text(
                 &mut markup,
                 "seq-name",
@@ -52,11 +48,35 @@ impl Diagram {
         }
     }
 
+    fn place_names(&self) -> Vec<PlacedName<'_>> {
+        let is_broker = |node| matches!(node, Node::Broker(_));
+        let brokers = self.lanes.iter().filter(|lane| is_broker(lane.node));
+        let others = self.lanes.iter().filter(|lane| !is_broker(lane.node));
+
+        let mut names: Vec<PlacedName<'_>> = Vec::new();
+        for lane in brokers.chain(others) {
+            let half_width = BOLD_FONT.width(&lane.name).div_ceil(2);
+            let x = lane.x.min(self.width - half_width).max(half_width);
+            let touching = names
+                .iter()
+                .filter(|other| other.x.abs_diff(x) < other.half_width + half_width);
+            let line = touching.map(|other| other.line + 1).max().unwrap_or(0);
+            names.push(PlacedName {
+                name: &lane.name,
+                x,
+                half_width,
+                line,
+            });
+        }
+        names
+    }
+
     /// Returns the SVG of the rows that overlap the y range from `top` to `bottom`, with their lifelines. The strip that
     /// shows the brokers' initial roles is always included.
     pub fn markup(&self, top: u32, bottom: u32) -> String {
-        let (mut out, rows) = (String::new(), self.rows_between(top, bottom));
-        let (roles, words) = &self.start;
+        let mut out = String::new();
+        let rows = self.rows_between(top, bottom);
+        let roles = &self.initial_roles;
         self.write_lifelines(&mut out, roles, 0, Diagram::ROLE_STRIP_HEIGHT);
         for alike in rows.chunk_by(|a, b| a.roles == b.roles) {
             self.write_lifelines(
@@ -66,7 +86,8 @@ impl Diagram {
                 alike[alike.len() - 1].bottom,
             );
         }
-        for (broker, word) in words {
+
+        for (broker, word) in &self.role_labels {
             let class = if roles.leaders.contains(*broker) {
                 "seq-leader"
             } else {
@@ -80,6 +101,8 @@ impl Diagram {
                 &[word],
             );
         }
+
+        // Of the rows with the same time, only the first shows it.
         let mut time = None;
         for row in rows {
             let y = self.write_row(&mut out, row);
@@ -130,8 +153,10 @@ impl Diagram {
                 } else {
                     "seq-pause"
                 };
-                let (left, right, top, bottom) =
-                    (self.time_width, self.width, row.top + 4, row.bottom - 3);
+                let left = self.time_width;
+                let right = self.width;
+                let top = row.top + 4;
+                let bottom = row.bottom - 3;
                 let _ = write!(
                     out,
                     r#"<path class="{class}" d="M{left} {top}H{right}V{bottom}H{left}z"/>"#
@@ -144,11 +169,9 @@ impl Diagram {
     }
 
     fn write_message(&self, out: &mut String, row: &MessageRow, arrow: Arrow, lines: &[&str]) {
-        let (from, to, y) = (
-            self.lifeline_x(arrow.from),
-            self.lifeline_x(arrow.to),
-            row.bottom - 5,
-        );
+        let from = self.lifeline_x(arrow.from);
+        let to = self.lifeline_x(arrow.to);
+        let y = row.bottom - 5;
         let span = from.abs_diff(to);
         let along = |distance: u32| {
             if from < to {
@@ -157,6 +180,7 @@ impl Diagram {
                 from - distance
             }
         };
+
         let tone = match arrow.tone {
             _ if arrow.idle => "seq-idle",
             _ if arrow.end != ArrowEnd::Arrived => "seq-lost",
@@ -172,6 +196,7 @@ impl Diagram {
         };
         let carries = if arrow.carries { " carries" } else { "" };
         let _ = write!(out, r#"<g class="msg {tone}{response}{carries}">"#);
+
         // Place the label near the sender, at the start of the arrow.
         let offset = (max_line_width(BOLD_FONT, lines) / 2 + 2 * PADDING)
             .max(self.lane_spacing / 2)
@@ -183,11 +208,13 @@ impl Diagram {
             (along(offset), row.top + 4),
             lines,
         );
-        let tip = along(span.saturating_sub(if arrow.end == ArrowEnd::Arrived {
+
+        let gap_to_receiver = if arrow.end == ArrowEnd::Arrived {
             2
         } else {
             12
-        }));
+        };
+        let tip = along(span.saturating_sub(gap_to_receiver));
         let shape = match (arrow.end, from < to) {
             (ArrowEnd::Arrived, true) => "l-7-4v8z",
             (ArrowEnd::Arrived, false) => "l7-4v8z",
@@ -212,12 +239,11 @@ impl Diagram {
     ) {
         let half = max_line_width(font, lines) / 2 + PADDING;
         let x = x.min(self.width - half).max(self.time_width + half);
-        let (left, top, width, height) = (
-            x - half,
-            y - 1,
-            2 * half,
-            lines.len() as u32 * LINE_HEIGHT + 2,
-        );
+
+        let left = x - half;
+        let top = y - 1;
+        let width = 2 * half;
+        let height = lines.len() as u32 * LINE_HEIGHT + 2;
         let _ = write!(
             out,
             r#"<rect class="{class}" x="{left}" y="{top}" width="{width}" height="{height}" rx="4"/>"#
