@@ -36,10 +36,12 @@ impl SvgFile<'_> {
 
     /// Writes the whole SVG document, with its style sheet inlined.
     pub fn svg(&self) -> String {
-        let ((width, height), language) = (self.size(), self.language);
+        let (width, height) = self.size();
+        let language = self.language;
         let mut out = format!(
             r#"<svg xmlns="http://www.w3.org/2000/svg" class="pic" viewBox="0 0 {width} {height}" width="{width}" height="{height}" role="img" xml:lang="{language}">"#
         );
+
         let style = style_sheet(self.theme, language.starts_with("zh"));
         for (name, text) in [
             ("title", self.title),
@@ -53,6 +55,7 @@ impl SvgFile<'_> {
                 let _ = write!(out, "</{name}>");
             }
         }
+
         // The background is opaque because the surrounding page may not follow the system's colour scheme.
         out.push_str(r#"<rect class="x-paper" width="100%" height="100%"/>"#);
         let _ = writeln!(

@@ -54,7 +54,8 @@ impl Figure {
 
     /// Arranges figures from left to right, and starts a new row when the next one would exceed `width`.
     pub fn rows(gap: u32, width: u32, figures: impl IntoIterator<Item = Figure>) -> Figure {
-        let (mut rows, mut x, mut y) = (Figure::default(), 0, 0);
+        let mut rows = Figure::default();
+        let (mut x, mut y) = (0, 0);
         for figure in figures {
             if x > 0 && x + figure.width > width {
                 (x, y) = (0, rows.height + gap / 2);

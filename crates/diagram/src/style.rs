@@ -55,30 +55,37 @@ pub(crate) fn style_sheet(theme: Theme, chinese: bool) -> String {
         own.map(|(selector, body)| (scoped(selector), tokens.resolve(body)))
             .collect()
     };
+
     let first = resolved(theme == Theme::Dark);
     let mut out = String::new();
-    let put = |out: &mut String, (selector, body): &(String, String)| {
-        let _ = write!(out, "{selector}{{{body}}}");
-    };
-    first.iter().for_each(|rule| put(&mut out, rule));
+    for rule in &first {
+        write_rule(&mut out, rule);
+    }
+
     if theme == Theme::Auto {
         out.push_str("@media(prefers-color-scheme:dark){");
-        let changed = resolved(true);
-        let changed = changed
-            .iter()
-            .zip(&first)
-            .filter(|(dark, light)| dark != light);
-        changed.for_each(|(dark, _)| put(&mut out, dark));
+        for (dark, light) in resolved(true).iter().zip(&first) {
+            if dark != light {
+                write_rule(&mut out, dark);
+            }
+        }
         out.push('}');
     }
     out
 }
 
+fn write_rule(out: &mut String, (selector, body): &(String, String)) {
+    let _ = write!(out, "{selector}{{{body}}}");
+}
+
 /// Prefixes each selector with `.pic`, so that an SVG pasted into a page does not restyle the page.
 fn scoped(selector: &str) -> String {
-    let one = |part: &str| match part.starts_with(".pic") {
-        true => part.to_owned(),
-        false => format!(".pic {part}"),
+    let one = |part: &str| {
+        if part.starts_with(".pic") {
+            part.to_owned()
+        } else {
+            format!(".pic {part}")
+        }
     };
     let parts: Vec<String> = selector.split(',').map(|part| one(part.trim())).collect();
     parts.join(",")
@@ -92,13 +99,18 @@ impl CssVariables {
         let mut values = Map::default();
         for (selector, body) in rules(TOKENS) {
             let applies = selector == ":root" || (dark && selector == ":root[data-theme=\"dark\"]");
+            if !applies {
+                continue;
+            }
+
             let variables = body
                 .split(';')
                 .filter_map(|declaration| declaration.trim().strip_prefix("--")?.split_once(':'));
-            for (name, value) in variables.filter(|_| applies) {
-                let value = match name == "sans" && chinese {
-                    true => chinese_first(value),
-                    false => value.trim().to_owned(),
+            for (name, value) in variables {
+                let value = if name == "sans" && chinese {
+                    chinese_first(value)
+                } else {
+                    value.trim().to_owned()
                 };
                 values.insert(name.to_owned(), value);
             }
@@ -140,6 +152,7 @@ fn chinese_first(list: &str) -> String {
     let latin = fonts().take_while(|font| !is_korean(font));
     let rest = || fonts().skip_while(|font| !is_korean(font));
     let chinese = rest().filter(|font| !is_korean(font) && *font != "sans-serif");
+
     let ordered: Vec<&str> = latin
         .chain(chinese)
         .chain(rest().filter(is_korean))
@@ -148,8 +161,7 @@ fn chinese_first(list: &str) -> String {
     ordered.join(",")
 }
 
-/// Splits a style sheet into minified `(selector, declarations)` pairs. A whole at-rule is one pair.
-fn rules(sheet: &str) -> Vec<(String, String)> {
+fn without_comments(sheet: &str) -> String {
     let mut plain = String::with_capacity(sheet.len());
     let mut rest = sheet;
     while let Some((front, comment)) = rest.split_once("/*") {
@@ -157,6 +169,14 @@ fn rules(sheet: &str) -> Vec<(String, String)> {
         rest = comment.split_once("*/").map_or("", |(_, after)| after);
     }
     plain.push_str(rest);
+    plain
+}
+
+/// Splits a style sheet into minified `(selector, declarations)` pairs. A whole at-rule is one
+/// pair.
+fn rules(sheet: &str) -> Vec<(String, String)> {
+    let plain = without_comments(sheet);
+
     let mut rules = Vec::new();
     let mut rest = plain.as_str();
     while let Some((selector, after)) = rest.split_once('{') {

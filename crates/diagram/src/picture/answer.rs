@@ -12,48 +12,56 @@ const MIN_WIDTH_FOR_ONE_ROW: u32 = 560;
 pub fn draw_result_tiles(parts: &[PartText], width: u32) -> Figure {
     let columns = if width >= MIN_WIDTH_FOR_ONE_ROW { 4 } else { 2 };
     let tile_width = (width - (columns - 1) * GAP) / columns;
-    let content = |part: &PartText| {
-        let lines = [
-            (TextStyle::BODY, &part.name),
-            (
-                TextStyle::new(severity_classes(part.severity).1, 13, true),
-                &part.value,
-            ),
-            (TextStyle::BODY, &part.note),
-        ];
-        Figure::column(
-            0,
-            lines.map(|(style, words)| Figure::paragraph(style, words, tile_width - 2 * PADDING)),
-        )
-    };
-    let line = |parts: &[PartText]| {
-        let contents: Vec<Figure> = parts.iter().map(content).collect();
-        let height = contents.iter().map(|c| c.height).max().unwrap_or(0) + PADDING;
-        let tiles = parts.iter().zip(&contents).map(|(part, content)| {
-            let mut tile = Figure {
-                width: tile_width,
-                height,
-                ..Figure::default()
-            };
-            tile.rect(
-                severity_classes(part.severity).0,
-                [0, 0, tile_width, height],
-                6,
-            );
-            tile.place(content, PADDING, PADDING / 2);
-            tile
-        });
-        Figure::rows(GAP, width, tiles)
-    };
-    Figure::column(GAP, parts.chunks(columns as usize).map(line))
+    let rows = parts
+        .chunks(columns as usize)
+        .map(|row| draw_tile_row(row, tile_width, width));
+    Figure::column(GAP, rows)
 }
 
-/// Returns the CSS classes of a tile's background and of its value's text.
-pub(super) fn severity_classes(severity: Severity) -> (&'static str, &'static str) {
-    match severity {
+/// Draws tiles side by side, all as tall as the tallest.
+fn draw_tile_row(parts: &[PartText], tile_width: u32, width: u32) -> Figure {
+    let contents: Vec<Figure> = parts
+        .iter()
+        .map(|part| draw_tile_text(part, tile_width - 2 * PADDING))
+        .collect();
+    let height = contents.iter().map(|c| c.height).max().unwrap_or(0) + PADDING;
+
+    let tiles = parts.iter().zip(&contents).map(|(part, content)| {
+        let mut tile = Figure {
+            width: tile_width,
+            height,
+            ..Figure::default()
+        };
+        let background = severity_classes(part.severity).background;
+        tile.rect(background, [0, 0, tile_width, height], 6);
+        tile.place(content, PADDING, PADDING / 2);
+        tile
+    });
+    Figure::rows(GAP, width, tiles)
+}
+
+fn draw_tile_text(part: &PartText, width: u32) -> Figure {
+    let value_style = TextStyle::new(severity_classes(part.severity).value, 13, true);
+    let lines = [
+        Figure::paragraph(TextStyle::BODY, &part.name, width),
+        Figure::paragraph(value_style, &part.value, width),
+        Figure::paragraph(TextStyle::BODY, &part.note, width),
+    ];
+    Figure::column(0, lines)
+}
+
+/// The CSS classes of a tile's background and of its value's text.
+pub(super) struct SeverityClasses {
+    pub background: &'static str,
+    pub value: &'static str,
+}
+
+pub(super) fn severity_classes(severity: Severity) -> SeverityClasses {
+    let (background, value) = match severity {
         Severity::Loss => ("x-loss", "x-bad"),
         Severity::Warning => ("x-warning", "x-amber"),
         Severity::Good => ("x-healthy", "x-good"),
         Severity::Neutral => ("x-panel", "x-ink"),
-    }
+    };
+    SeverityClasses { background, value }
 }

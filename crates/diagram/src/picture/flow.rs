@@ -74,6 +74,7 @@ impl TextFlow {
         if style.chip && self.x + style.font.width(text) > width {
             self.x = 0;
         }
+
         for (index, line) in wrap(text, style.font, self.x, width)
             .into_iter()
             .enumerate()
@@ -82,6 +83,7 @@ impl TextFlow {
                 self.x = 0;
                 self.figure.height += LINE_HEIGHT;
             }
+
             let width = style.font.width(line) + padding;
             if style.chip {
                 self.write_chip(style, line, width);
@@ -100,7 +102,10 @@ impl TextFlow {
         let top = self.figure.height - LINE_HEIGHT;
         self.figure
             .rect(style.class, [self.x, top + 1, width, LINE_HEIGHT - 2], 4);
-        let (out, x, y) = (&mut self.figure.markup, self.x + width / 2, top + BASELINE);
+
+        let out = &mut self.figure.markup;
+        let x = self.x + width / 2;
+        let y = top + BASELINE;
         let _ = write!(out, r#"<g text-anchor="middle"><text x="{x}" y="{y}">"#);
         write_span(out, style, text);
         out.push_str("</text></g>");
@@ -109,6 +114,7 @@ impl TextFlow {
     fn write_text(&mut self, style: TextStyle, text: &str) {
         let (x, y) = (self.x, self.figure.height - LINE_HEIGHT + BASELINE);
         let out = &mut self.figure.markup;
+
         // Extend the previous `<text>` element if possible. A separate element would leave a gap when the font is
         // narrower than estimated.
         if x > 0 && out.ends_with("</text>") {

@@ -11,25 +11,27 @@ const GAP: u32 = 6;
 
 /// Draws a legend, wrapping its entries into rows of at most `width` px.
 pub fn draw_legend(entries: &[LegendEntry], width: u32) -> Figure {
-    let entry = |LegendEntry {
-                     sample, meaning, ..
-                 }: &LegendEntry| {
-        let mut figure = Figure::default();
-        let area = [0, SWATCH_TOP_MARGIN, SWATCH_WIDTH, SWATCH_HEIGHT];
-        let mut indent = SWATCH_WIDTH + GAP;
-        match *sample {
-            LegendSample::Record(mark) => figure.rect(mark.class(), area, 3),
-            LegendSample::Line(line) => draw_cell_background(&mut figure, Some(line), None, area),
-            LegendSample::Fill(fill) => draw_cell_background(&mut figure, None, Some(fill), area),
-            LegendSample::LagBar => figure.rect("x-lag-bar", [0, 8, SWATCH_WIDTH, 2], 1),
-            LegendSample::HarmfulLagBar => figure.rect("x-amber", [0, 8, SWATCH_WIDTH, 2], 1),
-            LegendSample::Cause => figure.rect("mark mark-strong", area, 4),
-            LegendSample::Ring | LegendSample::Notation => indent = 0,
-        }
-        let style = TextStyle::BODY;
-        let room = style.font.width(meaning).min(width.saturating_sub(indent));
-        figure.place(&Figure::paragraph(style, meaning, room), indent, 0);
-        figure
-    };
-    Figure::rows(2 * GAP, width, entries.iter().map(entry))
+    let figures = entries.iter().map(|entry| draw_entry(entry, width));
+    Figure::rows(2 * GAP, width, figures)
+}
+
+fn draw_entry(entry: &LegendEntry, width: u32) -> Figure {
+    let mut figure = Figure::default();
+    let area = [0, SWATCH_TOP_MARGIN, SWATCH_WIDTH, SWATCH_HEIGHT];
+    let mut indent = SWATCH_WIDTH + GAP;
+    match entry.sample {
+        LegendSample::Record(mark) => figure.rect(mark.class(), area, 3),
+        LegendSample::Line(line) => draw_cell_background(&mut figure, Some(line), None, area),
+        LegendSample::Fill(fill) => draw_cell_background(&mut figure, None, Some(fill), area),
+        LegendSample::LagBar => figure.rect("x-lag-bar", [0, 8, SWATCH_WIDTH, 2], 1),
+        LegendSample::HarmfulLagBar => figure.rect("x-amber", [0, 8, SWATCH_WIDTH, 2], 1),
+        LegendSample::Cause => figure.rect("mark mark-strong", area, 4),
+        LegendSample::Ring | LegendSample::Notation => indent = 0,
+    }
+
+    let style = TextStyle::BODY;
+    let meaning = &entry.meaning;
+    let room = style.font.width(meaning).min(width.saturating_sub(indent));
+    figure.place(&Figure::paragraph(style, meaning, room), indent, 0);
+    figure
 }

@@ -44,6 +44,7 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
         playhead: current.map(|row| row.at),
         ..highlight
     };
+
     let mut tables = Vec::new();
     for section in &steps.sections {
         let sides: Vec<usize> = (0..section.headings.len()).collect();
@@ -53,11 +54,13 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
             .iter()
             .map(|heading| column_weights(heading).sum::<u32>())
             .max();
+
         // If the picture is too narrow for a column of times, each time goes on a line above its row.
         let has_times = TIME_COLUMN_WIDTH
             + widest.unwrap_or(0) * MIN_BROKER_COLUMN_WIDTH / BROKER_COLUMN_WEIGHT
             <= width;
         let left = if has_times { TIME_COLUMN_WIDTH } else { 0 };
+
         let available = width - left;
         let side_by_side =
             available * BROKER_COLUMN_WEIGHT >= total_weight * PREFERRED_BROKER_COLUMN_WIDTH;
@@ -66,6 +69,7 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
         }
     }
     tables.push(draw_legend(&steps.legend(text), width));
+
     let mut figure = Figure::column(3 * GAP, tables);
     figure.markup.push_str(HATCH_PATTERN);
     figure.width = figure.width.max(width);
@@ -103,6 +107,7 @@ impl Columns {
             0
         };
         let width = width.max(lanes * MIN_BROKER_COLUMN_WIDTH / BROKER_COLUMN_WEIGHT);
+
         let mut used = 0;
         let edges = [story]
             .into_iter()
@@ -151,7 +156,8 @@ impl<'a> TableLayout<'a> {
         available: u32,
         highlight: Highlight,
     ) -> Self {
-        let (mut runs, mut width) = (Vec::new(), left);
+        let mut runs = Vec::new();
+        let mut width = left;
         for &side in sides {
             let columns = Columns::new(
                 &section.headings[side],
@@ -172,6 +178,7 @@ impl<'a> TableLayout<'a> {
 
     fn draw(&self, text: &Text) -> Figure {
         let (mut names, mut titles, mut subtitles) = <(Figure, Figure, Figure)>::default();
+        // The x and width of each timeline's background, whose height is not known yet.
         let mut panels = Vec::new();
         for columns in &self.runs {
             let (heading, left) = (&self.section.headings[columns.side], columns.left);
@@ -187,6 +194,7 @@ impl<'a> TableLayout<'a> {
                     GAP,
                 );
             }
+
             let mut first = 0;
             for panel in &heading.panels {
                 let x = columns.edges[first];
@@ -199,6 +207,7 @@ impl<'a> TableLayout<'a> {
                 );
                 panels.push((x, width));
             }
+
             let lanes = heading.panels.iter().flat_map(|panel| &panel.lanes);
             for (name, (x, width)) in lanes.zip(columns.lanes()) {
                 subtitles.place(
@@ -209,12 +218,14 @@ impl<'a> TableLayout<'a> {
             }
         }
         subtitles.height += GAP;
+
         let rows = self
             .section
             .rows
             .iter()
             .flat_map(|row| [self.draw_idle_gap(row), self.draw_row(row)]);
         let content = Figure::column(0, [titles, subtitles].into_iter().chain(rows));
+
         let mut table = Figure {
             width: self.width,
             height: content.height + GAP,
@@ -267,6 +278,7 @@ impl<'a> TableLayout<'a> {
                 );
             }
         }
+        // Without a column of times, the row's time needs a line above the cells.
         if self
             .runs
             .iter()
@@ -274,10 +286,9 @@ impl<'a> TableLayout<'a> {
         {
             above.height = above.height.max(LINE_HEIGHT);
         }
-        let (top, bottom) = (
-            above.height,
-            (above.height + content.height).max(LINE_HEIGHT) + 2,
-        );
+
+        let top = above.height;
+        let bottom = (above.height + content.height).max(LINE_HEIGHT) + 2;
         let mut figure = Figure {
             height: bottom,
             ..Figure::default()
@@ -285,16 +296,8 @@ impl<'a> TableLayout<'a> {
         if top > 0 {
             figure.rect("x-paper", [0, 0, self.width, top], 0);
         }
-        for columns in &self.runs {
-            for (cell, (x, width)) in row.sides[columns.side].cells.iter().zip(columns.lanes()) {
-                draw_cell_background(
-                    &mut figure,
-                    cell.line,
-                    cell.fill,
-                    [x, top, width, bottom - top],
-                );
-            }
-        }
+        self.draw_cell_backgrounds(&mut figure, row, top, bottom);
+
         let is_current = self.highlight.playhead == Some(row.at);
         let style = if is_current {
             TextStyle::chip("mark mark-strong")
@@ -311,12 +314,22 @@ impl<'a> TableLayout<'a> {
         figure
     }
 
+    fn draw_cell_backgrounds(&self, figure: &mut Figure, row: &StepsRow, top: u32, bottom: u32) {
+        for columns in &self.runs {
+            for (cell, (x, width)) in row.sides[columns.side].cells.iter().zip(columns.lanes()) {
+                draw_cell_background(figure, cell.line, cell.fill, [x, top, width, bottom - top]);
+            }
+        }
+    }
+
     fn draw_labels(&self, labels: &[Label], width: u32) -> Figure {
         let draw = |label: &Label| {
             let mut flow = TextFlow::new(width);
             flow.push(tone_style(label.tone), &label.strong);
             flow.push(TextStyle::BODY, &label.rest);
-            let (content, mut figure) = (flow.finish(), Figure::default());
+
+            let content = flow.finish();
+            let mut figure = Figure::default();
             if let (Some(records), Some(selected)) = (label.records, self.highlight.record)
                 && records.contains(selected)
             {
@@ -356,6 +369,7 @@ pub(super) fn draw_cell_background(
     for class in fills {
         figure.rect(class, [x + GAP, y, width - GAP, height], 0);
     }
+
     let (class, top, bottom) = match line {
         None => return,
         Some(Line::Leader) => ("x-leads", 0, height),

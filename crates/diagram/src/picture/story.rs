@@ -61,9 +61,8 @@ struct Grid {
 impl Grid {
     fn new(brokers: usize, panels: Parts, width: u32) -> Grid {
         let shown = |panel: Panel| panels.has(panel);
-        let replicas = (0..brokers)
-            .filter(|_| shown(Panel::Lag))
-            .map(Column::Replica);
+        let replica_count = if shown(Panel::Lag) { brokers } else { 0 };
+        let replicas = (0..replica_count).map(Column::Replica);
         let producer = shown(Panel::Acks).then_some(Column::Producer);
         let consumer = shown(Panel::Visibility).then_some(Column::Consumer);
         let all: Vec<Column> = producer
@@ -71,6 +70,7 @@ impl Grid {
             .chain(replicas.clone())
             .chain(consumer)
             .collect();
+
         let needed = total_weight(&all) * MIN_BROKER_COLUMN_WIDTH / BROKER_COLUMN_WEIGHT;
         let title =
             if width >= MIN_WIDTH_FOR_SIDE_TITLES && needed + MIN_TITLE_COLUMN_WIDTH <= width {
@@ -80,6 +80,7 @@ impl Grid {
             } else {
                 0
             };
+
         let has_cell_names = title == 0 && shown(Panel::Lag);
         let mut lines = vec![all];
         if has_cell_names {
@@ -90,6 +91,7 @@ impl Grid {
                 .collect();
             lines.push(producer.into_iter().chain(consumer).collect());
         }
+
         Grid {
             width,
             title,
@@ -112,6 +114,7 @@ impl Grid {
             self.width
         });
         row.place(&title, 0, PADDING);
+
         let mut top = if self.title > 0 || title.height == 0 {
             0
         } else {
@@ -128,6 +131,7 @@ impl Grid {
             if tallest == 0 && self.lines.len() > 1 {
                 continue;
             }
+
             let beside = if self.title > 0 { title.height } else { 0 };
             let height = tallest.max(beside) + 2 * PADDING;
             let mut left = self.title;
@@ -138,7 +142,9 @@ impl Grid {
             }
             top += height;
         }
-        (row.width, row.height) = (self.width, top.max(row.height));
+
+        row.width = self.width;
+        row.height = top.max(row.height);
         row
     }
 }
@@ -147,32 +153,19 @@ impl Grid {
 /// brokers' ([`Panel::Lag`]) and the consumer's ([`Panel::Visibility`]).
 pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
     let grid = Grid::new(story.brokers.len(), panels, width);
-    let heading = |column, width| match column {
-        Column::Producer => Figure::paragraph(TextStyle::STRONG, &Panel::Acks.title(text), width),
-        Column::Consumer => {
-            Figure::paragraph(TextStyle::STRONG, &Panel::Visibility.title(text), width)
-        }
-        Column::Replica(index) => {
-            // The title spans all the brokers' columns. The first column draws it, and the others only reserve its height.
-            let span = width * story.brokers.len() as u32;
-            let mut title = Figure::paragraph(TextStyle::STRONG, &story.logs_title, span);
-            title.width = width;
-            if index > 0 {
-                title.markup.clear();
-            }
-            let name = Figure::paragraph(TextStyle::BODY, &story.log_names[index], width);
-            Figure::column(0, [title, name])
-        }
-    };
-    let mut blocks = vec![match grid.has_cell_names {
-        true => Figure::paragraph(TextStyle::STRONG, &story.logs_title, width),
-        false => grid.layout_row(|_| Figure::default(), heading, |_, _, _| {}),
+    let heading = |column, width| draw_column_heading(text, story, column, width);
+
+    let mut blocks = vec![if grid.has_cell_names {
+        Figure::paragraph(TextStyle::STRONG, &story.logs_title, width)
+    } else {
+        grid.layout_row(|_| Figure::default(), heading, |_, _, _| {})
     }];
     for (index, row) in story.rows.iter().enumerate() {
         let fold = story.describe_fold(text, index, |_| false, width);
         blocks.extend(fold.map(|line| Figure::paragraph(TextStyle::BODY, &line, width)));
         blocks.push(draw_story_row(text, &grid, row, &story.log_names));
     }
+
     let mut figure = Figure::column(
         PADDING,
         [
@@ -184,10 +177,35 @@ pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figu
     figure
 }
 
+fn draw_column_heading(text: &Text, story: &Story, column: Column, width: u32) -> Figure {
+    match column {
+        Column::Producer => Figure::paragraph(TextStyle::STRONG, &Panel::Acks.title(text), width),
+        Column::Consumer => {
+            Figure::paragraph(TextStyle::STRONG, &Panel::Visibility.title(text), width)
+        }
+        Column::Replica(index) => {
+            // The title spans all the brokers' columns. The first column draws it, and the others
+            // only reserve its height.
+            let span = width * story.brokers.len() as u32;
+            let mut title = Figure::paragraph(TextStyle::STRONG, &story.logs_title, span);
+            title.width = width;
+            if index > 0 {
+                title.markup.clear();
+            }
+
+            let name = Figure::paragraph(TextStyle::BODY, &story.log_names[index], width);
+            Figure::column(0, [title, name])
+        }
+    }
+}
+
 fn draw_story_row(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figure {
-    let name = |key| match grid.has_cell_names {
-        true => say!(text, AnswerLine, name = text.fill(key, &[]), value = ""),
-        false => String::new(),
+    let name = |key| {
+        if grid.has_cell_names {
+            say!(text, AnswerLine, name = text.fill(key, &[]), value = "")
+        } else {
+            String::new()
+        }
     };
     let content = |column, width| match column {
         Column::Producer => draw_client_cell(&name(Key::ClusterProducer), &row.producer, width),
@@ -210,6 +228,7 @@ fn draw_story_row(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]
         draw_cell_background(figure, line, fill, area);
     };
     let cells = grid.layout_row(|width| draw_row_heading(row, width), content, paint);
+
     // A title above its cells needs a margin to set it apart from the previous row.
     let margin = if grid.title == 0 { PADDING } else { 0 };
     let mut figure = Figure::default();
@@ -242,10 +261,12 @@ fn draw_row_heading(row: &StoryRow, width: u32) -> Figure {
     } else {
         TextStyle::BODY
     };
+
     let mut number = TextFlow::new(width);
     let label = format!("{}{}", heading.number, heading.run);
     number.push(row_number_style(heading), &label);
     let indent = TextStyle::STRONG.font.width(&label) + 3 * PADDING;
+
     let lines = [
         (TextStyle::NOTE, &heading.pause),
         (TextStyle::STRONG, &heading.title),
@@ -275,27 +296,34 @@ fn draw_client_cell(name: &str, cell: &ClientCell, width: u32) -> Figure {
 fn draw_replica_cell(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     let mut log = TextFlow::new(width);
     for block in &cell.blocks {
-        let style = (block.mark).map_or(TextStyle::BODY, |mark| TextStyle::chip(mark.class()));
+        let style = match block.mark {
+            Some(mark) => TextStyle::chip(mark.class()),
+            None => TextStyle::BODY,
+        };
         log.push(style, &block.name);
     }
+
     let mut role = TextFlow::new(width + PADDING);
     role.push(TextStyle::NOTE, name);
-    let is_leader = cell.line == Some(Line::Leader);
-    role.push(
-        if is_leader {
-            TextStyle::STRONG
-        } else {
-            TextStyle::BODY
-        },
-        &cell.role,
-    );
+    let role_style = if cell.line == Some(Line::Leader) {
+        TextStyle::STRONG
+    } else {
+        TextStyle::BODY
+    };
+    role.push(role_style, &cell.role);
+
     let offsets = Figure::paragraph(LEO_AND_HW_TEXT_STYLE, &cell.offsets, width + PADDING);
-    let mut parts = vec![log.finish(), offsets];
-    parts.insert(if name.is_empty() { parts.len() } else { 0 }, role.finish());
+    let mut parts = if name.is_empty() {
+        vec![log.finish(), offsets, role.finish()]
+    } else {
+        vec![role.finish(), log.finish(), offsets]
+    };
+
     if let Some(lag) = &cell.lag {
-        let (class, ink) = match lag.contributes_to_loss {
-            true => ("x-amber", "x-amber"),
-            false => ("x-lag-bar", "x-quiet"),
+        let (class, ink) = if lag.contributes_to_loss {
+            ("x-amber", "x-amber")
+        } else {
+            ("x-lag-bar", "x-quiet")
         };
         let mut bar = Figure {
             width,

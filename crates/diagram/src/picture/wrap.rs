@@ -47,7 +47,8 @@ pub fn wrap(mut text: &str, font: Font, mut indent: u32, width: u32) -> Vec<&str
     while !text.is_empty() {
         let end = line_end(text, font, width.saturating_sub(indent), indent == 0);
         lines.push(text[..end].trim_end());
-        (text, indent) = (text[end..].trim_start(), 0);
+        text = text[end..].trim_start();
+        indent = 0;
     }
     lines
 }
@@ -55,19 +56,23 @@ pub fn wrap(mut text: &str, font: Font, mut indent: u32, width: u32) -> Vec<&str
 /// The length in bytes of the first line. A first word wider than `width` is split, preferably after punctuation
 /// (`NOT_ENOUGH_|REPLICAS`). Without `may_split_word`, the result is 0, which moves the whole word to the next line.
 fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
-    let (mut word, mut punctuation, mut previous) = (None, None, None);
+    // The last places so far at which the line can break: between words, and inside a word.
+    let (mut word, mut punctuation) = (None, None);
+    let mut previous = None;
     for (index, c) in text.char_indices() {
         match previous {
             Some(' ') if !is_space_in_duration(text, index - 1) => word = Some(index),
             Some(previous) if can_break_chinese_line(previous, c) => {
-                match splits_chinese_word(text, index) {
-                    true => punctuation = Some(index),
-                    false => word = Some(index),
+                if splits_chinese_word(text, index) {
+                    punctuation = Some(index);
+                } else {
+                    word = Some(index);
                 }
             }
             Some('_' | '.' | '=' | '-' | '–' | ' ' | '\u{a0}') => punctuation = Some(index),
             _ => {}
         }
+
         let end = index + c.len_utf8();
         if c != ' ' && font.width(&text[..end]) > width {
             let split = punctuation.unwrap_or(if index == 0 { end } else { index });
