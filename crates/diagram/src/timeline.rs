@@ -173,8 +173,10 @@ impl Span {
 
     /// How long the state lasted, if its own ending event happened. Every view takes a state's duration from here.
     pub fn duration(&self) -> Option<Millis> {
-        let end = self.end.filter(|_| !self.is_interrupted)?;
-        Some(end.since(self.start))
+        if self.is_interrupted {
+            return None;
+        }
+        Some(self.end?.since(self.start))
     }
 
     /// Whether the state holds at any time from `from` to `to`, inclusive.
@@ -269,6 +271,17 @@ impl VisibleRun<'_> {
     }
 }
 
+/// The first millisecond that a timeline which stops during `at` does not show in full. `later` has
+/// the events after the stop.
+fn first_hidden_time(at: Millis, later: &[Event]) -> Millis {
+    let mut same_ms = later.iter().take_while(|event| event.at == at);
+    if same_ms.any(|event| Prominence::Activity.is_reached_by(event)) {
+        at
+    } else {
+        at.plus(Millis(1))
+    }
+}
+
 impl Timeline {
     /// Builds the timeline of a run. If `until` is set, the timeline stops at that instant, and unfinished spans
     /// have no end. This hides the answer to a question about what happens next.
@@ -281,12 +294,7 @@ impl Timeline {
     ) -> Timeline {
         let count = until.map_or(run.events.len(), |until| run.events_before(until));
         let (events, later) = run.events.split_at(count);
-        let hidden_from = until.map(|until| {
-            let mut same_ms = later.iter().take_while(|event| event.at == until.at);
-            until.at.plus(Millis(u64::from(
-                !same_ms.any(|event| Prominence::Activity.is_reached_by(event)),
-            )))
-        });
+        let hidden_from = until.map(|until| first_hidden_time(until.at, later));
         let visible_run = VisibleRun {
             run,
             verdict,
@@ -296,6 +304,7 @@ impl Timeline {
             events,
             hidden_from,
         };
+
         let mut timeline = Timeline {
             brokers: run.scenario.all_replicas(),
             outages: summary.outages.clone(),
@@ -308,14 +317,16 @@ impl Timeline {
         replicas::add_replica_lanes(&mut timeline, &visible_run);
         timeline.add_outages(&visible_run);
         stalls::add_hw_stalls(&mut timeline, &visible_run);
+
         timeline.marks.sort_by_key(|mark| {
             // Among events with the same timestamp, sort only those of the `Story` column by event id. The others keep
             // their insertion order.
-            (
-                mark.at,
-                mark.lane,
-                mark.event.filter(|_| mark.lane == Lane::Story),
-            )
+            let event = if mark.lane == Lane::Story {
+                mark.event
+            } else {
+                None
+            };
+            (mark.at, mark.lane, event)
         });
         timeline.merge_marks();
         timeline
@@ -327,7 +338,9 @@ impl Timeline {
     }
 
     pub(crate) fn spans_of(&self, broker: BrokerId) -> impl Iterator<Item = &Span> {
-        (self.spans.iter()).filter(move |span| span.lane == Lane::Broker(broker))
+        self.spans
+            .iter()
+            .filter(move |span| span.lane == Lane::Broker(broker))
     }
 
     /// The unbroken periods in which the broker's HW is behind the leader's, by however many records.
@@ -344,7 +357,9 @@ impl Timeline {
 
     /// The broker's waits to learn each of the leader's HWs. Every "late" label gives the length of one.
     pub fn hw_waits(&self, broker: BrokerId) -> impl DoubleEndedIterator<Item = &Span> + Clone {
-        (self.hw_waits.iter()).filter(move |wait| wait.lane == Lane::Broker(broker))
+        self.hw_waits
+            .iter()
+            .filter(move |wait| wait.lane == Lane::Broker(broker))
     }
 
     /// The longest wait for one HW during one of the [`Self::hw_lags`]. `None` if the follower did not catch up.
@@ -370,6 +385,7 @@ impl Timeline {
             if !visible_run.covers(outage.wait.start) {
                 continue;
             }
+
             let next_start = outages.get(index + 1).map(|next| next.wait.start);
             self.spans.push(Span {
                 lane: Lane::Story,
@@ -432,11 +448,13 @@ impl Mark {
         if self.kind == Lost && self.event != next.event {
             return false;
         }
+
         let records = match (self.records, next.records) {
             (Some(a), Some(b)) if a.end() == b.first => a.join(b),
             (None, None) => None,
             _ => return false,
         };
+
         let both = |a: &LatencyRange, b: &LatencyRange| (a.0.min(b.0), a.1.max(b.1));
         self.kind = match (&self.kind, &next.kind) {
             _ if self.times != next.times => return false,
@@ -454,6 +472,7 @@ impl Mark {
             (a, b) if a == b => a.clone(),
             _ => return false,
         };
+
         self.records = records;
         self.event = next.event;
         true

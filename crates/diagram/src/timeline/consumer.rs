@@ -1,6 +1,6 @@
 //! Builds the consumer's timeline, which shows whether each record is not yet readable, readable, discarded or lost.
 
-use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
@@ -24,6 +24,7 @@ pub(super) fn add_record_visibility(
             (record.lost, record.in_final_log, record.duplicated),
         )
     };
+
     for group in visible_run
         .verdict
         .records
@@ -38,64 +39,86 @@ pub(super) fn add_record_visibility(
             first: record.record,
             count: group.len() as u64,
         };
-        let readable = add_visibility(timeline, visible_run, write, record, records).unwrap_or(
-            match call.ack {
-                Err(NoLatency::Pending) => Err(NoLatency::Pending),
-                Err(NoLatency::NotDelivered | NoLatency::Rejected) => Err(NoLatency::NeverReadable),
-                _ if visible_run.hidden_from.is_some() => Err(NoLatency::Pending),
-                _ => Err(NoLatency::NeverReadable),
-            },
-        );
-        // While the end of the run is hidden, a record that no broker stored may still arrive, so do not mark it as lost.
-        let is_certain = visible_run.hidden_from.is_none() || !record.appended.is_empty();
-        let loss = loss_event(visible_run.run, visible_run.impact, record).filter(|_| is_certain);
-        let loss = loss.and_then(|event| visible_run.event(event));
+
+        let readable = add_visibility(timeline, visible_run, write, record, records)
+            .unwrap_or(Err(why_unreadable_without_append(visible_run, call)));
+        let loss = visible_loss(visible_run, record);
+
+        let mut mark = |lane, event, kind| {
+            let mark = Mark::from_event(lane, event, kind, Some(records));
+            timeline.marks.push(mark);
+        };
         if let Some(event) = loss {
-            let is_written = write.delivery == Delivery::Unconfirmed
-                || (record.acknowledged).is_some_and(|ack| visible_run.event(ack.event).is_some());
-            let marks = [
-                (
-                    matches!(event.kind, EventKind::BecameLeader { .. }),
-                    Lane::Story,
-                    MarkKind::Event,
-                ),
-                (is_written, Lane::Producer, MarkKind::Lost),
-                (readable.is_ok(), Lane::Consumer, MarkKind::Lost),
-            ];
-            for (_, lane, kind) in marks.into_iter().filter(|(applies, ..)| *applies) {
-                timeline
-                    .marks
-                    .push(Mark::from_event(lane, event, kind, Some(records)));
+            if matches!(event.kind, EventKind::BecameLeader { .. }) {
+                mark(Lane::Story, event, MarkKind::Event);
+            }
+            if seems_written(visible_run, write, record) {
+                mark(Lane::Producer, event, MarkKind::Lost);
+            }
+            if readable.is_ok() {
+                mark(Lane::Consumer, event, MarkKind::Lost);
             }
         }
-        let copy = record
-            .appended
-            .last()
-            .filter(|_| record.duplicated && visible_run.hidden_from.is_none());
-        if let Some(event) = copy.and_then(|copy| visible_run.event(copy.since.event)) {
-            timeline.marks.push(Mark::from_event(
-                Lane::Consumer,
-                event,
-                MarkKind::Duplicated,
-                Some(records),
-            ));
+        if let Some(event) = duplicate_append(visible_run, record) {
+            mark(Lane::Consumer, event, MarkKind::Duplicated);
         }
+
         timeline.sends.push(SendLatency {
             records,
             at: call.at,
             ack: call.ack,
             readable: readable.map(|at| at.since(call.at)),
             ended_without_ack: call.ended_without_ack,
-            discarded: (write.discarded_at())
+            discarded: write
+                .discarded_at()
                 .filter(|at| readable == Err(NoLatency::NeverReadable) && visible_run.covers(*at)),
             lost: loss.is_some(),
         });
     }
+
     for &(event, loss) in visible_run.unnamed_losses {
         let kind = MarkKind::LostUnnamed(loss);
         let mark = |event| Mark::from_event(Lane::Consumer, event, kind, None);
         timeline.marks.extend(visible_run.event(event).map(mark));
     }
+}
+
+/// Whether records that no broker has appended so far may still become readable.
+fn why_unreadable_without_append(visible_run: &VisibleRun<'_>, call: &ProduceCall) -> NoLatency {
+    match call.ack {
+        Err(NoLatency::Pending) => NoLatency::Pending,
+        Err(NoLatency::NotDelivered | NoLatency::Rejected) => NoLatency::NeverReadable,
+        _ if visible_run.hidden_from.is_some() => NoLatency::Pending,
+        _ => NoLatency::NeverReadable,
+    }
+}
+
+/// The event at which `record` was lost, if the timeline shows it.
+fn visible_loss<'a>(visible_run: &'a VisibleRun<'_>, record: &RecordVerdict) -> Option<&'a Event> {
+    // While the end of the run is hidden, a record that no broker stored may still arrive.
+    if visible_run.hidden_from.is_some() && record.appended.is_empty() {
+        return None;
+    }
+    visible_run.event(loss_event(visible_run.run, visible_run.impact, record)?)
+}
+
+/// Whether the producer takes the record as written: it got an ack, or asked for none.
+fn seems_written(visible_run: &VisibleRun<'_>, write: &Write, record: &RecordVerdict) -> bool {
+    write.delivery == Delivery::Unconfirmed
+        || record
+            .acknowledged
+            .is_some_and(|ack| visible_run.event(ack.event).is_some())
+}
+
+/// The append of a duplicated record's last copy. Only a timeline of the whole run shows it.
+fn duplicate_append<'a>(
+    visible_run: &'a VisibleRun<'_>,
+    record: &RecordVerdict,
+) -> Option<&'a Event> {
+    if !record.duplicated || visible_run.hidden_from.is_some() {
+        return None;
+    }
+    visible_run.event(record.appended.last()?.since.event)
 }
 
 /// Adds the period in which `records` are appended but not yet readable to the consumer's timeline. Returns when they
@@ -108,7 +131,9 @@ fn add_visibility(
     records: RecordRange,
 ) -> Option<Result<Millis, NoLatency>> {
     let hidden = write.hidden.as_ref()?;
+    // The first append must be in the visible part of the run.
     visible_run.event(record.appended.first()?.since.event)?;
+
     let exposure = record
         .visible
         .and_then(|since| visible_run.event(since.event))
@@ -116,6 +141,7 @@ fn add_visibility(
     let readable = hidden
         .end
         .filter(|end| exposure.is_some() || visible_run.covers(*end));
+
     // A dropped record may reappear later. Show it as discarded only if no later events are hidden, or if its
     // transaction was aborted.
     let is_final = visible_run.hidden_from.is_none() || hidden.held_by() == Some(&Blocker::Aborted);
@@ -147,6 +173,7 @@ fn add_visibility(
         };
         timeline.marks.push(mark(hold.start, kind));
     }
+
     let (start, end) = (hidden.start, readable.or(discarded));
     timeline.spans.push(Span {
         end,
@@ -159,5 +186,10 @@ fn add_visibility(
             ..mark(at, kind)
         });
     }
-    Some(readable.ok_or(discarded.map_or(NoLatency::Pending, |_| NoLatency::NeverReadable)))
+
+    Some(match readable {
+        Some(at) => Ok(at),
+        None if discarded.is_some() => Err(NoLatency::NeverReadable),
+        None => Err(NoLatency::Pending),
+    })
 }

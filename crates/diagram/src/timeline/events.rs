@@ -19,6 +19,7 @@ pub(super) fn add_event_marks(timeline: &mut Timeline, visible_run: &VisibleRun<
             timeline.marks[*index].repeat(event.at);
             continue;
         }
+
         match event.kind {
             EventKind::ConsumerFailed { .. }
             | EventKind::AlterPartitionRefused { .. }

@@ -22,16 +22,20 @@ impl UnlearnedHws {
         hws: Option<(Offset, Offset)>,
     ) {
         // A new leader can have a lower HW, and then the follower no longer waits for the higher ones.
-        while let Some((_, index)) =
-            (self.0).pop_back_if(|(hw, _)| hws.is_none_or(|(own, leader)| own.max(leader) < *hw))
+        while let Some((_, index)) = self
+            .0
+            .pop_back_if(|(hw, _)| hws.is_none_or(|(own, leader)| own.max(leader) < *hw))
         {
             waits[index].end = Some(at);
             waits[index].is_interrupted = true;
         }
+
         let Some((own, leader)) = hws else { return };
         while let Some((_, index)) = self.0.pop_front_if(|(hw, _)| *hw <= own) {
             waits[index].end = Some(at);
         }
+
+        // A wait begins when the leader's HW exceeds every HW that the follower has or waits for.
         if self.0.back().map_or(own, |(hw, _)| *hw) < leader {
             self.0.push_back((leader, waits.len()));
             let kind = SpanKind::HwLag(leader.since(own));

@@ -46,27 +46,31 @@ pub(super) fn add_sends(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -
             EventKind::DeliveryTimedOut { send } => (send, None, false),
             _ => continue,
         };
-        let call = calls.get_mut(send.0 as usize);
-        match (
-            call.filter(|call| call.ack == Err(NoLatency::Pending)),
-            outcome,
-        ) {
-            (Some(call), Some(outcome)) if retry => call.retry(timeline, event, outcome),
-            (Some(call), _) => call.finish(timeline, failures.get(&send), event, outcome),
-            (None, _) => {}
+
+        if let Some(call) = calls.get_mut(send.0 as usize)
+            && call.ack == Err(NoLatency::Pending)
+        {
+            match outcome {
+                Some(outcome) if retry => call.retry(timeline, event, outcome),
+                _ => call.finish(timeline, failures.get(&send), event, outcome),
+            }
         }
     }
+
     add_wait_reasons(timeline, visible_run);
     calls
 }
 
 impl ProduceCall {
     fn begin(timeline: &mut Timeline, event: &Event, records: RecordRange) -> ProduceCall {
-        let (lane, at, span) = (Lane::Producer, event.at, timeline.spans.len());
+        let lane = Lane::Producer;
+        let at = event.at;
+        let span = timeline.spans.len();
         timeline
             .marks
             .push(Mark::from_event(lane, event, MarkKind::Sent, Some(records)));
         timeline.spans.push(Span::open(lane, at, SpanKind::Wait));
+
         ProduceCall {
             at,
             ack: Err(NoLatency::Pending),
@@ -91,6 +95,7 @@ impl ProduceCall {
         }
     }
 
+    /// Records the call's result. `outcome` is `None` for a delivery timeout.
     fn finish(
         &mut self,
         timeline: &mut Timeline,
@@ -99,8 +104,7 @@ impl ProduceCall {
         outcome: Option<Outcome>,
     ) {
         let wait = event.at.since(self.at);
-        let kind;
-        (self.ack, kind) = match outcome {
+        let (ack, kind) = match outcome {
             Some(Outcome::Ok(_)) => (Ok(wait), MarkKind::Acked((wait, wait))),
             _ => {
                 let why = match failure {
@@ -112,7 +116,9 @@ impl ProduceCall {
                 (Err(why), MarkKind::NotAcked(why, outcome, (wait, wait)))
             }
         };
+        self.ack = ack;
         self.ended_without_ack = self.ack.is_err().then_some(event.at);
+
         timeline.spans[self.span].end = Some(event.at);
         timeline.marks.push(Mark::from_event(
             Lane::Producer,
@@ -144,6 +150,7 @@ fn add_wait_reasons(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
             {
                 continue;
             }
+
             if last_added.is_some_and(|last_added| {
                 last_added.by == hold.by
                     && last_added.start <= hold.start
@@ -151,6 +158,7 @@ fn add_wait_reasons(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
             }) {
                 continue;
             }
+
             last_added = Some(hold);
             timeline.marks.push(Mark::new(
                 Lane::Producer,

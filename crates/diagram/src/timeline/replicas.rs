@@ -37,10 +37,17 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
     let mut replicas = init_replica_logs(timeline, visible_run);
     let mut open = vec![OpenSpans::default(); replicas.len()];
     let mut leader_hw = Offset(0);
-    if (visible_run.events.first()).is_none_or(|event| event.at > Millis(0)) {
+
+    // The initial state's spans begin at time 0, even if no event happens then.
+    if visible_run
+        .events
+        .first()
+        .is_none_or(|event| event.at > Millis(0))
+    {
         let status = visible_run.index.status_after_events(0);
         update_spans(&replicas, status, timeline, &mut open, &mut leader_hw, &[]);
     }
+
     for events in visible_run.events.chunk_by(|a, b| a.at == b.at) {
         for event in events {
             let broker = affected_broker(&event.kind);
@@ -49,6 +56,7 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
                 replica.add_consumer_reads(event, visible_run, &mut timeline.marks);
             }
         }
+
         let last = &events[events.len() - 1];
         let status = visible_run.index.status_after_events(last.id.0 + 1);
         update_spans(
@@ -125,22 +133,28 @@ fn update_spans(
     events: &[Event],
 ) {
     let at = events.first().map_or(Millis(0), |event| event.at);
-    let leader = (replicas.iter()).find(|other| status.role_of(other.id) == ReplicaRole::Leader);
+    let leader = replicas
+        .iter()
+        .find(|other| status.role_of(other.id) == ReplicaRole::Leader);
+
     for (replica, open) in replicas.iter().zip(open) {
         let kinds = current_span_kinds(replica, leader, status);
         let is_following = matches!(kinds, [Some(SpanKind::Follower(_)), ..]);
-        let hws = leader
-            .filter(|_| is_following)
-            .map(|leader| (replica.hw, leader.hw));
+        let hws = match leader {
+            Some(leader) if is_following => Some((replica.hw, leader.hw)),
+            _ => None,
+        };
         open.hws.update(hw_waits, replica.id, at, hws);
+
         for (kind, open) in kinds.into_iter().zip(&mut open.states) {
             if open.map(|index| spans[index].kind) == kind {
                 continue;
             }
+
             if let Some(index) = open.take() {
                 let span = &mut spans[index];
                 span.end = Some(at);
-                span.is_interrupted = !match span.kind {
+                let has_own_ending = match span.kind {
                     // The lag also drops to zero if a new leader has a lower HW, but then the follower has learned nothing.
                     SpanKind::HwLag(_) => {
                         kind == Some(SpanKind::HwLag(0)) && replica.hw >= *leader_hw
@@ -149,6 +163,7 @@ fn update_spans(
                     SpanKind::ShuttingDown => !status.crashed.contains(replica.id),
                     _ => true,
                 };
+                span.is_interrupted = !has_own_ending;
             }
             if let Some(kind) = kind {
                 *open = Some(spans.len());
@@ -156,6 +171,7 @@ fn update_spans(
             }
         }
     }
+
     *leader_hw = leader.map_or(*leader_hw, |leader| leader.hw);
 }
 
@@ -173,7 +189,9 @@ fn is_repaired(
         // A `bounce` step also ends a freeze, without leaving the broker down.
         BrokerFault::Frozen => {
             let what = Incident::Thawed;
-            (events.iter()).any(|event| event.kind == EventKind::Incident { broker, what })
+            events
+                .iter()
+                .any(|event| event.kind == EventKind::Incident { broker, what })
         }
         BrokerFault::Isolated => !status.frozen.contains(broker),
         BrokerFault::CutFrom(peer) => !status.is_cut(Node::Broker(broker), peer),
@@ -192,10 +210,17 @@ fn current_span_kinds(
         ReplicaRole::OutOfSync => Some(SpanKind::Follower(false)),
         ReplicaRole::Down | ReplicaRole::Unassigned => None,
     };
-    let leader = leader.filter(|_| matches!(role, Some(SpanKind::Follower(_))));
+    let leader = match role {
+        Some(SpanKind::Follower(_)) => leader,
+        _ => None,
+    };
+
     [
         role,
-        (status.stopping.contains(replica.id)).then_some(SpanKind::ShuttingDown),
+        status
+            .stopping
+            .contains(replica.id)
+            .then_some(SpanKind::ShuttingDown),
         status.fault_of(replica.id).map(SpanKind::Fault),
         leader.map(|leader| SpanKind::HwLag(leader.hw.since(replica.hw))),
         leader.map(|leader| SpanKind::LeoLag(leader.leo.since(replica.leo))),
@@ -204,7 +229,8 @@ fn current_span_kinds(
 
 impl ReplicaLog {
     fn apply(&mut self, event: &Event, visible_run: &VisibleRun<'_>, marks: &mut Vec<Mark>) {
-        let (lane, hw_before) = (Lane::Broker(self.id), self.hw);
+        let lane = Lane::Broker(self.id);
+        let hw_before = self.hw;
         let [was_leader, is_leader] = [event.id.0, event.id.0 + 1].map(|events| {
             visible_run
                 .index
@@ -213,6 +239,7 @@ impl ReplicaLog {
                 .contains(self.id)
         });
         let mut mark = |kind, records| marks.push(Mark::from_event(lane, event, kind, records));
+
         match event.kind {
             EventKind::Appended { batch, leo, .. } => {
                 self.log.push(batch);
@@ -253,6 +280,7 @@ impl ReplicaLog {
             _ if was_leader && !is_leader => mark(MarkKind::Resigned, None),
             _ => {}
         }
+
         if self.hw != hw_before {
             mark(self.hw_mark_kind(is_leader), None);
         }
@@ -278,6 +306,7 @@ impl ReplicaLog {
                     let write = visible_run.impact.record(records.first);
                     !write.is_some_and(|write| write.aborted && write.discarded_at().is_some())
                 });
+
                 let read = |records| {
                     Mark::from_event(Lane::Consumer, event, MarkKind::Read(from, to), records)
                 };
@@ -341,6 +370,12 @@ fn records_of(batch: Batch) -> Option<RecordRange> {
 }
 
 fn merge_adjacent(mut ranges: Vec<RecordRange>) -> Vec<RecordRange> {
-    ranges.dedup_by(|next, kept| kept.join(*next).map(|both| *kept = both).is_some());
+    ranges.dedup_by(|next, kept| {
+        let Some(both) = kept.join(*next) else {
+            return false;
+        };
+        *kept = both;
+        true
+    });
     ranges
 }

@@ -16,14 +16,17 @@ pub(super) fn add_hw_stalls(timeline: &mut Timeline, visible_run: &VisibleRun<'_
             .writes
             .iter()
             .flat_map(|write| &write.hidden);
+
         let mut stalls: Vec<Span> = Vec::new();
         for wait in waits {
+            // Split the wait into the periods in which this follower does and does not block it.
             let mut parts = wait
                 .holds
                 .chunk_by(|a, b| blocks(a) == blocks(b))
                 .peekable();
             while let Some(holds) = parts.next() {
-                let (start, last) = (holds[0].start, &holds[holds.len() - 1]);
+                let start = holds[0].start;
+                let last = &holds[holds.len() - 1];
                 let end = last.end.filter(|end| visible_run.covers(*end));
                 if blocks(last) && end.unwrap_or(timeline.end).since(start) >= MIN_HW_STALL {
                     let stall = Span {
@@ -58,10 +61,10 @@ fn is_leader_failure(by: &Blocker) -> bool {
 fn push_or_merge(stalls: &mut Vec<Span>, mut stall: Span) {
     if let Some(earlier) = stalls.pop_if(|last| last.end.is_none_or(|end| stall.start <= end)) {
         let start = earlier.start.min(stall.start);
-        if earlier
+        let earlier_ends_last = earlier
             .end
-            .is_none_or(|end| stall.end.is_some_and(|own| own < end))
-        {
+            .is_none_or(|end| stall.end.is_some_and(|own| own < end));
+        if earlier_ends_last {
             stall = earlier;
         }
         stall.start = start;

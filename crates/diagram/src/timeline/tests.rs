@@ -114,7 +114,9 @@ fn lags_and_faults_match_the_simulators_states() {
                 if state.simulation.is_frozen(broker.id) {
                     expected.push(SpanKind::Fault(BrokerFault::Frozen));
                 }
-                let found: Vec<_> = (timeline.spans.iter())
+                let found: Vec<_> = timeline
+                    .spans
+                    .iter()
                     .filter(|span| {
                         span.lane == Lane::Broker(broker.id)
                             && span.start <= at
@@ -195,7 +197,7 @@ fn durations_match_the_events() {
             if let (Some(ack), Ok(wait)) = (ack, send.ack) {
                 assert!(kinds_at(ack.at).any(|kind| matches!(*kind, MarkKind::Acked((min, max)) if min <= wait && wait <= max)), "{context}");
             }
-            if let Some(visible) = record.visible.filter(|_| reads_from_leader) {
+            if reads_from_leader && let Some(visible) = record.visible {
                 let wait = visible.at.since(record.appended[0].since.at);
                 assert_eq!(
                     send.readable,
