@@ -39,6 +39,14 @@ impl PartView {
     pub const IN_CLUSTER_VIEW: &[Self] = &[Self::Nodes, Self::Cluster];
 }
 
+/// A row of `PARTS`, which is indexed by the part's discriminant.
+struct PartInfo {
+    part: FigurePart,
+    view: PartView,
+    name: &'static str,
+    label: Key,
+}
+
 /// Declares [`FigurePart`] and `PARTS` from one line for each part: its variant, [`PartView`], name and label key.
 macro_rules! figure_parts {
     ($($(#[$doc:meta])* $part:ident: $view:ident, $name:literal, $label:path;)*) => {
@@ -48,8 +56,9 @@ macro_rules! figure_parts {
             $(#[doc = concat!("`", $name, "`.")] $(#[$doc])* $part,)*
         }
 
-        const PARTS: &[(FigurePart, PartView, &str, Key)] =
-            &[$((FigurePart::$part, PartView::$view, $name, $label),)*];
+        const PARTS: &[PartInfo] = &[$(
+            PartInfo { part: FigurePart::$part, view: PartView::$view, name: $name, label: $label },
+        )*];
     };
 }
 
@@ -95,7 +104,7 @@ const _: () = assert!(PARTS.len() <= u32::BITS as usize, "widen Parts::hidden");
 impl FigurePart {
     /// Iterates over the parts that belong to `views`, in menu order.
     pub fn of(views: &[PartView]) -> impl Iterator<Item = FigurePart> {
-        let parts = PARTS.iter().map(|(part, ..)| *part);
+        let parts = PARTS.iter().map(|info| info.part);
         parts.filter(move |part| views.contains(&part.view()))
     }
 
@@ -106,16 +115,16 @@ impl FigurePart {
     }
 
     pub fn view(self) -> PartView {
-        PARTS[self as usize].1
+        PARTS[self as usize].view
     }
 
     /// The part's name in widget attributes and lesson files.
     pub fn name(self) -> &'static str {
-        PARTS[self as usize].2
+        PARTS[self as usize].name
     }
 
     pub fn label(self, text: &Text) -> String {
-        text.fill(PARTS[self as usize].3, &[])
+        text.fill(PARTS[self as usize].label, &[])
     }
 }
 
@@ -214,7 +223,9 @@ impl Parts {
     }
 
     pub fn without(mut self, parts: impl IntoIterator<Item = FigurePart>) -> Parts {
-        parts.into_iter().for_each(|part| self.set(part, false));
+        for part in parts {
+            self.set(part, false);
+        }
         self
     }
 
@@ -231,7 +242,9 @@ impl Parts {
 
     /// Shows the `listed` parts and hides the other parts of `views`. Parts of other views are unchanged.
     pub fn only(mut self, views: &[PartView], listed: &[FigurePart]) -> Parts {
-        FigurePart::of(views).for_each(|part| self.set(part, listed.contains(&part)));
+        for part in FigurePart::of(views) {
+            self.set(part, listed.contains(&part));
+        }
         self
     }
 
@@ -239,8 +252,12 @@ impl Parts {
     /// because the followers would not fit side by side on a phone.
     pub fn with_tree_layout(self, replicas: usize) -> Parts {
         let tree = replicas <= 3;
-        let crowded_out = HIDDEN_IN_TREE.into_iter().filter(|_| tree);
-        Parts { tree, ..self }.without(crowded_out)
+        let parts = Parts { tree, ..self };
+        if tree {
+            parts.without(HIDDEN_IN_TREE)
+        } else {
+            parts
+        }
     }
 }
 
