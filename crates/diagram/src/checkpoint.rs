@@ -12,10 +12,12 @@ pub fn has_older_hw(run: &Run, broker: BrokerId, at: EventId) -> bool {
     let Some((EventKind::BrokerStarted { leo, .. }, restored)) = source else {
         return false;
     };
+
     // A HW at the log end went back with the log, as after a power loss.
     restored < *leo && values.next().is_some_and(|(_, before)| restored < before)
 }
 
+/// The HW of broker `id` after `event`, if the event sets it.
 fn hw_after(event: &Event, id: BrokerId) -> Option<Offset> {
     match event.kind {
         EventKind::HwChanged { broker, to: hw, .. }

@@ -122,7 +122,26 @@ pub enum Fill {
     StalledLag,
 }
 
+/// The line and the background of a table cell, which the legend explains.
+pub(crate) struct CellStyle {
+    /// Whether the cell is a broker's rather than a client's.
+    pub is_broker: bool,
+    pub line: Option<Line>,
+    pub fill: Option<Fill>,
+}
+
 impl Line {
+    /// The line that represents this one in a legend, and its explanation.
+    fn legend_sample(self) -> (Line, Key) {
+        match self {
+            Line::Leader => (self, Key::TimelineLeader),
+            Line::InSync => (self, Key::StoryInSync),
+            Line::OutOfSync => (self, Key::StoryOutOfSync),
+            Line::WaitStart | Line::Wait | Line::WaitEnd => (Line::Wait, Key::TimelineKeyWait),
+            Line::Outage => (self, Key::StoryKeyStopped),
+        }
+    }
+
     pub fn class(self) -> &'static str {
         match self {
             Line::Leader => "tl-line tl-leads",
@@ -152,12 +171,14 @@ pub(crate) fn is_in_pending_transaction(log: &Log, batch: &Batch) -> bool {
     let Some(stamp) = batch.producer.filter(|stamp| stamp.transactional) else {
         return false;
     };
+
     let ends_transaction = |later: &Batch| {
         matches!(later.payload, Payload::Marker { .. })
             && later.producer.is_some_and(|other| other.id == stamp.id)
             && (batch.base..log.hw()).contains(&later.base)
     };
-    (log.first_unstable()).is_some_and(|first| (first..log.leo()).contains(&batch.base))
+    log.first_unstable()
+        .is_some_and(|first| (first..log.leo()).contains(&batch.base))
         && !matches!(batch.payload, Payload::Marker { .. })
         && !log.batches().iter().any(ends_transaction)
 }
@@ -198,31 +219,31 @@ impl LegendEntry {
         candidates: &[(bool, LegendSample, Key)],
     ) -> Vec<LegendEntry> {
         let drawn = candidates.iter().filter(|(is_drawn, ..)| *is_drawn);
-        Vec::from_iter(drawn.map(|&(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))))
+        drawn
+            .map(|&(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[])))
+            .collect()
     }
 
-    /// Returns an entry for each line and background of a table's cells, given as `(is_broker, line, fill)`.
+    /// Returns an entry for each line and background of a table's cells.
     pub(crate) fn for_cells(
         text: &Text,
-        cells: &mut dyn Iterator<Item = (bool, Option<Line>, Option<Fill>)>,
+        cells: &mut dyn Iterator<Item = CellStyle>,
     ) -> Vec<LegendEntry> {
         let mut drawn = Vec::new();
         let mut add = |sample, key| {
-            if !drawn.contains(&(true, sample, key)) {
-                drawn.push((true, sample, key));
+            if !drawn.contains(&(sample, key)) {
+                drawn.push((sample, key));
             }
         };
-        for (is_broker, line, fill) in cells {
+
+        for CellStyle {
+            is_broker,
+            line,
+            fill,
+        } in cells
+        {
             if let Some(line) = line {
-                let (line, key) = match line {
-                    Line::Leader => (line, Key::TimelineLeader),
-                    Line::InSync => (line, Key::StoryInSync),
-                    Line::OutOfSync => (line, Key::StoryOutOfSync),
-                    Line::WaitStart | Line::Wait | Line::WaitEnd => {
-                        (Line::Wait, Key::TimelineKeyWait)
-                    }
-                    Line::Outage => (line, Key::StoryKeyStopped),
-                };
+                let (line, key) = line.legend_sample();
                 add(LegendSample::Line(line), key);
             }
             if matches!(fill, Some(Fill::Lag | Fill::StalledLag)) {
@@ -240,14 +261,20 @@ impl LegendEntry {
                 add(LegendSample::Fill(Fill::Down), key);
             }
         }
-        // The two greys are the same, so they share an entry.
-        let is_grey = |sample: &LegendSample| *sample == LegendSample::Fill(Fill::Down);
-        if drawn.iter().filter(|entry| is_grey(&entry.1)).count() > 1 {
-            for entry in drawn.iter_mut().filter(|entry| is_grey(&entry.1)) {
-                entry.2 = Key::ClusterKeyDownOrNoLeader;
+
+        // A broker that is down and a missing leader have the same grey, so they share an entry.
+        let grey = LegendSample::Fill(Fill::Down);
+        if drawn.iter().filter(|(sample, _)| *sample == grey).count() > 1 {
+            for (_, key) in drawn.iter_mut().filter(|(sample, _)| *sample == grey) {
+                *key = Key::ClusterKeyDownOrNoLeader;
             }
         }
-        LegendEntry::merge(LegendEntry::for_drawn_samples(text, &drawn))
+
+        let entries: Vec<_> = drawn
+            .into_iter()
+            .map(|(sample, key)| LegendEntry::new(sample, text.fill(key, &[])))
+            .collect();
+        LegendEntry::merge(entries)
     }
 
     pub fn new(sample: LegendSample, meaning: String) -> LegendEntry {

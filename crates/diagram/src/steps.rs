@@ -11,7 +11,7 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
 
-use crate::marks::{Fill, LegendEntry, LegendSample, Line, RecordMark};
+use crate::marks::{CellStyle, Fill, LegendEntry, LegendSample, Line, RecordMark};
 use crate::timeline::{Lane, RecordRange};
 use crate::view::Panel;
 
@@ -156,9 +156,16 @@ impl Tone {
 impl Steps {
     /// Returns the legend entries for the lines and backgrounds that the table uses, and a "not to scale" note.
     pub fn legend(&self, text: &Text) -> Vec<LegendEntry> {
-        let cells = (self.rows().flat_map(|row| &row.sides)).flat_map(|side| &side.cells);
-        let mut cells =
-            cells.map(|cell| (matches!(cell.lane, Lane::Broker(_)), cell.line, cell.fill));
+        let cells = self
+            .rows()
+            .flat_map(|row| &row.sides)
+            .flat_map(|side| &side.cells);
+        let mut cells = cells.map(|cell| CellStyle {
+            is_broker: matches!(cell.lane, Lane::Broker(_)),
+            line: cell.line,
+            fill: cell.fill,
+        });
+
         let mut entries = LegendEntry::for_cells(text, &mut cells);
         entries.push(LegendEntry::new(
             LegendSample::Notation,

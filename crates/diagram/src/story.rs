@@ -186,11 +186,13 @@ impl Story {
         let is_before_loss = |index| loss.is_none_or(|loss| index < loss);
         let deciding_fault = (0..self.rows.len())
             .rfind(|&index| self.rows[index].heading.is_cause && is_before_loss(index));
+
         let mut order: Vec<usize> = (0..self.rows.len()).collect();
         order.sort_by_key(|&index| {
             let row = &self.rows[index];
-            let has_ack = (row.producer.labels.iter()).any(|label| label.tone == Tone::Acked);
-            let has_failure = (row.producer.labels.iter()).any(|label| label.tone == Tone::Warning);
+            let labels = &row.producer.labels;
+            let has_ack = labels.iter().any(|label| label.tone == Tone::Acked);
+            let has_failure = labels.iter().any(|label| label.tone == Tone::Warning);
             let drops_records = row.replicas.iter().any(ReplicaCell::drops_records);
             match row.heading.role {
                 Role::Loss => 6,
@@ -230,7 +232,9 @@ impl ClientCell {
 
 impl ReplicaCell {
     fn drops_records(&self) -> bool {
-        (self.blocks.iter()).any(|block| block.mark == Some(RecordMark::Dropped))
+        self.blocks
+            .iter()
+            .any(|block| block.mark == Some(RecordMark::Dropped))
     }
 
     /// The cell as plain text. A block's state is spelled out, unless it is committed or offline.
@@ -248,6 +252,7 @@ impl ReplicaCell {
         if log.is_empty() {
             log.push(say!(text, StoryEmptyLog));
         }
+
         let lag = self.lag.iter().map(|lag| lag.text.clone());
         let parts = [log.join(" "), self.offsets.clone(), self.role.clone()]
             .into_iter()
@@ -267,6 +272,7 @@ impl StoryRow {
             (!labels.is_empty())
                 .then(|| say!(text, TimelineDetail, a = name, b = labels.join("; ")))
         };
+
         let mut lines = vec![
             self.heading.describe(text),
             self.heading.consequences.clone(),

@@ -50,6 +50,7 @@ impl Panel {
     }
 }
 
+/// A run with the analyses that the timeline views draw.
 pub struct Source<'a> {
     pub run: &'a Run,
     /// The run's faults, roles and ISR after each event.

@@ -83,8 +83,13 @@ impl Commits {
 
 impl Replica {
     fn truncate(&mut self, leo: Offset) {
-        self.log
-            .retain_mut(|batch| batch.up_to(leo).map(|kept| *batch = kept).is_some());
+        self.log.retain_mut(|batch| {
+            let Some(kept) = batch.up_to(leo) else {
+                return false;
+            };
+            *batch = kept;
+            true
+        });
     }
 }
 

@@ -37,13 +37,16 @@ impl<'a> LogMarks<'a> {
         if !broker.is_up() {
             return marks;
         }
+
         let has_epochs = logs_have_epochs(&cluster.settings);
-        let (log, hw) = (broker.log.batches(), broker.hw());
+        let log = broker.log.batches();
+        let hw = broker.hw();
         for entry in commits.entries().iter().filter(|entry| entry.end() > hw) {
             let own = entries_between(log, entry.base.max(hw), entry.end());
             let same = own.filter(|own| is_same_entry(own, entry, has_epochs));
             marks.committed.extend(same.map(|own| own.base..own.end()));
         }
+
         let leader = cluster.controller.partition.leader;
         if let Some(leader) = leader.and_then(|id| cluster.broker(id)) {
             for offsets in broker.log.differences(&leader.log) {
@@ -55,6 +58,7 @@ impl<'a> LogMarks<'a> {
             }
             marks.diverged.extend(marks.committed_past_end_of(leader));
         }
+
         merge_ranges(&mut marks.committed);
         merge_ranges(&mut marks.diverged);
         marks
@@ -77,12 +81,16 @@ impl<'a> LogMarks<'a> {
     /// The state of the entry at `offset`. Ignores transactions.
     pub fn at(&self, offset: Offset) -> RecordMark {
         let is_in = |ranges: &[Range<Offset>]| ranges.iter().any(|range| range.contains(&offset));
-        match offset {
-            _ if !self.broker.is_up() => RecordMark::Offline,
-            _ if is_in(&self.diverged) => RecordMark::Diverged,
-            _ if offset < self.broker.hw() => RecordMark::Committed,
-            _ if is_in(&self.committed) => RecordMark::CommittedElsewhere,
-            _ => RecordMark::Uncommitted,
+        if !self.broker.is_up() {
+            RecordMark::Offline
+        } else if is_in(&self.diverged) {
+            RecordMark::Diverged
+        } else if offset < self.broker.hw() {
+            RecordMark::Committed
+        } else if is_in(&self.committed) {
+            RecordMark::CommittedElsewhere
+        } else {
+            RecordMark::Uncommitted
         }
     }
 

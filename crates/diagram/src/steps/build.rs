@@ -11,7 +11,7 @@ use highwater_summary::BrokerFault;
 use super::labels::Labeller;
 use super::{PanelHeading, RunCells, Steps, StepsCell, StepsHeading, StepsRow, StepsSection, gaps};
 use crate::marks::{Fill, Line};
-use crate::timeline::{Lane, Span, SpanKind};
+use crate::timeline::{Lane, Mark, Span, SpanKind};
 use crate::view::{Panel, Source, TimelineOptions};
 
 impl Steps {
@@ -19,6 +19,7 @@ impl Steps {
     pub fn new(sources: &[Source<'_>], options: &TimelineOptions, text: &Text) -> Steps {
         let lanes = visible_lanes(sources, options);
         let times = row_times(sources, options, &lanes);
+
         let mut rows: Vec<StepsRow> = times
             .iter()
             .map(|&at| StepsRow {
@@ -40,12 +41,16 @@ impl Steps {
             row.gap = gaps::between(*previous, row.at, sources, options, text);
         }
 
+        // The rows before the first difference between the runs are shown only once.
         let common = rows
             .iter()
             .take_while(|row| row.sides.first() == row.sides.last())
             .count();
         let apart = rows.split_off(common);
-        rows.iter_mut().for_each(|row| row.sides.truncate(1));
+        for row in &mut rows {
+            row.sides.truncate(1);
+        }
+
         let shared_name = match (sources.len(), apart.is_empty()) {
             (1, _) => String::new(),
             (_, true) => say!(text, TimelineNoDifference),
@@ -77,6 +82,7 @@ fn visible_lanes(sources: &[Source<'_>], options: &TimelineOptions) -> Vec<Lane>
 fn row_times(sources: &[Source<'_>], options: &TimelineOptions, lanes: &[Lane]) -> Vec<Millis> {
     let (from, to) = options.range.unwrap_or((Millis(0), Millis(u64::MAX)));
     let shown = |lane| lane == Lane::Story || lanes.contains(&lane);
+
     let mut times = BTreeSet::new();
     for Source { timeline, .. } in sources {
         times.extend(
@@ -95,6 +101,7 @@ fn row_times(sources: &[Source<'_>], options: &TimelineOptions, lanes: &[Lane]) 
             times.extend(span.end);
         }
     }
+
     times.retain(|at| (from..=to).contains(at));
     if times.is_empty() {
         times.insert(from);
@@ -118,33 +125,11 @@ fn build_run_cells(
     lanes: &[Lane],
     times: &[Millis],
 ) -> Vec<RunCells> {
-    let side = |at: &Millis| {
-        let empty = |&lane| StepsCell {
-            lane,
-            line: None,
-            fill: None,
-            labels: Vec::new(),
-            spills: false,
-        };
-        let mut side = RunCells {
-            story: Vec::new(),
-            cells: lanes.iter().map(empty).collect(),
-        };
-        for mark in source.timeline.marks_at(*at) {
-            if mark.lane == Lane::Story {
-                side.story.extend(labeller.mark(mark));
-            } else if let Some(cell) = side.cells.iter_mut().find(|cell| cell.lane == mark.lane) {
-                cell.labels.extend(labeller.mark(mark));
-                // Error names are too long for the narrow cells, so they go in the wider "What happens" column.
-                let error = labeller
-                    .error(mark)
-                    .filter(|error| !side.story.contains(error));
-                side.story.extend(error);
-            }
-        }
-        side
-    };
-    let mut sides: Vec<RunCells> = times.iter().map(side).collect();
+    let mut sides: Vec<RunCells> = times
+        .iter()
+        .map(|at| cells_with_marks(source.timeline.marks_at(*at), labeller, lanes))
+        .collect();
+
     for (column, lane) in lanes.iter().enumerate() {
         let is_client = !matches!(lane, Lane::Broker(_));
         let spans = source.timeline.spans.iter();
@@ -157,6 +142,34 @@ fn build_run_cells(
         apply_spans_to_column(&mut cells, times, spans, labeller);
     }
     sides
+}
+
+/// Builds one run's part of a row from the `marks` at its time, without lines or backgrounds.
+fn cells_with_marks(marks: &[Mark], labeller: &Labeller<'_>, lanes: &[Lane]) -> RunCells {
+    let empty = |&lane| StepsCell {
+        lane,
+        line: None,
+        fill: None,
+        labels: Vec::new(),
+        spills: false,
+    };
+    let mut cells: Vec<StepsCell> = lanes.iter().map(empty).collect();
+    let mut story = Vec::new();
+
+    for mark in marks {
+        if mark.lane == Lane::Story {
+            story.extend(labeller.mark(mark));
+        } else if let Some(cell) = cells.iter_mut().find(|cell| cell.lane == mark.lane) {
+            cell.labels.extend(labeller.mark(mark));
+            // Error names are too long for the narrow cells, so they go under "What happens".
+            if let Some(error) = labeller.error(mark)
+                && !story.contains(&error)
+            {
+                story.push(error);
+            }
+        }
+    }
+    RunCells { story, cells }
 }
 
 /// Sets the lines, backgrounds and labels of one column's cells from `spans`, the states that last over an interval.
@@ -182,6 +195,7 @@ fn apply_spans_to_column<'a>(
             SpanKind::Follower(false) => Some(Line::OutOfSync),
             _ => None,
         };
+
         for cell in &mut cells[first..end] {
             cell.line = line.or(cell.line);
             cell.fill = match (cell.fill, fill_of(span)) {
@@ -193,6 +207,7 @@ fn apply_spans_to_column<'a>(
             cells[first].labels.extend(labeller.span(span));
         }
     }
+
     let mut waits = 0;
     for (cell, change) in cells.iter_mut().zip(wait_changes) {
         cell.line = match (waits > 0, waits + change > 0) {
@@ -214,12 +229,14 @@ fn build_section(headings: Vec<StepsHeading>, mut rows: Vec<StepsRow>) -> StepsS
         if next.gap.is_some() || next.sides.iter().any(|side| !side.story.is_empty()) {
             continue;
         }
+
         let cells = row.sides.iter_mut().flat_map(|side| &mut side.cells);
         for (cell, below) in cells.zip(next.sides.iter().flat_map(|side| &side.cells)) {
             cell.spills =
                 !cell.labels.is_empty() && below.labels.is_empty() && below.fill == cell.fill;
         }
     }
+
     StepsSection {
         headings,
         rows: rows.into_iter().map(Arc::new).collect(),
@@ -229,25 +246,13 @@ fn build_section(headings: Vec<StepsHeading>, mut rows: Vec<StepsRow>) -> StepsS
 /// Builds the column headings for rows that all runs in `sources` share, omitting the settings in which they differ.
 fn build_heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> StepsHeading {
     let subtitle = |lane: &Lane| {
-        let each = sources.iter().map(|source| {
-            let settings = &source.run.scenario.settings;
-            match lane {
-                Lane::Broker(broker) => say!(text, TimelineBroker, broker = *broker),
-                Lane::Producer => say!(
-                    text,
-                    TimelineAckSettings,
-                    acks = settings.acks,
-                    min = settings.min_insync_replicas
-                ),
-                _ if settings.isolation == Isolation::ReadCommitted => {
-                    say!(text, TimelineReadsBelow, limit = "LSO")
-                }
-                _ => say!(text, TimelineReadsBelow, limit = "HW"),
-            }
-        });
+        let each = sources
+            .iter()
+            .map(|source| lane_subtitle(source, *lane, text));
         each.reduce(|a, b| if a == b { a } else { String::new() })
             .unwrap_or_default()
     };
+
     let panels = lanes
         .chunk_by(|a, b| Panel::of(*a) == Panel::of(*b))
         .filter_map(|lanes| {
@@ -261,5 +266,22 @@ fn build_heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Tex
     StepsHeading {
         run,
         panels: panels.collect(),
+    }
+}
+
+fn lane_subtitle(source: &Source<'_>, lane: Lane, text: &Text) -> String {
+    let settings = &source.run.scenario.settings;
+    match lane {
+        Lane::Broker(broker) => say!(text, TimelineBroker, broker),
+        Lane::Producer => say!(
+            text,
+            TimelineAckSettings,
+            acks = settings.acks,
+            min = settings.min_insync_replicas
+        ),
+        _ if settings.isolation == Isolation::ReadCommitted => {
+            say!(text, TimelineReadsBelow, limit = "LSO")
+        }
+        _ => say!(text, TimelineReadsBelow, limit = "HW"),
     }
 }

@@ -14,6 +14,7 @@ const MIN_LABELLED_GAP: Millis = Millis(300);
 /// An idle period shorter than this gets a label only if a timer (not a script step) ended it, or it is expanded.
 const MIN_GAP_WITHOUT_TIMER: Millis = Millis(2_000);
 
+/// The idle period between the rows at `from` and `to`, or `None` if it gets no label.
 pub(super) fn between(
     from: Millis,
     to: Millis,
@@ -25,6 +26,7 @@ pub(super) fn between(
     if to.since(from) < MIN_LABELLED_GAP && !open {
         return None;
     }
+
     let reason = sources.iter().find_map(|source| {
         let marks = source.timeline.marks_at(to).iter();
         marks
@@ -34,6 +36,7 @@ pub(super) fn between(
     if reason.is_none() && to.since(from) < MIN_GAP_WITHOUT_TIMER && !open {
         return None;
     }
+
     let mut label = say!(text, TimelineLater, wait = duration(to.since(from)));
     if let Some(reason) = reason {
         label = say!(text, TimelineDetail, a = label, b = reason);
@@ -57,6 +60,7 @@ pub(super) fn between(
             heartbeats = count(|body| matches!(body, Body::HeartbeatRequest(_))),
         );
     }
+
     Some(IdleGap {
         from,
         text: with_non_breaking_durations(&label),

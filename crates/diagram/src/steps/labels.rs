@@ -190,9 +190,11 @@ impl<'a> Labeller<'a> {
         let names = mark
             .records
             .map(|records| record_range(records.first, records.count));
-        let (named, records) = (names.is_some(), names.unwrap_or_default());
+        let named = names.is_some();
+        let records = names.unwrap_or_default();
         let within = |wait| say!(text, TimelineIn, wait = format_latency_range(wait));
         let offsets = |from, end| say!(text, TimelineOffsets, offsets = Arg::Offsets { from, end });
+
         Some(match mark.kind {
             MarkKind::Event => self.event(self.event_of(mark)?, &records),
             MarkKind::Sent => label(Tone::Plain, records, say!(text, TimelineSent)),
@@ -203,24 +205,7 @@ impl<'a> Labeller<'a> {
                 say!(text, TimelineAcked, records),
                 within(wait),
             ),
-            MarkKind::NotAcked(why, _, wait) => match why {
-                NoLatency::NotRequested => plain_label(say!(text, TimelineNoAck)),
-                NoLatency::NotDelivered => label(
-                    Tone::Warning,
-                    say!(text, TimelineNotDelivered, records),
-                    say!(text, TimelineAfter, wait = format_latency_range(wait)),
-                ),
-                NoLatency::Rejected => label(
-                    Tone::Warning,
-                    say!(text, TimelineRejected, records),
-                    within(wait),
-                ),
-                _ => label(
-                    Tone::Warning,
-                    say!(text, TimelineUnknown, records),
-                    say!(text, TimelineAfter, wait = format_latency_range(wait)),
-                ),
-            },
+            MarkKind::NotAcked(why, _, wait) => self.not_acked(why, &records, wait),
             MarkKind::Duplicated => {
                 strong_label(Tone::Warning, say!(text, TimelineDuplicated, records))
             }
@@ -254,19 +239,7 @@ impl<'a> Labeller<'a> {
             MarkKind::Loaded(leo) => plain_label(format!("LEO\u{a0}{leo}")),
             MarkKind::LeaderHw(hw) => strong_label(Tone::LeaderHw, format!("HW {hw}")),
             MarkKind::FollowerHw(hw) => strong_label(Tone::Hw, format!("HW {hw}")),
-            MarkKind::Hidden(ref by) => {
-                let hidden = say!(text, TimelineHidden, records);
-                let reason = match by {
-                    None => return Some(plain_label(hidden)),
-                    Some(Blocker::Followers(brokers)) => say!(
-                        text,
-                        TimelineHwWaits,
-                        brokers = brokers.iter().collect::<Vec<_>>()
-                    ),
-                    Some(by) => explain_unreadable_record(text, self.index, by, mark.at),
-                };
-                plain_label(say!(text, TimelineDetail, a = hidden, b = reason))
-            }
+            MarkKind::Hidden(ref by) => self.hidden(by.as_ref(), &records, mark.at),
             MarkKind::Readable(wait) => label(
                 Tone::Hw,
                 say!(text, TimelineReadable, records),
@@ -284,6 +257,39 @@ impl<'a> Labeller<'a> {
                 records = if named { records } else { offsets(from, end) }
             )),
         })
+    }
+
+    fn not_acked(&self, why: NoLatency, records: &str, wait: LatencyRange) -> Label {
+        let text = self.text;
+        let result = match why {
+            NoLatency::NotRequested => return plain_label(say!(text, TimelineNoAck)),
+            NoLatency::NotDelivered => say!(text, TimelineNotDelivered, records),
+            NoLatency::Rejected => say!(text, TimelineRejected, records),
+            _ => say!(text, TimelineUnknown, records),
+        };
+
+        let wait = format_latency_range(wait);
+        let latency = if why == NoLatency::Rejected {
+            say!(text, TimelineIn, wait)
+        } else {
+            say!(text, TimelineAfter, wait)
+        };
+        label(Tone::Warning, result, latency)
+    }
+
+    /// Labels records that consumers cannot read yet, with the reason if it is known.
+    fn hidden(&self, by: Option<&Blocker>, records: &str, at: Millis) -> Label {
+        let text = self.text;
+        let hidden = say!(text, TimelineHidden, records);
+        let reason = match by {
+            None => return plain_label(hidden),
+            Some(Blocker::Followers(brokers)) => {
+                let brokers: Vec<_> = brokers.iter().collect();
+                say!(text, TimelineHwWaits, brokers)
+            }
+            Some(by) => explain_unreadable_record(text, self.index, by, at),
+        };
+        plain_label(say!(text, TimelineDetail, a = hidden, b = reason))
     }
 
     /// Names the transaction marker (commit or abort) appended by the event behind `mark`, or `None` if there is none.
@@ -307,6 +313,7 @@ impl<'a> Labeller<'a> {
             MarkKind::Retried(outcome) | MarkKind::NotAcked(_, Some(outcome), _) => outcome,
             _ => return None,
         };
+
         Some(match outcome {
             Outcome::Ok(_) | Outcome::NoAnswerExpected => return None,
             Outcome::Refused(error) => {
@@ -314,9 +321,10 @@ impl<'a> Labeller<'a> {
                     error,
                     KafkaError::NotEnoughReplicas | KafkaError::NotEnoughReplicasAfterAppend
                 );
-                let reason = below_min
-                    .then(|| self.min_isr_check(self.event_of(mark)?))
-                    .flatten();
+                let reason = match self.event_of(mark) {
+                    Some(response) if below_min => self.min_isr_check(response),
+                    _ => None,
+                };
                 label(
                     Tone::Error,
                     error.name().to_owned(),
@@ -338,6 +346,7 @@ impl<'a> Labeller<'a> {
         let EventKind::ProduceAnswered { send: answered, .. } = response.kind else {
             return None;
         };
+
         let mut earlier = self.run.events[..response.id.0 as usize].iter().rev();
         earlier.find_map(|event| match event.kind {
             EventKind::AppendRefused { broker, send, .. }

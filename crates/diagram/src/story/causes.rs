@@ -52,25 +52,33 @@ impl StaleHwTruncation {
 
 /// Finds the truncations to a HW in the scenes that contributed to the run's loss or delay.
 pub fn stale_hw_truncations(run: &Run, scenes: &[Scene]) -> Vec<StaleHwTruncation> {
-    let truncation = |scene: &Scene, event: &Event| match event.kind {
-        EventKind::Truncated {
-            broker, from, to, ..
-        } if to < from && event.cause.rule == Rule::TruncateToHw => {
-            let advance = run.events[..event.id.0 as usize].iter().rfind(|earlier| {
-                matches!(earlier.kind, EventKind::HwChanged { broker: own, from, to, .. } if own == broker && from < to)
-            });
-            Some(StaleHwTruncation {
-                broker,
-                scene_start: scene.start.at,
-                hw_since: advance.map_or(Millis(0), |event| event.at),
-            })
-        }
-        _ => None,
-    };
     let mut found = Vec::new();
     for scene in scenes.iter().filter(|scene| scene.role != Role::Context) {
         let events = &run.events[scene.events.start as usize..scene.events.end as usize];
-        found.extend(events.iter().filter_map(|event| truncation(scene, event)));
+        for event in events {
+            if let EventKind::Truncated {
+                broker, from, to, ..
+            } = event.kind
+                && to < from
+                && event.cause.rule == Rule::TruncateToHw
+            {
+                let earlier = &run.events[..event.id.0 as usize];
+                found.push(StaleHwTruncation {
+                    broker,
+                    scene_start: scene.start.at,
+                    hw_since: last_hw_advance(earlier, broker).unwrap_or(Millis(0)),
+                });
+            }
+        }
     }
     found
+}
+
+fn last_hw_advance(events: &[Event], id: BrokerId) -> Option<Millis> {
+    events.iter().rev().find_map(|event| match event.kind {
+        EventKind::HwChanged {
+            broker, from, to, ..
+        } if broker == id && from < to => Some(event.at),
+        _ => None,
+    })
 }

@@ -25,32 +25,48 @@ const MIN_NOTABLE_LATENCY: Millis = Millis(200);
 /// Returns `[producer cell, consumer cell]`. `was_offline` means that the previous row already ended with no leader serving
 /// clients, so the "no leader" label need not be repeated until the last row.
 pub fn client_cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
-    let (is_offline, status) = (context.is_offline(), context.status);
-    let has_leader = (status.partition.leader).is_some_and(|id| status.leaders.contains(id));
-    let cell = |service, mut labels: Vec<Label>| {
-        let mut offline = is_offline.then(|| match has_leader {
-            true => say!(context.text, StoryLeaderSilent),
-            false => say!(context.text, TimelineNoLeader),
-        });
-        // Repeat an ongoing read outage if the cell has other labels. Otherwise a newly readable record would seem to
-        // reach a consumer that is stuck.
-        let repeats = service == Service::Reads && !is_offline && !labels.is_empty();
-        let outage_labels = outages::outage_labels(context, service, repeats, &mut offline);
-        let offline = offline.filter(|_| !was_offline || context.is_last);
-        labels.extend(outage_labels.into_iter().chain(offline.map(plain_label)));
-        let line = outages::outages_overlapping_row(context, service)
-            .next()
-            .map(|_| Line::Outage);
-        ClientCell {
-            labels,
-            line,
-            is_offline,
-        }
+    let is_offline = context.is_offline();
+    [Service::Writes, Service::Reads]
+        .map(|service| client_cell(context, service, was_offline, is_offline))
+}
+
+fn client_cell(
+    context: &SceneContext<'_>,
+    service: Service,
+    was_offline: bool,
+    is_offline: bool,
+) -> ClientCell {
+    let mut labels = match service {
+        Service::Writes => producer_labels(context),
+        Service::Reads => consumer_labels(context),
     };
-    [
-        cell(Service::Writes, producer_labels(context)),
-        cell(Service::Reads, consumer_labels(context)),
-    ]
+    let mut offline = is_offline.then(|| describe_offline(context));
+
+    // Repeat an ongoing read outage if the cell has other labels. Otherwise a newly readable record
+    // would seem to reach a consumer that is stuck.
+    let repeats = service == Service::Reads && !is_offline && !labels.is_empty();
+    let outage_labels = outages::outage_labels(context, service, repeats, &mut offline);
+    labels.extend(outage_labels);
+    if !was_offline || context.is_last {
+        labels.extend(offline.map(plain_label));
+    }
+
+    let outage = outages::outages_overlapping_row(context, service).next();
+    ClientCell {
+        labels,
+        line: outage.is_some().then_some(Line::Outage),
+        is_offline,
+    }
+}
+
+/// Says why no leader serves clients.
+fn describe_offline(context: &SceneContext<'_>) -> String {
+    let elected = context.status.partition.leader;
+    if elected.is_some_and(|id| context.status.leaders.contains(id)) {
+        say!(context.text, StoryLeaderSilent)
+    } else {
+        say!(context.text, TimelineNoLeader)
+    }
 }
 
 /// Returns the numbers of the acknowledged or `acks=0` records that were lost in this scene.
@@ -87,6 +103,7 @@ impl RecordGroup {
                 group.waits = Some((shortest.min(own.0), longest.max(own.1)));
             }
         }
+
         group.records.sort();
         group.records.dedup();
         group
@@ -120,6 +137,7 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
             .map(|wait| say!(text, TimelineAfter, wait));
         group.to_label(text, Tone::Warning, key, &after.unwrap_or_default())
     };
+
     let acked = group(&|kind| matches!(kind, MarkKind::Acked(_)));
     let (shortest, longest) = acked.waits.unwrap_or_default();
     let wait = duration(longest);
@@ -128,13 +146,20 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     } else {
         say!(text, StoryWithin, wait)
     };
+
     let unconfirmed = without_ack(NoLatency::NotRequested);
     let lost = group(&|kind| *kind == MarkKind::Lost);
-    let (no_ack, silently) = (say!(text, TimelineNoAck), say!(text, StorySilently));
+    let no_ack = say!(text, TimelineNoAck);
+    let silently = say!(text, StorySilently);
     let (waiting, _) = waiting_records(context, |record, write| {
-        (write.ack.as_ref()).filter(|_| context.happened_by_end(record.sent.event))
+        if context.happened_by_end(record.sent.event) {
+            write.ack.as_ref()
+        } else {
+            None
+        }
     });
     let records = Arg::RecordList(&waiting);
+
     let labels = [
         acked.to_label(text, Tone::Acked, Key::StoryAcked, &within),
         failed(NoLatency::NotDelivered, Key::TimelineNotDelivered),
@@ -154,57 +179,72 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let readable = group(|kind| matches!(kind, MarkKind::Readable(_)));
     let duplicated = group(|kind| *kind == MarkKind::Duplicated);
     let lost = group(|kind| *kind == MarkKind::Lost);
-    let delay = (readable.format_notable_latency())
+
+    let delay = readable
+        .format_notable_latency()
         .map_or(String::new(), |wait| say!(text, TimelineHiddenFor, wait));
     // The delay belongs to the records that became readable, so they get their own label unless they are the ones read.
     let is_read = read.records == readable.records;
     let has_own_label = read.records.is_empty() || (!is_read && !delay.is_empty());
-    let labels = [
-        describe_forced_move(context, !lost.records.is_empty())
-            .map(|words| strong_label(Tone::Warning, words)),
-        read.to_label(
-            text,
-            Tone::Hw,
-            Key::StoryReads,
-            if is_read { &delay } else { "" },
-        ),
-        (readable.to_label(text, Tone::Hw, Key::TimelineReadable, &delay))
-            .filter(|_| has_own_label),
-        duplicated.to_label(text, Tone::Warning, Key::TimelineDuplicated, ""),
-        lost.to_label(text, Tone::Severe, Key::StoryGone, ""),
-        describe_unreadable_records(context).map(|words| strong_label(Tone::Wait, words)),
-    ];
-    let unnamed = context
-        .marks(Lane::Consumer)
-        .filter_map(|mark| match mark.kind {
-            MarkKind::LostUnnamed(loss) => Some(unnamed_loss_label(text, loss)),
-            _ => None,
-        });
-    labels.into_iter().flatten().chain(unnamed).collect()
+
+    let mut labels = Vec::new();
+    if let Some(words) = describe_forced_move(context, !lost.records.is_empty()) {
+        labels.push(strong_label(Tone::Warning, words));
+    }
+    let read_delay = if is_read { delay.as_str() } else { "" };
+    labels.extend(read.to_label(text, Tone::Hw, Key::StoryReads, read_delay));
+    if has_own_label {
+        labels.extend(readable.to_label(text, Tone::Hw, Key::TimelineReadable, &delay));
+    }
+
+    labels.extend(duplicated.to_label(text, Tone::Warning, Key::TimelineDuplicated, ""));
+    labels.extend(lost.to_label(text, Tone::Severe, Key::StoryGone, ""));
+    if let Some(words) = describe_unreadable_records(context) {
+        labels.push(strong_label(Tone::Wait, words));
+    }
+    for mark in context.marks(Lane::Consumer) {
+        if let MarkKind::LostUnnamed(loss) = mark.kind {
+            labels.push(unnamed_loss_label(text, loss));
+        }
+    }
+    labels
 }
 
 /// Describes the scene's last reset of the consumer's position, or its return to the offset at which the log was truncated.
 /// The return is left out if the scene `has_loss`, whose label already says that the consumer's records are gone.
 fn describe_forced_move(context: &SceneContext<'_>, has_loss: bool) -> Option<String> {
     let text = context.text;
-    (context.events().iter().rev()).find_map(|event| match event.kind {
-        EventKind::ConsumerMoved { to, .. } if event.cause.rule == Rule::ConsumerValidation => {
-            (!has_loss).then(|| say!(text, StoryRewinds, offset = to))
-        }
-        _ => ConsumerReset::of(event).map(|reset| say!(text, StoryResets, offset = reset.to)),
-    })
+    context
+        .events()
+        .iter()
+        .rev()
+        .find_map(|event| match event.kind {
+            EventKind::ConsumerMoved { to, .. } if event.cause.rule == Rule::ConsumerValidation => {
+                (!has_loss).then(|| say!(text, StoryRewinds, offset = to))
+            }
+            _ => ConsumerReset::of(event).map(|reset| say!(text, StoryResets, offset = reset.to)),
+        })
 }
 
 /// Names the records in the log that consumers cannot read yet at the scene's end, and says what blocks the earliest one.
 fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     let text = context.text;
     let (hidden, by) = waiting_records(context, |record, write| {
-        let is_appended =
-            (record.appended.first()).is_some_and(|a| context.happened_by_end(a.since.event));
+        let is_appended = record
+            .appended
+            .first()
+            .is_some_and(|a| context.happened_by_end(a.since.event));
         let is_discarded = write.discarded_at().is_some_and(|at| at <= context.end.at);
-        (write.hidden.as_ref()).filter(|_| is_appended && !is_discarded)
+        if is_appended && !is_discarded {
+            write.hidden.as_ref()
+        } else {
+            None
+        }
     });
-    hidden.first()?;
+    if hidden.is_empty() {
+        return None;
+    }
+
     let words = say!(text, TimelineHidden, records = Arg::RecordList(&hidden));
     Some(match by {
         // Omit a missing leader as the reason, because the cell's grey background already shows it.
@@ -222,17 +262,20 @@ fn waiting_records<'a>(
     context: &SceneContext<'a>,
     wait_of: impl Fn(&RecordVerdict, &'a Write) -> Option<&'a Wait>,
 ) -> (Vec<u64>, Option<&'a Blocker>) {
-    let (now, mut records, mut by) = (context.end.at, Vec::new(), None);
+    let now = context.end.at;
     // Look up the reason just before the next scene, because at this scene's end it may only be a request still in flight.
     let reason_at = context
         .next
         .map_or(now, |next| next.since(Millis(1)).max(now));
+
     let sent = context
         .input
         .verdict
         .records
         .iter()
         .take_while(|record| record.sent.at <= now);
+    let mut records = Vec::new();
+    let mut by = None;
     for record in sent {
         let wait = context
             .input

@@ -33,10 +33,10 @@ pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &S
 /// Builds the line under a row's title: what delayed the scene, if known, then effects such as "broker 2 leads".
 pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scene) -> String {
     let with_isr = !context.shows_offsets();
-    let mut all = Vec::from_iter(
-        describe_script_wait(context, scene)
-            .or_else(|| outages::explain_ended_outage(context, scene)),
-    );
+    let delay = describe_script_wait(context, scene)
+        .or_else(|| outages::explain_ended_outage(context, scene));
+
+    let mut all: Vec<_> = delay.into_iter().collect();
     all.extend(consequence_phrases(
         context.text,
         context.run(),
@@ -55,12 +55,14 @@ pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scen
             context.events.end,
         ));
     }
+
     with_non_breaking_durations(&join_first_phrases(context.text, all))
 }
 
 /// Explains why a row shows a lower HW for brokers that restarted in it. A truncation has its own phrase.
 fn describe_older_hws(context: &SceneContext<'_>) -> Option<String> {
-    let (mut restarted, last) = (BrokerSet::new(), context.events().last()?);
+    let mut restarted = BrokerSet::new();
+    let last = context.events().last()?;
     for event in context.events() {
         match event.kind {
             EventKind::BrokerStarted { broker, .. }
@@ -76,6 +78,7 @@ fn describe_older_hws(context: &SceneContext<'_>) -> Option<String> {
             _ => {}
         }
     }
+
     let brokers = broker_list(&restarted);
     (!brokers.is_empty()).then(|| say!(context.text, SceneOlderHw, brokers))
 }
@@ -88,6 +91,8 @@ fn join_first_phrases(text: &Text, phrases: Vec<String>) -> String {
     })
 }
 
+/// Lists the effects of `events`, the part of `scene` that is shown. Only the first few are
+/// printed, so the order matters. `lost` has the sorted numbers of the records lost in the scene.
 fn consequence_phrases(
     text: &Text,
     run: &Run,
@@ -97,7 +102,8 @@ fn consequence_phrases(
     with_isr: bool,
     lost: &[u64],
 ) -> Vec<String> {
-    let mut phrases = Vec::from_iter(describe_failed_step(text, run, scene));
+    let mut phrases = Vec::new();
+    phrases.extend(describe_failed_step(text, run, scene));
     phrases.extend(describe_quorum_change(text, run, scene));
     if partition::opens_with_isr_shrink(run, scene) {
         let limit = run.scenario.settings.replica_lag_time_max;
@@ -109,14 +115,26 @@ fn consequence_phrases(
             time = duration(run.scenario.settings.lag_check_period())
         ));
     }
-    let (election, isr) = describe_partition_changes(text, run, scene, events, lost);
+
+    let election = describe_election(text, run, scene, events, lost);
     let has_election = election.is_some();
     phrases.extend(election);
     phrases.extend(describe_truncations(text, run, events));
     phrases.extend(retries::describe_redirected_retry(text, run, events));
     // After an election, omit the ISR, because the brokers' cells already show who is in sync.
-    phrases.extend(isr.filter(|_| with_isr && !has_election));
+    if with_isr && !has_election {
+        phrases.extend(describe_isr_change(text, events));
+    }
+
     phrases.extend(describe_unexpected_replication(text, run, index, events));
+    phrases.extend(describe_last_refused_append(text, events));
+    let mut newest_first = events.iter().rev();
+    phrases.extend(newest_first.find_map(|event| describe_uncommon_event(text, run, event)));
+    phrases
+}
+
+/// Explains the last append that was refused since the partition last changed.
+fn describe_last_refused_append(text: &Text, events: &[Event]) -> Option<String> {
     // A "not leader" error is worth mentioning only if a send fails for good, because a retry usually reaches the new leader.
     let has_failed_send = events.iter().any(|e| {
         matches!(
@@ -128,51 +146,46 @@ fn consequence_phrases(
             }
         )
     });
-    let mut since_change = events
+
+    events
         .iter()
         .rev()
-        .take_while(|e| !matches!(e.kind, EventKind::PartitionChanged { .. }));
-    phrases.extend(
-        since_change.find_map(|event| describe_refused_append(text, event, has_failed_send)),
-    );
-    phrases.extend(
-        events
-            .iter()
-            .rev()
-            .find_map(|event| describe_uncommon_event(text, run, event)),
-    );
-    phrases
+        .take_while(|e| !matches!(e.kind, EventKind::PartitionChanged { .. }))
+        .find_map(|event| describe_refused_append(text, event, has_failed_send))
 }
 
 /// Explains a delay of at least [`LONG_PAUSE`] before the scene's first step, as in
 /// `the script's "then" waited 30 s while m2 was pending`.
 fn describe_script_wait(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
-    let (run, Opening::Step(step)) = (context.run(), scene.opening) else {
+    let run = context.run();
+    let Opening::Step(step) = scene.opening else {
         return None;
     };
     let step = step as usize;
+    if run.scenario.steps[step].when != When::Settled {
+        return None;
+    }
+
+    // Of the writes that were pending when the previous step was done, find the last to end.
     let ready = run.steps[step.checked_sub(1)?].done?;
-    let began = run.steps[step]
-        .began
-        .filter(|_| run.scenario.steps[step].when == When::Settled)?;
+    let began = run.steps[step].began?;
     let ends = context.input.impact.writes.iter().filter_map(|write| {
         let wait = write.ack.as_ref().filter(|wait| wait.start <= ready)?;
         Some((wait.end.map_or(began, |end| end.min(began)), write))
     });
     let (end, write) = ends.max_by_key(|(end, _)| *end)?;
+
+    let time: Millis = end.since(ready);
+    if time < LONG_PAUSE {
+        return None;
+    }
+
     let records = Arg::Records {
         first: write.records.start,
         count: write.records.end - write.records.start,
     };
-    let time: Millis = end.since(ready);
-    (time >= LONG_PAUSE).then(|| {
-        say!(
-            context.text,
-            SceneScriptWaited,
-            time = duration(time),
-            records
-        )
-    })
+    let time = duration(time);
+    Some(say!(context.text, SceneScriptWaited, time, records))
 }
 
 fn describe_failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
@@ -187,7 +200,9 @@ fn describe_failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String>
 /// Describes the effect on the controller, such as a failover, of a script step that acts on a quorum voter or a zone.
 fn describe_quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     let steps = scene.quorum_steps.iter();
-    let actions = Vec::from_iter(steps.map(|step| &run.scenario.steps[*step as usize].action));
+    let actions: Vec<_> = steps
+        .map(|step| &run.scenario.steps[*step as usize].action)
+        .collect();
     actions.iter().find_map(|action| match **action {
         Action::CONTROLLER_FAILOVER if actions.contains(&&Action::StartController) => {
             Some(say!(text, SceneHandover))
@@ -217,6 +232,7 @@ fn describe_unexpected_replication(
     let first = events.first()?;
     // With `fetch=manual`, each fetch is a step with its own scene title, and needs no explanation.
     let is_manual = run.scenario.settings.fetch_mode == FetchMode::Manual;
+
     let (mut removed, mut seen) = (BrokerSet::new(), BrokerSet::new());
     events.iter().find_map(|event| match &event.kind {
         EventKind::PartitionChanged { before, after, .. } => {
@@ -244,70 +260,81 @@ fn without_full_stop(sentence: String) -> String {
     sentence.trim_end_matches(['.', '。']).to_owned()
 }
 
-/// Returns `(leader phrase, ISR phrase)` for the last election and the net ISR change in `events`, such as "broker 2 leads"
-/// and "in sync: broker 2 alone". Omits an ordinary election that the scene's title already reports.
-fn describe_partition_changes(
+/// Describes the last election in `events`, as in "broker 2 leads". Omits an ordinary election that
+/// the scene's title already reports.
+fn describe_election(
     text: &Text,
     run: &Run,
     scene: &Scene,
     events: &[Event],
     lost: &[u64],
-) -> (Option<String>, Option<String>) {
-    let mut changes = events.iter().filter_map(|event| match &event.kind {
+) -> Option<String> {
+    let (event, leader, election) = events.iter().rev().find_map(|event| match &event.kind {
         EventKind::PartitionChanged {
             before,
             after,
             election,
             ..
-        } => Some((before, after, *election)),
+        } if before.leader != after.leader => Some((event, after.leader, *election)),
         _ => None,
-    });
-    let mut elections = changes
-        .clone()
-        .filter(|(before, after, _)| before.leader != after.leader);
-    let is_in_title = matches!(scene.opening, Opening::Timer(event)
-        if matches!(run.events[event.0 as usize].kind, EventKind::PartitionChanged { election: Election::FromIsr, .. }
-            if !events.iter().any(|e| matches!(e.kind, EventKind::BrokerFenced { .. }))));
-    let lacked = appended_before_election(run, events, lost);
-    let election = elections
-        .next_back()
-        .and_then(|(_, after, how)| match (after.leader, how) {
-            (None, _) => Some(say!(text, SceneNoLeader)),
-            (Some(broker), Election::Unclean) => Some(say!(text, SceneUnclean, broker)),
-            (Some(broker), Election::FromElr) => Some(say!(text, SceneFromElr, broker)),
-            // Name the records that the new leader lacks, because an election from the ISR would otherwise look
-            // harmless.
-            (Some(broker), _) if !lacked.is_empty() => Some(say!(
-                text,
-                SceneLeadsWithout,
-                broker,
-                records = Arg::RecordList(&lacked)
-            )),
-            (Some(broker), _) => (!is_in_title).then(|| say!(text, SceneLeads, broker)),
-        });
-    let first = changes.clone().next();
-    let isr = first
-        .zip(changes.next_back())
-        .and_then(|((before, ..), (_, after, _))| {
-            let brokers = broker_list(&after.isr);
-            match brokers.len() {
-                _ if before.isr == after.isr => None,
-                0 => Some(say!(text, SceneIsrEmpty)),
-                1 => Some(say!(text, SceneIsrAlone, brokers)),
-                _ => Some(say!(text, SceneIsr, brokers)),
-            }
-        });
-    (election, isr)
+    })?;
+    let Some(broker) = leader else {
+        return Some(say!(text, SceneNoLeader));
+    };
+
+    let lacked = appended_before(run, event, lost);
+    match election {
+        Election::Unclean => Some(say!(text, SceneUnclean, broker)),
+        Election::FromElr => Some(say!(text, SceneFromElr, broker)),
+        // Name the records that the new leader lacks, because an election from the ISR would
+        // otherwise look harmless.
+        _ if !lacked.is_empty() => {
+            let records = Arg::RecordList(&lacked);
+            Some(say!(text, SceneLeadsWithout, broker, records))
+        }
+        _ if is_election_in_title(run, scene, events) => None,
+        _ => Some(say!(text, SceneLeads, broker)),
+    }
 }
 
-/// Those of the sorted `records` that a leader had appended before the last election in `events`.
-fn appended_before_election(run: &Run, events: &[Event], records: &[u64]) -> Vec<u64> {
-    let election = events.iter().rfind(|event| {
-        matches!(&event.kind, EventKind::PartitionChanged { before, after, .. } if before.leader != after.leader)
-    });
-    let (Some(election), [_, ..]) = (election, records) else {
-        return Vec::new();
+/// Whether a timer opens the scene with an election from the ISR, and no broker is fenced in it.
+fn is_election_in_title(run: &Run, scene: &Scene, events: &[Event]) -> bool {
+    let Opening::Timer(opening) = scene.opening else {
+        return false;
     };
+    let EventKind::PartitionChanged { election, .. } = run.events[opening.0 as usize].kind else {
+        return false;
+    };
+
+    let is_fencing = |event: &Event| matches!(event.kind, EventKind::BrokerFenced { .. });
+    election == Election::FromIsr && !events.iter().any(is_fencing)
+}
+
+/// Describes the net ISR change in `events`, as in "in sync: broker 2 alone".
+fn describe_isr_change(text: &Text, events: &[Event]) -> Option<String> {
+    let mut changes = events.iter().filter_map(|event| match &event.kind {
+        EventKind::PartitionChanged { before, after, .. } => Some((before, after)),
+        _ => None,
+    });
+    let (before, _) = changes.clone().next()?;
+    let (_, after) = changes.next_back()?;
+    if before.isr == after.isr {
+        return None;
+    }
+
+    let brokers = broker_list(&after.isr);
+    Some(match brokers.len() {
+        0 => say!(text, SceneIsrEmpty),
+        1 => say!(text, SceneIsrAlone, brokers),
+        _ => say!(text, SceneIsr, brokers),
+    })
+}
+
+/// Those of the sorted `records` that a leader had appended before `election`.
+fn appended_before(run: &Run, election: &Event, records: &[u64]) -> Vec<u64> {
+    if records.is_empty() {
+        return Vec::new();
+    }
 
     let mut appended = Vec::new();
     for event in &run.events[..election.id.0 as usize] {
@@ -328,7 +355,9 @@ fn appended_before_election(run: &Run, events: &[Event], records: &[u64]) -> Vec
 fn describe_truncations(text: &Text, run: &Run, events: &[Event]) -> Vec<String> {
     let is_wiped = |broker| {
         let what = Incident::DiskWiped;
-        (events.iter()).any(|e| e.kind == EventKind::Incident { broker, what })
+        events
+            .iter()
+            .any(|e| e.kind == EventKind::Incident { broker, what })
     };
     let phrase_of = |event: &Event, broker| match event.cause.rule {
         Rule::TruncateToHw if has_older_hw(run, broker, event.id) => Key::SceneTruncatesToOlderHw,
@@ -336,6 +365,7 @@ fn describe_truncations(text: &Text, run: &Run, events: &[Event]) -> Vec<String>
         Rule::LogDeleted => Key::SceneDeletesReplica,
         _ => Key::SceneTruncates,
     };
+
     let describe = |key| {
         let truncating = events.iter().filter_map(|event| match event.kind {
             EventKind::Truncated {
@@ -346,6 +376,7 @@ fn describe_truncations(text: &Text, run: &Run, events: &[Event]) -> Vec<String>
         let brokers = broker_list(&truncating.collect());
         (!brokers.is_empty()).then(|| text.fill(key, &[(slot::brokers, Arg::from(&brokers))]))
     };
+
     let keys = [
         Key::SceneTruncatesToOlderHw,
         Key::SceneTruncatesToHw,

@@ -4,9 +4,24 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
 use highwater_summary::scenes::LONG_PAUSE;
 
-use super::Story;
+use super::{Role, Story};
 use crate::picture::TextStyle;
 use crate::steps::labels::duration;
+
+/// The title of a hidden scene.
+struct FoldedTitle<'a> {
+    text: &'a str,
+    /// `None`, which is the least, for a scene that has no row.
+    importance: Option<Importance>,
+}
+
+/// Ranks hidden scenes. The fields are compared in order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Importance {
+    is_incident: bool,
+    is_cause: bool,
+    role: Role,
+}
 
 impl Story {
     /// Describes the scenes between the row at `index` and the previous row that is not folded, such as "5 scenes over 30 s:
@@ -21,38 +36,31 @@ impl Story {
         width: u32,
     ) -> Option<String> {
         let first = index - (0..index).rev().take_while(|row| is_folded(*row)).count();
-        let (mut n, mut titles) = (0, Vec::new());
-        for (position, row) in self.rows.iter().enumerate().take(index + 1).skip(first) {
-            if row.omitted > 0 {
-                n += row.omitted;
-                titles.push((None, row.first_omitted_title.as_str()));
-            }
-            if position < index {
-                let heading = &row.heading;
-                n += 1;
-                let rank = (!heading.is_routine, heading.is_cause, heading.role);
-                titles.push((Some(rank), heading.title.as_str()));
-            }
-        }
+        let (n, titles) = self.hidden_scenes(first, index);
+
         let wait = self.describe_folded_time(first, index);
         let line = |named: &[usize]| {
             let in_order = (0..titles.len()).filter(|position| named.contains(position));
-            let mut list: Vec<&str> = in_order.map(|position| titles[position].1).collect();
+            let mut list: Vec<&str> = in_order.map(|position| titles[position].text).collect();
             // A scene of a comparison can have a row for each run.
             list.dedup();
-            list.extend((named.len() < n).then_some("…"));
+            if named.len() < n {
+                list.push("…");
+            }
             let list = list.join(" · ");
             match wait.clone() {
                 Some(wait) => say!(text, StoryFoldOver, n, wait, list),
                 None => say!(text, StoryFold, n, list),
             }
         };
+
         let mut order: Vec<usize> = (0..titles.len()).collect();
         // Among equally important scenes, short titles come first, so that the line names more of them.
         order.sort_by_key(|&position| {
-            let (rank, title) = titles[position];
-            (std::cmp::Reverse(rank), title.len())
+            let title = &titles[position];
+            (std::cmp::Reverse(title.importance), title.text.len())
         });
+
         let mut named = vec![*order.first()?];
         for &position in &order[1..] {
             named.push(position);
@@ -61,6 +69,35 @@ impl Story {
             }
         }
         Some(line(&named))
+    }
+
+    /// Counts the rows from `first` up to `end` and the scenes omitted around them, and lists the
+    /// titles that are known.
+    fn hidden_scenes(&self, first: usize, end: usize) -> (usize, Vec<FoldedTitle<'_>>) {
+        let mut count = 0;
+        let mut titles = Vec::new();
+        for (index, row) in self.rows.iter().enumerate().take(end + 1).skip(first) {
+            if row.omitted > 0 {
+                count += row.omitted;
+                titles.push(FoldedTitle {
+                    text: &row.first_omitted_title,
+                    importance: None,
+                });
+            }
+            if index < end {
+                let heading = &row.heading;
+                count += 1;
+                titles.push(FoldedTitle {
+                    text: &heading.title,
+                    importance: Some(Importance {
+                        is_incident: !heading.is_routine,
+                        is_cause: heading.is_cause,
+                        role: heading.role,
+                    }),
+                });
+            }
+        }
+        (count, titles)
     }
 
     /// The role of the broker in `column`, if the row at `index` leaves it out because a folded row just above has named it.
@@ -75,6 +112,7 @@ impl Story {
             return None;
         }
 
+        // In a comparison, the rows of the other run do not count.
         (0..index)
             .rev()
             .map(|above| (above, &self.rows[above]))
@@ -100,10 +138,15 @@ impl Story {
                 sum.plus(row.omitted_time).plus(elapsed)
             })
         });
+        if times.iter().all(|time| *time < LONG_PAUSE) {
+            return None;
+        }
+
         let [a, b] = times.map(duration);
-        (times.iter().any(|time| *time >= LONG_PAUSE)).then(|| match a == b {
-            true => a,
-            false => format!("{a} (A) / {b} (B)"),
+        Some(if a == b {
+            a
+        } else {
+            format!("{a} (A) / {b} (B)")
         })
     }
 }

@@ -3,7 +3,7 @@
 use highwater_i18n::{Key, Text};
 
 use super::{Role, Story, StoryRow, StoryTerm};
-use crate::marks::{LegendEntry, LegendSample, RecordMark};
+use crate::marks::{CellStyle, LegendEntry, LegendSample, RecordMark};
 use crate::part::Parts;
 use crate::view::Panel;
 
@@ -16,12 +16,17 @@ impl Story {
         panels: Parts,
         is_folded: &dyn Fn(usize) -> bool,
     ) -> Vec<LegendEntry> {
-        let rows: Vec<&StoryRow> = (self.rows.iter().enumerate())
+        let rows: Vec<&StoryRow> = self
+            .rows
+            .iter()
+            .enumerate()
             .filter_map(|(index, row)| (!is_folded(index)).then_some(&**row))
             .collect();
-        let with_logs = || rows.iter().filter(|_| panels.has(Panel::Lag));
-        let cells = || with_logs().flat_map(|row| &row.replicas);
-        let clients = (rows.iter())
+        let with_logs: &[&StoryRow] = if panels.has(Panel::Lag) { &rows } else { &[] };
+        let cells = || with_logs.iter().flat_map(|row| &row.replicas);
+
+        let clients = rows
+            .iter()
             .flat_map(|row| {
                 [
                     (Panel::Acks, &row.producer),
@@ -29,17 +34,23 @@ impl Story {
                 ]
             })
             .filter(|(panel, _)| panels.has(*panel));
-        let mut entries = LegendEntry::for_cells(
-            text,
-            &mut cells()
-                .map(|cell| (true, cell.line, cell.fill))
-                .chain(clients.map(|(_, cell)| (false, cell.line, cell.fill()))),
-        );
+        let broker_styles = cells().map(|cell| CellStyle {
+            is_broker: true,
+            line: cell.line,
+            fill: cell.fill,
+        });
+        let client_styles = clients.map(|(_, cell)| CellStyle {
+            is_broker: false,
+            line: cell.line,
+            fill: cell.fill(),
+        });
+        let mut entries = LegendEntry::for_cells(text, &mut broker_styles.chain(client_styles));
 
         let blocks = || cells().flat_map(|cell| &cell.blocks);
         // A stopped broker's records have the colour of their cell, which the legend already explains.
-        let marks =
-            (blocks().filter_map(|block| block.mark)).filter(|mark| *mark != RecordMark::Offline);
+        let marks = blocks()
+            .filter_map(|block| block.mark)
+            .filter(|mark| *mark != RecordMark::Offline);
         entries.extend(LegendEntry::for_record_marks(text, marks));
 
         let headings = || rows.iter().map(|row| &row.heading);
@@ -50,6 +61,7 @@ impl Story {
         };
         // The number of a row with a loss is red, even if the row is also a cause.
         let has_cause = headings().any(|heading| heading.is_cause && heading.role != Role::Loss);
+
         let note = |is_used, key| (is_used, LegendSample::Notation, key);
         let others = [
             (has_lag(false), LegendSample::LagBar, Key::StoryKeyLag),

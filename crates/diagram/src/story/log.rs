@@ -2,10 +2,10 @@
 
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{EventId, LeaderEpoch, Offset};
 use highwater_core::kafka::record::{Batch, Payload};
-use highwater_core::sim::Run;
+use highwater_core::sim::{Instant, Run};
 
 use super::LogBlock;
 use super::context::SceneContext;
@@ -40,8 +40,9 @@ pub fn shows_epochs(run: &Run) -> bool {
     if !logs_have_epochs(&run.scenario.settings) {
         return false;
     }
+
     let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
-    let batches = Vec::from_iter(replicas.flat_map(|replica| replica.batches()));
+    let batches: Vec<_> = replicas.flat_map(|replica| replica.batches()).collect();
     let conflict =
         |a: &Batch, b: &Batch| a.epoch != b.epoch && a.base < b.end() && b.base < a.end();
     batches
@@ -60,6 +61,7 @@ pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker
             None,
         );
     }
+
     let mut blocks: Vec<LogBlock> = groups.into_iter().flat_map(blocks_of_group).collect();
     if blocks.len() > MAX_BLOCKS {
         let elided = LogBlock {
@@ -78,7 +80,10 @@ pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker
 fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> Vec<EntryGroup> {
     let broker = marks.broker;
     let replicas = &cluster.controller.partition.replicas;
-    let others = (cluster.brokers.iter()).filter(|other| replicas.contains(&other.id));
+    let others = cluster
+        .brokers
+        .iter()
+        .filter(|other| replicas.contains(&other.id));
     let shared = others
         .map(|other| {
             broker
@@ -90,6 +95,7 @@ fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> V
         .unwrap_or_default();
     let mut borders: Vec<Offset> = marks.borders().chain([shared, Offset(u64::MAX)]).collect();
     borders.sort();
+
     let mut groups = Vec::new();
     for batch in broker.log.batches() {
         let mut from = batch.base.max(broker.log.log_start());
@@ -131,7 +137,6 @@ fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<
 /// Returns the batches that the broker dropped in this scene and did not fetch again. If it lost batches more than once
 /// (by truncating or stopping), returns only the first loss.
 fn dropped_batches(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
-    let (run, mut before) = (context.run(), None);
     for event in context.events() {
         let end = match event.kind {
             EventKind::Truncated {
@@ -145,17 +150,8 @@ fn dropped_batches(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
             } if id == broker.id => leo,
             _ => continue,
         };
-        let state = before.get_or_insert_with(|| {
-            // Replay to just before the drop to see what the log held. A replay cannot stop in the middle of a state
-            // transition, so stop at an earlier millisecond or at the end of the previous scene.
-            let earlier = run.events[context.events.start as usize..event.id.0 as usize].iter();
-            let last = earlier
-                .rev()
-                .find(|other| other.at < event.at)
-                .map(|other| other.id);
-            let last = last.or(context.events.start.checked_sub(1).map(EventId));
-            run.at(last.map(|id| run.after(id)).unwrap_or_default())
-        });
+
+        let state = context.run().at(instant_before(context, event));
         let log = state
             .cluster()
             .broker(broker.id)
@@ -170,9 +166,20 @@ fn dropped_batches(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
         if !lost.is_empty() {
             return lost;
         }
-        before = None;
     }
     Vec::new()
+}
+
+/// An instant shortly before `event`. A replay cannot stop in the middle of a state transition, so
+/// this is in an earlier millisecond, or at the end of the previous scene.
+fn instant_before(context: &SceneContext<'_>, event: &Event) -> Instant {
+    let run = context.run();
+    let earlier = &run.events[context.events.start as usize..event.id.0 as usize];
+    let last = match earlier.iter().rfind(|other| other.at < event.at) {
+        Some(other) => Some(other.id),
+        None => context.events.start.checked_sub(1).map(EventId),
+    };
+    last.map(|id| run.after(id)).unwrap_or_default()
 }
 
 /// Whether the broker's log holds a dropped batch again, judged by the batch's last offset.
@@ -194,11 +201,13 @@ fn blocks_of_group(EntryGroup { batch, mark, epoch }: EntryGroup) -> Vec<LogBloc
         is_initial: batch.payload == Payload::Before,
         epoch,
     };
+
     let (prefix, first) = match batch.payload {
         Payload::Records { first } => ("m", first),
         Payload::Before => ("#", batch.base.0),
         Payload::Marker { commit } => return vec![block(marker_name(commit))],
     };
+
     let last = first + (batch.count - 1);
     if batch.count >= MIN_ENTRIES_PER_RANGE || (epoch.is_some() && batch.count > 1) {
         return vec![block(format!("{prefix}{first}–{last}"))];

@@ -23,7 +23,8 @@ pub fn outages_overlapping_row<'a>(
         .outages
         .long_outages(service)
         .filter(move |outage| {
-            let (period, times) = (&outage.period, &context.times);
+            let period = &outage.period;
+            let times = &context.times;
             let is_known =
                 !context.hides_future || period.end.is_some_and(|end| end <= context.limit);
             is_known
@@ -42,48 +43,56 @@ pub fn outage_labels(
     repeats: bool,
     offline: &mut Option<String>,
 ) -> Vec<Label> {
-    let (text, times) = (context.text, &context.times);
+    outages_overlapping_row(context, service)
+        .filter_map(|outage| outage_label(context, service, outage, repeats, offline))
+        .collect()
+}
+
+fn outage_label(
+    context: &SceneContext<'_>,
+    service: Service,
+    outage: &ServiceOutage,
+    repeats: bool,
+    offline: &mut Option<String>,
+) -> Option<Label> {
+    let text = context.text;
+    let times = &context.times;
     let name = match service {
         Service::Writes => say!(text, StoryWrites),
         Service::Reads => say!(text, StoryReadsName),
     };
-    let label = |outage: &ServiceOutage| {
-        let (start, length) = (outage.period.start, outage.period.duration().map(duration));
-        let begins = times.contains(&start);
-        let ends = outage.period.end.is_some_and(|end| end < times.end);
-        let is_real = outage.hypothetical.is_none();
-        let words = match (begins, length.filter(|_| ends)) {
-            (true, Some(wait)) if is_real => say!(text, StoryStopsFor, name, wait),
-            (true, Some(wait)) => say!(text, StoryWouldStopFor, name, wait),
-            (false, Some(wait)) if is_real => say!(text, StoryResumes, name, wait),
-            (false, Some(wait)) => say!(text, StoryCouldResume, name, wait),
-            (_, None) if context.is_last && outage.endless => {
-                say!(text, StoryStaysStopped, name)
-            }
-            (true, None) if is_real => say!(text, StoryStops, name),
-            (true, None) => say!(text, StoryWouldStop, name),
-            (false, None) if context.is_last || repeats => say!(text, StoryStillStopped, name),
-            (false, None) => return None,
-        };
-        // Give the reason if the consumer fetches from a wrong or unreachable broker, because no other cell shows that.
-        let stuck = (outage.blocker.as_ref()).filter(|by| {
-            service == Service::Reads
-                && matches!(by, Blocker::WrongLeader(_) | Blocker::Unreachable(_))
-        });
-        let reason = || offline.take().or(stuck.map(|by| blocker(text, by)));
-        let words = match (!ends).then(reason).flatten() {
-            Some(reason) => say!(text, TimelineDetail, a = words, b = reason),
-            None => words,
-        };
-        Some(match (begins, ends) {
-            (false, true) => plain_label(words),
-            (_, false) if context.is_last && outage.endless => strong_label(Tone::Severe, words),
-            _ => strong_label(Tone::Wait, words),
-        })
+    let begins = times.contains(&outage.period.start);
+    let ends = outage.period.end.is_some_and(|end| end < times.end);
+    let is_real = outage.hypothetical.is_none();
+    let length = if ends { outage.period.duration() } else { None };
+
+    let mut words = match (begins, length.map(duration)) {
+        (true, Some(wait)) if is_real => say!(text, StoryStopsFor, name, wait),
+        (true, Some(wait)) => say!(text, StoryWouldStopFor, name, wait),
+        (false, Some(wait)) if is_real => say!(text, StoryResumes, name, wait),
+        (false, Some(wait)) => say!(text, StoryCouldResume, name, wait),
+        (_, None) if context.is_last && outage.endless => {
+            say!(text, StoryStaysStopped, name)
+        }
+        (true, None) if is_real => say!(text, StoryStops, name),
+        (true, None) => say!(text, StoryWouldStop, name),
+        (false, None) if context.is_last || repeats => say!(text, StoryStillStopped, name),
+        (false, None) => return None,
     };
-    outages_overlapping_row(context, service)
-        .filter_map(label)
-        .collect()
+
+    // Give the reason if the consumer fetches from a wrong or unreachable broker, because no other cell shows that.
+    let stuck = outage.blocker.as_ref().filter(|by| {
+        service == Service::Reads && matches!(by, Blocker::WrongLeader(_) | Blocker::Unreachable(_))
+    });
+    if !ends && let Some(reason) = offline.take().or(stuck.map(|by| blocker(text, by))) {
+        words = say!(text, TimelineDetail, a = words, b = reason);
+    }
+
+    Some(match (begins, ends) {
+        (false, true) => plain_label(words),
+        (_, false) if context.is_last && outage.endless => strong_label(Tone::Severe, words),
+        _ => strong_label(Tone::Wait, words),
+    })
 }
 
 /// For a scene that opens when writes or reads resume, explains why they had stopped.

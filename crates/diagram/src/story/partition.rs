@@ -40,10 +40,11 @@ pub fn elects_from_elr(run: &Run, limit: Instant) -> bool {
 /// the ISR is unchanged or LEO and HW are not shown.
 pub fn isr_change_line(context: &SceneContext<'_>, last: &mut Option<BrokerSet>) -> String {
     let isr = &context.status.partition.isr;
-    match last.replace(isr.clone()) {
-        before if !context.shows_offsets() || before.as_ref() == Some(isr) => String::new(),
-        before => format_isr_history(before.iter().chain([isr])),
+    let before = last.replace(isr.clone());
+    if !context.shows_offsets() || before.as_ref() == Some(isr) {
+        return String::new();
     }
+    format_isr_history(before.iter().chain([isr]))
 }
 
 /// Returns the abbreviations (ISR, ELR) in a row, for the legend to explain. `isr` is the row's [`isr_change_line`].
@@ -77,7 +78,11 @@ pub fn heading_abbreviations(
             }
             _ => None,
         });
-    let mut terms = Vec::from_iter(of_event.chain((!isr.is_empty()).then_some(StoryTerm::Isr)));
+
+    let mut terms: Vec<_> = of_event.collect();
+    if !isr.is_empty() {
+        terms.push(StoryTerm::Isr);
+    }
     if context.shows_elr && !context.status.partition.elr.is_empty() {
         terms.push(StoryTerm::Elr);
     }
@@ -91,18 +96,20 @@ pub fn describe_isr_rejoins(text: &Text, run: &Run, scene: &Scene, until: u32) -
     let Opening::Step(_) = scene.opening else {
         return None;
     };
-    let events = run.events[scene.events.start as usize..until as usize].iter();
-    let joined = events.filter_map(|event| match &event.kind {
-        EventKind::PartitionChanged {
+
+    let mut joined = BrokerSet::new();
+    for event in &run.events[scene.events.start as usize..until as usize] {
+        if let EventKind::PartitionChanged {
             before,
             after,
             reason: ChangeReason::AlterPartition(_),
             ..
-        } => Some(after.isr.minus(&before.isr)),
-        _ => None,
-    });
-    let joined: BrokerSet = joined
-        .flat_map(|brokers| Vec::from_iter(brokers.iter()))
-        .collect();
+        } = &event.kind
+        {
+            for broker in after.isr.minus(&before.isr).iter() {
+                joined.insert(broker);
+            }
+        }
+    }
     (!joined.is_empty()).then(|| say!(text, SceneRejoins, brokers = broker_list(&joined)))
 }

@@ -32,11 +32,14 @@ pub fn replica_cells(
         .iter()
         .map(|id| cell(id).unwrap_or_default())
         .collect();
+
     let roles = cells.iter().map(|cell| cell.role.clone()).collect();
     let before = previous.replace(roles);
     for (index, cell) in cells.iter_mut().enumerate() {
         let is_plain = cell.line == Some(Line::InSync) && cell.fill.is_none();
-        let is_unchanged = (before.as_ref()).map_or(is_plain, |before| before[index] == cell.role);
+        let is_unchanged = before
+            .as_ref()
+            .map_or(is_plain, |before| before[index] == cell.role);
         // Repeat an unchanged role where the reader needs it: to interpret LEO and HW, and to see who leads in the end.
         let is_needed = (context.shows_offsets() && !is_plain)
             || (context.is_last && cell.line == Some(Line::Leader));
@@ -48,7 +51,8 @@ pub fn replica_cells(
 }
 
 fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
-    let (text, status) = (context.text, context.status);
+    let text = context.text;
+    let status = context.status;
     let is_eligible = context.shows_elr && status.partition.elr.contains(broker.id);
     let (line, role) = match status.role_of(broker.id) {
         ReplicaRole::Down if is_eligible => (None, say!(text, StoryDownInElr)),
@@ -60,8 +64,11 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
         ReplicaRole::OutOfSync if is_eligible => (Some(Line::OutOfSync), say!(text, StoryInElr)),
         ReplicaRole::OutOfSync => (Some(Line::OutOfSync), say!(text, StoryOutOfSync)),
     };
+
     let is_up = !status.down.contains(broker.id);
-    let fault = (status.fault_of(broker.id)).filter(|fault| *fault != BrokerFault::Down);
+    let fault = status
+        .fault_of(broker.id)
+        .filter(|fault| *fault != BrokerFault::Down);
     let role = match fault.and_then(|fault| incident(text, SpanKind::Fault(fault))) {
         // Omit the role of a broker that does not respond, because no client or broker can observe it.
         Some(_) if status.silent.contains(broker.id) => say!(text, StorySilent),
@@ -69,6 +76,7 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
         Some(fault) => say!(text, StoryRoleAndFault, a = role, b = fault),
         None => role,
     };
+
     ReplicaCell {
         line,
         fill: if is_up {
@@ -78,13 +86,16 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
         },
         blocks: log::log_blocks(context, cluster, broker),
         role,
-        offsets: match context.shows_offsets() && is_up {
-            true => format!("LEO {}, HW {}", broker.leo(), broker.hw().min(broker.leo())),
-            false => String::new(),
+        offsets: if context.shows_offsets() && is_up {
+            format!("LEO {}, HW {}", broker.leo(), broker.hw().min(broker.leo()))
+        } else {
+            String::new()
         },
-        lag: (context.parts.has(FigurePart::Lateness))
-            .then(|| hw_lag_bar(context, broker.id))
-            .flatten(),
+        lag: if context.parts.has(FigurePart::Lateness) {
+            hw_lag_bar(context, broker.id)
+        } else {
+            None
+        },
     }
 }
 
@@ -94,12 +105,15 @@ fn hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> 
     let began_here = |lag: &&Span| {
         (context.start..=context.end.at).contains(&lag.start) && Some(lag.start) != context.next
     };
+
+    // Of the waits behind a truncation, take the earliest of those that end together with the last.
     let mut truncations = context.stale_hw_truncations.iter();
     let harmful = truncations.find_map(|truncation| {
         let mut stale = lags.clone().filter(|lag| truncation.follows_from(lag));
         let last = stale.clone().next_back()?;
         stale.find(|lag| lag.end == last.end).filter(began_here)
     });
+
     // A lag that is cut short has no duration to print, but its bar still shows how long the follower was behind.
     let length = |lag: &&Span| lag.end.map_or(Millis(u64::MAX), |end| end.since(lag.start));
     let shown = harmful.or_else(|| lags.filter(began_here).max_by_key(length))?;

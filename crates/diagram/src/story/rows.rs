@@ -36,21 +36,19 @@ impl Story {
         let brokers = crate::view::all_brokers(sources.iter().map(|input| input.source.timeline));
         let (from, to) = range.unwrap_or((Millis(0), Millis(u64::MAX)));
         let limit = until.map_or(Instant::end_of(to), |until| until.min(Instant::end_of(to)));
-        let places = |input: &StorySource<'_>| {
-            Vec::from_iter(
-                input
-                    .scenes
-                    .script_positions()
-                    .take(input.scenes.index_at(limit) + 1),
-            )
+
+        let places = |input: &StorySource<'_>| -> Vec<_> {
+            let count = input.scenes.index_at(limit) + 1;
+            input.scenes.script_positions().take(count).collect()
         };
         // Number the scenes by their position in the script, so that matching scenes of two compared runs get the same number.
-        let mut all = Vec::from_iter(sources.iter().flat_map(places));
+        let mut all: Vec<_> = sources.iter().flat_map(places).collect();
         all.sort();
         all.dedup();
         let number = |place| all.partition_point(|other| *other <= place);
+
         let mut each = sources.iter().map(|input| {
-            let numbers = Vec::from_iter(places(input).into_iter().map(number));
+            let numbers: Vec<_> = places(input).into_iter().map(number).collect();
             let last = input.scenes.all().last();
             let hides_future = until
                 .zip(last)
@@ -70,27 +68,32 @@ impl Story {
             (a, Some(b)) => merge_compared_rows(a, b),
             (only, None) => only,
         };
-        let log_name = |&broker: &BrokerId| {
-            let mut zones = sources.iter().map(|input| input.placement.zone_of(broker));
-            // Name the zone only if the broker has the same one in both compared runs.
-            match zones
-                .next()
-                .flatten()
-                .filter(|a| zones.all(|b| b == Some(a)))
-            {
-                Some(zone) => say!(text, StoryLogInZone, broker, name = zone),
-                None => say!(text, TimelineBroker, broker),
-            }
-        };
+
         Story {
-            logs_title: match parts.has(FigurePart::Lateness) && brokers.len() > 1 {
-                true => Panel::Lag.heading(text),
-                false => say!(text, StoryLogs),
+            logs_title: if parts.has(FigurePart::Lateness) && brokers.len() > 1 {
+                Panel::Lag.heading(text)
+            } else {
+                say!(text, StoryLogs)
             },
-            log_names: brokers.iter().map(log_name).collect(),
+            log_names: brokers
+                .iter()
+                .map(|broker| log_name(text, sources, *broker))
+                .collect(),
             rows: rows.into_iter().map(Arc::new).collect(),
             brokers,
         }
+    }
+}
+
+/// The heading of a broker's column. It names the zone only if compared runs agree on it.
+fn log_name(text: &Text, sources: &[StorySource<'_>], broker: BrokerId) -> String {
+    let mut zones = sources.iter().map(|input| input.placement.zone_of(broker));
+    if let Some(zone) = zones.next().flatten()
+        && zones.all(|other| other == Some(zone))
+    {
+        say!(text, StoryLogInZone, broker, name = zone)
+    } else {
+        say!(text, TimelineBroker, broker)
     }
 }
 
@@ -117,13 +120,16 @@ fn build_rows(
     shows_elr: bool,
     text: &Text,
 ) -> Vec<StoryRow> {
-    let (run, scenes, count) = (input.source.run, input.scenes.all(), numbers.len());
+    let run = input.source.run;
+    let scenes = input.scenes.all();
+    let count = numbers.len();
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
     let has_loss = scenes.iter().any(|scene| scene.role == Role::Loss);
-    let (shows_epochs, mut last_isr) = (log::shows_epochs(run), None);
-    let stale_hw_truncations = match has_loss && !hides_future {
-        true => causes::stale_hw_truncations(run, scenes),
-        false => Vec::new(),
+    let shows_epochs = log::shows_epochs(run);
+    let stale_hw_truncations = if has_loss && !hides_future {
+        causes::stale_hw_truncations(run, scenes)
+    } else {
+        Vec::new()
     };
 
     // The time at which the pause before a scene begins. No pause precedes the first scene or follows the last.
@@ -134,7 +140,10 @@ fn build_rows(
 
     let mut rows: Vec<StoryRow> = Vec::new();
     let mut commits = Commits::at_start(run);
-    let (mut previous, mut expected) = (None, first);
+    let mut last_roles = None;
+    let mut last_isr = None;
+    // The scene that the next row shows unless scenes are omitted.
+    let mut expected = first;
     for index in shown_scene_indexes(&scenes[..count], first) {
         let scene = &scenes[index];
         let end = scene.end.min(limit);
@@ -151,6 +160,7 @@ fn build_rows(
         };
         let past = history::events(run, end);
         commits.advance(past);
+
         let context = SceneContext {
             text,
             input,
@@ -172,38 +182,19 @@ fn build_rows(
             shows_epochs,
             shows_elr,
         };
+
         let state = run.at(end);
-        let replicas = replica::replica_cells(&context, state.cluster(), brokers, &mut previous);
+        let replicas = replica::replica_cells(&context, state.cluster(), brokers, &mut last_roles);
         let isr = partition::isr_change_line(&context, &mut last_isr);
         let was_offline = rows.last().is_some_and(|row| row.producer.is_offline);
         let [producer, consumer] = clients::client_cells(&context, was_offline);
-        let role = if hides_future {
-            Role::Context
-        } else {
-            scene.role
-        };
-        let drops_before_loss =
-            role == Role::Cause && has_loss && replicas.iter().any(ReplicaCell::drops_records);
-        let is_cause = drops_before_loss || (!hides_future && causes::is_causal_fault(run, scene));
+        let drops_records = has_loss && replicas.iter().any(ReplicaCell::drops_records);
         let heading = SceneHeading {
             number: numbers[index],
-            run: "",
             pause: pause_label(text, scene, index),
-            title: with_non_breaking_durations(&scene_title(
-                text,
-                run,
-                input.source.index,
-                scene,
-                end,
-            )),
-            consequences: consequences::describe_row_consequences(&context, scene),
-            terms: partition::heading_abbreviations(&context, scene, &isr),
-            isr,
-            role,
-            is_cause: parts.has(FigurePart::Causes) && is_cause,
-            is_routine: is_routine(run, scene),
-            shows_data_loss: role == Role::Loss || drops_before_loss,
+            ..scene_heading(&context, scene, isr, drops_records)
         };
+
         rows.push(StoryRow {
             heading,
             producer,
@@ -214,13 +205,46 @@ fn build_rows(
             elapsed: pause_start(index + 1).since(pause_start(index)),
             omitted: index - expected,
             omitted_time: pause_start(index).since(pause_start(expected)),
-            first_omitted_title: (scenes[expected..index].first())
+            first_omitted_title: scenes[expected..index]
+                .first()
                 .map(|omitted| scene_title(text, run, input.source.index, omitted, end))
                 .unwrap_or_default(),
         });
         expected = index + 1;
     }
     rows
+}
+
+/// Builds a row's heading without its number and pause. `drops_records` means that a broker drops
+/// records in this scene of a run that loses data.
+fn scene_heading(
+    context: &SceneContext<'_>,
+    scene: &Scene,
+    isr: String,
+    drops_records: bool,
+) -> SceneHeading {
+    let run = context.run();
+    let role = if context.hides_future {
+        Role::Context
+    } else {
+        scene.role
+    };
+    let drops_before_loss = role == Role::Cause && drops_records;
+    let is_cause =
+        drops_before_loss || (!context.hides_future && causes::is_causal_fault(run, scene));
+
+    let title = scene_title(context.text, run, context.index(), scene, context.end);
+    SceneHeading {
+        title: with_non_breaking_durations(&title),
+        consequences: consequences::describe_row_consequences(context, scene),
+        terms: partition::heading_abbreviations(context, scene, &isr),
+        isr,
+        role,
+        is_cause: context.parts.has(FigurePart::Causes) && is_cause,
+        is_routine: is_routine(run, scene),
+        shows_data_loss: role == Role::Loss || drops_before_loss,
+        ..SceneHeading::default()
+    }
 }
 
 /// Returns the sorted indexes of up to [`MAX_SCENES`] scenes from index `first` on. The first three and last three are always
@@ -275,10 +299,10 @@ fn merge_compared_rows(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
             }
             (in_a, in_b) => {
                 for (run, row) in [("A", in_a), ("B", in_b)] {
-                    rows.extend(row.map(|mut row| {
+                    if let Some(mut row) = row {
                         row.heading.run = run;
-                        row
-                    }));
+                        rows.push(row);
+                    }
                 }
             }
         }

@@ -21,7 +21,8 @@ fn story_in(text: &Text, runs: &[&Run], until: Option<Instant>) -> Story {
 }
 
 fn story_without(text: &Text, runs: &[&Run], until: Option<Instant>, hide: &[FigurePart]) -> Story {
-    let facts: Vec<_> = (runs.iter())
+    let facts: Vec<_> = runs
+        .iter()
         .map(|run| {
             let Analysis {
                 verdict,
@@ -248,7 +249,7 @@ fn a_line_joins_the_rows_of_an_outage() {
         let rows = rows
             .iter()
             .filter(|row| cell(row).line == Some(Line::Outage));
-        Vec::from_iter(rows.map(|row| row.heading.number))
+        rows.map(|row| row.heading.number).collect::<Vec<_>>()
     };
     assert_eq!(stopped(|row| &row.producer), [4, 5, 6, 7, 8]);
     assert_eq!(stopped(|row| &row.consumer), [6, 7, 8]);
@@ -275,7 +276,9 @@ fn only_a_loss_and_the_truncations_behind_it_are_harmful() {
         let mut cells = rows.iter().flat_map(|row| &row.replicas);
         assert!(cells.any(ReplicaCell::drops_records), "{script}");
         let headings = rows.iter().map(|row| &row.heading);
-        Vec::from_iter(headings.filter_map(|h| h.shows_data_loss.then_some(h.number)))
+        headings
+            .filter_map(|h| h.shows_data_loss.then_some(h.number))
+            .collect::<Vec<_>>()
     };
     assert_eq!(harmful(TRUNCATION), [3, 4]);
     let unacknowledged = "isolate 1 / after 1s produce to=1 / after 20s heal 1";
@@ -287,7 +290,9 @@ fn only_faults_are_marked_as_causes() {
     let rows = story_in(&Text::english(), &[&run("four-toggles")], None).rows;
     let causes = rows.iter().filter(|row| row.heading.is_cause);
     assert_eq!(
-        Vec::from_iter(causes.map(|row| row.heading.title.as_str())),
+        causes
+            .map(|row| row.heading.title.as_str())
+            .collect::<Vec<_>>(),
         [
             "Broker 2 shuts down",
             "Broker 3 shuts down",
@@ -300,10 +305,14 @@ fn only_faults_are_marked_as_causes() {
 fn hw_lag_matters_only_before_a_truncation_to_the_hw() {
     let mattering = |script| {
         let story = story_in(&Text::english(), &[&run(script)], None);
-        let cells = (story.rows.iter()).flat_map(|row| story.brokers.iter().zip(&row.replicas));
+        let cells = story
+            .rows
+            .iter()
+            .flat_map(|row| story.brokers.iter().zip(&row.replicas));
         let lags =
             cells.filter(|(_, cell)| cell.lag.as_ref().is_some_and(|lag| lag.contributes_to_loss));
-        Vec::from_iter(lags.map(|(broker, _)| broker.to_string()))
+        lags.map(|(broker, _)| broker.to_string())
+            .collect::<Vec<_>>()
     };
     assert_eq!(mattering(TRUNCATION), ["3"]);
     assert!(mattering("four-toggles").is_empty());
@@ -347,21 +356,22 @@ fn a_step_that_the_next_one_interrupts_has_not_failed() {
 fn the_causes_of_a_result_are_folded_last() {
     let kept = |run: &Run, count: usize| {
         let story = story_in(&Text::english(), &[run], None);
-        let mut kept = Vec::from_iter(
-            story
-                .rows_by_ascending_importance()
-                .into_iter()
-                .rev()
-                .take(count),
-        );
+        let mut kept: Vec<_> = story
+            .rows_by_ascending_importance()
+            .into_iter()
+            .rev()
+            .take(count)
+            .collect();
         kept.sort();
-        Vec::from_iter(kept.iter().map(|index| story.rows[*index].heading.clone()))
+        kept.iter()
+            .map(|index| story.rows[*index].heading.clone())
+            .collect::<Vec<_>>()
     };
     let titles = kept(&run("rolling-restart"), 4)
         .into_iter()
         .map(|heading| heading.title);
     assert_eq!(
-        Vec::from_iter(titles),
+        titles.collect::<Vec<_>>(),
         [
             "Broker 3 shuts down",
             "Broker 2 shuts down",
@@ -428,7 +438,9 @@ const ISOLATED_LEADER: &str = "set client=java unclean=true / at 0 produce / at 
 fn a_fold_keeps_the_time_that_passes_in_it() {
     let text = Text::english();
     let story = story_in(&text, &[&run(ISOLATED_LEADER)], None);
-    let removal = (story.rows.iter())
+    let removal = story
+        .rows
+        .iter()
         .position(|row| row.heading.title.contains("removed from the ISR"))
         .unwrap();
     let line = story.describe_fold(&text, removal, |row| row == removal - 1, 640);

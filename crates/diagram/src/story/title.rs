@@ -33,6 +33,7 @@ pub fn scene_title(
         };
         return text.fill(phrase, &[(slot::name, Arg::from(zone))]);
     }
+
     match scene.opening {
         Opening::Start if run.scenario.start.is_some() => say!(text, SceneStart),
         Opening::Start => say!(text, SceneEmpty),
@@ -40,34 +41,42 @@ pub fn scene_title(
         Opening::Recovery(Service::Writes) => say!(text, SceneWritesResume),
         Opening::Recovery(Service::Reads) => say!(text, SceneReadsResume),
         Opening::Step(first) => {
-            let action = |step: u32| &run.scenario.steps[step as usize].action;
-            // Stopping a quorum voter can add a generated step that stops the controller. Take the title from the step
-            // that the script's author wrote.
-            let is_written = |step: &u32| !scene.quorum_steps.contains(step);
-            let first = scene
-                .steps
-                .iter()
-                .copied()
-                .find(is_written)
-                .unwrap_or(first);
-            let is_send = |step: u32| matches!(action(step), Action::Produce(_));
-            let has_begun = |step: u32| {
-                run.steps[step as usize]
-                    .event
-                    .is_some_and(|event| run.after(event) <= until)
-            };
-            // Do not mix sends with other steps in a title, because background traffic also sends during a fault's scene.
-            let mut steps = scene.steps.clone();
-            steps.retain(|&step| {
-                let is_alike = is_send(step) == is_send(first) && is_written(&step);
-                step == first || (has_begun(step) && is_alike)
-            });
+            let steps = steps_in_title(run, scene, first, until);
             title_of_sends(text, run, scene, &steps, until)
                 .or_else(|| title_of_link_cuts(text, run, &steps))
                 .or_else(|| title_of_broker_steps(text, run, index, &steps))
                 .unwrap_or_else(|| fallback_title(text, run, &steps))
         }
     }
+}
+
+/// The steps that the title names, for a scene that opens with the step `first`.
+fn steps_in_title(run: &Run, scene: &Scene, first: u32, until: Instant) -> Vec<u32> {
+    let action = |step: u32| &run.scenario.steps[step as usize].action;
+    // Stopping a quorum voter can add a generated step that stops the controller. Take the title from the step
+    // that the script's author wrote.
+    let is_written = |step: &u32| !scene.quorum_steps.contains(step);
+    let first = scene
+        .steps
+        .iter()
+        .copied()
+        .find(is_written)
+        .unwrap_or(first);
+
+    let is_send = |step: u32| matches!(action(step), Action::Produce(_));
+    let has_begun = |step: u32| {
+        run.steps[step as usize]
+            .event
+            .is_some_and(|event| run.after(event) <= until)
+    };
+
+    // Do not mix sends with other steps in a title, because background traffic also sends during a fault's scene.
+    let mut steps = scene.steps.clone();
+    steps.retain(|&step| {
+        let is_alike = is_send(step) == is_send(first) && is_written(&step);
+        step == first || (has_begun(step) && is_alike)
+    });
+    steps
 }
 
 /// Returns a title such as "Send m4–m40" if the steps are sends. Leaves one or two sends to [`fallback_title`] if the first
@@ -85,6 +94,7 @@ fn title_of_sends(
     if steps.len() <= 2 && (call.to.is_some() || call.acks.is_some()) {
         return None;
     }
+
     let end = (scene.events.end as usize).min(run.events_before(until));
     let events = run.events.get(scene.events.start as usize..end)?;
     let mut calls = events.iter().filter_map(|event| match event.kind {
@@ -97,12 +107,16 @@ fn title_of_sends(
     });
     let (first, end) = calls.next()?;
     let count = calls.map(|(_, end)| end).fold(end, u64::max) - first;
+
     let records = Arg::Records { first, count };
-    Some(match call {
-        _ if call.retry_of.is_some() => say!(text, SceneResend, records),
-        _ if call.lose_request => say!(text, SceneRequestLost, records),
-        _ if call.lose_response => say!(text, SceneResponseLost, records),
-        _ => say!(text, SceneSend, records),
+    Some(if call.retry_of.is_some() {
+        say!(text, SceneResend, records)
+    } else if call.lose_request {
+        say!(text, SceneRequestLost, records)
+    } else if call.lose_response {
+        say!(text, SceneResponseLost, records)
+    } else {
+        say!(text, SceneSend, records)
     })
 }
 
@@ -117,6 +131,7 @@ fn title_of_link_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     if let [only] = links[..] {
         return Some(say!(text, SceneCut, brokers = only.to_vec()));
     }
+
     let is_in_all = |id: &BrokerId| links.iter().all(|link| link.contains(id));
     let broker = links.first()?.iter().copied().find(is_in_all)?;
     let ends = links.iter().flatten().copied();
@@ -132,7 +147,8 @@ fn title_of_broker_steps(
     index: &RunIndex,
     steps: &[u32],
 ) -> Option<String> {
-    let (mut brokers, mut phrase) = (BrokerSet::new(), None);
+    let mut brokers = BrokerSet::new();
+    let mut phrase = None;
     for step in steps {
         let action = &run.scenario.steps[*step as usize].action;
         if matches!(
@@ -147,6 +163,7 @@ fn title_of_broker_steps(
             Action::HealAll => return Some(say!(text, SceneHealAll)),
             _ => {}
         }
+
         let (broker, mut key) = broker_and_title_key(action)?;
         let before =
             index.status_after_events(run.steps[*step as usize].event.map_or(0, |event| event.0));
@@ -156,6 +173,7 @@ fn title_of_broker_steps(
         brokers.insert(broker);
         phrase = Some(key);
     }
+
     Some(text.fill(
         phrase?,
         &[(slot::brokers, Arg::from(&broker_list(&brokers)))],

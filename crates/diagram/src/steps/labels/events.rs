@@ -11,7 +11,8 @@ use super::{Label, Labeller, Tone, label, plain_label, strong_label};
 impl Labeller<'_> {
     /// Labels an event. `records` names the records that it concerns, and may be empty.
     pub(super) fn event(&self, event: &Event, records: &str) -> Label {
-        let (text, named) = (self.text, !records.is_empty());
+        let text = self.text;
+        let named = !records.is_empty();
         plain_label(match event.kind {
             EventKind::Step { step } => return self.step(step),
             EventKind::PartitionChanged {
@@ -52,7 +53,8 @@ impl Labeller<'_> {
     }
 
     fn step(&self, index: u32) -> Label {
-        let (text, run) = (self.text, self.run);
+        let text = self.text;
+        let run = self.run;
         let as_written = || {
             say!(
                 text,
@@ -60,12 +62,15 @@ impl Labeller<'_> {
                 step = step::step_of_run(text, run, index)
             )
         };
-        let outcome = &run.steps[index as usize].outcome;
+
+        let record = &run.steps[index as usize];
         // Show a failure only if the step failed immediately. A later failure has not happened yet at this row's time.
-        let immediate = run.steps[index as usize].began == run.steps[index as usize].done;
-        if let Some(failure) = step::outcome(text, outcome).filter(|_| immediate) {
+        if record.began == record.done
+            && let Some(failure) = step::outcome(text, &record.outcome)
+        {
             return label(Tone::Plain, as_written(), failure);
         }
+
         let phrase = match run.scenario.steps[index as usize].action {
             Action::Stop(broker) => say!(text, TimelineShutsDown, broker),
             Action::Kill(broker) => say!(text, TimelineCrashes, broker),
@@ -97,6 +102,7 @@ impl Labeller<'_> {
             (Some(broker), Election::FromElr) => say!(text, TimelineElrElection, broker),
             (Some(broker), _) => say!(text, TimelineElection, broker),
         };
+
         let [isr, elr] =
             [&after.isr, &after.elr].map(|brokers| set(brokers).replace(' ', "\u{a0}"));
         let mut changes = Vec::new();
@@ -121,6 +127,7 @@ impl Labeller<'_> {
                 brokers = assignment(&after.replicas)
             ));
         }
+
         label(Tone::Plain, leader, changes.join("; "))
     }
 }
