@@ -10,6 +10,7 @@ use highwater_diagram::cluster::{
     COLUMNS, ClusterSnapshot, FlightState, LinkState, Wire, draw_cluster, labels, wires,
 };
 use highwater_diagram::part::Parts;
+use highwater_diagram::picture::Figure;
 use highwater_i18n::Text;
 
 use crate::session::{RunResult, library};
@@ -39,6 +40,12 @@ pub(super) fn at(script: &str, ms: Option<u64>) -> ClusterSnapshot {
     let result = RunResult::of_script(Script::parse(script).unwrap());
     let instant = ms.map_or(result.run.end(), |ms| Instant::end_of(Millis(ms)));
     ClusterSnapshot::with_zones(&result.script, &result.run, instant, COLUMNS)
+}
+
+/// The cluster at the end of the run, and its description.
+pub(super) fn draw_at_end(text: &Text, result: &RunResult) -> (Figure, String) {
+    let run = &result.run;
+    draw_cluster(text, &result.script, run, run.end(), Parts::ALL, false, 700)
 }
 
 pub(super) fn broker(id: u8) -> Node {
@@ -201,15 +208,7 @@ fn the_labelled_copies_are_the_engines_duplicates_also_in_a_picture() {
         Vec::from_iter(labelled.filter_map(|cell| cell.record())),
         duplicated
     );
-    let (picture, description) = draw_cluster(
-        &Text::english(),
-        &result.script,
-        &result.run,
-        result.run.end(),
-        Parts::ALL,
-        false,
-        700,
-    );
+    let (picture, description) = draw_at_end(&Text::english(), &result);
     assert_eq!(picture.markup.matches(">duplicate<").count(), 3);
     assert!(
         description.contains("duplicate: m2 and m3"),

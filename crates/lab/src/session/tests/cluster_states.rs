@@ -7,13 +7,13 @@ use highwater_core::kafka::message::{Body, Node};
 use highwater_core::scenario::Script;
 use highwater_core::sim::Instant;
 use highwater_diagram::charts::{IncidentKind, Lanes};
-use highwater_diagram::cluster::{draw_cluster, labels};
+use highwater_diagram::cluster::labels;
 use highwater_diagram::marks::RecordMark;
 use highwater_diagram::part::Parts;
 use highwater_diagram::view::Source;
 use highwater_i18n::{Text, every_language};
 
-use super::cluster_marks::{at, broker, status};
+use super::cluster_marks::{at, broker, draw_at_end, status};
 use crate::session::RunResult;
 
 fn simulate(script: &str) -> Arc<RunResult> {
@@ -23,15 +23,7 @@ fn simulate(script: &str) -> Arc<RunResult> {
 /// The SVG of the cluster at the end of the run.
 fn picture(text: &Text, script: &str) -> String {
     let result = simulate(script);
-    let (figure, _) = draw_cluster(
-        text,
-        &result.script,
-        &result.run,
-        result.run.end(),
-        Parts::ALL,
-        false,
-        700,
-    );
+    let (figure, _) = draw_at_end(text, &result);
     figure.markup
 }
 
