@@ -136,6 +136,19 @@ impl Charts {
             ..writer.drawing
         }
     }
+
+    /// The top of a panel's y axis. All plots with the same unit share it, so that a 2 ms wait for
+    /// an ack does not look as long as a 10 s wait for a read.
+    fn y_axis_maximum(&self, panel: Panel) -> u64 {
+        let counts_records = |panel| panel == Panel::Lag;
+        self.sides
+            .iter()
+            .flat_map(|side| &side.charts)
+            .filter(|chart| counts_records(chart.panel) == counts_records(panel))
+            .map(Chart::maximum)
+            .max()
+            .unwrap_or(1)
+    }
 }
 
 fn text_width(text: &str) -> i32 {
@@ -283,7 +296,7 @@ impl ChartWriter<'_> {
     }
 
     /// Draws a chart as a plot and returns its bottom edge. `peers` holds the same chart of each compared run, so that
-    /// they share the y scale.
+    /// they share a layout.
     fn draw_as_plot(&mut self, chart: &Chart, peers: &[&Chart], top: i32) -> i32 {
         let top = self.draw_heading(chart, peers, true, top);
         let strips = peers
@@ -302,7 +315,7 @@ impl ChartWriter<'_> {
         let bottom = top + strips * SYMBOL_STRIP_HEIGHT + LINE_HEIGHT + 2 + height;
         self.register_and_shade_plot(&chart.outages, top..bottom);
 
-        let maximum = peers.iter().map(|peer| peer.maximum()).max().unwrap_or(1);
+        let maximum = self.charts.y_axis_maximum(chart.panel);
         let y = move |value: u64| {
             bottom - (value as f64 / maximum as f64 * f64::from(height)).round() as i32
         };

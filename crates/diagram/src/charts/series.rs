@@ -186,7 +186,7 @@ impl Chart {
             .filter(|series| matches!(series.style, SeriesStyle::Symbol(_)))
     }
 
-    /// The top of the y axis.
+    /// The highest value that the y axis must reach.
     pub fn maximum(&self) -> u64 {
         let points = self.series.iter().flat_map(|series| &series.points);
         let least = if self.panel == Panel::Lag {

@@ -127,3 +127,24 @@ fn the_playhead_never_touches_a_text() {
     }
     assert!(hidden_labels > 100, "{hidden_labels}");
 }
+
+#[test]
+fn the_producers_and_the_consumers_waits_share_a_scale() {
+    let script = "set acks=1 replica.lag.time.max.ms=10000\nat 0 pause-fetch 3\n\
+        repeat 20 after 250ms produce";
+    let drawing = charts(&run(script)).svg(0, 640);
+
+    // The labels of a y axis end left of the plot. The two scales have the same ones.
+    let labels_of = |plot: &std::ops::Range<i32>| -> Vec<_> {
+        let labels = drawing
+            .texts
+            .iter()
+            .filter(|text| text.x.end < drawing.axis.start && plot.contains(&text.y.start));
+        labels
+            .map(|text| (text.x.clone(), plot.end - text.y.start))
+            .collect()
+    };
+    let [acks, lag, visibility] = [0, 1, 2].map(|index| labels_of(&drawing.plots[index]));
+    assert_eq!(acks, visibility);
+    assert_ne!(acks, lag);
+}
