@@ -13,10 +13,10 @@ use crate::impacts::impacts;
 use crate::keys::{DEFAULT_REPLICATION_FACTOR, INTERNAL_TOPICS, MIN_ISR};
 use crate::limit::InputLimit;
 use crate::location::Location;
+use crate::parsed_input::ParsedInput;
 use crate::partition::Partition;
 use crate::problem::Problem;
 use crate::profile::Profile;
-use crate::reading::Reading;
 use crate::report::{AssessmentBasis, BrokerReport, ImportReport};
 use crate::scenario::Outage;
 use crate::setting::Edit;
@@ -24,18 +24,18 @@ use crate::simulator::Simulator;
 use crate::zone;
 
 pub fn analyze(
-    mut reading: Reading,
+    mut parsed: ParsedInput,
     sources: Vec<String>,
     edits: &[Edit],
     ignore: &[String],
 ) -> Result<ImportReport, InputLimit> {
-    let mut config = Config::resolve(&mut reading, edits);
+    let mut config = Config::resolve(&mut parsed, edits);
     // Ignored topics still show which nodes are in trouble.
-    let troubles = std::mem::take(&mut reading.nodes)
-        .resolve(&mut reading.partitions, &mut reading.transcript);
-    let examples = invent_unlisted_partitions(&reading, &config).into_iter();
+    let troubles =
+        std::mem::take(&mut parsed.nodes).resolve(&mut parsed.partitions, &mut parsed.transcript);
+    let examples = invent_unlisted_partitions(&parsed, &config).into_iter();
     let examples = examples.map(|partition| (None, partition));
-    let read = std::mem::take(&mut reading.partitions).into_iter();
+    let read = std::mem::take(&mut parsed.partitions).into_iter();
     let read = read.map(|(at, partition)| (Some(at), partition));
 
     let patterns = Vec::from_iter(ignore.iter().map(|pattern| WildMatch::new(pattern)));
@@ -47,58 +47,57 @@ pub fn analyze(
         }
         !matches
     };
-    reading
+    parsed
         .problems
         .retain(|(_, problem)| !matches!(problem, Problem::TopicError(topic) | Problem::UndescribedTopic(topic) if !keep(topic)));
     let partitions = read
         .chain(examples)
         .filter(|(_, partition)| keep(&partition.topic));
-    let (mut findings, profiles) = group_into_profiles(partitions, &config, &reading)?;
+    let (mut findings, profiles) = group_into_profiles(partitions, &config, &parsed)?;
     if profiles.iter().any(|profile| profile.is_unknown(MIN_ISR)) {
         config.mark_min_isr_unknown();
     }
-    let cluster = Cluster::inspect(&mut reading, &config, &findings, troubles);
-    warn_about_partitions_and_checkpoints(&findings, &mut reading);
+    let cluster = Cluster::inspect(&mut parsed, &config, &findings, troubles);
+    warn_about_partitions_and_checkpoints(&findings, &mut parsed);
 
     let mut simulator = Simulator::new(&profiles);
     for finding in &mut findings {
         assess_partition(finding, &mut simulator);
     }
     let is_repeat = |problem: &Problem| matches!(problem, Problem::RepeatedPartition(_));
-    if reading.problems.iter().any(|(_, it)| is_repeat(it)) {
+    if parsed.problems.iter().any(|(_, it)| is_repeat(it)) {
         findings = merge_states(findings);
     }
     let loses_record =
         (0..profiles.len()).any(|profile| simulator.loses_record(profile) == Some(true));
     let deciding = simulator.deciding_settings();
 
-    reading.problems.sort_by_key(|(at, _)| *at);
-    reading.problems.dedup();
-    let is_running =
-        described_partitions(&findings).next().is_some() || reading.quorum.is_described;
+    parsed.problems.sort_by_key(|(at, _)| *at);
+    parsed.problems.dedup();
+    let is_running = described_partitions(&findings).next().is_some() || parsed.quorum.is_described;
     let basis = if !is_running && !findings.is_empty() {
         AssessmentBasis::Files
-    } else if reading.has_file_settings {
+    } else if parsed.has_file_settings {
         AssessmentBasis::Both
     } else {
         AssessmentBasis::Cluster
     };
-    let software = reading.software.iter();
+    let software = parsed.software.iter();
     let mut report = ImportReport {
         basis,
         software: software
             .map(|(name, source)| ((*name).to_owned(), (*source).to_owned()))
             .collect(),
-        unknown_software: reading.unknown_software,
-        chart_sources: reading.chart_sources.into_iter().collect(),
+        unknown_software: parsed.unknown_software,
+        chart_sources: parsed.chart_sources.into_iter().collect(),
         unverified_settings: config.unverified_settings(&findings),
         zones: zone::simulate_zone_losses(&findings, &profiles, &cluster),
         sources,
-        formats: reading.formats.into_iter().collect(),
-        problems: reading.problems,
+        formats: parsed.formats.into_iter().collect(),
+        problems: parsed.problems,
         unread_settings: config.unread.clone(),
         settings: config.into_rows(&findings),
-        epochs: reading.checkpoints.into_iter().next(),
+        epochs: parsed.checkpoints.into_iter().next(),
         brokers: broker_reports(&findings, &cluster, &mut simulator),
         simulations: simulator.runs(),
         ignored: ignored.into_iter().collect(),
@@ -113,19 +112,19 @@ pub fn analyze(
 
 /// Invents a healthy partition for each topic whose partitions the input does not list, so that its settings can still be
 /// simulated. Internal topics get one only if their replication factor is a risk.
-fn invent_unlisted_partitions(reading: &Reading, config: &Config) -> Vec<Partition> {
-    let mut topics: BTreeSet<&str> = reading.topics.keys().map(|topic| &**topic).collect();
-    let has_only_quorum = reading.quorum.is_described
-        && !reading.has_file_settings
+fn invent_unlisted_partitions(parsed: &ParsedInput, config: &Config) -> Vec<Partition> {
+    let mut topics: BTreeSet<&str> = parsed.topics.keys().map(|topic| &**topic).collect();
+    let has_only_quorum = parsed.quorum.is_described
+        && !parsed.has_file_settings
         && config.is_unknown(DEFAULT_REPLICATION_FACTOR);
     // The empty name represents a new topic with the broker's default settings.
-    if topics.is_empty() && reading.partitions.is_empty() && !has_only_quorum {
+    if topics.is_empty() && parsed.partitions.is_empty() && !has_only_quorum {
         topics.insert("");
     }
     let internal = INTERNAL_TOPICS.into_iter();
-    let weak = internal.filter(|topic| config.is_internal_topic_at_risk(*topic, reading));
+    let weak = internal.filter(|topic| config.is_internal_topic_at_risk(*topic, parsed));
     topics.extend(weak.map(|topic| topic.name));
-    for (_, partition) in &reading.partitions {
+    for (_, partition) in &parsed.partitions {
         topics.remove(partition.topic.as_str());
     }
     let example = |topic| {
@@ -138,13 +137,13 @@ fn invent_unlisted_partitions(reading: &Reading, config: &Config) -> Vec<Partiti
 fn group_into_profiles(
     partitions: impl Iterator<Item = (Option<Location>, Partition)>,
     config: &Config,
-    reading: &Reading,
+    parsed: &ParsedInput,
 ) -> Result<(Vec<PartitionHealth>, Vec<Profile>), InputLimit> {
     let mut profiles: Vec<Profile> = Vec::new();
     let mut findings = Vec::with_capacity(partitions.size_hint().1.unwrap_or_default());
     let mut indexes = BTreeMap::new();
     for (at, partition) in partitions {
-        let topic = config.topic_settings(&partition.topic, at.is_some(), reading);
+        let topic = config.topic_settings(&partition.topic, at.is_some(), parsed);
         let index = *indexes
             .entry((topic, partition.replicas.len()))
             .or_insert_with_key(|(topic, _)| {
@@ -176,14 +175,14 @@ fn group_into_profiles(
 
 /// Warns about inconsistent partitions and unused checkpoint files. The report can use one checkpoint file, the first, and only
 /// when there is exactly one partition.
-fn warn_about_partitions_and_checkpoints(findings: &[PartitionHealth], reading: &mut Reading) {
+fn warn_about_partitions_and_checkpoints(findings: &[PartitionHealth], parsed: &mut ParsedInput) {
     for PartitionHealth { partition, at, .. } in findings {
         if let Some(at) = at.filter(|_| !partition.is_consistent()) {
-            reading.warn(at, Problem::Inconsistent(partition.name()));
+            parsed.warn(at, Problem::Inconsistent(partition.name()));
         }
     }
-    for unused in usize::from(findings.len() == 1)..reading.checkpoints.len() {
-        reading.warn(reading.checkpoints[unused].0, Problem::UnusedCheckpoint);
+    for unused in usize::from(findings.len() == 1)..parsed.checkpoints.len() {
+        parsed.warn(parsed.checkpoints[unused].0, Problem::UnusedCheckpoint);
     }
 }
 

@@ -10,9 +10,9 @@ use crate::finding::{PartitionHealth, described_partitions};
 use crate::keys::{self, CONTROLLED_SHUTDOWN, RACK, VOTERS};
 use crate::location::Location;
 use crate::nodes::NodeTrouble;
+use crate::parsed_input::{ConfigVisibility, DeploymentId, ParsedInput, Pool};
 use crate::problem::Problem;
 use crate::quorum::{MIN_VOTERS, Quorum};
-use crate::reading::{ConfigVisibility, DeploymentId, Pool, Reading};
 use crate::scenario::Outage;
 use crate::setting::Origin;
 
@@ -46,9 +46,9 @@ pub struct Cluster {
 
 impl Cluster {
     /// Builds the cluster from the parsed input, and warns about dangers such as a quorum that cannot lose a voter. Empties
-    /// `reading.deployments` and `reading.racks`.
+    /// `parsed.deployments` and `parsed.racks`.
     pub(crate) fn inspect(
-        reading: &mut Reading,
+        parsed: &mut ParsedInput,
         config: &Config,
         findings: &[PartitionHealth],
         troubles: BTreeMap<u32, NodeTrouble>,
@@ -60,27 +60,27 @@ impl Cluster {
         });
         let largest =
             factors.max_by_key(|(factor, topic)| (*factor, keys::internal_topic(topic).is_none()));
-        let declared_brokers = reading.min_declared_brokers().unwrap_or(0);
-        for (id, pools) in std::mem::take(&mut reading.deployments) {
-            check_deployment(&id, &Vec::from_iter(pools.into_values()), largest, reading);
+        let declared_brokers = parsed.min_declared_brokers().unwrap_or(0);
+        for (id, pools) in std::mem::take(&mut parsed.deployments) {
+            check_deployment(&id, &Vec::from_iter(pools.into_values()), largest, parsed);
         }
 
-        let quorum = Quorum::inspect(&reading.quorum, config, &troubles);
+        let quorum = Quorum::inspect(&parsed.quorum, config, &troubles);
         if let Some(count) = quorum.voter_count_if_too_few()
             && let Some(Origin::Read(at) | Origin::Inferred(at)) =
                 config.row(VOTERS).map(|row| row.origin)
         {
-            reading.warn(at, Problem::FragileQuorum(count));
+            parsed.warn(at, Problem::FragileQuorum(count));
         }
 
         let disabled = config
             .row(CONTROLLED_SHUTDOWN)
             .filter(|row| row.value == "false");
         if let Some(at) = disabled.and_then(|row| row.line()) {
-            reading.warn(at, Problem::NoControlledShutdown);
+            parsed.warn(at, Problem::NoControlledShutdown);
         }
 
-        let mut racks = std::mem::take(&mut reading.racks).resolve();
+        let mut racks = std::mem::take(&mut parsed.racks).resolve();
         let given = config
             .row(RACK)
             .and_then(|row| keys::parse_racks(&row.value));
@@ -90,7 +90,7 @@ impl Cluster {
                 .flatten()
                 .map(|(id, rack)| (id, Some(rack.to_owned()))),
         );
-        reading
+        parsed
             .brokers
             .extend(quorum.voters.iter().chain(racks.keys()));
         let racks = racks.into_iter().filter_map(|(id, rack)| Some((id, rack?)));
@@ -102,27 +102,27 @@ impl Cluster {
         without_rack.extend(&quorum.voters);
         without_rack.retain(|id| !racks.contains_key(id));
         let shows_configs = partitions().all(|partition| {
-            let topic = reading.topics.get(partition.topic.as_str());
+            let topic = parsed.topics.get(partition.topic.as_str());
             topic.is_some_and(|topic| topic.configs != ConfigVisibility::Hidden)
         });
         let lines = || findings.iter().filter_map(|finding| finding.at);
         let doubts = match lines().min().zip(lines().max()) {
-            Some((first, last)) => reading.transcript.doubts(shows_configs, &(first..=last)),
+            Some((first, last)) => parsed.transcript.doubts(shows_configs, &(first..=last)),
             None => Vec::new(),
         };
         Cluster {
             racks,
             without_rack: without_rack.into_iter().collect(),
-            unverified_rack: reading.unverified_rack,
-            nodes: reading.brokers.iter().copied().collect(),
+            unverified_rack: parsed.unverified_rack,
+            nodes: parsed.brokers.iter().copied().collect(),
             known_brokers: hosts.len().max(declared_brokers),
             has_suspect_host: quorum.suspects.iter().any(|id| hosts.contains(id)),
             quorum,
             stops_abruptly: disabled.is_some(),
             troubles,
-            shows_recovery: reading.transcript.shows_recovery,
+            shows_recovery: parsed.transcript.shows_recovery,
             doubts,
-            doubts_about_stop: reading.transcript.doubts_about_stop(),
+            doubts_about_stop: parsed.transcript.doubts_about_stop(),
         }
     }
 
@@ -137,12 +137,12 @@ impl Cluster {
 }
 
 /// Warns if a deployment has fewer brokers than `largest` (the highest replication factor and its topic), or too few voters to
-/// survive losing one. Too few voters also sets `reading.quorum.may_be_small`.
+/// survive losing one. Too few voters also sets `parsed.quorum.may_be_small`.
 fn check_deployment(
     id: &DeploymentId,
     pools: &[Pool],
     largest: Option<(usize, &str)>,
-    reading: &mut Reading,
+    parsed: &mut ParsedInput,
 ) {
     let total = |has_role: fn(&Pool) -> bool| {
         let pools = || pools.iter().filter(|pool| has_role(pool));
@@ -161,18 +161,18 @@ fn check_deployment(
         } else {
             Problem::TooFewBrokers(count, factor)
         };
-        reading.warn(at, problem);
+        parsed.warn(at, problem);
     }
     let controllers = total(|pool| pool.roles.is_controller);
     if let Some((_, count @ 1..)) = controllers {
-        let fewest = reading.quorum.controller_count.get_or_insert(count);
+        let fewest = parsed.quorum.controller_count.get_or_insert(count);
         *fewest = count.min(*fewest);
     }
     // The deployment's controller count only estimates the voters, so ignore it if a tool has listed the real ones.
     if let Some((at, voters @ 1..MIN_VOTERS)) = controllers
-        && !reading.quorum.is_described
+        && !parsed.quorum.is_described
     {
-        reading.quorum.may_be_small = true;
-        reading.warn(at, Problem::FragileQuorum(voters));
+        parsed.quorum.may_be_small = true;
+        parsed.warn(at, Problem::FragileQuorum(voters));
     }
 }

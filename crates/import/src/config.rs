@@ -13,9 +13,9 @@ use crate::keys::{
     IDEMPOTENCE, InternalTopic, MIN_ISR, REPLICATION_FACTOR, SHARE_TOPIC, UNCLEAN, VERSION, VOTERS,
 };
 use crate::location::Location;
+use crate::parsed_input::{ConfigVisibility, ParsedInput};
 use crate::precedence;
 use crate::problem::Problem;
-use crate::reading::{ConfigVisibility, Reading};
 use crate::setting::{Edit, Origin, SettingRow, Target};
 
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
@@ -56,34 +56,34 @@ pub struct TopicSettings<'a> {
 }
 
 impl Config {
-    pub fn resolve(reading: &mut Reading, edits: &[Edit]) -> Config {
+    pub fn resolve(parsed: &mut ParsedInput, edits: &[Edit]) -> Config {
         let mut config = Config::default();
         let is_edited = |name: &str| edits.iter().any(|edit| edit.canonical_name() == name);
-        let unread = reading
+        let unread = parsed
             .unread_settings
             .iter()
             .filter(|name| keys::affects_answer(name) && !is_edited(name));
         config.unread = unread.cloned().collect();
 
         let mut problems = Vec::new();
-        config.add_entries(reading, &mut problems);
-        reading.entries = Vec::new();
+        config.add_entries(parsed, &mut problems);
+        parsed.entries = Vec::new();
         edits.iter().for_each(|edit| config.apply(edit));
         config.add_chosen_client();
-        config.add_topic_defaults(reading);
-        config.add_release_defaults(reading);
+        config.add_topic_defaults(parsed);
+        config.add_release_defaults(parsed);
         if let Some(at) = config.idempotence_conflict() {
             problems.push((at, Problem::IdempotenceNeedsAcksAll));
         }
         for (at, problem) in problems {
-            reading.warn(at, problem);
+            parsed.warn(at, problem);
         }
         config
     }
 
-    fn add_entries(&mut self, reading: &Reading, problems: &mut Vec<(Location, Problem)>) {
+    fn add_entries(&mut self, parsed: &ParsedInput, problems: &mut Vec<(Location, Problem)>) {
         let mut indexes = BTreeMap::new();
-        for ((topic, name), range) in precedence::resolve(reading, problems) {
+        for ((topic, name), range) in precedence::resolve(parsed, problems) {
             let (worst, best) = (range.worst, range.best);
             let target = topic.map_or(Target::Cluster, |_| Target::Topics(worst.value.clone()));
             let origin = match worst.layer.scope {
@@ -145,12 +145,12 @@ impl Config {
         }
     }
 
-    fn add_topic_defaults(&mut self, reading: &Reading) {
-        let has_broker_config = !reading.broker_sections.is_empty();
-        let only_clients = reading.has_client
+    fn add_topic_defaults(&mut self, parsed: &ParsedInput) {
+        let has_broker_config = !parsed.broker_sections.is_empty();
+        let only_clients = parsed.has_client
             && !has_broker_config
-            && reading.topics.is_empty()
-            && reading.partitions.is_empty();
+            && parsed.topics.is_empty()
+            && parsed.partitions.is_empty();
         let is_unread =
             self.is_unread(REPLICATION_FACTOR) || self.is_unread(DEFAULT_REPLICATION_FACTOR);
         let (factor, origin) = match (is_unread, has_broker_config, only_clients) {
@@ -161,7 +161,7 @@ impl Config {
         self.set_if_absent(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
         // An unrecognized client library may default to any `acks`. Idempotence removes the doubt, as it requires `acks=all`.
         if only_clients
-            && !reading.has_standard_client
+            && !parsed.has_standard_client
             && self.row(IDEMPOTENCE).is_none_or(|row| row.value != "true")
         {
             self.set_if_absent(ACKS, "1", Origin::Unknown);
@@ -176,14 +176,14 @@ impl Config {
         }
     }
 
-    fn add_release_defaults(&mut self, reading: &Reading) {
-        if self.is_unread(ACKS) || reading.has_ambiguous_client {
+    fn add_release_defaults(&mut self, parsed: &ParsedInput) {
+        if self.is_unread(ACKS) || parsed.has_ambiguous_client {
             self.set_if_absent(ACKS, "1", Origin::Unknown);
         }
         let defaults = self.shared_query();
         let is_guessed = self.row(VERSION).is_none_or(SettingRow::is_assumed);
-        let oldest = match reading.protocol_version {
-            version if reading.reports_elr => {
+        let oldest = match parsed.protocol_version {
+            version if parsed.reports_elr => {
                 version.map_or(Version::V3_9, |version| version.max(Version::V3_9))
             }
             version => version.unwrap_or(Version::V2_8),
@@ -195,13 +195,13 @@ impl Config {
         // Releases 2.8 to 3.9 run with ZooKeeper or KRaft, so the controller is unknown. An ELR in the input proves KRaft.
         let release = Version::of_release(&defaults.value(VERSION));
         if release.is_some_and(|release| (Version::V2_8..Version::V4_0).contains(&release))
-            && !reading.reports_elr
+            && !parsed.reports_elr
         {
             self.set_if_absent(CONTROLLER, &defaults.value(CONTROLLER), Origin::Unknown);
         }
         // ELR is on by default only in new clusters, so it is unknown if the release is a guess or the cluster may have
         // been upgraded without it.
-        let may_be_upgraded = !reading.partitions.is_empty() || reading.upgrade_leaves_elr_off;
+        let may_be_upgraded = !parsed.partitions.is_empty() || parsed.upgrade_leaves_elr_off;
         if defaults.value(ELR) == "on" && (is_guessed || may_be_upgraded) {
             self.set_if_absent(ELR, "off", Origin::Unknown);
         }
@@ -250,13 +250,13 @@ impl Config {
         &self,
         topic: &str,
         is_running: bool,
-        reading: &Reading,
+        parsed: &ParsedInput,
     ) -> TopicSettings<'_> {
         let index = |name| {
             self.topic_override_index(topic, name)
                 .unwrap_or(self.shared[name])
         };
-        let visibility = reading
+        let visibility = parsed
             .topics
             .get(topic)
             .map(|topic| topic.configs)
@@ -264,7 +264,7 @@ impl Config {
         let overrides_are_known = !is_running || visibility == ConfigVisibility::Overrides;
         let default_applies = visibility == ConfigVisibility::Effective
             || (overrides_are_known
-                && !reading.broker_sections.is_empty()
+                && !parsed.broker_sections.is_empty()
                 && !self.is_unread(MIN_ISR));
         let min_isr = &self.rows[index(MIN_ISR)];
         let internal = keys::internal_topic(topic);
@@ -347,7 +347,7 @@ impl Config {
 
     /// Whether an internal topic has too few replicas (under three, or none to spare above min ISR), or more than the
     /// smallest deployment has brokers. False if its replication factor is unknown.
-    pub fn is_internal_topic_at_risk(&self, topic: InternalTopic, reading: &Reading) -> bool {
+    pub fn is_internal_topic_at_risk(&self, topic: InternalTopic, parsed: &ParsedInput) -> bool {
         let Some(factor) = self.replication_factor(topic.name) else {
             return false;
         };
@@ -358,11 +358,11 @@ impl Config {
             return false;
         }
         // Without a broker's config, the default factor may not apply: an operator or a managed service may lower it to fit.
-        let is_certain = is_stated || !reading.broker_sections.is_empty();
+        let is_certain = is_stated || !parsed.broker_sections.is_empty();
         let min_isr = min_isr.and_then(|row| row.value.parse().ok());
         factor <= min_isr.unwrap_or(0).max(2)
             || (is_certain
-                && reading
+                && parsed
                     .min_declared_brokers()
                     .is_some_and(|count| count < factor))
     }

@@ -19,13 +19,13 @@ mod limit;
 mod location;
 mod node_values;
 mod nodes;
+mod parsed_input;
 mod partition;
 mod precedence;
 mod problem;
 mod profile;
 mod quorum;
 mod read;
-mod reading;
 mod report;
 pub mod samples;
 mod scenario;
@@ -46,11 +46,11 @@ pub use finding::{OutageEffect, OutageImpact, PartitionHealth, Status};
 pub use limit::InputLimit;
 pub use location::Location;
 pub use nodes::NodeTrouble;
+pub use parsed_input::Format;
 pub use partition::Partition;
 pub use problem::{Problem, UncertainConfig};
 pub use profile::Profile;
 pub use quorum::{Majority, Quorum};
-pub use reading::Format;
 pub use report::{AssessmentBasis, BrokerReport, ImportReport};
 pub use scenario::Outage;
 pub use setting::{Edit, Origin, SettingRow, Target};
@@ -73,9 +73,9 @@ pub fn import_ignoring(
     if size > MAX_BYTES {
         return Err(ImportError::TooLarge);
     }
-    let reading = read::read(sources).map_err(ImportError::Exceeds)?;
-    if reading.formats.is_empty() {
-        let first = reading
+    let parsed = read::read(sources).map_err(ImportError::Exceeds)?;
+    if parsed.formats.is_empty() {
+        let first = parsed
             .problems
             .into_iter()
             .find(|(_, problem)| *problem != Problem::NothingRead);
@@ -84,5 +84,5 @@ pub fn import_ignoring(
         }));
     }
     let names = sources.iter().map(|source| source.name.clone()).collect();
-    analysis::analyze(reading, names, edits, patterns).map_err(ImportError::Exceeds)
+    analysis::analyze(parsed, names, edits, patterns).map_err(ImportError::Exceeds)
 }

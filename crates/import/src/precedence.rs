@@ -8,8 +8,8 @@ use highwater_core::kafka::release::Release;
 use crate::entry::{Entry, Scope};
 use crate::keys::{self, ACKS, IDEMPOTENCE};
 use crate::location::Location;
+use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
-use crate::reading::Reading;
 
 /// The least safe and the safest value of one setting, among those that precedence does not override.
 pub struct ValueRange<'a> {
@@ -22,14 +22,14 @@ pub struct ValueRange<'a> {
 /// Returns the range of values in force, keyed by topic and setting. The topic is `None` for a cluster-wide value. Adds a
 /// warning to `problems` for values that conflict.
 pub fn resolve<'a>(
-    reading: &'a Reading,
+    parsed: &'a ParsedInput,
     problems: &mut Vec<(Location, Problem)>,
 ) -> BTreeMap<(Option<&'a str>, &'static str), ValueRange<'a>> {
     let mut groups = BTreeMap::<_, Vec<&Entry>>::new();
-    for entry in reading
+    for entry in parsed
         .entries
         .iter()
-        .filter(|entry| profile_may_be_active(entry, reading))
+        .filter(|entry| profile_may_be_active(entry, parsed))
     {
         groups
             .entry((entry.layer.topic(), entry.name))
@@ -39,9 +39,9 @@ pub fn resolve<'a>(
     let mut ranges = BTreeMap::new();
     for (key, mut entries) in groups {
         if entries.len() > 1 {
-            keep_highest_scope(&mut entries, reading);
-            keep_last_of_each_key(&mut entries, reading, problems);
-            keep_last_merged(&mut entries, reading);
+            keep_highest_scope(&mut entries, parsed);
+            keep_last_of_each_key(&mut entries, parsed, problems);
+            keep_last_merged(&mut entries, parsed);
         }
         let entries = || entries.iter().copied();
         let worst = entries()
@@ -53,7 +53,7 @@ pub fn resolve<'a>(
         };
         let is_explained = || {
             let omission = Problem::ControllerOmits(worst.name.to_owned());
-            worst.layer.is_uncertain || reading.problems.iter().any(|(_, other)| *other == omission)
+            worst.layer.is_uncertain || parsed.problems.iter().any(|(_, other)| *other == omission)
         };
         if safety_rank(worst) != safety_rank(best)
             && best.layer.scope >= Scope::Static
@@ -106,8 +106,8 @@ fn safety_rank(entry: &Entry) -> i64 {
 }
 
 /// False only if the input names the active Spring or Quarkus profiles, and they exclude this entry.
-fn profile_may_be_active(entry: &Entry, reading: &Reading) -> bool {
-    let (Some(profiles), Some(active)) = (&entry.layer.profile, reading.profiles.active()) else {
+fn profile_may_be_active(entry: &Entry, parsed: &ParsedInput) -> bool {
+    let (Some(profiles), Some(active)) = (&entry.layer.profile, parsed.profiles.active()) else {
         return true;
     };
     let holds = |term: &str| match term.trim().strip_prefix('!') {
@@ -120,11 +120,11 @@ fn profile_may_be_active(entry: &Entry, reading: &Reading) -> bool {
 }
 
 /// A broker's own value overrides the cluster default, which overrides config files.
-fn keep_highest_scope(entries: &mut Vec<&Entry>, reading: &Reading) {
+fn keep_highest_scope(entries: &mut Vec<&Entry>, parsed: &ParsedInput) {
     let scopes: BTreeSet<&Scope> = entries.iter().map(|entry| &entry.layer.scope).collect();
     let has_own_value = |id: &u32| scopes.contains(&Scope::Broker(*id));
     let lowest = match scopes.last() {
-        Some(Scope::Broker(_)) if reading.brokers.iter().all(has_own_value) => Scope::Broker(0),
+        Some(Scope::Broker(_)) if parsed.brokers.iter().all(has_own_value) => Scope::Broker(0),
         _ if scopes.contains(&Scope::ClusterDefault) => Scope::ClusterDefault,
         Some(Scope::Inferred) => Scope::Inferred,
         Some(Scope::ServiceDefault) => Scope::ServiceDefault,
@@ -136,14 +136,14 @@ fn keep_highest_scope(entries: &mut Vec<&Entry>, reading: &Reading) {
 /// In a properties file, a repeated key replaces the earlier value.
 fn keep_last_of_each_key(
     entries: &mut Vec<&Entry>,
-    reading: &Reading,
+    parsed: &ParsedInput,
     problems: &mut Vec<(Location, Problem)>,
 ) {
     let mut later = BTreeMap::<_, &Entry>::new();
     entries.reverse();
     entries.retain(|&entry| {
         let layer = &entry.layer;
-        if layer.key.is_none() || reading.concatenated_sections.contains(&layer.section) {
+        if layer.key.is_none() || parsed.concatenated_sections.contains(&layer.section) {
             return true;
         }
         let Some(next) = later.insert((layer.section, &layer.key), entry) else {
@@ -158,8 +158,8 @@ fn keep_last_of_each_key(
 }
 
 /// For each producer, keeps the value that its framework merges last.
-fn keep_last_merged<'a>(entries: &mut Vec<&'a Entry>, reading: &Reading) {
-    let is_decided = reading.profiles.active().is_some();
+fn keep_last_merged<'a>(entries: &mut Vec<&'a Entry>, parsed: &ParsedInput) {
+    let is_decided = parsed.profiles.active().is_some();
     let is_default = |entry: &Entry| entry.layer.scope == Scope::SoftwareDefault;
     // An active profile's file, such as `application-prod.yml`, overrides the base file, so treat all Spring sections as one
     // application.

@@ -48,59 +48,59 @@ use std::mem::take;
 
 use crate::limit::InputLimit;
 use crate::location::Location;
+use crate::parsed_input::{Format, ParsedInput};
 use crate::problem::Problem;
-use crate::reading::{Format, Reading};
 use crate::source::Source;
 use context::Context;
 
-pub fn read(sources: &[Source]) -> Result<Reading, InputLimit> {
-    let mut reading = Reading::default();
-    let module = hcl::Module::parse(sources, &mut reading);
+pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
+    let mut parsed = ParsedInput::default();
+    let module = hcl::Module::parse(sources, &mut parsed);
     let mut unread = Vec::new();
     for (index, source) in sources.iter().enumerate() {
-        let earlier_formats = take(&mut reading.formats);
-        let earlier_entries = reading.entries.len();
-        read_source(index, source, &module, &mut reading);
-        if let Some(limit) = reading.exceeded {
+        let earlier_formats = take(&mut parsed.formats);
+        let earlier_entries = parsed.entries.len();
+        read_source(index, source, &module, &mut parsed);
+        if let Some(limit) = parsed.exceeded {
             return Err(limit);
         }
-        if reading.formats.is_empty() && reading.entries.len() == earlier_entries {
+        if parsed.formats.is_empty() && parsed.entries.len() == earlier_entries {
             unread.push(index);
         }
-        reading.formats.extend(earlier_formats);
+        parsed.formats.extend(earlier_formats);
     }
-    let is_terraform = reading.formats.contains(&Format::Terraform);
+    let is_terraform = parsed.formats.contains(&Format::Terraform);
     for source in unread {
         if !(is_terraform && module.includes(source)) {
-            reading.warn(Location { source, line: 1 }, Problem::NothingRead);
+            parsed.warn(Location { source, line: 1 }, Problem::NothingRead);
         }
     }
-    reading.index.clear();
-    reading.partitions.sort_by_key(|(at, _)| *at);
-    reading.entries.sort_by_key(|entry| entry.at);
-    attachment::mark_unmatched_msk_resources(&mut reading);
-    sections::finalize_entries(&mut reading);
-    quorum::infer_dynamic_voters(&mut reading);
-    describe::infer_effective_configs(&mut reading);
-    producer::warn_missing_acks(&mut reading);
-    completeness::warn_incomplete_topics(&mut reading);
-    Ok(reading)
+    parsed.index.clear();
+    parsed.partitions.sort_by_key(|(at, _)| *at);
+    parsed.entries.sort_by_key(|entry| entry.at);
+    attachment::mark_unmatched_msk_resources(&mut parsed);
+    sections::finalize_entries(&mut parsed);
+    quorum::infer_dynamic_voters(&mut parsed);
+    describe::infer_effective_configs(&mut parsed);
+    producer::warn_missing_acks(&mut parsed);
+    completeness::warn_incomplete_topics(&mut parsed);
+    Ok(parsed)
 }
 
-fn read_source(index: usize, source: &Source, module: &hcl::Module, reading: &mut Reading) {
+fn read_source(index: usize, source: &Source, module: &hcl::Module, parsed: &mut ParsedInput) {
     let text = line::clean(&source.text);
     let locate = |line| Location {
         source: index,
         line: line + 1,
     };
     let mut joined = Vec::new();
-    let mut lines = line::split(&text, reading.new_section(), locate, reading);
+    let mut lines = line::split(&text, parsed.new_section(), locate, parsed);
     let width = lines.iter().map(|line| line.text.len()).max();
-    reflow::apply(&mut lines, &mut joined, reading);
-    completeness::warn_if_last_line_truncated(&lines, source.text.ends_with(['\n', '\r']), reading);
-    outage::read(&lines, reading);
-    completeness::read(&mut lines, reading);
-    session::read(&mut lines, width.unwrap_or_default(), reading);
+    reflow::apply(&mut lines, &mut joined, parsed);
+    completeness::warn_if_last_line_truncated(&lines, source.text.ends_with(['\n', '\r']), parsed);
+    outage::read(&lines, parsed);
+    completeness::read(&mut lines, parsed);
+    session::read(&mut lines, width.unwrap_or_default(), parsed);
     for reader in [
         quorum::read,
         racks::read,
@@ -112,15 +112,15 @@ fn read_source(index: usize, source: &Source, module: &hcl::Module, reading: &mu
         release::read,
         blocks::read,
     ] {
-        reader(&mut lines, reading);
+        reader(&mut lines, parsed);
     }
     let mut context = Context::new(&text);
     context.layer.profile = client::profile_of_file(&source.name);
-    hcl::read(&mut lines, module, &context, reading);
-    client::add_mirror_maker_defaults(&text, &lines, reading);
-    client::read_libraries(&mut lines, reading);
-    producer::read(&mut lines, reading);
-    comment::read(&mut lines, reading);
-    document::read_yaml(&mut lines, &context, reading);
-    properties::read(&lines, &context, reading);
+    hcl::read(&mut lines, module, &context, parsed);
+    client::add_mirror_maker_defaults(&text, &lines, parsed);
+    client::read_libraries(&mut lines, parsed);
+    producer::read(&mut lines, parsed);
+    comment::read(&mut lines, parsed);
+    document::read_yaml(&mut lines, &context, parsed);
+    properties::read(&lines, &context, parsed);
 }

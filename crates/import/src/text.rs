@@ -12,9 +12,9 @@ use highwater_i18n::{Text, kafka_names, say};
 
 use crate::finding::{OutageEffect, PartitionHealth, Status};
 use crate::keys;
+use crate::parsed_input::Format;
 pub use crate::partition::ids;
 use crate::profile::Profile;
-use crate::reading::Format;
 use crate::report::ImportReport;
 use crate::setting::Origin;
 pub use advice::{advice_for_reason, collect_advice, how_to_find_racks};

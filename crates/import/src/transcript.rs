@@ -9,7 +9,7 @@ use crate::location::Location;
 
 /// The part of a cluster's state that a command prints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Subject {
+pub enum OutputKind {
     Partitions,
     /// `describe --status`, whose facts `Replication` shows too.
     QuorumStatus,
@@ -20,10 +20,10 @@ pub enum Subject {
     Features,
 }
 
-impl Subject {
-    /// Whether the output for this subject shows `other` too.
-    pub fn includes(self, other: Subject) -> bool {
-        self == other || (self, other) == (Subject::Replication, Subject::QuorumStatus)
+impl OutputKind {
+    /// Whether the output for this kind shows `other` too.
+    pub fn includes(self, other: OutputKind) -> bool {
+        self == other || (self, other) == (OutputKind::Replication, OutputKind::QuorumStatus)
     }
 }
 
@@ -59,19 +59,19 @@ pub struct CommandFacts {
 #[derive(Default)]
 pub struct Transcript {
     commands: BTreeMap<Location, CommandFacts>,
-    shown: BTreeSet<Subject>,
-    /// The subjects that a visible command printed without a filter. Filters hide nothing about them.
-    complete: BTreeSet<Subject>,
+    shown: BTreeSet<OutputKind>,
+    /// The kinds of output that a visible command printed without a filter. Filters hide nothing about them.
+    complete: BTreeSet<OutputKind>,
     selection: Option<Location>,
-    filters: BTreeMap<Subject, Location>,
+    filters: BTreeMap<OutputKind, Location>,
     /// The commands that printed nothing, unless later output makes up for it.
-    silent: BTreeMap<Subject, Reason>,
+    silent: BTreeMap<OutputKind, Reason>,
     /// The commands whose output went to a file or another program.
-    redirected: BTreeMap<Subject, Location>,
-    /// For each subject, the queries whose output no change has followed yet. An empty query stands for unrequested output.
-    current: BTreeMap<Subject, BTreeSet<String>>,
-    /// The queries whose output is older than a change, with that change. Grouped by the change's source and the subject.
-    stale: BTreeMap<(usize, Subject), BTreeMap<String, Location>>,
+    redirected: BTreeMap<OutputKind, Location>,
+    /// For each kind, the queries whose output no change has followed yet. An empty query stands for unrequested output.
+    current: BTreeMap<OutputKind, BTreeSet<String>>,
+    /// The queries whose output is older than a change, with that change. Grouped by the change's source and the kind.
+    stale: BTreeMap<(usize, OutputKind), BTreeMap<String, Location>>,
     /// Each source's last change, unless a query for the partitions follows it.
     last_changes: BTreeMap<usize, Location>,
     /// The lines with a command that is known to change something.
@@ -109,66 +109,66 @@ impl Transcript {
         self.partial_roster.get_or_insert(at);
     }
 
-    pub fn add_filter(&mut self, at: Location, subject: Subject, filter: Filter) {
+    pub fn add_filter(&mut self, at: Location, kind: OutputKind, filter: Filter) {
         match filter {
             Filter::Topics => self.selection = Some(at),
             // A filtered list of nodes hides nothing if it still names every broker. See `add_partial_roster`.
-            Filter::Lines if subject == Subject::Nodes => {}
-            Filter::Lines => _ = self.filters.insert(subject, at),
+            Filter::Lines if kind == OutputKind::Nodes => {}
+            Filter::Lines => _ = self.filters.insert(kind, at),
         }
     }
 
-    pub fn add_missing_output(&mut self, subject: Subject, reason: Reason) {
-        self.silent.insert(subject, reason);
+    pub fn add_missing_output(&mut self, kind: OutputKind, reason: Reason) {
+        self.silent.insert(kind, reason);
     }
 
-    pub fn add_redirected_output(&mut self, at: Location, subject: Subject, query: &str) {
-        self.redirected.insert(subject, at);
-        self.refresh(at, subject, query);
+    pub fn add_redirected_output(&mut self, at: Location, kind: OutputKind, query: &str) {
+        self.redirected.insert(kind, at);
+        self.refresh(at, kind, query);
     }
 
-    /// Records that the input shows output for a subject, whatever printed it.
-    pub fn add_output(&mut self, subject: Subject) {
-        self.shown.insert(subject);
-        self.silent.remove(&subject);
+    /// Records that the input shows output of a kind, whatever printed it.
+    pub fn add_output(&mut self, kind: OutputKind) {
+        self.shown.insert(kind);
+        self.silent.remove(&kind);
     }
 
     /// Records output that no visible query asks for, as from `cat`. It may be old or filtered, so it replaces nothing.
-    pub fn add_unrequested_output(&mut self, subjects: &BTreeSet<Subject>) {
-        for subject in subjects {
-            let queries = self.current.entry(*subject).or_default();
+    pub fn add_unrequested_output(&mut self, kinds: &BTreeSet<OutputKind>) {
+        for kind in kinds {
+            let queries = self.current.entry(*kind).or_default();
             queries.insert(String::new());
         }
     }
 
-    /// Records the output of the query at `at`. Complete output replaces all that is stale about its subject in this source.
+    /// Records the output of the query at `at`. Complete output replaces all stale output of its kind in this source.
     pub fn add_fresh_output(
         &mut self,
         at: Location,
-        subject: Subject,
+        kind: OutputKind,
         query: &str,
         is_complete: bool,
     ) {
-        self.refresh(at, subject, query);
+        self.refresh(at, kind, query);
         if is_complete {
-            self.complete.insert(subject);
+            self.complete.insert(kind);
             // A query for configs covers only the topics or brokers that it names.
-            if subject != Subject::Configs {
-                self.stale.remove(&(at.source, subject));
+            if kind != OutputKind::Configs {
+                self.stale.remove(&(at.source, kind));
             }
         }
-        if subject == Subject::Partitions {
+        if kind == OutputKind::Partitions {
             self.last_changes.remove(&at.source);
             self.creation = self.creation.filter(|_| !is_complete);
         }
     }
 
     /// Replaces the stale output of the same query in the same source.
-    fn refresh(&mut self, at: Location, subject: Subject, query: &str) {
-        if let Some(stale) = self.stale.get_mut(&(at.source, subject)) {
+    fn refresh(&mut self, at: Location, kind: OutputKind, query: &str) {
+        if let Some(stale) = self.stale.get_mut(&(at.source, kind)) {
             stale.remove(query);
         }
-        let queries = self.current.entry(subject).or_default();
+        let queries = self.current.entry(kind).or_default();
         queries.insert(query.to_owned());
     }
 
@@ -185,9 +185,9 @@ impl Transcript {
             Change::Alteration | Change::Unknown => {}
         }
         self.last_changes.insert(at.source, at);
-        for (subject, queries) in &mut self.current {
-            if change != Change::Alteration || *subject == Subject::Partitions {
-                let stale = self.stale.entry((at.source, *subject)).or_default();
+        for (kind, queries) in &mut self.current {
+            if change != Change::Alteration || *kind == OutputKind::Partitions {
+                let stale = self.stale.entry((at.source, *kind)).or_default();
                 stale.extend(take(queries).into_iter().map(|query| (query, at)));
             }
         }
@@ -220,28 +220,28 @@ impl Transcript {
         shows_configs: bool,
         partitions: &RangeInclusive<Location>,
     ) -> Vec<Reason> {
-        let matters = |subject: &Subject| match subject {
-            Subject::Configs => !shows_configs,
+        let matters = |kind: &OutputKind| match kind {
+            OutputKind::Configs => !shows_configs,
             // Without this output, the release is an unknown setting.
-            Subject::Features => false,
+            OutputKind::Features => false,
             _ => true,
         };
         let filters = self.filters.iter();
         let filters = filters
-            .filter(|(subject, _)| matters(subject) && !self.complete.contains(subject))
-            .map(|(subject, at)| match subject {
-                Subject::Partitions => Reason::Filtered(*at),
+            .filter(|(kind, _)| matters(kind) && !self.complete.contains(kind))
+            .map(|(kind, at)| match kind {
+                OutputKind::Partitions => Reason::Filtered(*at),
                 _ => Reason::Piped(*at),
             });
         let unseen = self.redirected.iter();
         let silent = self.silent.iter();
         let missing = unseen
-            .filter(|(subject, _)| !self.shown.contains(subject))
-            .map(|(subject, at)| (subject, Reason::NoOutput(*at)))
-            .chain(silent.map(|(subject, reason)| (subject, reason.clone())))
-            .filter(|(subject, _)| matters(subject))
+            .filter(|(kind, _)| !self.shown.contains(kind))
+            .map(|(kind, at)| (kind, Reason::NoOutput(*at)))
+            .chain(silent.map(|(kind, reason)| (kind, reason.clone())))
+            .filter(|(kind, _)| matters(kind))
             .map(|(_, reason)| reason);
-        let hides_node = !self.complete.contains(&Subject::Nodes);
+        let hides_node = !self.complete.contains(&OutputKind::Nodes);
         let roster = self.partial_roster.filter(|_| hides_node);
         let others = [
             self.unnamed_outage.map(Reason::UnnamedOutage),
@@ -255,7 +255,7 @@ impl Transcript {
 
     /// The further reasons against a stop, which can harm topics that the output does not include.
     pub fn doubts_about_stop(&self) -> Vec<Reason> {
-        let is_partial = !self.complete.contains(&Subject::Partitions);
+        let is_partial = !self.complete.contains(&OutputKind::Partitions);
         let selection = self.selection.filter(|_| is_partial).map(Reason::Filtered);
         let creation = self.creation.map(|at| self.changed(at));
         selection.into_iter().chain(creation).collect()

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::mem::{replace, take};
 
 use crate::entry::Scope;
+use crate::parsed_input::ParsedInput;
 use crate::problem::UncertainConfig;
-use crate::reading::Reading;
 
 /// Warns about MSK configurations that no cluster uses, and clusters whose configuration is not in the input. Marks their
 /// settings as unverified and drops their MSK defaults. If the input has no cluster, every configuration counts as used.
-pub fn mark_unmatched_msk_resources(reading: &mut Reading) {
-    let clusters = take(&mut reading.msk_clusters);
-    let configurations = take(&mut reading.msk_configurations);
+pub fn mark_unmatched_msk_resources(parsed: &mut ParsedInput) {
+    let clusters = take(&mut parsed.msk_clusters);
+    let configurations = take(&mut parsed.msk_configurations);
     let names = configurations.iter();
     let defined = BTreeSet::from_iter(names.filter_map(|it| it.configuration.as_deref()));
     let used = BTreeSet::from_iter(clusters.iter().map(|it| it.configuration.as_deref()));
@@ -28,7 +28,7 @@ pub fn mark_unmatched_msk_resources(reading: &mut Reading) {
     for (resource, kind) in
         unused.chain(undefined.map(|it| (it, UncertainConfig::UnseenConfiguration)))
     {
-        reading.add_uncertain_config(resource.at, kind);
+        parsed.add_uncertain_config(resource.at, kind);
         unmatched_sections.insert(resource.section);
     }
     // Warn if cluster A has a configuration and cluster B has none. The import merges the settings of all clusters, so A's
@@ -36,9 +36,9 @@ pub fn mark_unmatched_msk_resources(reading: &mut Reading) {
     if used.iter().flatten().any(|name| defined.contains(name))
         && let Some(unconfigured) = clusters.iter().find(|it| it.configuration.is_none())
     {
-        reading.add_uncertain_config(unconfigured.at, UncertainConfig::Unattached);
+        parsed.add_uncertain_config(unconfigured.at, UncertainConfig::Unattached);
     }
-    reading.entries.retain_mut(|entry| {
+    parsed.entries.retain_mut(|entry| {
         let layer = &mut entry.layer;
         if !unmatched_sections.contains(&layer.section) {
             return true;

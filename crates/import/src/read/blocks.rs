@@ -7,7 +7,7 @@ use super::{quorum, release};
 use crate::entry::{Layer, Scope};
 use crate::keys::{self, Owner, RACK};
 use crate::location::Location;
-use crate::reading::{Format, Reading};
+use crate::parsed_input::{Format, ParsedInput};
 
 /// How many words of a line are searched for a config heading. The limit leaves room for a logger's prefix.
 const MAX_HEADING_WORDS: usize = 200;
@@ -20,14 +20,14 @@ struct ConfigBlock {
     owner: Option<Owner>,
 }
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut current: Option<ConfigBlock> = None;
     for line in lines.iter_mut().filter(|line| !line.is_comment()) {
-        current = read_config_heading(line.text, line.at, reading)
+        current = read_config_heading(line.text, line.at, parsed)
             .or_else(|| current.filter(|block| block.contains(line)));
         let Some(block) = &current else { continue };
         if block.format == Format::Configs {
-            reading.formats.insert(block.format);
+            parsed.formats.insert(block.format);
         }
         // JSON logs and syslog put a whole block on one line, with escaped line breaks and tabs.
         let text = line
@@ -37,14 +37,14 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             .replace("#012#011", " ");
         for (key, value) in pairs(&text) {
             let key = keys::dotted(key);
-            release::read_setting(&key, value, line.at, reading);
-            quorum::read_bootstrap_controllers(&key, value, line.at, reading);
+            release::read_setting(&key, value, line.at, parsed);
+            quorum::read_bootstrap_controllers(&key, value, line.at, parsed);
             match (key.as_str(), &block.scope) {
-                (RACK, Scope::Broker(node)) => reading.add_listed_rack(*node, value),
-                (RACK, Scope::Static) => reading.racks.add_configured(line.section, value),
+                (RACK, Scope::Broker(node)) => parsed.add_listed_rack(*node, value),
+                (RACK, Scope::Static) => parsed.racks.add_configured(line.section, value),
                 ("broker.id" | "node.id", Scope::Static) => {
                     if let Some(node) = id(value) {
-                        reading.racks.add_node_id(line.section, node);
+                        parsed.racks.add_node_id(line.section, node);
                     }
                 }
                 _ => {}
@@ -55,9 +55,9 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 && (block.owner == Some(owner)
                     || (owner == Owner::Broker && name != keys::REPLICATION_FACTOR))
             {
-                reading.has_client |= owner != Owner::Broker;
+                parsed.has_client |= owner != Owner::Broker;
                 let layer = Layer::new(block.scope.clone(), line.section);
-                reading.add_setting(block.format, line.at, layer, name, value);
+                parsed.add_setting(block.format, line.at, layer, name, value);
             }
         }
         line.text = "";
@@ -83,7 +83,7 @@ impl ConfigBlock {
     }
 }
 
-fn read_config_heading(line: &str, at: Location, reading: &mut Reading) -> Option<ConfigBlock> {
+fn read_config_heading(line: &str, at: Location, parsed: &mut ParsedInput) -> Option<ConfigBlock> {
     if !line.contains("onfig") {
         return None;
     }
@@ -106,7 +106,7 @@ fn read_config_heading(line: &str, at: Location, reading: &mut Reading) -> Optio
     }
     let mut words = line.split_once("onfigs for ")?.1.split([' ', ':']);
     let scope = match words.next()? {
-        "topic" | "topics" => reading.add_listed_topic(at, topic_name(words.next()?)?),
+        "topic" | "topics" => parsed.add_listed_topic(at, topic_name(words.next()?)?),
         "broker" | "brokers" | "default" => words
             .next()
             .and_then(|word| id(word.trim_matches('\'')))

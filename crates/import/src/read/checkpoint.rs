@@ -3,10 +3,10 @@
 use highwater_core::operator::evidence::read_epochs;
 
 use super::line::{Line, mark_used};
+use crate::parsed_input::{Format, ParsedInput};
 use crate::problem::Problem;
-use crate::reading::{Format, Reading};
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     for start in 0..lines.len() {
         let [version, count, rest @ ..] = &lines[start..] else {
             break;
@@ -21,8 +21,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         let file = &mut lines[start..start + 2 + entries];
         match read_epochs(&Vec::from_iter(file.iter().map(|line| line.text)).join("\n")) {
             Ok(epochs) => {
-                reading.formats.insert(Format::Checkpoint);
-                reading.checkpoints.push((
+                parsed.formats.insert(Format::Checkpoint);
+                parsed.checkpoints.push((
                     file[0].at,
                     epochs
                         .iter()
@@ -30,7 +30,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                         .collect(),
                 ));
             }
-            Err(error) => reading.warn(
+            Err(error) => parsed.warn(
                 file[error.line.clamp(1, file.len()) - 1].at,
                 Problem::InvalidCheckpoint,
             ),

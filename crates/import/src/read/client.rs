@@ -9,7 +9,7 @@ use super::line::Line;
 use crate::entry::{Layer, Scope};
 use crate::keys::{self, ACKS, REPLICATION_FACTOR};
 use crate::location::Location;
-use crate::reading::{Format, Reading};
+use crate::parsed_input::{Format, ParsedInput};
 use crate::software::{self, MIRROR_MAKER, QUARKUS};
 
 /// The start of a kafka-go `WriterConfig` literal. Its `acks` defaults to `all`, and `RequiredAcks: 0` selects that default.
@@ -53,7 +53,7 @@ const QUARKUS_CHANNEL_KEY_SUFFIXES: [&str; 6] = [
 ];
 
 /// Adds MirrorMaker's defaults if `source` configures mirroring. Does nothing if it sets `replication.factor` itself.
-pub fn add_mirror_maker_defaults(source: &str, lines: &[Line], reading: &mut Reading) {
+pub fn add_mirror_maker_defaults(source: &str, lines: &[Line], parsed: &mut ParsedInput) {
     let copies_topics = |text: &str| {
         text.contains("MirrorSourceConnector")
             || text.trim_start().starts_with("sourceConnector:")
@@ -70,15 +70,15 @@ pub fn add_mirror_maker_defaults(source: &str, lines: &[Line], reading: &mut Rea
     if !lines.clone().any(|line| sets_factor(line.text))
         && let Some(line) = lines.find(|line| copies_topics(line.text))
     {
-        reading.add_software(&MIRROR_MAKER);
+        parsed.add_software(&MIRROR_MAKER);
         for (name, value) in MIRROR_MAKER.defaults {
-            reading.add_implied_setting(line.at, Scope::SoftwareDefault, name, value);
+            parsed.add_implied_setting(line.at, Scope::SoftwareDefault, name, value);
         }
     }
 }
 
 /// Adds the defaults of the libraries that the text uses.
-pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
+pub fn read_libraries(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut previous = None;
     for line in lines
         .iter()
@@ -89,23 +89,23 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
             .find(|(mark, _)| mentions_library(line.text, mark));
         // Skip lines with "rdkafka#", because they are kcat's log output and say nothing about the user's producers.
         if let Some(&(mark, client)) = library.filter(|_| !line.text.contains("rdkafka#")) {
-            reading.has_client = true;
-            reading.add_software(&software::CLIENT_LIBRARIES);
-            reading.has_kafka_python_version |=
+            parsed.has_client = true;
+            parsed.add_software(&software::CLIENT_LIBRARIES);
+            parsed.has_kafka_python_version |=
                 matches!(client, Client::KafkaPython | Client::KafkaPython2);
             if previous.replace((line.section, mark)) != Some((line.section, mark)) {
                 let layer = Layer::new(Scope::SoftwareDefault, line.section);
                 for (name, value) in keys::client_defaults(client) {
                     let waits_for_all = name == ACKS && mark == KAFKA_GO_WRITER_CONFIG_MARKER;
                     let value = if waits_for_all { "all" } else { &value };
-                    reading.add_setting(Format::Properties, line.at, layer.clone(), name, value);
+                    parsed.add_setting(Format::Properties, line.at, layer.clone(), name, value);
                 }
             }
         } else if line.text.contains("KafkaProducer(") {
             // Without `new`, this is kafka-python. Its default `acks` is ambiguous, because versions 2 and 3 differ.
-            reading.formats.insert(Format::Properties);
-            reading.has_client = true;
-            reading.has_ambiguous_client = true;
+            parsed.formats.insert(Format::Properties);
+            parsed.has_client = true;
+            parsed.has_ambiguous_client = true;
         }
     }
     if previous.is_some() {
@@ -148,7 +148,7 @@ pub fn read_literal_acks(
     code: &str,
     at: Location,
     context: &Context,
-    reading: &mut Reading,
+    parsed: &mut ParsedInput,
 ) -> bool {
     code.to_ascii_lowercase().split("acks").skip(1).all(|rest| {
         let rest = rest
@@ -167,8 +167,8 @@ pub fn read_literal_acks(
                 is_unverified: !context.passes_settings_to_kafka(),
                 ..Layer::default()
             };
-            reading.has_client = true;
-            reading.add_setting(context.format, at, layer, ACKS, value);
+            parsed.has_client = true;
+            parsed.add_setting(context.format, at, layer, ACKS, value);
         }
         is_literal
     })
@@ -203,14 +203,14 @@ pub fn read_framework(
     at: Location,
     context: &Context,
     layer: &mut Layer,
-    reading: &mut Reading,
+    parsed: &mut ParsedInput,
 ) {
     let format = context.format;
     if let Some((profile, _)) = key.strip_prefix('%').and_then(|key| key.split_once('.')) {
         layer.profile = Some(profile.into());
     }
-    if read_profiles(path, value, layer, reading) {
-        reading.formats.insert(format);
+    if read_profiles(path, value, layer, parsed) {
+        parsed.formats.insert(format);
     }
     let after = |marker| path.split_once(marker).map(|(_, rest)| rest);
     let (mut has_default, mut is_uncertain) = (false, true);
@@ -249,8 +249,8 @@ pub fn read_framework(
     } else {
         return;
     }
-    reading.has_client = true;
-    reading.formats.insert(format);
+    parsed.has_client = true;
+    parsed.formats.insert(format);
     if has_default {
         // Record the defaults under `prod` for a Quarkus `%dev` or `%test` key, because production ignores that key.
         let profile = match layer.profile.as_deref() {
@@ -266,16 +266,16 @@ pub fn read_framework(
         };
         // Use Quarkus's defaults for Spring Cloud Stream too, because they are the same up to its version 5.0.1.
         for (name, value) in QUARKUS.defaults {
-            reading.add_setting(format, at, layer.clone(), name, value);
+            parsed.add_setting(format, at, layer.clone(), name, value);
         }
     }
 }
 
 /// Records a key that activates or declares profiles. Returns whether it is `spring.profiles.active` or `quarkus.profile`.
-fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) -> bool {
+fn read_profiles(path: &str, value: &str, layer: &Layer, parsed: &mut ParsedInput) -> bool {
     /// A longer list of profiles is not evaluated.
     const MAX_BYTES: usize = 200;
-    let profiles = &mut reading.profiles;
+    let profiles = &mut parsed.profiles;
     // These characters mark a placeholder or an expression, whose value is known only at run time.
     let is_plain = value.len() <= MAX_BYTES && !value.contains(['$', '@', '{', '(']);
     match path {

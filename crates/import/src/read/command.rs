@@ -8,7 +8,7 @@ use super::image::Image;
 use crate::entry::{Layer, Scope};
 use crate::keys::REPLICATION_FACTOR;
 use crate::location::Location;
-use crate::reading::{ConfigVisibility, Reading};
+use crate::parsed_input::{ConfigVisibility, ParsedInput};
 use crate::software::Software;
 
 /// Splits a line that holds several commands.
@@ -26,7 +26,7 @@ fn words(command: &str) -> impl Iterator<Item = &str> {
 
 /// Reads a shell command's container image and options, and sets the scope for its `key=value` pairs in `context`.
 /// Returns whether it read a replication factor.
-pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Reading) -> bool {
+pub fn read(command: &str, at: Location, context: &mut Context, parsed: &mut ParsedInput) -> bool {
     let has = |wanted| words(command).any(|word| word == wanted);
     let option = |name| words(command).skip_while(|word| *word != name).nth(1);
     // A `docker run` without `KAFKA_` variables probably runs a command-line tool. Its image is ignored, because the
@@ -34,9 +34,9 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
     if let Some((image, tag)) = words(command).find_map(Image::parse)
         && (command.contains("KAFKA_") || !has("run"))
     {
-        image.read_tag(tag, at, reading);
+        image.read_tag(tag, at, parsed);
         if has("run") && context.passes_settings_to_kafka() {
-            apply_docker_run_image(command, image.software(tag), at, context, reading);
+            apply_docker_run_image(command, image.software(tag), at, context, parsed);
         }
     }
     if !command.contains("--") {
@@ -63,9 +63,9 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
     let topic = option("--topic").or(entity("topics"));
     context.layer.is_unverified |= !context.passes_settings_to_kafka();
     if topic.is_some() || factor.is_some() {
-        reading.formats.insert(context.format);
+        parsed.formats.insert(context.format);
         context.layer.scope =
-            reading.add_topic(topic.and_then(topic_name), ConfigVisibility::Hidden);
+            parsed.add_topic(topic.and_then(topic_name), ConfigVisibility::Hidden);
     } else if let Some(broker) = option("--broker").or(entity("brokers")).and_then(id) {
         context.layer.scope = Scope::Broker(broker);
     } else if has("--entity-default") || has("--broker-defaults") {
@@ -74,7 +74,7 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
     // A later command for the same topic replaces the value.
     context.layer.key = context.layer.topic().map(Into::into);
     if let Some(factor) = &factor {
-        reading.add_setting(
+        parsed.add_setting(
             context.format,
             at,
             context.layer.clone(),
@@ -92,19 +92,19 @@ fn apply_docker_run_image(
     software: Option<&'static Software>,
     at: Location,
     context: &mut Context,
-    reading: &mut Reading,
+    parsed: &mut ParsedInput,
 ) {
     context.software = software;
     context.prefix = Some("env".into());
     let Some(software) = software else { return };
-    reading.add_software(software);
+    parsed.add_software(software);
     if command.contains("--env-file") || command.contains("server.properties") {
-        reading.mounted_config.get_or_insert(at);
+        parsed.mounted_config.get_or_insert(at);
         return;
     }
-    reading.broker_sections.insert(context.layer.section);
+    parsed.broker_sections.insert(context.layer.section);
     for (name, value) in software.defaults {
         let layer = Layer::new(Scope::SoftwareDefault, context.layer.section);
-        reading.add_setting(context.format, at, layer, name, value);
+        parsed.add_setting(context.format, at, layer, name, value);
     }
 }

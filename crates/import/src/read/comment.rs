@@ -5,8 +5,8 @@
 
 use super::line::Line;
 use super::mention;
+use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
-use crate::reading::Reading;
 
 const DELIMITERS: [(&str, &str); 4] = [
     ("/*", "*/"),
@@ -15,7 +15,7 @@ const DELIMITERS: [(&str, &str); 4] = [
     ("<!--", "-->"),
 ];
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     // The closing delimiter of the current block comment or multi-line string, or `None` outside one.
     let mut end: Option<&str> = None;
     for line in lines {
@@ -28,7 +28,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 let parts = rest.split_once(delimiter);
                 let (inside, after) = parts.unwrap_or((rest, ""));
                 for name in mention::settings(inside) {
-                    reading.warn(line.at, Problem::InComment(name.to_owned()));
+                    parsed.warn(line.at, Problem::InComment(name.to_owned()));
                     line.text = "";
                 }
                 end = end.filter(|_| parts.is_none());

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::Line;
+use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
-use crate::reading::Reading;
 
 /// Line prefixes that show that a command failed or was interrupted, as printed by Kafka's tools, the shell, ssh and others.
 const ERROR_STARTS: [&str; 13] = [
@@ -34,15 +34,15 @@ const ERROR_PHRASES: [&str; 9] = [
     "closed by remote host",
 ];
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut follows_partition = false;
     for line in lines {
         let text = line.text.trim();
         if is_error(line) {
-            reading.warn(line.at, Problem::CommandFailed);
+            parsed.warn(line.at, Problem::CommandFailed);
             line.text = "";
         } else if follows_partition && is_ellipsis(text) {
-            reading.warn(line.at, Problem::Truncated);
+            parsed.warn(line.at, Problem::Truncated);
             line.text = "";
         }
         follows_partition = has_isr_column(text);
@@ -75,7 +75,7 @@ fn has_isr_column(text: &str) -> bool {
 }
 
 /// Warns if `kafka-topics.sh --describe` output is cut off in its last line, even if the fields before the cut parse.
-pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, reading: &mut Reading) {
+pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, parsed: &mut ParsedInput) {
     let [earlier @ .., previous, last] = lines else {
         return;
     };
@@ -88,15 +88,15 @@ pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, reading: 
     let in_partition = has_isr_column(text) && (text.ends_with(',') || lacks_column);
     let in_header = has_isr_column(previous.text) && "Topic".starts_with(text);
     if in_partition || in_header {
-        reading.warn(last.at, Problem::Truncated);
+        parsed.warn(last.at, Problem::Truncated);
     }
 }
 
 /// Warns if a topic has fewer partitions than its header states, or if partitions have no header. Also warns if
 /// `kafka-configs.sh` lists a topic that the partition listings omit.
-pub fn warn_incomplete_topics(reading: &mut Reading) {
+pub fn warn_incomplete_topics(parsed: &mut ParsedInput) {
     let mut numbers: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
-    for (_, partition) in reading
+    for (_, partition) in parsed
         .partitions
         .iter()
         .filter(|(_, partition)| !partition.from_log)
@@ -107,8 +107,8 @@ pub fn warn_incomplete_topics(reading: &mut Reading) {
             .insert(partition.number);
     }
     let mut problems = Vec::new();
-    let mut without_header = std::mem::take(&mut reading.expected_headers);
-    for (name, topic) in &reading.topics {
+    let mut without_header = std::mem::take(&mut parsed.expected_headers);
+    for (name, topic) in &parsed.topics {
         let found = numbers.get(&**name).map_or(0, BTreeSet::len);
         let Some((at, total)) = topic.partition_count else {
             if let Some(at) = topic.listed.filter(|_| found == 0 && !numbers.is_empty()) {
@@ -131,6 +131,6 @@ pub fn warn_incomplete_topics(reading: &mut Reading) {
             .map(|at| (at, Problem::MissingHeader)),
     );
     for (at, problem) in problems {
-        reading.warn(at, problem);
+        parsed.warn(at, problem);
     }
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::entry::Layer;
 use crate::keys;
-use crate::reading::Format;
+use crate::parsed_input::Format;
 use crate::software::{
     APPLICATIONS, CLIENT_LIBRARIES, InputKey, KAFKA, KeyUsage, PASS_THROUGH_RESOURCE, Software,
     is_env_variable, join_dotted,

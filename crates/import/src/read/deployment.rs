@@ -13,8 +13,8 @@ use super::{compose, container, uncertain_config};
 use crate::entry::{Layer, Scope};
 use crate::keys::{MIN_ISR, NEW_TOPIC_DEFAULT_KEYS, VERSION};
 use crate::location::Location;
+use crate::parsed_input::{DeploymentId, NodeRoles, ParsedInput, Pool};
 use crate::problem::{Problem, UncertainConfig};
-use crate::reading::{DeploymentId, NodeRoles, Pool, Reading};
 use crate::software::{
     CONFLUENT_OPERATOR, CP_HELM, CUSTOM_CONFIG_CONTAINER, KAFKA, PASS_THROUGH_RESOURCE, Software,
     TOOLS, confluent_operator_defaults,
@@ -29,7 +29,7 @@ const BROKER_ONLY_ROLES: NodeRoles = NodeRoles {
 pub struct Deployment<'a> {
     pub locate: &'a dyn Fn(&Node) -> Location,
     pub context: &'a mut Context,
-    pub reading: &'a mut Reading,
+    pub parsed: &'a mut ParsedInput,
     /// The recognized software, set only if this map is the root of its config, such as a whole Strimzi `Kafka` resource.
     pub identified: Option<&'static Software>,
     /// The map's Terraform or CloudFormation name: `main` in `resource "aws_msk_configuration" "main"`.
@@ -40,14 +40,14 @@ impl Deployment<'_> {
     /// Reads a map's broker count, storage, release and defaults, and updates the context for its children.
     pub fn read(&mut self, node: &Node) {
         if node.has_any(&["image", "environment", "env", "kind"]) {
-            self.context.layer.section = self.reading.new_section();
+            self.context.layer.section = self.parsed.new_section();
         }
         if self.context.is_software(&TOOLS) {
             return;
         }
         let image = container::broker_image(node);
         if let Some((image, tag, source)) = image {
-            image.read_tag(tag, (self.locate)(source), self.reading);
+            image.read_tag(tag, (self.locate)(source), self.parsed);
         }
         // A known Kubernetes resource or Helm chart manages its own images and sidecars, so they are not read as
         // separate deployments.
@@ -74,13 +74,13 @@ impl Deployment<'_> {
 
     /// Records the input format and the software of a map that configures Kafka nodes. Returns the software if it is known.
     fn record_software(&mut self, node: &Node) -> Option<&'static Software> {
-        self.reading.formats.insert(self.context.format);
+        self.parsed.formats.insert(self.context.format);
         let software = self
             .identified
             .filter(|_| !self.context.is_software(&PASS_THROUGH_RESOURCE));
         match software {
-            Some(software) => self.reading.add_software(software),
-            None => self.reading.add_unknown_software((self.locate)(node)),
+            Some(software) => self.parsed.add_software(software),
+            None => self.parsed.add_unknown_software((self.locate)(node)),
         }
         software
     }
@@ -89,7 +89,7 @@ impl Deployment<'_> {
     fn add_defaults(&mut self, node: &Node, software: &Software) {
         let section = self.context.layer.section;
         if software.has_kafka_defaults {
-            self.reading.broker_sections.insert(section);
+            self.parsed.broker_sections.insert(section);
         }
         for (name, value) in software.defaults {
             self.add_default(node, Scope::SoftwareDefault, name, value);
@@ -98,7 +98,7 @@ impl Deployment<'_> {
 
     fn add_default(&mut self, node: &Node, scope: Scope, name: &'static str, value: &str) {
         let layer = Layer::new(scope, self.context.layer.section);
-        self.reading
+        self.parsed
             .add_setting(self.context.format, (self.locate)(node), layer, name, value);
     }
 
@@ -107,21 +107,19 @@ impl Deployment<'_> {
         let Some(software) = self.record_software(image) else {
             return;
         };
-        self.reading.has_known_image = true;
+        self.parsed.has_known_image = true;
         let mount = container::config_mount(node).filter(|mount| {
             compose::mount_source(mount)
-                .is_none_or(|name| !self.reading.empty_volumes.contains(name))
+                .is_none_or(|name| !self.parsed.empty_volumes.contains(name))
         });
         if let Some(file) = node.get("env_file").or(node.get("envFrom")) {
             self.warn_external_config_file(file);
         } else if mount.is_some() || self.context.is_software(&CUSTOM_CONFIG_CONTAINER) {
             let at = (self.locate)(mount.unwrap_or(image));
-            self.reading.mounted_config.get_or_insert(at);
+            self.parsed.mounted_config.get_or_insert(at);
         } else if node.has_any(&["environment", "env"]) {
             let section = self.context.layer.section;
-            self.reading
-                .containers
-                .insert(section, (self.locate)(image));
+            self.parsed.containers.insert(section, (self.locate)(image));
             self.add_defaults(image, software);
         } else if !node.has_any(&["command", "entrypoint"]) {
             self.add_defaults(image, software);
@@ -154,9 +152,9 @@ impl Deployment<'_> {
             .get("spec/kafka")
             .or(node.get("spec/dependencies/kRaftController"));
         if let Some(zookeeper) = zookeeper {
-            release::record_zookeeper_mode((self.locate)(zookeeper), self.reading);
+            release::record_zookeeper_mode((self.locate)(zookeeper), self.parsed);
         } else if let Some(kraft) = kraft {
-            release::record_kraft_mode((self.locate)(kraft), self.reading);
+            release::record_kraft_mode((self.locate)(kraft), self.parsed);
         }
         let annotations = node.get("metadata/annotations");
         let pools = annotations.and_then(|it| it.child("strimzi.io/node-pools")?.scalar());
@@ -176,13 +174,13 @@ impl Deployment<'_> {
 
     fn read_strimzi_versions(&mut self, kafka: &Node) {
         self.read_kafka_version(kafka.get("version"));
-        self.reading.upgrade_leaves_elr_off = true;
+        self.parsed.upgrade_leaves_elr_off = true;
 
         if let Some(node) = kafka.get("metadataVersion")
             && let Some(version) = node.scalar()
         {
             let at = (self.locate)(node);
-            release::read_finalized_metadata_version(leading_version(version), at, self.reading);
+            release::read_finalized_metadata_version(leading_version(version), at, self.parsed);
         }
     }
 
@@ -202,7 +200,7 @@ impl Deployment<'_> {
         );
         let names = NEW_TOPIC_DEFAULT_KEYS.into_iter();
         let omitted = names.filter(|name| !node.has_setting(name));
-        self.reading
+        self.parsed
             .controller_omissions
             .extend(omitted.map(|name| (name, at)));
     }
@@ -218,7 +216,7 @@ impl Deployment<'_> {
             is_broker: has_role("broker"),
             is_controller: has_role("controller"),
         };
-        self.reading.quorum.has_combined_nodes |= roles.is_broker && roles.is_controller;
+        self.parsed.quorum.has_combined_nodes |= roles.is_broker && roles.is_controller;
         let label = node
             .get("metadata/labels")
             .and_then(|labels| labels.child("strimzi.io/cluster"));
@@ -246,14 +244,14 @@ impl Deployment<'_> {
             .any(|item| container::broker_image(item).is_some())
         {
             let at = (self.locate)(pod);
-            self.reading.unknown_workload.get_or_insert(at);
+            self.parsed.unknown_workload.get_or_insert(at);
             if node.text("kind") == Some("StatefulSet") {
-                self.reading.unknown_stateful_set.get_or_insert(at);
+                self.parsed.unknown_stateful_set.get_or_insert(at);
             }
             return;
         }
         if let Some(status) = uncertain_config::unready_status(node) {
-            self.reading
+            self.parsed
                 .add_uncertain_config((self.locate)(status), UncertainConfig::NotReady);
         }
         let volumes = || pod.items("volumes").iter();
@@ -278,7 +276,7 @@ impl Deployment<'_> {
             return;
         };
         let id = DeploymentId::Compose((self.locate)(file));
-        self.reading.empty_volumes = compose::empty_volumes(file, services);
+        self.parsed.empty_volumes = compose::empty_volumes(file, services);
         for (name, service) in services.entries() {
             let image = container::broker_image(service).map(|(image, ..)| image);
             if let Some(image) = image {
@@ -293,13 +291,13 @@ impl Deployment<'_> {
     fn read_kafka_version(&mut self, node: Option<&Node>) {
         if let Some((node, version)) = node.zip(node.and_then(Node::scalar)) {
             let (at, version) = ((self.locate)(node), leading_version(version));
-            self.reading
+            self.parsed
                 .add_implied_setting(at, Scope::Static, VERSION, version);
         }
     }
 
     fn warn(&mut self, node: &Node, problem: Problem) {
-        self.reading.warn((self.locate)(node), problem);
+        self.parsed.warn((self.locate)(node), problem);
     }
 
     fn standalone_deployment_id(&self, node: &Node) -> DeploymentId {
@@ -327,7 +325,7 @@ impl Deployment<'_> {
         roles: NodeRoles,
     ) {
         let at = (self.locate)(node);
-        self.reading.add_pool(id, name, Pool { at, count, roles });
+        self.parsed.add_pool(id, name, Pool { at, count, roles });
     }
 
     fn warn_ephemeral_storage_at(&mut self, node: Option<&Node>) {

@@ -12,13 +12,13 @@ use super::properties;
 use crate::entry::Scope;
 use crate::keys;
 use crate::location::Location;
+use crate::parsed_input::{ConfigVisibility, Format, ParsedInput};
 use crate::problem::Problem;
-use crate::reading::{ConfigVisibility, Format, Reading};
 
 /// The most lines that one wrapped topic header or partition row may span.
 const MAX_WRAPPED_LINES: usize = 60;
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut topic = String::new();
     let mut index = 0;
     let mut has_header = false;
@@ -41,7 +41,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 // Text that is not a valid topic name may be a pasted secret, so report the topic as `invalid-name1` and so on.
                 let count = placeholders.len();
                 let number = placeholders.entry(name.to_owned()).or_insert_with(|| {
-                    reading.warn(at, Problem::InvalidTopicName);
+                    parsed.warn(at, Problem::InvalidTopicName);
                     count + 1
                 });
                 topic = format!("invalid-name{number}");
@@ -52,18 +52,18 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 record
                     .0
                     .extend(unlabelled_number(&joined).map(|number| (Field::Partition, number)));
-                read_partition(&record, &topic, at, reading);
+                read_partition(&record, &topic, at, parsed);
             } else if let Some(count) = record
                 .get(Field::PartitionCount)
                 .and_then(|count| count.parse().ok())
             {
                 has_header = true;
-                reading.add_header(at, &topic, count);
-                read_configs(&record, &topic, at, reading);
+                parsed.add_header(at, &topic, count);
+                read_configs(&record, &topic, at, parsed);
             } else if has_header || has(Field::PartitionCount) {
-                reading.warn(at, Problem::Truncated);
+                parsed.warn(at, Problem::Truncated);
             } else if has(Field::ReplicationFactor) || has(Field::Configs) {
-                read_configs(&record, &topic, at, reading);
+                read_configs(&record, &topic, at, parsed);
             }
         }
         mark_used(&mut lines[index..index + count]);
@@ -178,49 +178,49 @@ fn unlabelled_number(line: &str) -> Option<&str> {
     words.next().filter(|number| id(number).is_some())
 }
 
-fn read_partition(record: &Fields, topic: &str, at: Location, reading: &mut Reading) {
+fn read_partition(record: &Fields, topic: &str, at: Location, parsed: &mut ParsedInput) {
     // An entry without a partition number counts as partition 0, so it must not replace a partition 0 that was already
     // read.
     if record.get(Field::Partition).is_none()
         && !topic.is_empty()
-        && reading.index.contains_key(&(topic.to_owned(), 0))
+        && parsed.index.contains_key(&(topic.to_owned(), 0))
     {
-        return reading.warn(at, Problem::InvalidField("Partition".to_owned()));
+        return parsed.warn(at, Problem::InvalidField("Partition".to_owned()));
     }
-    record.add_to(reading, Format::Describe, at, topic);
-    reading.expect_header(at, topic);
-    infer_release(record, at, reading);
+    record.add_to(parsed, Format::Describe, at, topic);
+    parsed.expect_header(at, topic);
+    infer_release(record, at, parsed);
     // With `--bootstrap-server`, the `Configs` column includes values inherited from the brokers. An ELR column implies
     // that option, because its alternative, `--zookeeper`, was removed before ELR was added.
-    if let Some(topic) = reading.topics.get_mut(topic)
+    if let Some(topic) = parsed.topics.get_mut(topic)
         && topic.configs == ConfigVisibility::Overrides
         && (record.get(Field::Elr).is_some()
-            || reading.transcript.command_above(at).uses_bootstrap_server)
+            || parsed.transcript.command_above(at).uses_bootstrap_server)
     {
         topic.configs = ConfigVisibility::Effective;
     }
 }
 
 /// A KRaft quorum, in any source, also implies `--bootstrap-server`, and so that `Configs` includes inherited values.
-pub fn infer_effective_configs(reading: &mut Reading) {
-    for topic in reading.topics.values_mut() {
-        if topic.has_configs_column && reading.quorum.is_described {
+pub fn infer_effective_configs(parsed: &mut ParsedInput) {
+    for topic in parsed.topics.values_mut() {
+        if topic.has_configs_column && parsed.quorum.is_described {
             topic.configs = ConfigVisibility::Effective;
         }
     }
 }
 
-fn read_configs(record: &Fields, topic: &str, at: Location, reading: &mut Reading) {
+fn read_configs(record: &Fields, topic: &str, at: Location, parsed: &mut ParsedInput) {
     let shown = match record.get(Field::Configs) {
         Some(configs) if is_complete_config_list(configs) => ConfigVisibility::Overrides,
         _ => ConfigVisibility::Hidden,
     };
-    let scope = reading.add_topic(Some(topic), shown);
-    if let Some(topic) = reading.topics.get_mut(topic) {
+    let scope = parsed.add_topic(Some(topic), shown);
+    if let Some(topic) = parsed.topics.get_mut(topic) {
         topic.has_configs_column |= shown == ConfigVisibility::Overrides;
     }
     if let Some(factor) = record.get(Field::ReplicationFactor) {
-        reading.add_setting(
+        parsed.add_setting(
             Format::Describe,
             at,
             scope.clone().into(),
@@ -230,7 +230,7 @@ fn read_configs(record: &Fields, topic: &str, at: Location, reading: &mut Readin
     }
     for (key, value) in properties::pairs(record.get(Field::Configs).unwrap_or_default()) {
         if let Some((name, _)) = keys::find(&keys::dotted(key)) {
-            reading.add_setting(Format::Describe, at, scope.clone().into(), name, value);
+            parsed.add_setting(Format::Describe, at, scope.clone().into(), name, value);
         }
     }
 }
@@ -242,15 +242,13 @@ fn is_complete_config_list(configs: &str) -> bool {
     ends_in_value && !configs.contains("...") && !configs.contains('…')
 }
 
-fn infer_release(record: &Fields, at: Location, reading: &mut Reading) {
-    reading.reports_elr |= record.get(Field::Elr).is_some_and(|elr| elr != "N/A");
+fn infer_release(record: &Fields, at: Location, parsed: &mut ParsedInput) {
+    parsed.reports_elr |= record.get(Field::Elr).is_some_and(|elr| elr != "N/A");
     match record.get(Field::Elr) {
         // A missing or `N/A` ELR column implies at most Kafka 3.9, the newest release without ELR.
-        None | Some("N/A") => {
-            reading.add_implied_setting(at, Scope::Inferred, keys::VERSION, "3.9")
-        }
+        None | Some("N/A") => parsed.add_implied_setting(at, Scope::Inferred, keys::VERSION, "3.9"),
         Some(elr) if elr.starts_with(|c: char| c.is_ascii_digit()) => {
-            reading.add_implied_setting(at, Scope::Inferred, keys::ELR, "on")
+            parsed.add_implied_setting(at, Scope::Inferred, keys::ELR, "on")
         }
         Some(_) => {}
     }

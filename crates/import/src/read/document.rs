@@ -11,8 +11,8 @@ use super::{client, kcat, mention, properties, uncertain_config, yaml};
 use crate::entry::Scope;
 use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
 use crate::location::Location;
+use crate::parsed_input::{ConfigVisibility, Format, ParsedInput};
 use crate::problem::Problem;
-use crate::reading::{ConfigVisibility, Format, Reading};
 use crate::software::{KAFKA, PASS_THROUGH_RESOURCE, join_dotted};
 
 /// The maximum nesting depth that is visited. The YAML parser has its own limit, but aliases can nest deeper than that.
@@ -48,18 +48,24 @@ const NAME_PATHS: [&str; 10] = [
 ];
 
 /// Reads every YAML and JSON document in a text.
-pub fn read_yaml(lines: &mut [Line], context: &Context, reading: &mut Reading) {
-    yaml::parse_all(lines, reading, |root, lines, reading| {
-        read(root, lines, Format::Yaml, context, reading)
+pub fn read_yaml(lines: &mut [Line], context: &Context, parsed: &mut ParsedInput) {
+    yaml::parse_all(lines, parsed, |root, lines, parsed| {
+        read(root, lines, Format::Yaml, context, parsed)
     });
 }
 
-pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, reading: &mut Reading) {
+pub fn read(
+    root: &Node,
+    lines: &[Line],
+    format: Format,
+    context: &Context,
+    parsed: &mut ParsedInput,
+) {
     if kcat::is_json(root) {
-        return kcat::read_json(root, |node| locate(lines, node.line), reading);
+        return kcat::read_json(root, |node| locate(lines, node.line), parsed);
     }
     if format == Format::Yaml && !context.embedded && may_be_helm_values(root) {
-        reading.chart_sources.insert(lines[0].at.source);
+        parsed.chart_sources.insert(lines[0].at.source);
     }
     let mut context = Context {
         format,
@@ -68,7 +74,7 @@ pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, read
     context.layer.section = lines[0].section;
     Visitor {
         lines,
-        reading,
+        parsed,
         path: String::new(),
         keys: Vec::new(),
     }
@@ -98,7 +104,7 @@ fn locate(lines: &[Line], index: usize) -> Location {
 
 struct Visitor<'a> {
     lines: &'a [Line<'a>],
-    reading: &'a mut Reading,
+    parsed: &'a mut ParsedInput,
     /// The keys from the root to the current node. A list's items repeat its key.
     keys: Vec<&'a str>,
     /// The dotted path from the document's root to the current node. Unlike `keys`, it does not repeat a list's key.
@@ -109,17 +115,17 @@ impl<'a> Visitor<'a> {
     fn visit(&mut self, node: &'a Node, context: &Context) {
         let (key, at) = (self.key(0), locate(self.lines, node.line));
         match &node.value {
-            _ if self.reading.exceeded.is_some() => {}
-            _ if self.keys.len() > MAX_DEPTH => self.reading.warn(at, Problem::InvalidSyntax),
+            _ if self.parsed.exceeded.is_some() => {}
+            _ if self.keys.len() > MAX_DEPTH => self.parsed.warn(at, Problem::InvalidSyntax),
             _ if ["isr", "isrs", "inSyncReplicas", "in_sync_replicas"]
                 .iter()
                 .any(|isr| key.eq_ignore_ascii_case(isr)) =>
             {
-                self.reading.warn(at, Problem::UnreadPartition);
+                self.parsed.warn(at, Problem::UnreadPartition);
             }
             Value::Scalar(value) => self.visit_scalar(value, node.line, context),
             // A list of replicas is a partition's assignment, as in a reassignment plan, which is not read.
-            Value::List(_) if key == "replicas" => self.reading.warn(at, Problem::UnreadPartition),
+            Value::List(_) if key == "replicas" => self.parsed.warn(at, Problem::UnreadPartition),
             Value::List(items)
                 if items
                     .iter()
@@ -183,7 +189,7 @@ impl<'a> Visitor<'a> {
                     EXPRESSION,
                     at,
                     &context,
-                    self.reading,
+                    self.parsed,
                 );
                 return;
             }
@@ -209,13 +215,13 @@ impl<'a> Visitor<'a> {
         if let Some(name) =
             keys::find(&keys::dotted(self.key(0))).and_then(|(name, _)| mention::in_key(name))
         {
-            self.reading
+            self.parsed
                 .warn(at, Problem::NotUnderstood(name.to_owned()));
         }
         if self.is_topic(node, &context) {
             // A topic resource of a managed service, such as Confluent Cloud, implies that service's defaults.
             for (name, value) in identified.iter().flat_map(|software| software.defaults) {
-                self.reading
+                self.parsed
                     .add_implied_setting(at, Scope::ServiceDefault, name, value);
             }
             self.enter_topic(node, &mut context);
@@ -226,13 +232,13 @@ impl<'a> Visitor<'a> {
                 resource_name,
                 locate,
                 context: &mut context,
-                reading: self.reading,
+                parsed: self.parsed,
                 identified,
             }
             .read(node);
         }
         if let Some((part, kind)) = uncertain_config::find(node, &self.path, &context) {
-            self.reading
+            self.parsed
                 .add_uncertain_config(locate(lines, part.line), kind);
             context.software = None;
         }
@@ -281,15 +287,15 @@ impl<'a> Visitor<'a> {
             .iter()
             .find_map(|path| node.text(path))
             .and_then(topic_name);
-        self.reading.formats.insert(context.format);
+        self.parsed.formats.insert(context.format);
         if let Some(software) = context.software_defining_topic(&self.path) {
-            self.reading.add_software(software);
+            self.parsed.add_software(software);
         } else {
             context.layer.is_unverified = true;
-            self.reading
+            self.parsed
                 .add_unknown_software(locate(self.lines, node.line));
         }
-        context.layer.scope = self.reading.add_topic(
+        context.layer.scope = self.parsed.add_topic(
             name.or(own_key.and_then(topic_name)),
             ConfigVisibility::Hidden,
         );
@@ -307,7 +313,7 @@ impl<'a> Visitor<'a> {
             self.with_key_pushed("topics", |visitor| visitor.enter_topic(topic, &mut context));
             if !topic.has_any(&FACTOR_KEYS) {
                 let at = locate(self.lines, topic.line);
-                self.reading.add_setting(
+                self.parsed.add_setting(
                     context.format,
                     at,
                     context.layer.clone(),
@@ -325,10 +331,10 @@ impl<'a> Visitor<'a> {
             && ((context.layer.topic().is_some() && key.starts_with("config"))
                 || key == "server_properties")
         {
-            self.reading
+            self.parsed
                 .warn(at, Problem::Unresolved(MIN_ISR.to_owned()));
         } else if !["", "~"].contains(&value)
-            && pair::read(&self.path, key, value, at, context, self.reading).is_none()
+            && pair::read(&self.path, key, value, at, context, self.parsed).is_none()
             && value.contains(['=', ' ', '\n'])
             && key != "name"
         {
@@ -348,12 +354,12 @@ impl<'a> Visitor<'a> {
             .iter()
             .any(|extension| self.key(0).ends_with(extension))
         {
-            context.layer.section = self.reading.new_section();
+            context.layer.section = self.parsed.new_section();
             context.layer.profile = client::profile_of_file(self.key(0));
             let parent = outer.parent_path(&self.path, self.key(0));
             let is_data = outer.is_software(&PASS_THROUGH_RESOURCE)
                 && ["data", "string.data"].contains(&&*parent);
-            self.reading.has_config_map_properties |=
+            self.parsed.has_config_map_properties |=
                 is_data && self.key(0).ends_with("server.properties");
             if is_data || (outer.is_software(&KAFKA) && parent.is_empty()) {
                 (context.software, context.prefix) = (Some(&KAFKA), None);
@@ -363,11 +369,11 @@ impl<'a> Visitor<'a> {
             text,
             context.layer.section,
             |index| locate(self.lines, line + index),
-            self.reading,
+            self.parsed,
         );
         if !outer.embedded && (text.contains('\n') || text.starts_with('{')) {
-            read_yaml(&mut lines, &context, self.reading);
+            read_yaml(&mut lines, &context, self.parsed);
         }
-        properties::read(&lines, &context, self.reading);
+        properties::read(&lines, &context, self.parsed);
     }
 }

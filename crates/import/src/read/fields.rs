@@ -2,9 +2,9 @@
 
 use crate::keys::MAX_LISTED_REPLICAS;
 use crate::location::Location;
+use crate::parsed_input::{Format, ParsedInput};
 use crate::partition::Partition;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
@@ -67,10 +67,10 @@ impl<'a> Fields<'a> {
     }
 
     /// Adds the partition, or a problem that names the invalid field. `topic` applies if the fields name none.
-    pub fn add_to(&self, reading: &mut Reading, format: Format, at: Location, topic: &str) {
+    pub fn add_to(&self, parsed: &mut ParsedInput, format: Format, at: Location, topic: &str) {
         match self.partition(topic) {
-            Ok(partition) => reading.add_partition(format, at, partition),
-            Err(problem) => reading.warn(at, problem),
+            Ok(partition) => parsed.add_partition(format, at, partition),
+            Err(problem) => parsed.warn(at, problem),
         }
     }
 

@@ -15,8 +15,8 @@ use super::line::{self, Line, mark_used};
 use super::tree::{EXPRESSION, Node, Value};
 use super::variables::Overrides;
 use crate::limit::InputLimit;
+use crate::parsed_input::{BYTES_PER_VALUE, Format, ParsedInput};
 use crate::problem::Problem;
-use crate::reading::{BYTES_PER_VALUE, Format, Reading};
 use crate::source::Source;
 
 const TERRAFORM_BLOCK_STARTS: [&str; 7] = [
@@ -41,7 +41,7 @@ pub struct Module {
 }
 
 impl Module {
-    pub fn parse(sources: &[Source], reading: &mut Reading) -> Module {
+    pub fn parse(sources: &[Source], parsed: &mut ParsedInput) -> Module {
         let mut module = Module {
             overrides: Overrides::find(sources),
             ..Module::default()
@@ -65,7 +65,7 @@ impl Module {
             let Ok(body) = hcl_edit::parser::parse_body(&text) else {
                 continue;
             };
-            let mut converter = Converter::new(&text, &module, reading);
+            let mut converter = Converter::new(&text, &module, parsed);
             converter.define_variables(&body);
             for (name, value) in converter.variables {
                 // A name with two definitions belongs to two modules, and neither can be chosen.
@@ -88,7 +88,7 @@ impl Module {
     }
 }
 
-pub fn read(lines: &mut [Line], module: &Module, context: &Context, reading: &mut Reading) {
+pub fn read(lines: &mut [Line], module: &Module, context: &Context, parsed: &mut ParsedInput) {
     let opens = |line: &Line| {
         TERRAFORM_BLOCK_STARTS
             .iter()
@@ -109,26 +109,26 @@ pub fn read(lines: &mut [Line], module: &Module, context: &Context, reading: &mu
             .iter()
             .rposition(closes)
             .map_or(lines.len(), |index| last + index + 1);
-        read_file(&mut lines[start..end], module, context, reading);
+        read_file(&mut lines[start..end], module, context, parsed);
     }
 }
 
-fn read_file(lines: &mut [Line], module: &Module, context: &Context, reading: &mut Reading) {
+fn read_file(lines: &mut [Line], module: &Module, context: &Context, parsed: &mut ParsedInput) {
     let text: String = lines.iter().flat_map(|line| [line.text, "\n"]).collect();
-    if !reading.check_limit(InputLimit::ItemLength, text.len()) {
+    if !parsed.check_limit(InputLimit::ItemLength, text.len()) {
         return;
     }
     match hcl_edit::parser::parse_body(&text) {
         Ok(body) => {
-            let mut converter = Converter::new(&text, module, reading);
+            let mut converter = Converter::new(&text, module, parsed);
             converter.define_variables(&body);
             let root = converter.body(&body, 0);
-            document::read(&root, lines, Format::Terraform, context, reading);
+            document::read(&root, lines, Format::Terraform, context, parsed);
         }
         Err(error) => {
             let line = &lines[error.location().line().clamp(1, lines.len()) - 1];
-            reading.formats.insert(Format::Terraform);
-            reading.warn(line.at, Problem::InvalidSyntax);
+            parsed.formats.insert(Format::Terraform);
+            parsed.warn(line.at, Problem::InvalidSyntax);
         }
     }
     mark_used(lines);
@@ -140,17 +140,17 @@ struct Converter<'a> {
     /// The file's own definitions, which take precedence over the module's.
     variables: Variables,
     module: &'a Module,
-    reading: &'a mut Reading,
+    parsed: &'a mut ParsedInput,
 }
 
 impl<'a> Converter<'a> {
-    fn new(text: &'a str, module: &'a Module, reading: &'a mut Reading) -> Self {
+    fn new(text: &'a str, module: &'a Module, parsed: &'a mut ParsedInput) -> Self {
         Converter {
             text,
             line_ends: text.match_indices('\n').map(|(offset, _)| offset).collect(),
             variables: Variables::new(),
             module,
-            reading,
+            parsed,
         }
     }
 
@@ -158,10 +158,10 @@ impl<'a> Converter<'a> {
     fn resolve(&mut self, name: &str, line: usize) -> Option<Node> {
         let own = self.variables.get(name);
         let (node, size) = own.or(self.module.variables.get(name))?;
-        self.reading.values += size;
+        self.parsed.values += size;
         let is_allowed = self
-            .reading
-            .check_limit(InputLimit::Values, self.reading.values);
+            .parsed
+            .check_limit(InputLimit::Values, self.parsed.values);
         is_allowed.then(|| own.map_or_else(|| node.moved_to(line), |_| node.clone()))
     }
 
@@ -176,7 +176,7 @@ impl<'a> Converter<'a> {
                     }
                     Some(_) => continue,
                 };
-                let before = self.reading.values;
+                let before = self.parsed.values;
                 let mut node = self.expression(&attribute.value);
                 let default = self.source(&attribute.value);
                 let overrides = &self.module.overrides;
@@ -189,7 +189,7 @@ impl<'a> Converter<'a> {
                     defaults.insert(name.clone(), EXPRESSION);
                 }
                 self.variables
-                    .insert(name, (node, self.reading.values - before));
+                    .insert(name, (node, self.parsed.values - before));
             }
         }
     }
@@ -228,7 +228,7 @@ impl<'a> Converter<'a> {
     fn expression(&mut self, expression: &Expression) -> Node {
         let mut line = self.line(expression);
         let source = self.source(expression);
-        self.reading.values += 1 + source.len() / BYTES_PER_VALUE;
+        self.parsed.values += 1 + source.len() / BYTES_PER_VALUE;
         let value = match expression {
             Expression::Null(_) | Expression::Bool(_) | Expression::Number(_) => {
                 Value::Scalar(source.into())

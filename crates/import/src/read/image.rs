@@ -4,8 +4,8 @@ use super::release::{leading_version, strip_scala_version};
 use crate::entry::Scope;
 use crate::keys::VERSION;
 use crate::location::Location;
+use crate::parsed_input::ParsedInput;
 use crate::problem::UncertainConfig;
-use crate::reading::Reading;
 use crate::software::{self as known, Software};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,11 +75,11 @@ impl Image {
 
     /// Records the Kafka release that an image's tag implies. Marks the config as uncertain if a Debezium image may
     /// ignore the configured voters.
-    pub fn read_tag(self, tag: &str, at: Location, reading: &mut Reading) {
+    pub fn read_tag(self, tag: &str, at: Location, parsed: &mut ParsedInput) {
         // A variable such as `${TAG:-7.6.1}` is read as its default value.
         let tag = tag.split_once(":-").map_or(tag, |(_, default)| default);
         if self == Image::Debezium && !debezium_uses_configured_voters(tag) {
-            reading.add_uncertain_config(at, UncertainConfig::OwnQuorum);
+            parsed.add_uncertain_config(at, UncertainConfig::OwnQuorum);
         }
         let release = match self {
             Image::Confluent | Image::ConfluentLocal => confluent_release(leading_version(tag)),
@@ -93,11 +93,11 @@ impl Image {
         };
         match release.as_deref() {
             // A tag such as `3` points to the newest 3.x release.
-            Some("1") => reading.add_implied_setting(at, Scope::Inferred, VERSION, "1.1"),
-            Some("2") => reading.add_implied_setting(at, Scope::Inferred, VERSION, "2.8"),
-            Some("3") => reading.add_implied_setting(at, Scope::Inferred, VERSION, "3.9"),
+            Some("1") => parsed.add_implied_setting(at, Scope::Inferred, VERSION, "1.1"),
+            Some("2") => parsed.add_implied_setting(at, Scope::Inferred, VERSION, "2.8"),
+            Some("3") => parsed.add_implied_setting(at, Scope::Inferred, VERSION, "3.9"),
             Some(release) if release.contains('.') => {
-                reading.add_implied_setting(at, Scope::Static, VERSION, release)
+                parsed.add_implied_setting(at, Scope::Static, VERSION, release)
             }
             _ => {}
         }

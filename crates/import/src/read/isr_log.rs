@@ -2,11 +2,11 @@
 
 use super::fields::{id, ids, topic_name};
 use super::line::Line;
+use crate::parsed_input::{Format, ParsedInput};
 use crate::partition::{Partition, union};
 use crate::problem::Problem;
-use crate::reading::{Format, Reading};
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     for line in lines.iter_mut().filter(|line| line.text.contains("ISR")) {
         let text = Vec::from_iter(line.text.split_whitespace()).join(" ");
         let phrases = ["Shrinking ISR", "Expanding ISR", "ISR updated"];
@@ -15,8 +15,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             continue;
         };
         match partition(prefix, change) {
-            Some(partition) => reading.add_partition(Format::IsrLog, line.at, partition),
-            None => reading.warn(line.at, Problem::InvalidField("Partition, ISR".to_owned())),
+            Some(partition) => parsed.add_partition(Format::IsrLog, line.at, partition),
+            None => parsed.warn(line.at, Problem::InvalidField("Partition, ISR".to_owned())),
         }
         line.text = "";
     }

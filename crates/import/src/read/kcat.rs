@@ -6,9 +6,9 @@ use super::fields::{Field, Fields, id, topic_name};
 use super::line::Line;
 use super::tree::Node;
 use crate::location::Location;
+use crate::parsed_input::{Format, ParsedInput};
 use crate::problem::Problem;
-use crate::reading::{Format, Reading};
-use crate::transcript::{Filter, Subject};
+use crate::transcript::{Filter, OutputKind};
 
 /// The output of one run of kcat.
 #[derive(Default)]
@@ -23,10 +23,10 @@ struct Listing<'a> {
 }
 
 impl<'a> Listing<'a> {
-    fn add_broker(&mut self, broker: &str, reading: &mut Reading) {
+    fn add_broker(&mut self, broker: &str, parsed: &mut ParsedInput) {
         if let Some(id) = id(broker) {
             self.live.insert(id);
-            reading.add_broker(id);
+            parsed.add_broker(id);
         }
     }
 
@@ -36,22 +36,22 @@ impl<'a> Listing<'a> {
         name: &'a str,
         partitions: Option<usize>,
         has_error: bool,
-        reading: &mut Reading,
+        parsed: &mut ParsedInput,
     ) {
         self.topic = topic_name(name).unwrap_or_default();
         if self.topic.is_empty() {
-            reading.warn(at, Problem::InvalidTopicName);
+            parsed.warn(at, Problem::InvalidTopicName);
         }
         self.topics += 1;
         match partitions {
             _ if self.topic.is_empty() => {}
-            _ if has_error => reading.warn(at, Problem::TopicError(self.topic.to_owned())),
-            Some(count) => reading.add_header(at, self.topic, count),
-            None => reading.warn(at, Problem::Truncated),
+            _ if has_error => parsed.warn(at, Problem::TopicError(self.topic.to_owned())),
+            Some(count) => parsed.add_header(at, self.topic, count),
+            None => parsed.warn(at, Problem::Truncated),
         }
     }
 
-    fn add_partition(&self, at: Location, fields: &Fields, reading: &mut Reading) {
+    fn add_partition(&self, at: Location, fields: &Fields, parsed: &mut ParsedInput) {
         match fields.partition(self.topic) {
             Ok(mut partition) => {
                 // kcat lists only live brokers, so if that list is complete, a replica on any other broker is offline.
@@ -64,62 +64,62 @@ impl<'a> Listing<'a> {
                     );
                 }
                 if self.topics == 0 || !self.topic.is_empty() {
-                    reading.expect_header(at, self.topic);
+                    parsed.expect_header(at, self.topic);
                 }
-                reading.add_partition(Format::Kcat, at, partition);
+                parsed.add_partition(Format::Kcat, at, partition);
             }
-            Err(problem) => reading.warn(at, problem),
+            Err(problem) => parsed.warn(at, problem),
         }
     }
 
-    fn finish(self, reading: &mut Reading) {
+    fn finish(self, parsed: &mut ParsedInput) {
         if let Some((at, count)) = self.topic_count.filter(|(_, count)| self.topics < *count) {
-            reading.warn(at, Problem::MissingTopics(self.topics, count));
+            parsed.warn(at, Problem::MissingTopics(self.topics, count));
         }
         if let Some(at) = self
             .start
             .filter(|_| self.broker_count == Some(self.live.len()))
         {
-            reading.nodes.add_roster(at, self.live);
+            parsed.nodes.add_roster(at, self.live);
         }
     }
 }
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut listing = Listing::default();
     for line in lines {
         let mut words = line.text.split_whitespace();
         match [(); 3].map(|()| words.next().unwrap_or_default()) {
             ["Metadata", "for", "all"] => {}
             ["Metadata", "for", _] => {
-                reading
+                parsed
                     .transcript
-                    .add_filter(line.at, Subject::Partitions, Filter::Topics)
+                    .add_filter(line.at, OutputKind::Partitions, Filter::Topics)
             }
             [count, "brokers:", ""] if id(count).is_some() => {
-                std::mem::take(&mut listing).finish(reading);
+                std::mem::take(&mut listing).finish(parsed);
                 listing.start = Some(line.at);
                 listing.broker_count = count.parse().ok();
             }
             [count, "topics:", ""] if id(count).is_some() => {
                 listing.topic_count = Some(line.at).zip(count.parse().ok())
             }
-            ["broker", broker, "at"] => listing.add_broker(broker, reading),
+            ["broker", broker, "at"] => listing.add_broker(broker, parsed),
             ["topic", name, "with"] => {
                 if listing.topic_count.is_none() && listing.topics == 0 {
-                    reading.warn(line.at, Problem::MissingHeader);
+                    parsed.warn(line.at, Problem::MissingHeader);
                 }
                 let partitions = words.next().and_then(|count| count.parse().ok());
-                listing.add_topic(line.at, name, partitions, words.nth(1).is_some(), reading);
+                listing.add_topic(line.at, name, partitions, words.nth(1).is_some(), parsed);
             }
             ["partition", number, "leader"] => {
-                listing.add_partition(line.at, &fields(number, line.text), reading)
+                listing.add_partition(line.at, &fields(number, line.text), parsed)
             }
             _ => continue,
         }
         line.text = "";
     }
-    listing.finish(reading);
+    listing.finish(parsed);
 }
 
 /// Whether a document is the output of `kcat -L -J`.
@@ -133,16 +133,16 @@ pub fn is_json(root: &Node) -> bool {
     root.get("originating_broker").is_some() || root.items("topics").iter().any(has_isr)
 }
 
-pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, reading: &mut Reading) {
+pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, parsed: &mut ParsedInput) {
     let mut listing = Listing::default();
     for broker in root.items("brokers") {
-        listing.add_broker(broker.text("id").unwrap_or_default(), reading);
+        listing.add_broker(broker.text("id").unwrap_or_default(), parsed);
         listing.broker_count = Some(root.items("brokers").len());
     }
     if root.text("query/topic").is_some_and(|topic| topic != "*") {
-        reading
+        parsed
             .transcript
-            .add_filter(locate(root), Subject::Partitions, Filter::Topics);
+            .add_filter(locate(root), OutputKind::Partitions, Filter::Topics);
     }
     for topic in root.items("topics") {
         let (name, partitions) = (
@@ -154,7 +154,7 @@ pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, reading: &mut 
             name,
             Some(partitions.len()),
             topic.get("error").is_some(),
-            reading,
+            parsed,
         );
         for partition in partitions {
             let ids = |key| {
@@ -177,7 +177,7 @@ pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, reading: &mut 
             let fields = fields
                 .into_iter()
                 .filter_map(|(field, value)| Some((field, value?)));
-            listing.add_partition(locate(partition), &Fields(fields.collect()), reading);
+            listing.add_partition(locate(partition), &Fields(fields.collect()), parsed);
         }
     }
 }

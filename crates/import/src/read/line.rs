@@ -5,7 +5,7 @@ use highwater_core::scenario::normalize;
 use crate::entry::Section;
 use crate::limit::InputLimit;
 use crate::location::Location;
-use crate::reading::Reading;
+use crate::parsed_input::ParsedInput;
 
 #[derive(Clone, Copy)]
 pub struct Line<'a> {
@@ -67,7 +67,7 @@ pub fn split<'a>(
     text: &'a str,
     mut section: Section,
     locate: impl Fn(usize) -> Location,
-    reading: &mut Reading,
+    parsed: &mut ParsedInput,
 ) -> Vec<Line<'a>> {
     let mut lines: Vec<Line> = Vec::new();
     for (index, text) in text
@@ -85,11 +85,11 @@ pub fn split<'a>(
         } else {
             without_prefix(text)
         };
-        if !reading.check_limit(InputLimit::Lines, lines.len() + 1) {
+        if !parsed.check_limit(InputLimit::Lines, lines.len() + 1) {
             return Vec::new();
         }
         if starts_section(text.trim()) {
-            section = reading.new_section();
+            section = parsed.new_section();
         }
         if !text.trim().is_empty() {
             lines.push(Line {

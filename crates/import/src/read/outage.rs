@@ -2,7 +2,7 @@
 
 use super::line::Line;
 use crate::nodes::NodeTrouble;
-use crate::reading::Reading;
+use crate::parsed_input::ParsedInput;
 
 /// Phrases that show a server to be down, without its node id.
 const OUTAGE_PHRASES: [&str; 9] = [
@@ -19,7 +19,7 @@ const OUTAGE_PHRASES: [&str; 9] = [
 /// A terminal can wrap a warning over this many lines.
 const MAX_WRAPPED_LINES: usize = 4;
 
-pub fn read(lines: &[Line], reading: &mut Reading) {
+pub fn read(lines: &[Line], parsed: &mut ParsedInput) {
     let mut index = 0;
     while let Some(line) = lines.get(index) {
         index += 1;
@@ -38,10 +38,10 @@ pub fn read(lines: &[Line], reading: &mut Reading) {
             Some(node @ 0..) => {
                 // Clients address a group's coordinator as `i32::MAX` minus its id.
                 let node = node.min(i32::MAX - node).unsigned_abs();
-                reading.nodes.add(node, NodeTrouble::Unreachable);
+                parsed.nodes.add(node, NodeTrouble::Unreachable);
             }
             None if !shows_outage(&text) => {}
-            _ => _ = reading.transcript.unnamed_outage.get_or_insert(line.at),
+            _ => _ = parsed.transcript.unnamed_outage.get_or_insert(line.at),
         }
     }
 }

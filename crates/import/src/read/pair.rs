@@ -6,8 +6,8 @@ use super::{client, mention, quorum, release};
 use crate::entry::{Layer, Scope};
 use crate::keys::{self, MIN_ISR, Owner, RACK, REPLICATION_FACTOR, UNCLEAN};
 use crate::location::Location;
+use crate::parsed_input::{ConfigVisibility, Format, ParsedInput};
 use crate::problem::Problem;
-use crate::reading::{ConfigVisibility, Format, Reading};
 use crate::software::{
     BITNAMI_IMAGE_3, BITNAMI_IMAGE_4, CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, KeyUsage,
     STRIMZI_CONNECT, WURSTMEISTER_IMAGE, is_env_variable, join_dotted,
@@ -62,13 +62,13 @@ impl Pair<'_> {
         profile.or(field).map_or(self.key, |(_, key)| key)
     }
 
-    /// Looks up whether the software in `context` reads or ignores this key, and records in `reading` which software
+    /// Looks up whether the software in `context` reads or ignores this key, and records in `parsed` which software
     /// decided that, if any. `setting` is the setting that the key names or resembles.
     fn resolve_and_record_usage(
         &self,
         setting: &str,
         owner: Owner,
-        reading: &mut Reading,
+        parsed: &mut ParsedInput,
     ) -> KeyUsage {
         let (usage, software) = self.context.key_usage(&InputKey {
             parent: &self.parent_path(),
@@ -77,7 +77,7 @@ impl Pair<'_> {
             is_for_client: owner != Owner::Broker,
         });
         if let Some(software) = software {
-            reading.add_software(software);
+            parsed.add_software(software);
         }
         usage
     }
@@ -99,7 +99,7 @@ pub fn read(
     value: &str,
     at: Location,
     context: &Context,
-    reading: &mut Reading,
+    parsed: &mut ParsedInput,
 ) -> Option<&'static str> {
     let value = value.trim_matches(['"', '\'']);
     let own_key = keys::dotted(key);
@@ -114,47 +114,47 @@ pub fn read(
     // An environment variable's parents, such as its service's name, do not change its meaning.
     let path = if is_env_variable { &own_key } else { path };
     let mut layer = context.layer.clone();
-    release::read_setting(&own_key, value, at, reading);
+    release::read_setting(&own_key, value, at, parsed);
     if context.is_software(&BITNAMI_IMAGE_3) || context.is_software(&BITNAMI_IMAGE_4) {
-        quorum::read_bitnami_variable(&own_key, value, at, context, reading);
+        quorum::read_bitnami_variable(&own_key, value, at, context, parsed);
     }
-    if quorum::read_bootstrap_controllers(&own_key, value, at, reading) {
+    if quorum::read_bootstrap_controllers(&own_key, value, at, parsed) {
         return None;
     }
-    read_identifying_key(&own_key, &pair, reading);
-    client::read_framework(path, key, value, at, context, &mut layer, reading);
-    if !reading.has_standard_client {
-        reading.has_standard_client = (layer.spring_rank.is_some() && pair.is_spring_property())
+    read_identifying_key(&own_key, &pair, parsed);
+    client::read_framework(path, key, value, at, context, &mut layer, parsed);
+    if !parsed.has_standard_client {
+        parsed.has_standard_client = (layer.spring_rank.is_some() && pair.is_spring_property())
             || context.is_software(&STRIMZI_CONNECT)
             || context.is_software(&CONNECT_IMAGE)
             || (key.ends_with("bootstrap.servers")
-                && pair.resolve_and_record_usage("bootstrap.servers", Owner::Producer, reading)
+                && pair.resolve_and_record_usage("bootstrap.servers", Owner::Producer, parsed)
                     == KeyUsage::Read);
     }
     if key == "KAFKA_CREATE_TOPICS"
         || (key == "CREATE_TOPICS" && context.is_software(&DEBEZIUM_IMAGE))
     {
-        read_create_topics_variable(&pair, reading);
+        read_create_topics_variable(&pair, parsed);
     }
 
     if let Some(topic) = mention::component_topic(path) {
-        reading.formats.insert(context.format);
+        parsed.formats.insert(context.format);
         match value.parse::<i32>() {
             // A replication factor of -1 selects the brokers' default, and 3 or more needs no warning.
             Ok(-1 | 3..) => {}
-            Ok(1) => reading.warn(at, Problem::SingleReplica(topic.to_owned())),
+            Ok(1) => parsed.warn(at, Problem::SingleReplica(topic.to_owned())),
             // Whether two replicas are enough depends on a min ISR that this file does not show.
-            Ok(_) => reading.warn(at, Problem::NotUnderstood(REPLICATION_FACTOR.to_owned())),
-            Err(_) => reading.warn(at, Problem::Unresolved(REPLICATION_FACTOR.to_owned())),
+            Ok(_) => parsed.warn(at, Problem::NotUnderstood(REPLICATION_FACTOR.to_owned())),
+            Err(_) => parsed.warn(at, Problem::Unresolved(REPLICATION_FACTOR.to_owned())),
         }
         return None;
     }
 
     let Some((name, owner)) = find_setting(path, &own_key, &layer) else {
-        warn_lookalike_key(mention::in_key(key)?, &own_key, &pair, reading);
+        warn_lookalike_key(mention::in_key(key)?, &own_key, &pair, parsed);
         return None;
     };
-    let usage = pair.resolve_and_record_usage(name, owner, reading);
+    let usage = pair.resolve_and_record_usage(name, owner, parsed);
     let needs_exact_name = path.contains("spec.config") || path.contains("spec.kafka.config");
     let is_misspelt = (needs_exact_name && own_key == name && key != name)
         || key.contains("in.sync")
@@ -163,8 +163,8 @@ pub fn read(
         // Do not warn if the software ignores a client setting such as `retry.backoff.ms`, because brokers have settings of
         // the same name and the key may be meant for them. `acks` is never a broker setting, so it does get a warning.
         if usage != KeyUsage::Ignored || owner == Owner::Broker || name == keys::ACKS {
-            reading.formats.insert(context.format);
-            reading.warn(at, Problem::IgnoredKey(name.to_owned()));
+            parsed.formats.insert(context.format);
+            parsed.warn(at, Problem::IgnoredKey(name.to_owned()));
         }
         return None;
     }
@@ -178,14 +178,14 @@ pub fn read(
         && layer.spring_rank.is_none()
         && (is_other_spelling || (name == REPLICATION_FACTOR && (is_env_variable || key == name)));
     layer.is_unverified |= usage == KeyUsage::Unknown;
-    reading.has_client |= owner != Owner::Broker;
-    reading.add_setting(context.format, at, layer, name, value);
+    parsed.has_client |= owner != Owner::Broker;
+    parsed.add_setting(context.format, at, layer, name, value);
     Some(name)
 }
 
 /// Warns about a key that only resembles the setting `name`. If the warning depends on whether the file turns out to be a
-/// broker's config, the key is queued in [`Reading::lookalike_keys`] instead.
-fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &mut Reading) {
+/// broker's config, the key is queued in [`ParsedInput::lookalike_keys`] instead.
+fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, parsed: &mut ParsedInput) {
     let (context, at) = (pair.context, pair.at);
     let prefix = INTENDED_SETTING_BY_PREFIX
         .into_iter()
@@ -195,23 +195,23 @@ fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, reading: &
         .software
         .is_some_and(|software| software.expects_config_at(&pair.parent_path()));
     if pair.key.starts_with("KAFKA_")
-        && pair.resolve_and_record_usage(name, Owner::Broker, reading) == KeyUsage::Ignored
+        && pair.resolve_and_record_usage(name, Owner::Broker, parsed) == KeyUsage::Ignored
     {
-        reading.warn(at, Problem::IgnoredKey(name.to_owned()));
+        parsed.warn(at, Problem::IgnoredKey(name.to_owned()));
     } else if let Some(intended) = intended
         && is_passed_on
         && context.layer.topic().is_none()
         && !is_env_variable(pair.key)
     {
         if context.is_software(&KAFKA) {
-            reading
+            parsed
                 .lookalike_keys
                 .push((context.layer.section, at, intended));
         } else {
-            reading.warn(at, Problem::IgnoredKey(intended.to_owned()));
+            parsed.warn(at, Problem::IgnoredKey(intended.to_owned()));
         }
     } else {
-        reading.warn(at, Problem::NotUnderstood(name.to_owned()));
+        parsed.warn(at, Problem::NotUnderstood(name.to_owned()));
     }
 }
 
@@ -230,20 +230,20 @@ fn find_setting(path: &str, own_key: &str, layer: &Layer) -> Option<(&'static st
 
 /// Reads a key that shows whose config this is, such as `broker.id`, `broker.rack` or `bootstrap.servers`. A second
 /// `broker.id` in one section, for example, means that several files were pasted together.
-fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
+fn read_identifying_key(key: &str, pair: &Pair, parsed: &mut ParsedInput) {
     let Pair {
         value, context, at, ..
     } = *pair;
     let section = context.layer.section;
     let bare = key.trim_start_matches("kafka.").trim_start_matches("cfg.");
     if bare == RACK {
-        let usage = pair.resolve_and_record_usage(RACK, Owner::Broker, reading);
+        let usage = pair.resolve_and_record_usage(RACK, Owner::Broker, parsed);
         if usage != KeyUsage::Ignored {
-            reading.formats.insert(context.format);
+            parsed.formats.insert(context.format);
             if usage == KeyUsage::Unknown {
-                reading.unverified_rack.get_or_insert(at);
+                parsed.unverified_rack.get_or_insert(at);
             }
-            reading.racks.add_configured(section, value);
+            parsed.racks.add_configured(section, value);
         }
     }
     let broker = BROKER_IDENTIFYING_KEYS
@@ -255,13 +255,13 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
     let Some(signature) = broker.or(client) else {
         return;
     };
-    reading.formats.insert(context.format);
-    reading.has_client |= client.is_some();
+    parsed.formats.insert(context.format);
+    parsed.has_client |= client.is_some();
     if broker.is_some() {
-        match pair.resolve_and_record_usage(signature, Owner::Broker, reading) {
+        match pair.resolve_and_record_usage(signature, Owner::Broker, parsed) {
             KeyUsage::Read if context.is_software(&KAFKA) => {
-                reading.has_broker_file = true;
-                reading.broker_sections.insert(section);
+                parsed.has_broker_file = true;
+                parsed.broker_sections.insert(section);
             }
             // Tools and old clients have `zookeeper.connect` too, so it does not imply an unknown broker.
             KeyUsage::Unknown if signature == "zookeeper.connect" => {}
@@ -269,29 +269,29 @@ fn read_identifying_key(key: &str, pair: &Pair, reading: &mut Reading) {
             KeyUsage::Unknown if value.is_empty() || value.contains('$') => {}
             // Count `KAFKA_NODE_ID` or `node.id` as a broker, but not `NODE_ID` or `brokerId`, which other programs use.
             KeyUsage::Unknown if bare != key || pair.key == signature => {
-                reading.add_unknown_software(at);
+                parsed.add_unknown_software(at);
             }
             _ => {}
         }
     }
     if signature == "process.roles" {
-        reading.quorum.roles.add_configured(section, value);
+        parsed.quorum.roles.add_configured(section, value);
         if value.contains("controller") && !value.contains("broker") {
-            reading.controllers.insert(section, at);
+            parsed.controllers.insert(section, at);
         }
     }
     if let Some(id) = id(value).filter(|_| signature.ends_with(".id")) {
-        reading.add_broker(id);
-        reading.racks.add_node_id(section, id);
-        reading.quorum.roles.add_node_id(section, id);
+        parsed.add_broker(id);
+        parsed.racks.add_node_id(section, id);
+        parsed.quorum.roles.add_node_id(section, id);
     }
-    if !reading.signatures.insert((section, signature)) {
-        reading.concatenated_sections.insert(section);
+    if !parsed.signatures.insert((section, signature)) {
+        parsed.concatenated_sections.insert(section);
     }
 }
 
 /// Reads `name:partitions:replicas,…`, the list of topics that wurstmeister's and Debezium's images create at startup.
-fn read_create_topics_variable(pair: &Pair, reading: &mut Reading) {
+fn read_create_topics_variable(pair: &Pair, parsed: &mut ParsedInput) {
     let Pair {
         value: list,
         context,
@@ -300,18 +300,18 @@ fn read_create_topics_variable(pair: &Pair, reading: &mut Reading) {
     } = *pair;
     let is_read = context.is_software(&WURSTMEISTER_IMAGE) || pair.key == "CREATE_TOPICS";
     if !is_read
-        && pair.resolve_and_record_usage(REPLICATION_FACTOR, Owner::Broker, reading)
+        && pair.resolve_and_record_usage(REPLICATION_FACTOR, Owner::Broker, parsed)
             == KeyUsage::Ignored
     {
-        return reading.warn(at, Problem::IgnoredKey(REPLICATION_FACTOR.to_owned()));
+        return parsed.warn(at, Problem::IgnoredKey(REPLICATION_FACTOR.to_owned()));
     }
     for topic in list
         .split([',', ' ', '\n'])
         .filter(|topic| topic.contains([':', '$']))
     {
         let mut fields = topic.split(':');
-        let scope = reading.add_topic(fields.next().and_then(topic_name), ConfigVisibility::Hidden);
-        reading.add_setting(
+        let scope = parsed.add_topic(fields.next().and_then(topic_name), ConfigVisibility::Hidden);
+        parsed.add_setting(
             context.format,
             at,
             Layer {

@@ -5,8 +5,8 @@ use super::line::{Line, trailing_comment};
 use super::mention;
 use crate::entry::Scope;
 use crate::keys::ACKS;
+use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
-use crate::reading::Reading;
 
 /// The producer constructor of kafka-python and aiokafka. In kafka-python, the default `acks` depends on the version.
 const PYTHON_CONSTRUCTOR: &str = "KafkaProducer(";
@@ -18,7 +18,7 @@ const CONSTRUCTOR_MARKERS: [&str; 4] = [
     "sarama.NewConfig(",
 ];
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     for section in lines.chunk_by(|a, b| a.section == b.section) {
         let code = section.iter().filter(|line| !line.is_comment());
         if !code.clone().any(|line| count_producers(line.text) > 0) {
@@ -51,7 +51,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 line.text.contains(PYTHON_CONSTRUCTOR)
             }
         });
-        reading
+        parsed
             .producers_without_acks
             .extend(without_acks.map(|(line, _)| line.at));
     }
@@ -78,14 +78,14 @@ fn sets_acks(text: &str) -> bool {
 }
 
 /// Warns about the producers without `acks` if a value from elsewhere would be applied to them.
-pub fn warn_missing_acks(reading: &mut Reading) {
-    let has_other_value = reading.entries.iter().any(|entry| {
+pub fn warn_missing_acks(parsed: &mut ParsedInput) {
+    let has_other_value = parsed.entries.iter().any(|entry| {
         entry.name == ACKS
-            && !(reading.has_kafka_python_version && entry.layer.scope == Scope::SoftwareDefault)
+            && !(parsed.has_kafka_python_version && entry.layer.scope == Scope::SoftwareDefault)
     });
     if has_other_value {
-        for at in std::mem::take(&mut reading.producers_without_acks) {
-            reading.warn(at, Problem::ProducerWithoutAcks);
+        for at in std::mem::take(&mut parsed.producers_without_acks) {
+            parsed.warn(at, Problem::ProducerWithoutAcks);
         }
     }
 }

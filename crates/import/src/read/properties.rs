@@ -7,15 +7,15 @@ use super::{client, command, mention};
 use crate::entry::Section;
 use crate::keys::{self, ACKS, IDEMPOTENCE};
 use crate::location::Location;
+use crate::parsed_input::{Format, ParsedInput};
 use crate::problem::Problem;
-use crate::reading::{Format, Reading};
 
-pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
+pub fn read(lines: &[Line], outer: &Context, parsed: &mut ParsedInput) {
     let mut lines = lines
         .iter()
         .filter(|line| !line.text.is_empty() && !line.is_comment());
     let mut nesting = NestingTracker::default();
-    while let Some(line) = lines.next().filter(|_| reading.exceeded.is_none()) {
+    while let Some(line) = lines.next().filter(|_| parsed.exceeded.is_none()) {
         let mut text = line.text.trim().to_owned();
         while text.ends_with('\\')
             && let Some(next) = lines.next()
@@ -26,7 +26,7 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
         // A closing bracket or a TOML or INI heading suggests several configs in one section. Record that, so that a key in one
         // config does not override the same key in another.
         if text.starts_with(['}', ')']) || (text.starts_with('[') && text.ends_with(']')) {
-            reading.concatenated_sections.insert(line.section);
+            parsed.concatenated_sections.insert(line.section);
         }
         let mut context = outer.clone();
         context.format = Format::Properties;
@@ -40,21 +40,21 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
         let pair = parse_assignment(text).or_else(|| pair_without_equals(text, line.indent()));
         let creates_topic = mention::is_topic_creation_code(text);
         if creates_topic {
-            reading.formats.insert(context.format);
+            parsed.formats.insert(context.format);
         }
         if let Some((key, value)) = pair.filter(|_| !creates_topic) {
             context.layer.key = Some(key.into());
-            let name = pair::read(&keys::dotted(key), key, value, line.at, &context, reading);
+            let name = pair::read(&keys::dotted(key), key, value, line.at, &context, parsed);
             // A properties file makes a trailing comment part of the value. Shells and most languages do not.
             let is_property = !key.contains('_')
                 && !value.contains(['"', '\''])
                 && (key.contains('.') || line.indent() == 0);
             if let Some(name) = name.filter(|_| comment.is_some() && is_property) {
-                reading.warn(line.at, Problem::InlineComment(name.to_owned()));
+                parsed.warn(line.at, Problem::InlineComment(name.to_owned()));
             }
         } else {
             for statement in command::split(text) {
-                read_statement(statement, line.at, context.clone(), reading);
+                read_statement(statement, line.at, context.clone(), parsed);
             }
         }
     }
@@ -96,21 +96,21 @@ impl NestingTracker {
 }
 
 /// Reads the recognizable settings in a command or a line of code, and warns about others that it mentions.
-fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut Reading) {
+fn read_statement(text: &str, at: Location, mut context: Context, parsed: &mut ParsedInput) {
     let mut unread = mention::settings(text);
     let is_partition = unread.is_empty() && mention::is_partition(text);
     // Once any partition is read, a "Replication factor" row needs no warning: the replica lists show the factor.
     let repeats_factor = !unread.is_empty()
-        && !reading.partitions.is_empty()
+        && !parsed.partitions.is_empty()
         && keys::dotted(text).starts_with(keys::REPLICATION_FACTOR);
-    if command::read(text, at, &mut context, reading) || repeats_factor {
+    if command::read(text, at, &mut context, parsed) || repeats_factor {
         unread.retain(|name| *name != keys::REPLICATION_FACTOR);
     }
     for (key, value) in pairs(text) {
-        pair::read(&keys::dotted(key), key, value, at, &context, reading);
+        pair::read(&keys::dotted(key), key, value, at, &context, parsed);
         unread.retain(|name| !mention::settings(key).contains(name));
     }
-    if unread.contains(&ACKS) && client::read_literal_acks(text, at, &context, reading) {
+    if unread.contains(&ACKS) && client::read_literal_acks(text, at, &context, parsed) {
         unread.retain(|name| *name != ACKS);
     }
     // Searches and lists of metrics name a setting without setting it.
@@ -119,10 +119,10 @@ fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut 
         .any(|mark| text.contains(mark))
     {
         if is_partition {
-            reading.warn(at, Problem::UnreadPartition);
+            parsed.warn(at, Problem::UnreadPartition);
         }
         for name in unread {
-            reading.warn(at, Problem::NotUnderstood(name.to_owned()));
+            parsed.warn(at, Problem::NotUnderstood(name.to_owned()));
         }
     }
 }

@@ -11,19 +11,19 @@ use crate::entry::Scope;
 use crate::keys::{CONTROLLER_BOOTSTRAP_SERVERS, MAX_LISTED_REPLICAS, VOTERS};
 use crate::location::Location;
 use crate::nodes::NodeTrouble;
+use crate::parsed_input::{Format, ParsedInput};
 use crate::partition::ids;
 use crate::problem::{Problem, UncertainConfig};
 use crate::quorum::MIN_VOTERS;
-use crate::reading::{Format, Reading};
 
 /// The default of `controller.quorum.fetch.timeout.ms`.
 const QUORUM_FETCH_TIMEOUT_MS: i64 = 2_000;
 const MIN_COLUMNS: usize = 6;
 const MAX_COLUMNS: usize = 20;
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
-    read_status_lag(lines, reading);
-    read_status(lines, reading);
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
+    read_status_lag(lines, parsed);
+    read_status(lines, parsed);
     let mut rest = &mut *lines;
     while let Some(start) = rest.iter().position(is_table_header) {
         let rows = rest[start + 1..]
@@ -31,12 +31,12 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             .take_while(|line| node_id(line).is_some())
             .count();
         let (table, after) = rest[start..].split_at_mut(1 + rows);
-        read_replication(&table[0], &table[1..], reading);
+        read_replication(&table[0], &table[1..], parsed);
         mark_used(table);
         rest = after;
     }
     if let Some(row) = lines.iter().find(|line| is_table_row(line)) {
-        reading.warn(row.at, Problem::MissingHeader);
+        parsed.warn(row.at, Problem::MissingHeader);
     }
 }
 
@@ -48,7 +48,7 @@ fn is_follower_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
 
 /// Reads `MaxFollowerLag` from `kafka-metadata-quorum.sh describe --status`. The output does not say which follower lags,
 /// so this records the leader, the one voter that can be ruled out.
-fn read_status_lag(lines: &[Line], reading: &mut Reading) {
+fn read_status_lag(lines: &[Line], parsed: &mut ParsedInput) {
     let value = |index: usize, label: &str| {
         let text = lines.get(index)?.text.trim_start();
         Some(text.strip_prefix(label)?.trim())
@@ -60,20 +60,20 @@ fn read_status_lag(lines: &[Line], reading: &mut Reading) {
         } else if let Some(lag) = value(index, "MaxFollowerLag:") {
             let delay = value(index + 1, "MaxFollowerLagTimeMs:").and_then(|ms| ms.parse().ok());
             if is_follower_behind(Some(lag), delay.filter(|delay| *delay != -1)) {
-                reading.quorum.leaders_with_lag.insert(leader);
+                parsed.quorum.leaders_with_lag.insert(leader);
             }
         }
     }
 }
 
-fn read_status(lines: &mut [Line], reading: &mut Reading) {
+fn read_status(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut without_voters = None;
     let mut voters = None;
     for line in lines {
         let text = line.text.trim();
         if let Some(leader) = text.strip_prefix("LeaderId:") {
             if leader.trim() == "-1" {
-                reading.warn(line.at, Problem::NoQuorumLeader);
+                parsed.warn(line.at, Problem::NoQuorumLeader);
             }
             without_voters = Some(line.at);
         }
@@ -85,20 +85,20 @@ fn read_status(lines: &mut [Line], reading: &mut Reading) {
         let is_voters = label == "CurrentVoters";
         without_voters = without_voters.filter(|_| !is_voters);
         let Some(nodes) = parse_node_list(list) else {
-            reading.warn(line.at, Problem::Truncated);
+            parsed.warn(line.at, Problem::Truncated);
             continue;
         };
         if is_voters {
-            add_voters(line.at, &ids(&nodes), reading);
+            add_voters(line.at, &ids(&nodes), parsed);
             voters = Some(nodes);
         } else if let Some(voters) = voters.take() {
-            reading
+            parsed
                 .nodes
                 .add_roster(line.at, voters.into_iter().chain(nodes).collect());
         }
     }
     if let Some(at) = without_voters {
-        reading.warn(at, Problem::Truncated);
+        parsed.warn(at, Problem::Truncated);
     }
 }
 
@@ -140,7 +140,7 @@ fn is_table_row(line: &Line) -> bool {
 }
 
 /// Reads the voters, and the nodes that lag, from the table of `kafka-metadata-quorum.sh describe --replication`.
-fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
+fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
     let mut titles = header.text.split_whitespace().take(MAX_COLUMNS);
     let lag_column = titles.position(|title| title == "Lag");
     let mut voters = Vec::new();
@@ -155,7 +155,7 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
         let (Some(id), Some(role @ ("Leader" | "Follower" | "Observer"))) =
             (node_id(row), status(row))
         else {
-            reading.warn(row.at, Problem::Truncated);
+            parsed.warn(row.at, Problem::Truncated);
             continue;
         };
         if role != "Observer" {
@@ -174,21 +174,21 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
             _ => {
                 // A voter's row is not replaced by that of the same node as an observer, which has no vote.
                 let is_stand_in = role == "Observer" && voters.contains(&id);
-                reading.transcript.shows_recovery |= reading.nodes.has_lagged(id) && !is_stand_in;
+                parsed.transcript.shows_recovery |= parsed.nodes.has_lagged(id) && !is_stand_in;
                 continue;
             }
         };
-        reading.nodes.add(id, trouble);
-        reading.quorum.names_lagging_voter |= role == "Follower";
+        parsed.nodes.add(id, trouble);
+        parsed.quorum.names_lagging_voter |= role == "Follower";
     }
     if leader.is_some() {
         voters.sort_unstable();
-        add_voters(header.at, &ids(&voters), reading);
-        reading
+        add_voters(header.at, &ids(&voters), parsed);
+        parsed
             .nodes
             .add_roster(header.at, rows.iter().filter_map(node_id).collect());
     } else {
-        reading.warn(header.at, Problem::Truncated);
+        parsed.warn(header.at, Problem::Truncated);
     }
 }
 
@@ -204,10 +204,10 @@ fn timestamps(row: &Line) -> [Option<i64>; 2] {
     [previous(), caught_up]
 }
 
-fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
-    reading.quorum.is_described = true;
-    release::record_kraft_mode(at, reading);
-    reading.add_setting(
+fn add_voters(at: Location, voters: &str, parsed: &mut ParsedInput) {
+    parsed.quorum.is_described = true;
+    release::record_kraft_mode(at, parsed);
+    parsed.add_setting(
         Format::Properties,
         at,
         Scope::ClusterDefault.into(),
@@ -221,7 +221,7 @@ pub fn read_bootstrap_controllers(
     key: &str,
     value: &str,
     at: Location,
-    reading: &mut Reading,
+    parsed: &mut ParsedInput,
 ) -> bool {
     if !key.ends_with(CONTROLLER_BOOTSTRAP_SERVERS) {
         return false;
@@ -234,8 +234,8 @@ pub fn read_bootstrap_controllers(
         1 if value.starts_with(['$', '{']) && value.ends_with('}') => 0,
         count => count,
     };
-    release::record_kraft_mode(at, reading);
-    let longest = reading.quorum.bootstrap.get_or_insert((at, count));
+    release::record_kraft_mode(at, parsed);
+    let longest = parsed.quorum.bootstrap.get_or_insert((at, count));
     if count > longest.1 {
         *longest = (at, count);
     }
@@ -244,29 +244,29 @@ pub fn read_bootstrap_controllers(
 
 /// Assumes that the controllers of a dynamic quorum are its voters, if the input seems to include all of them. Otherwise
 /// records whether the quorum may have fewer than [`MIN_VOTERS`] voters.
-pub fn infer_dynamic_voters(reading: &mut Reading) {
-    let Some((at, addresses)) = reading.quorum.bootstrap else {
+pub fn infer_dynamic_voters(parsed: &mut ParsedInput) {
+    let Some((at, addresses)) = parsed.quorum.bootstrap else {
         return;
     };
-    let roles = std::mem::take(&mut reading.quorum.roles).resolve();
+    let roles = std::mem::take(&mut parsed.quorum.roles).resolve();
     let controllers = roles
         .iter()
         .filter_map(|(id, roles)| roles.as_ref()?.contains("controller").then_some(*id));
     let controllers = Vec::from_iter(controllers);
     // An input with fewer than `MIN_VOTERS` nodes may be just one host's part of the cluster.
     let seems_whole = roles.len() >= MIN_VOTERS && !controllers.is_empty();
-    if let Some(at) = controller_without_voters(reading) {
-        reading.add_uncertain_config(at, UncertainConfig::NoInitialControllers);
+    if let Some(at) = controller_without_voters(parsed) {
+        parsed.add_uncertain_config(at, UncertainConfig::NoInitialControllers);
         // The warning does not count against a running cluster, whose voters are then unknown instead.
-        reading.quorum.may_be_small = !reading.partitions.is_empty();
+        parsed.quorum.may_be_small = !parsed.partitions.is_empty();
         if controllers.len() >= MIN_VOTERS {
             return;
         }
     }
     if seems_whole && controllers.len() >= addresses {
-        reading.add_implied_setting(at, Scope::Inferred, VOTERS, &ids(&controllers));
+        parsed.add_implied_setting(at, Scope::Inferred, VOTERS, &ids(&controllers));
     } else {
-        reading.quorum.may_be_small |=
+        parsed.quorum.may_be_small |=
             (1..MIN_VOTERS).contains(&addresses) || (seems_whole && controllers.len() < MIN_VOTERS);
     }
 }
@@ -277,9 +277,9 @@ pub fn read_bitnami_variable(
     value: &str,
     at: Location,
     context: &Context,
-    reading: &mut Reading,
+    parsed: &mut ParsedInput,
 ) {
-    let node = reading
+    let node = parsed
         .quorum
         .bitnami_nodes
         .entry(context.layer.section)
@@ -292,15 +292,15 @@ pub fn read_bitnami_variable(
         node.has_voters |= !value.is_empty();
     } else if key == "kafka.initial.controllers" && !value.is_empty() {
         node.has_voters = true;
-        reading.add_setting(context.format, at, context.layer.clone(), VOTERS, value);
+        parsed.add_setting(context.format, at, context.layer.clone(), VOTERS, value);
     }
 }
 
 /// A controller that Bitnami's image formats as a quorum of its own, or without voters. A running quorum settles the doubt.
-fn controller_without_voters(reading: &Reading) -> Option<Location> {
-    let nodes = reading.quorum.bitnami_nodes.values();
+fn controller_without_voters(parsed: &ParsedInput) -> Option<Location> {
+    let nodes = parsed.quorum.bitnami_nodes.values();
     let mut nodes = nodes.filter(|node| node.is_controller && !node.has_voters);
     nodes
         .find_map(|node| node.bootstrap)
-        .filter(|_| !reading.quorum.is_described)
+        .filter(|_| !parsed.quorum.is_described)
 }

@@ -7,7 +7,7 @@ use super::line::Line;
 use super::prompt;
 use crate::location::Location;
 use crate::nodes::NodeTrouble;
-use crate::reading::{Format, Reading};
+use crate::parsed_input::{Format, ParsedInput};
 
 const MAX_WORDS_PER_LINE: usize = 20;
 
@@ -16,21 +16,21 @@ const MAX_WORDS_PER_LINE: usize = 20;
 struct Roster(Option<(Location, BTreeSet<u32>)>);
 
 impl Roster {
-    fn add(&mut self, at: Location, node: u32, reading: &mut Reading) {
+    fn add(&mut self, at: Location, node: u32, parsed: &mut ParsedInput) {
         if self.0.as_ref().is_some_and(|(_, ids)| ids.contains(&node)) {
-            self.finish(reading);
+            self.finish(parsed);
         }
         self.0.get_or_insert((at, BTreeSet::new())).1.insert(node);
     }
 
-    fn finish(&mut self, reading: &mut Reading) {
+    fn finish(&mut self, parsed: &mut ParsedInput) {
         if let Some((at, nodes)) = self.0.take() {
-            reading.nodes.add_roster(at, nodes);
+            parsed.nodes.add_roster(at, nodes);
         }
     }
 }
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     // The number of columns after `RACK` in the `list-endpoints` table, or `None` outside that table.
     let mut trailing_columns = None;
     let mut in_api_list = false;
@@ -41,22 +41,17 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         // A row with a state can be read without the header, which `grep` removes.
         let columns = trailing_columns.or(text.contains("fenced ").then_some(2));
         if text.starts_with("ID") && words().starts_with(&["ID", "HOST", "PORT", "RACK"]) {
-            roster.finish(reading);
+            roster.finish(parsed);
             trailing_columns = Some(words().len() - 4);
         } else if let Some((node, rack)) = columns.and_then(|n| parse_endpoint(&words(), n)) {
             let is_fenced = words().contains(&"fenced");
             let is_controller = text.ends_with("controller");
             if !is_controller && (trailing_columns.is_some() || !is_fenced) {
-                roster.add(line.at, node, reading);
+                roster.add(line.at, node, parsed);
             }
             // The list of controllers has no rack even for a node that has one as a broker.
             let rack = Some(&*rack).filter(|rack| !is_controller || *rack != "null");
-            add_node(
-                node,
-                rack,
-                is_fenced.then_some(NodeTrouble::Fenced),
-                reading,
-            );
+            add_node(node, rack, is_fenced.then_some(NodeTrouble::Fenced), parsed);
         } else if let Some((node, rack)) = parse_api_heading(text) {
             let fenced = text
                 .contains("isFenced: true")
@@ -64,31 +59,31 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             let failed = text
                 .contains("-> ERROR")
                 .then_some(NodeTrouble::Unreachable);
-            roster.add(line.at, node, reading);
-            add_node(node, Some(rack), fenced.or(failed), reading);
+            roster.add(line.at, node, parsed);
+            add_node(node, Some(rack), fenced.or(failed), parsed);
             in_api_list = text.contains("-> (");
         } else if in_api_list && (text == ")" || text.contains("): ")) {
             in_api_list = text != ")";
         } else {
             if text.is_empty() || trailing_columns.is_some() || prompt::strip_common(text).is_some()
             {
-                roster.finish(reading);
+                roster.finish(parsed);
             }
             (trailing_columns, in_api_list) = (None, false);
             continue;
         }
         line.text = "";
     }
-    roster.finish(reading);
+    roster.finish(parsed);
 }
 
-fn add_node(node: u32, rack: Option<&str>, trouble: Option<NodeTrouble>, reading: &mut Reading) {
-    reading.formats.insert(Format::Nodes);
+fn add_node(node: u32, rack: Option<&str>, trouble: Option<NodeTrouble>, parsed: &mut ParsedInput) {
+    parsed.formats.insert(Format::Nodes);
     if let Some(rack) = rack {
-        reading.add_listed_rack(node, rack);
+        parsed.add_listed_rack(node, rack);
     }
     if let Some(trouble) = trouble {
-        reading.nodes.add(node, trouble);
+        parsed.nodes.add(node, trouble);
     }
 }
 

@@ -6,7 +6,7 @@ use std::str::SplitWhitespace;
 
 use super::line::{Line, mark_used};
 use crate::limit::InputLimit;
-use crate::reading::Reading;
+use crate::parsed_input::ParsedInput;
 
 /// Text of which at least one occurs in any output with [`RECORDS`].
 const MARKERS: [&str; 8] = [
@@ -52,7 +52,7 @@ const MAX_WRAPPED_BYTES: usize = 500;
 pub fn apply<'a>(
     lines: &mut Vec<Line<'a>>,
     joined: &'a mut Vec<(usize, String)>,
-    reading: &mut Reading,
+    parsed: &mut ParsedInput,
 ) {
     if !lines.iter().any(has_marker) {
         return;
@@ -71,7 +71,7 @@ pub fn apply<'a>(
     for line in lines.iter().filter(|line| !line.text.is_empty()) {
         split_records(*line, &mut records);
     }
-    reading.check_limit(InputLimit::Lines, records.len());
+    parsed.check_limit(InputLimit::Lines, records.len());
     *lines = records;
 }
 

@@ -8,9 +8,9 @@ use super::line::Line;
 use crate::entry::Scope;
 use crate::keys::{ACKS, CONTROLLER, ELR, VERSION};
 use crate::location::Location;
-use crate::reading::Reading;
+use crate::parsed_input::ParsedInput;
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     for line in lines.iter_mut().filter(|line| !line.text.is_empty()) {
         let (text, at) = (line.text, line.at);
         let after = |marker| text.split_once(marker).map(|(_, rest)| rest);
@@ -27,10 +27,10 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 || text.contains("AppInfoParser)")
                 || is_from_strimzi_broker(text, version)
             {
-                reading.add_implied_setting(at, Scope::Static, VERSION, version);
+                parsed.add_implied_setting(at, Scope::Static, VERSION, version);
             } else if let Some(release) = Release::parse(version) {
                 let waits_for_all = Client::Java.defaults(release).acks == Acks::All;
-                reading.add_implied_setting(
+                parsed.add_implied_setting(
                     at,
                     Scope::Inferred,
                     ACKS,
@@ -44,17 +44,17 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 || text.contains("kafka-server-start")
                 || text.contains("log.dir")
             {
-                reading.add_implied_setting(at, Scope::Static, VERSION, leading_version(version));
+                parsed.add_implied_setting(at, Scope::Static, VERSION, leading_version(version));
             }
         } else if let Some(level) =
             after("FinalizedVersionLevel:").map(|level| leading_version(level.trim()))
         {
             // A row of `kafka-features.sh describe`.
             if text.contains("eligible.leader.replicas.version") {
-                read_elr(level, at, reading);
+                read_elr(level, at, parsed);
             } else if text.contains("metadata.version") {
                 let supported = after("SupportedMaxVersion:").unwrap_or_default();
-                read_metadata_version(leading_version(supported.trim()), level, at, reading);
+                read_metadata_version(leading_version(supported.trim()), level, at, parsed);
             }
             line.text = "";
         }
@@ -69,58 +69,58 @@ fn is_from_strimzi_broker(line: &str, version: &str) -> bool {
 
 /// The release is the newest level that the binaries support. The finalized level stays older until an operator raises it,
 /// and only decides which features are on.
-fn read_metadata_version(supported: &str, finalized: &str, at: Location, reading: &mut Reading) {
-    record_kraft_mode(at, reading);
+fn read_metadata_version(supported: &str, finalized: &str, at: Location, parsed: &mut ParsedInput) {
+    record_kraft_mode(at, parsed);
     if supported.contains('.') {
-        reading.add_implied_setting(at, Scope::Static, VERSION, supported);
+        parsed.add_implied_setting(at, Scope::Static, VERSION, supported);
     }
-    read_finalized_metadata_version(finalized, at, reading);
+    read_finalized_metadata_version(finalized, at, parsed);
 }
 
 /// Records the metadata version in force, such as `3.9`. ELR needs at least 4.0, whatever the brokers' release.
-pub fn read_finalized_metadata_version(finalized: &str, at: Location, reading: &mut Reading) {
+pub fn read_finalized_metadata_version(finalized: &str, at: Location, parsed: &mut ParsedInput) {
     if let Some(level) = Version::of_release(finalized).filter(|_| finalized.contains('.')) {
-        reading.protocol_version = reading.protocol_version.into_iter().chain([level]).min();
+        parsed.protocol_version = parsed.protocol_version.into_iter().chain([level]).min();
         if level < Version::V4_0 {
-            read_elr("0", at, reading);
+            read_elr("0", at, parsed);
         }
     }
 }
 
 /// Records what a broker setting implies about the cluster: its protocol version, ZooKeeper or KRaft mode, combined
 /// nodes, and ELR. `key` is normalized by `keys::dotted`.
-pub fn read_setting(key: &str, value: &str, at: Location, reading: &mut Reading) {
+pub fn read_setting(key: &str, value: &str, at: Location, parsed: &mut ParsedInput) {
     if key.ends_with("zookeeper.connect") && !["", "null"].contains(&value) {
-        record_zookeeper_mode(at, reading);
+        record_zookeeper_mode(at, parsed);
     } else if key.ends_with("inter.broker.protocol.version") {
         let versions = Version::of_release(leading_version(value)).into_iter();
-        reading.protocol_version = versions.chain(reading.protocol_version).min();
+        parsed.protocol_version = versions.chain(parsed.protocol_version).min();
     } else if key.ends_with("eligible.leader.replicas.version") {
-        read_elr(value, at, reading);
+        read_elr(value, at, parsed);
     } else if key.ends_with("process.roles") {
-        reading.quorum.has_combined_nodes |=
+        parsed.quorum.has_combined_nodes |=
             value.contains("broker") && value.contains("controller");
         if value.contains("broker") || value.contains("controller") {
-            record_kraft_mode(at, reading);
+            record_kraft_mode(at, parsed);
         }
     } else if key.ends_with("controller.quorum.voters") && value.contains('@') {
-        record_kraft_mode(at, reading);
+        record_kraft_mode(at, parsed);
     }
 }
 
-pub fn record_zookeeper_mode(at: Location, reading: &mut Reading) {
-    reading.add_implied_setting(at, Scope::Inferred, VERSION, "3.9");
-    reading.add_implied_setting(at, Scope::Inferred, CONTROLLER, "zookeeper");
+pub fn record_zookeeper_mode(at: Location, parsed: &mut ParsedInput) {
+    parsed.add_implied_setting(at, Scope::Inferred, VERSION, "3.9");
+    parsed.add_implied_setting(at, Scope::Inferred, CONTROLLER, "zookeeper");
 }
 
-pub fn record_kraft_mode(at: Location, reading: &mut Reading) {
-    reading.add_implied_setting(at, Scope::Inferred, CONTROLLER, "kraft");
+pub fn record_kraft_mode(at: Location, parsed: &mut ParsedInput) {
+    parsed.add_implied_setting(at, Scope::Inferred, CONTROLLER, "kraft");
 }
 
-fn read_elr(level: &str, at: Location, reading: &mut Reading) {
+fn read_elr(level: &str, at: Location, parsed: &mut ParsedInput) {
     match level {
-        "0" => reading.add_implied_setting(at, Scope::Static, ELR, "off"),
-        "1" => reading.add_implied_setting(at, Scope::Static, ELR, "on"),
+        "0" => parsed.add_implied_setting(at, Scope::Static, ELR, "off"),
+        "1" => parsed.add_implied_setting(at, Scope::Static, ELR, "on"),
         _ => {}
     }
 }

@@ -10,29 +10,29 @@ use crate::answer::Reason;
 use crate::entry::Scope;
 use crate::keys::VERSION;
 use crate::location::Location;
+use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
-use crate::reading::Reading;
-use crate::transcript::{Change, CommandFacts, Filter, Subject, Transcript};
+use crate::transcript::{Change, CommandFacts, Filter, OutputKind, Transcript};
 
 /// Text that shows which state a line of output belongs to.
-const OUTPUT_MARKERS: [(&str, Subject); 17] = [
-    ("Isr:", Subject::Partitions),
-    ("isrs", Subject::Partitions),
-    ("Topic:", Subject::Partitions),
-    ("Metadata for ", Subject::Partitions),
-    ("ClusterId:", Subject::QuorumStatus),
-    ("LeaderId:", Subject::QuorumStatus),
-    ("MaxFollowerLag", Subject::QuorumStatus),
-    ("CurrentVoters:", Subject::QuorumStatus),
-    ("LogEndOffset", Subject::Replication),
-    (" RACK ", Subject::Nodes),
-    ("fenced ", Subject::Nodes),
-    ("(id: ", Subject::Nodes),
-    ("ENDPOINT_TYPE", Subject::Nodes),
-    ("onfigs for ", Subject::Configs),
-    ("sensitive=", Subject::Configs),
-    ("synonyms=", Subject::Configs),
-    ("FinalizedVersionLevel", Subject::Features),
+const OUTPUT_MARKERS: [(&str, OutputKind); 17] = [
+    ("Isr:", OutputKind::Partitions),
+    ("isrs", OutputKind::Partitions),
+    ("Topic:", OutputKind::Partitions),
+    ("Metadata for ", OutputKind::Partitions),
+    ("ClusterId:", OutputKind::QuorumStatus),
+    ("LeaderId:", OutputKind::QuorumStatus),
+    ("MaxFollowerLag", OutputKind::QuorumStatus),
+    ("CurrentVoters:", OutputKind::QuorumStatus),
+    ("LogEndOffset", OutputKind::Replication),
+    (" RACK ", OutputKind::Nodes),
+    ("fenced ", OutputKind::Nodes),
+    ("(id: ", OutputKind::Nodes),
+    ("ENDPOINT_TYPE", OutputKind::Nodes),
+    ("onfigs for ", OutputKind::Configs),
+    ("sensitive=", OutputKind::Configs),
+    ("synonyms=", OutputKind::Configs),
+    ("FinalizedVersionLevel", OutputKind::Features),
 ];
 
 struct Command {
@@ -80,38 +80,38 @@ enum Continuation {
 struct Exchange {
     /// `None` for the text above the first command.
     command: Option<Command>,
-    /// The subjects that the output shows.
-    shown: BTreeSet<Subject>,
+    /// The kinds of output below the command.
+    shown: BTreeSet<OutputKind>,
     /// The number of lines of the command and its output together.
     line_count: usize,
 }
 
-/// Records in `reading.transcript` what each command prints, hides or changes, which decides whether the output is current
+/// Records in `parsed.transcript` what each command prints, hides or changes, which decides whether the output is current
 /// and complete. Blanks the options of typed queries in `lines`, so that later readers skip them.
 ///
 /// `width` is the length of the longest line before wrapped lines were joined.
-pub fn read(mut lines: &mut [Line], width: usize, reading: &mut Reading) {
+pub fn read(mut lines: &mut [Line], width: usize, parsed: &mut ParsedInput) {
     let mut terminal = Terminal::detect(lines, width);
     let mut follows_query = false;
 
     while !lines.is_empty() {
         let exchange = terminal.next_exchange(lines);
-        for subject in &exchange.shown {
-            reading.transcript.add_output(*subject);
+        for kind in &exchange.shown {
+            parsed.transcript.add_output(*kind);
         }
 
         if let Some(command) = &exchange.command {
             if follows_query && command.prints_failed_exit_status() {
-                reading.warn(command.at, Problem::CommandFailed);
+                parsed.warn(command.at, Problem::CommandFailed);
             }
 
-            let is_typed_query = read_command(command, &exchange.shown, reading);
+            let is_typed_query = read_command(command, &exchange.shown, parsed);
             if is_typed_query {
                 blank_options(&mut lines[..command.line_count]);
             }
             follows_query = is_typed_query;
         } else {
-            reading.transcript.add_unrequested_output(&exchange.shown);
+            parsed.transcript.add_unrequested_output(&exchange.shown);
         }
 
         lines = &mut lines[exchange.line_count..];
@@ -127,23 +127,23 @@ fn blank_options(query: &mut [Line]) {
     }
 }
 
-fn subjects_shown(output: &[Line]) -> BTreeSet<Subject> {
-    let mut shown: BTreeSet<_> = output.iter().filter_map(subject_shown).collect();
-    if shown.contains(&Subject::Replication) {
-        shown.insert(Subject::QuorumStatus);
+fn kinds_shown(output: &[Line]) -> BTreeSet<OutputKind> {
+    let mut shown: BTreeSet<_> = output.iter().filter_map(kind_shown).collect();
+    if shown.contains(&OutputKind::Replication) {
+        shown.insert(OutputKind::QuorumStatus);
     }
     shown
 }
 
-fn subject_shown(line: &Line) -> Option<Subject> {
+fn kind_shown(line: &Line) -> Option<OutputKind> {
     let mut markers = OUTPUT_MARKERS.into_iter();
-    let (_, subject) = markers.find(|(marker, _)| line.text.contains(marker))?;
-    Some(subject)
+    let (_, kind) = markers.find(|(marker, _)| line.text.contains(marker))?;
+    Some(kind)
 }
 
 fn is_query(text: &str) -> bool {
     let statements = shell::statements(text);
-    statements.iter().any(|it| it.subject().is_some())
+    statements.iter().any(|it| it.output_kind().is_some())
 }
 
 impl Terminal {
@@ -158,7 +158,7 @@ impl Terminal {
 
         let mut output = lines
             .iter()
-            .filter(|line| subject_shown(line).is_some())
+            .filter(|line| kind_shown(line).is_some())
             .peekable();
         if output.peek().is_some() {
             terminal.margin = lines
@@ -188,7 +188,7 @@ impl Terminal {
 
         Exchange {
             command,
-            shown: subjects_shown(&below[..output_length]),
+            shown: kinds_shown(&below[..output_length]),
             line_count: command_length + output_length,
         }
     }
@@ -206,13 +206,13 @@ impl Terminal {
             if !text.contains(" -") || is_known(first.text.trim_start()) {
                 continue;
             }
-            let has_output = lines.first().and_then(subject_shown).is_some();
+            let has_output = lines.first().and_then(kind_shown).is_some();
             if self.is_kafka_command(text, first.indent())
                 || (has_output && !first.is_comment() && is_query(text))
             {
                 for start in prompt::before_kafka_command(first.text.trim_start()) {
                     // A paste that lost its line breaks has output before a command.
-                    if subject_shown(&Line {
+                    if kind_shown(&Line {
                         text: start,
                         ..*first
                     })
@@ -331,7 +331,7 @@ impl Terminal {
         let text = line.text.trim();
 
         // A filter such as `grep Isr:` only quotes the output.
-        let is_output = subject_shown(line).is_some() && !text.contains("grep ");
+        let is_output = kind_shown(line).is_some() && !text.contains("grep ");
         if is_output || self.strip_prompt(line).is_some() {
             return true;
         }
@@ -350,10 +350,10 @@ fn is_unfinished(line: &str) -> bool {
 }
 
 /// Records what a command hides or changes. Returns whether it was typed and only asks for the cluster's state.
-fn read_command(command: &Command, shown: &BTreeSet<Subject>, reading: &mut Reading) -> bool {
+fn read_command(command: &Command, shown: &BTreeSet<OutputKind>, parsed: &mut ParsedInput) -> bool {
     let statements = shell::statements(&command.text);
     let mut facts = CommandFacts::default();
-    let transcript = &mut reading.transcript;
+    let transcript = &mut parsed.transcript;
     // The output that no statement so far accounts for. Without a query or a file, it belongs to the last statement.
     let mut unclaimed = shown.clone();
     for statement in &statements {
@@ -363,23 +363,24 @@ fn read_command(command: &Command, shown: &BTreeSet<Subject>, reading: &mut Read
             }
         }
         facts.is_filtered |= read_statement(statement, command, shown, transcript);
-        if let Some(subject) = statement.subject() {
-            unclaimed.retain(|other| !subject.includes(*other));
+        if let Some(kind) = statement.output_kind() {
+            unclaimed.retain(|other| !kind.includes(*other));
         } else if statement.reads_file() {
             transcript.add_unrequested_output(&std::mem::take(&mut unclaimed));
         }
     }
     transcript.add_unrequested_output(&unclaimed);
-    let is_describe = |statement: &Statement| statement.subject() == Some(Subject::Partitions);
+    let is_describe =
+        |statement: &Statement| statement.output_kind() == Some(OutputKind::Partitions);
     if command.text.contains("kafka-topics") || statements.iter().any(is_describe) {
         facts.uses_bootstrap_server = command.text.contains("--bootstrap-server");
         // `kafka-topics.sh` lost `--zookeeper` in 3.0, so the flag implies 2.8 or older.
         if command.text.contains("--zookeeper") {
-            reading.add_implied_setting(command.at, Scope::Inferred, VERSION, "2.8");
+            parsed.add_implied_setting(command.at, Scope::Inferred, VERSION, "2.8");
         }
     }
-    reading.transcript.add_command(command.at, facts);
-    let is_query = |statement: &Statement| statement.subject().is_some();
+    parsed.transcript.add_command(command.at, facts);
+    let is_query = |statement: &Statement| statement.output_kind().is_some();
     command.is_typed && !statements.is_empty() && statements.iter().all(is_query)
 }
 
@@ -387,43 +388,48 @@ fn read_command(command: &Command, shown: &BTreeSet<Subject>, reading: &mut Read
 fn read_statement(
     statement: &Statement,
     command: &Command,
-    shown: &BTreeSet<Subject>,
+    shown: &BTreeSet<OutputKind>,
     transcript: &mut Transcript,
 ) -> bool {
     let at = command.at;
-    let Some(mut subject) = statement.subject() else {
+    let Some(mut kind) = statement.output_kind() else {
         // A command such as `grep orders out.txt` is known only by its output.
         let mut is_filtered = false;
-        for &subject in shown.iter().filter(|_| command.is_typed) {
-            if let Some(filter) = statement.filter(subject) {
-                transcript.add_filter(at, subject, filter);
+        for &kind in shown.iter().filter(|_| command.is_typed) {
+            if let Some(filter) = statement.filter(kind) {
+                transcript.add_filter(at, kind, filter);
                 is_filtered = true;
             }
         }
         return is_filtered;
     };
     // An alias with `--describe --topic` may also stand for `kafka-configs.sh`.
-    if subject == Subject::Partitions && shown.iter().eq([&Subject::Configs]) {
-        subject = Subject::Configs;
+    if kind == OutputKind::Partitions && shown.iter().eq([&OutputKind::Configs]) {
+        kind = OutputKind::Configs;
     }
-    let has_output = shown.contains(&subject);
+    let has_output = shown.contains(&kind);
     // An empty list of unhealthy partitions is good news, but a count of them hides their lines.
     if let Some(option) = statement.state_option().filter(|_| !has_output) {
         if let Some(count) = command.number {
             let reason = Reason::UnhealthyCount(at, option.to_owned(), count.get());
-            transcript.add_missing_output(subject, reason);
+            transcript.add_missing_output(kind, reason);
         }
         return false;
     }
-    let filter = statement.filter(subject);
+    let filter = statement.filter(kind);
     if let Some(filter) = filter {
-        transcript.add_filter(at, subject, filter);
+        transcript.add_filter(at, kind, filter);
     }
     if has_output {
         let is_complete = filter.is_none() && statement.is_describe();
-        transcript.add_fresh_output(at, subject, statement.text(), is_complete);
-        if subject == Subject::Replication {
-            transcript.add_fresh_output(at, Subject::QuorumStatus, statement.text(), is_complete);
+        transcript.add_fresh_output(at, kind, statement.text(), is_complete);
+        if kind == OutputKind::Replication {
+            transcript.add_fresh_output(
+                at,
+                OutputKind::QuorumStatus,
+                statement.text(),
+                is_complete,
+            );
         }
     } else if command.is_typed {
         // An alias that prints nothing and names no server may not be one of Kafka's tools, unless a filter explains that.
@@ -431,9 +437,9 @@ fn read_statement(
             transcript.add_change(at, Change::Unknown);
         }
         if statement.is_redirected() {
-            transcript.add_redirected_output(at, subject, statement.text());
+            transcript.add_redirected_output(at, kind, statement.text());
         } else {
-            transcript.add_missing_output(subject, Reason::NoOutput(at));
+            transcript.add_missing_output(kind, Reason::NoOutput(at));
         }
     }
     filter.is_some()

@@ -5,7 +5,7 @@
 use super::crash::{self, CRASH_WORDS};
 use super::mention;
 use super::program::{self, FILTER_PROGRAMS, SINK_PROGRAMS, TEXT_PROGRAMS, keeps_every_line};
-use crate::transcript::{Change, Filter, Subject};
+use crate::transcript::{Change, Filter, OutputKind};
 
 const MAX_WORDS: usize = 1_000;
 /// A longer statement is not searched for programs, and counts as unknown.
@@ -114,33 +114,33 @@ impl<'a> Statement<'a> {
     }
 
     /// The state that the statement asks for.
-    pub fn subject(&self) -> Option<Subject> {
+    pub fn output_kind(&self) -> Option<OutputKind> {
         let asks_quorum = |option| self.has(option) && self.mentions(&["describe"]);
         if self.has("--help") || TEXT_PROGRAMS.contains(&program::name(self.text)) {
             None
         } else if asks_quorum("--replication") {
-            Some(Subject::Replication)
+            Some(OutputKind::Replication)
         } else if asks_quorum("--status") {
-            Some(Subject::QuorumStatus)
+            Some(OutputKind::QuorumStatus)
         } else if self.mentions(&["list-endpoints", "api-versions"]) {
-            Some(Subject::Nodes)
+            Some(OutputKind::Nodes)
         } else if self.has("-L") && (self.has("-b") || self.mentions(&["kcat", "kafkacat"])) {
-            Some(Subject::Partitions)
+            Some(OutputKind::Partitions)
         } else if self.mentions(&["kafka-features"])
             && self.mentions(&["describe"])
             && !self.has("--topic")
         {
-            Some(Subject::Features)
+            Some(OutputKind::Features)
         } else if !self.has("--describe") {
             None
         } else if self.mentions(&["kafka-topics"]) {
-            Some(Subject::Partitions)
+            Some(OutputKind::Partitions)
         } else if self.mentions(&OTHER_DESCRIBE_MARKERS) {
             None
         } else if self.mentions(&CONFIGS_MARKERS) {
-            Some(Subject::Configs)
+            Some(OutputKind::Configs)
         } else {
-            Some(Subject::Partitions)
+            Some(OutputKind::Partitions)
         }
     }
 
@@ -149,14 +149,14 @@ impl<'a> Statement<'a> {
         STATE_OPTIONS.into_iter().find(|option| self.has(option))
     }
 
-    pub fn filter(&self, subject: Subject) -> Option<Filter> {
+    pub fn filter(&self, kind: OutputKind) -> Option<Filter> {
         let selects_topics = self.mentions(&["--topic", "--exclude-internal"]);
         let runs_filter = FILTER_PROGRAMS.iter().any(|program| self.has(program));
         if runs_filter || !self.stages().all(keeps_every_line) {
             Some(Filter::Lines)
         } else {
             let is_selection = selects_topics || self.state_option().is_some();
-            (is_selection && subject == Subject::Partitions).then_some(Filter::Topics)
+            (is_selection && kind == OutputKind::Partitions).then_some(Filter::Topics)
         }
     }
 
@@ -194,7 +194,7 @@ impl<'a> Statement<'a> {
 
     /// The change that a single command may make. `None` only if the command is known to be harmless.
     fn change(&self) -> Option<Change> {
-        if self.subject().is_some() || program::is_harmless(self.text) {
+        if self.output_kind().is_some() || program::is_harmless(self.text) {
             None
         } else if self.mentions(&["--add-config ", "--add-config=", "--delete-config"]) {
             let matters = !mention::settings(self.text).is_empty() || self.mentions(&["$"]);

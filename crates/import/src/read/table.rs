@@ -2,12 +2,12 @@
 
 use super::fields::{Field, Fields, LABELS, id, topic_name};
 use super::line::Line;
+use crate::parsed_input::{Format, ParsedInput};
 use crate::problem::Problem;
-use crate::reading::{Format, Reading};
 
 const MAX_COLUMNS: usize = 100;
 
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut columns = Vec::new();
     let mut topic = "";
     for line in lines {
@@ -30,9 +30,9 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             }
             if is_single_spaced && cells.len() != columns.len() {
                 // An empty cell leaves no trace between single spaces, so the cells cannot be matched to their columns.
-                reading.warn(line.at, Problem::UnreadPartition);
+                parsed.warn(line.at, Problem::UnreadPartition);
             } else {
-                row.add_to(reading, Format::Describe, line.at, topic);
+                row.add_to(parsed, Format::Describe, line.at, topic);
             }
             line.text = "";
         }

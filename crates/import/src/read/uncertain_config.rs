@@ -9,8 +9,8 @@ use super::identify::is_set;
 use super::release::leading_version;
 use super::tree::{EXPRESSION, Node, Value};
 use crate::keys;
+use crate::parsed_input::Format;
 use crate::problem::UncertainConfig;
-use crate::reading::Format;
 use crate::software::{
     BITNAMI_CHART_24, BITNAMI_CHART_32, BITNAMI_CHART_CUSTOM_PROPERTIES, KAFKA,
     PASS_THROUGH_RESOURCE, TOOLS, ValueType, join_dotted,

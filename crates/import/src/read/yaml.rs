@@ -7,8 +7,8 @@ use std::iter;
 use super::line::{Line, mark_used};
 use super::tree::Node;
 use crate::location::Location;
+use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
-use crate::reading::Reading;
 
 /// Substrings that suggest that a text is Kafka config. Syntax errors are reported only for such text, because prose and
 /// code with a colon also look like YAML.
@@ -30,24 +30,24 @@ const KAFKA_CONFIG_MARKERS: [&str; 12] = [
 /// Parses each document, and calls `visit` with its root and its lines.
 pub fn parse_all(
     mut lines: &mut [Line],
-    reading: &mut Reading,
-    visit: impl Fn(&Node, &[Line], &mut Reading),
+    parsed: &mut ParsedInput,
+    visit: impl Fn(&Node, &[Line], &mut ParsedInput),
 ) {
     while let Some(start) =
         (0..lines.len()).find(|index| is_entry(&lines[*index]) || opens_json(&lines[*index..]))
-        && reading.exceeded.is_none()
+        && parsed.exceeded.is_none()
     {
         let length = document_length(&lines[start..]);
         let (document, rest) = lines[start..].split_at_mut(length);
-        parse_document(document, reading, &visit);
+        parse_document(document, parsed, &visit);
         lines = rest;
     }
 }
 
 fn parse_document(
     lines: &mut [Line],
-    reading: &mut Reading,
-    visit: impl Fn(&Node, &[Line], &mut Reading),
+    parsed: &mut ParsedInput,
+    visit: impl Fn(&Node, &[Line], &mut ParsedInput),
 ) {
     let is_json = opens_json(lines);
     // A first line that ends in `,`, `;`, `{` or `(` suggests source code, which is left to the `properties` reader.
@@ -67,9 +67,9 @@ fn parse_document(
             iter::repeat_n(c, 1)
         }
     });
-    let parsed = parser::parse(text, reading);
-    if let Some(root) = &parsed.root {
-        visit(root, lines, reading);
+    let yaml = parser::parse(text, parsed);
+    if let Some(root) = &yaml.root {
+        visit(root, lines, parsed);
     }
     let has_marker = || {
         lines.iter().any(|line| {
@@ -78,21 +78,21 @@ fn parse_document(
                 .any(|marker| line.text.contains(marker))
         })
     };
-    let Some(error) = parsed.error else {
+    let Some(error) = yaml.error else {
         if let Some(at) = first_tab_indented_entry(lines).filter(|_| !is_json && has_marker()) {
-            reading.warn(at, Problem::InvalidSyntax);
+            parsed.warn(at, Problem::InvalidSyntax);
         }
         return mark_used(lines);
     };
     let has_marker = has_marker();
     if has_marker && (is_json || lines.len() > 1) {
-        reading.warn(lines[error.min(lines.len() - 1)].at, Problem::InvalidSyntax);
+        parsed.warn(lines[error.min(lines.len() - 1)].at, Problem::InvalidSyntax);
     }
     // Hide all of a broken JSON config from the other readers, because they would misread nested keys as top-level ones.
     let used = if is_json && has_marker {
         lines.len()
     } else {
-        parsed.complete_lines.min(lines.len())
+        yaml.complete_lines.min(lines.len())
     };
     mark_used(&mut lines[..used]);
 }

@@ -10,8 +10,8 @@ use super::quorum;
 use crate::answer::{Assessment, CommandKind, Reason};
 use crate::finding::PartitionHealth;
 use crate::keys::{self, ACKS, DEFAULT_REPLICATION_FACTOR, MIN_ISR, UNCLEAN};
+use crate::parsed_input::Format;
 use crate::problem::{Problem, UncertainConfig};
-use crate::reading::Format;
 use crate::report::ImportReport;
 use crate::summary::{CommonCause, has_unclean_election, weak_acks};
 

@@ -2,12 +2,12 @@
 
 use super::{BROKER_ONLY_ROLES, Deployment};
 use crate::keys::NEW_TOPIC_DEFAULT_KEYS;
+use crate::parsed_input::NodeRoles;
 use crate::problem::Problem;
 use crate::read::identify::{bitnami_root_and_groups, is_set};
 use crate::read::image::Image;
 use crate::read::release;
 use crate::read::tree::Node;
-use crate::reading::NodeRoles;
 use crate::software::{BITNAMI_CHART_23, BITNAMI_CHART_24, BITNAMI_CHART_32, CP_HELM};
 
 /// The Helm values that name an existing ConfigMap or Secret with the brokers' config file.
@@ -49,7 +49,7 @@ impl Deployment<'_> {
 
         if let Some(tag) = node.get("image/tag") {
             let text = tag.scalar().unwrap_or_default();
-            Image::Bitnami.read_tag(text, (self.locate)(tag), self.reading);
+            Image::Bitnami.read_tag(text, (self.locate)(tag), self.parsed);
         }
         self.read_kraft_or_zookeeper(node);
         let variables = EXTERNAL_ENV_KEYS
@@ -75,9 +75,9 @@ impl Deployment<'_> {
             || kraft == Some("false")
             || node.text("zookeeper/enabled") == Some("true")
         {
-            release::record_zookeeper_mode(at, self.reading);
+            release::record_zookeeper_mode(at, self.parsed);
         } else if kraft.is_some() || self.context.is_software(&BITNAMI_CHART_24) {
-            release::record_kraft_mode(at, self.reading);
+            release::record_kraft_mode(at, self.parsed);
         }
     }
 
@@ -141,7 +141,7 @@ impl Deployment<'_> {
                 if controller_omits {
                     self.warn(node, Problem::ControllerOmits(name.to_owned()));
                 }
-                self.reading
+                self.parsed
                     .add_kafka_default((self.locate)(node), name, "1");
             }
         }

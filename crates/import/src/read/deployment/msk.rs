@@ -2,9 +2,9 @@
 
 use super::{BROKER_ONLY_ROLES, Deployment};
 use crate::entry::Scope;
+use crate::parsed_input::MskResource;
 use crate::read::release::{self, leading_version};
 use crate::read::tree::Node;
-use crate::reading::MskResource;
 use crate::software::{MSK, msk_defaults};
 
 /// Starts a Terraform reference such as `aws_msk_configuration.main.arn`.
@@ -18,7 +18,7 @@ impl Deployment<'_> {
             return;
         }
         let is_known = self.record_software(node).is_some();
-        self.context.layer.section = self.reading.new_section();
+        self.context.layer.section = self.parsed.new_section();
         let (at, section) = ((self.locate)(node), self.context.layer.section);
         let resource = |configuration: Option<&str>| MskResource {
             at,
@@ -28,7 +28,7 @@ impl Deployment<'_> {
         let version = either("kafka_version", "KafkaVersion");
         if count.is_none() && version.is_none() {
             let configuration = resource(Some(self.resource_name));
-            self.reading.msk_configurations.push(configuration);
+            self.parsed.msk_configurations.push(configuration);
             // Only clusters have a broker count or a version, so this is a configuration resource. Assume a cluster without
             // tiered storage, where MSK enables unclean election. `Inferred` lets a cluster in the input override that guess.
             for (name, value) in msk_defaults(0, false) {
@@ -46,14 +46,14 @@ impl Deployment<'_> {
         let text = version.and_then(Node::scalar).unwrap_or_default();
         let at = (self.locate)(version.unwrap_or(node));
         if text.ends_with(".kraft") {
-            release::record_kraft_mode(at, self.reading);
+            release::record_kraft_mode(at, self.parsed);
         } else if leading_version(text).starts_with(['1', '2', '3']) {
-            release::record_zookeeper_mode(at, self.reading);
+            release::record_zookeeper_mode(at, self.parsed);
         }
         if !is_known {
             return;
         }
-        self.reading
+        self.parsed
             .msk_clusters
             .push(resource(configuration_name(node)));
 

@@ -8,8 +8,8 @@ use std::rc::Rc;
 use saphyr_parser::{Event, Input, Parser, ScalarStyle, Span};
 
 use crate::limit::InputLimit;
+use crate::parsed_input::{BYTES_PER_VALUE, ParsedInput};
 use crate::read::tree::{EXPRESSION, Node, Value};
-use crate::reading::{BYTES_PER_VALUE, Reading};
 
 /// Deeper nesting counts as a syntax error, which bounds the recursion.
 const MAX_DEPTH: usize = 40;
@@ -23,7 +23,7 @@ pub struct ParsedYaml {
 }
 
 /// Parses the first document.
-pub fn parse(text: impl Iterator<Item = char>, reading: &mut Reading) -> ParsedYaml {
+pub fn parse(text: impl Iterator<Item = char>, parsed: &mut ParsedInput) -> ParsedYaml {
     // The parser buffers a `{…}` or `[…]` that might be a key, at about fifty times its size.
     let buffered = Cell::new(0);
     let text =
@@ -31,7 +31,7 @@ pub fn parse(text: impl Iterator<Item = char>, reading: &mut Reading) -> ParsedY
     let mut builder = TreeBuilder {
         parser: Parser::new_from_iter(text),
         buffered: &buffered,
-        reading,
+        parsed,
         anchors: BTreeMap::new(),
         error: None,
         line: 0,
@@ -47,7 +47,7 @@ struct TreeBuilder<'a, T: Input> {
     parser: Parser<'a, T>,
     /// The number of characters that the parser has taken since its last event.
     buffered: &'a Cell<usize>,
-    reading: &'a mut Reading,
+    parsed: &'a mut ParsedInput,
     /// Each anchored node, and the number of values in it.
     anchors: BTreeMap<usize, (Node, usize)>,
     error: Option<usize>,
@@ -58,13 +58,13 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
     fn event(&mut self) -> Option<(Event<'a>, Span)> {
         if self.error.is_some()
             || !self
-                .reading
-                .check_limit(InputLimit::Values, self.reading.values)
+                .parsed
+                .check_limit(InputLimit::Values, self.parsed.values)
         {
             return None;
         }
         let event = self.parser.next()?;
-        self.reading
+        self.parsed
             .check_limit(InputLimit::ItemLength, self.buffered.take());
         event
             .inspect_err(|error| self.error = Some(error.marker().line().saturating_sub(1)))
@@ -80,7 +80,7 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
             self.error = Some(line);
             return None;
         }
-        let values_before = self.reading.values;
+        let values_before = self.parsed.values;
         let (value, anchor) = match event {
             Event::StreamStart | Event::DocumentStart(_) => return self.node(depth),
             Event::Alias(anchor) => {
@@ -88,12 +88,12 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
                     self.error = Some(line);
                     return None;
                 };
-                self.reading.values += size;
+                self.parsed.values += size;
                 return Some(node.clone());
             }
             Event::Scalar(text, style, anchor, _) => {
                 line += usize::from(matches!(style, ScalarStyle::Literal | ScalarStyle::Folded));
-                self.reading.values += text.len() / BYTES_PER_VALUE;
+                self.parsed.values += text.len() / BYTES_PER_VALUE;
                 (Value::Scalar(text.into()), anchor)
             }
             Event::SequenceStart(anchor, ..) => (
@@ -109,14 +109,14 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
         let node = Node { line, value };
         if anchor > 0 {
             self.anchors
-                .insert(anchor, (node.clone(), self.reading.values - values_before));
-            self.reading.values += 1;
+                .insert(anchor, (node.clone(), self.parsed.values - values_before));
+            self.parsed.values += 1;
         }
         Some(node)
     }
 
     fn value(&mut self, depth: usize) -> Option<Node> {
-        self.node(depth).inspect(|_| self.reading.values += 1)
+        self.node(depth).inspect(|_| self.parsed.values += 1)
     }
 
     fn entry(&mut self, depth: usize) -> Option<(Rc<str>, Node)> {

@@ -19,7 +19,7 @@ use crate::quorum::ParsedQuorum;
 use crate::software::Software;
 use crate::transcript::Transcript;
 
-/// The most warnings of one [`Problem`] variant that [`Reading::warn`] keeps.
+/// The most warnings of one [`Problem`] variant that [`ParsedInput::warn`] keeps.
 const MAX_WARNINGS: usize = 1_000;
 /// Every this many bytes of a string count as one more value towards [`InputLimit::Values`]. Long strings need the extra weight
 /// because each YAML alias or Terraform reference reads the string again.
@@ -61,7 +61,7 @@ pub enum ConfigVisibility {
 }
 
 #[derive(Default)]
-pub struct TopicReading {
+pub struct ParsedTopic {
     pub configs: ConfigVisibility,
     /// Whether `kafka-topics.sh --describe` printed a whole `Configs` column for it.
     pub has_configs_column: bool,
@@ -133,13 +133,13 @@ impl Profiles {
 
 /// Everything that the readers have found in the input so far.
 #[derive(Default)]
-pub struct Reading {
+pub struct ParsedInput {
     pub formats: BTreeSet<Format>,
     pub partitions: Vec<(Location, Partition)>,
     /// The latest index in `partitions` for each topic and partition number. Cleared once all sources are read.
     pub index: BTreeMap<(String, u32), usize>,
     /// The topics that have a header, a definition or settings.
-    pub topics: BTreeMap<Rc<str>, TopicReading>,
+    pub topics: BTreeMap<Rc<str>, ParsedTopic>,
     /// The topics that `kafka-topics.sh` or kcat should have printed a header for.
     pub expected_headers: BTreeMap<String, Location>,
     pub entries: Vec<Entry>,
@@ -217,15 +217,15 @@ pub struct Reading {
     pub exceeded: Option<InputLimit>,
     /// The number of YAML, JSON and HCL values so far, for [`InputLimit::Values`]. Aliases and long strings count extra.
     pub values: usize,
-    /// The total replicas passed to [`Reading::add_partition`], including repeated partitions, for [`InputLimit::Replicas`].
+    /// The total replicas passed to [`ParsedInput::add_partition`], including repeated partitions, for [`InputLimit::Replicas`].
     replica_count: usize,
     last_section: Section,
-    /// The source index, scope, name and value of each implied setting, so that [`Reading::add_implied_setting`] skips repeats.
+    /// The source index, scope, name and value of each implied setting, so that [`ParsedInput::add_implied_setting`] skips repeats.
     implied_settings: BTreeSet<(usize, Scope, &'static str, String)>,
     warning_counts: HashMap<Discriminant<Problem>, usize>,
 }
 
-impl Reading {
+impl ParsedInput {
     /// Records `limit` as exceeded if `count` is above it. Returns whether the input is still within every limit.
     pub fn check_limit(&mut self, limit: InputLimit, count: usize) -> bool {
         if count > limit.max() {
