@@ -4,19 +4,15 @@ use std::fs;
 
 use highwater_import::json::ReportJson;
 use highwater_import::{Edit, ImportError, ImportReport, Source};
-use proptest::test_runner::{Config, RngSeed};
+use proptest::test_runner::Config;
 use serde_json::Value;
 
+/// The seed comes from `PROPTEST_RNG_SEED`, which `.cargo/config.toml` sets.
 pub fn seeded(cases: u32) -> Config {
-    let mut config = Config {
+    Config {
         failure_persistence: None,
         ..Config::with_cases(cases)
-    };
-    // `PROPTEST_RNG_SEED` chooses another seed.
-    if config.rng_seed == RngSeed::Random {
-        config.rng_seed = RngSeed::Fixed(1);
     }
-    config
 }
 
 pub fn try_import(text: &str, edits: &[Edit]) -> Result<ImportReport, ImportError> {
