@@ -16,12 +16,11 @@ fn read(name: &str) -> String {
 }
 
 fn facts(report: &ImportReport) -> Vec<String> {
-    let mut facts = Vec::from_iter(
-        report
-            .problems
-            .iter()
-            .map(|(_, problem)| format!("{problem:?}")),
-    );
+    let mut facts: Vec<_> = report
+        .problems
+        .iter()
+        .map(|(_, problem)| format!("{problem:?}"))
+        .collect();
     if facts.is_empty() {
         facts.push("no-warnings".to_owned());
     }
@@ -43,15 +42,18 @@ fn facts(report: &ImportReport) -> Vec<String> {
 
 /// Returns what was found instead, if a case fails.
 fn mismatch(case: &str, text: Option<&str>) -> Option<String> {
-    let [arguments, answer, expected] = Vec::from_iter(case.split('|').map(str::trim))[..] else {
+    let [arguments, answer, expected] = case.split('|').map(str::trim).collect::<Vec<_>>()[..]
+    else {
         panic!("{case}")
     };
     let source = |name: &str, text: &str| Source {
         name: name.to_owned(),
         text: text.into(),
     };
-    let mut sources = Vec::from_iter(text.map(|text| source("", text)));
-    let (mut edits, mut ignore, mut stop) = (Vec::new(), Vec::new(), Vec::<u32>::new());
+    let mut sources: Vec<_> = text.iter().map(|text| source("", text)).collect();
+    let mut edits = Vec::new();
+    let mut ignore = Vec::new();
+    let mut stop = Vec::<u32>::new();
     let mut zones = Vec::new();
     for argument in arguments.split_whitespace() {
         match argument.split_once('=') {
@@ -98,7 +100,7 @@ fn mismatch(case: &str, text: Option<&str>) -> Option<String> {
 fn files_get_their_answers() {
     let table = read("expected.txt");
     let cases = table.lines().filter(|line| !line.starts_with('#'));
-    let wrong = Vec::from_iter(cases.filter_map(|case| mismatch(case, None)));
+    let wrong: Vec<_> = cases.filter_map(|case| mismatch(case, None)).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -108,7 +110,9 @@ fn snippets_get_their_answers() {
     let cases = snippets
         .split("===")
         .filter_map(|snippet| snippet.split_once('\n'));
-    let wrong = Vec::from_iter(cases.filter_map(|(case, text)| mismatch(case, Some(text))));
+    let wrong: Vec<_> = cases
+        .filter_map(|(case, text)| mismatch(case, Some(text)))
+        .collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 

@@ -139,7 +139,7 @@ fn healthy_paste() -> impl Strategy<Value = (&'static str, Vec<String>)> {
     let queries = others.prop_map(|others| [others, vec![TOPICS]].concat());
     (select(PROMPTS), queries.prop_shuffle()).prop_map(|(prompt, queries)| {
         let run = |(query, output): &Query| format!("{prompt}{query}\n{output}\n");
-        let text = String::from_iter(queries.iter().map(run));
+        let text: String = queries.iter().map(run).collect();
         (prompt, text.lines().map(str::to_owned).collect())
     })
 }

@@ -96,16 +96,16 @@ fn print(tool: Tool, topics: &[Topic]) -> String {
 }
 
 fn kcat_json(topics: &[Topic]) -> String {
-    let brokers = |ids: &[u32]| Vec::from_iter(ids.iter().map(|id| json!({"id": id})));
+    let brokers = |ids: &[u32]| ids.iter().map(|id| json!({"id": id})).collect::<Vec<_>>();
     let topics = topics.iter().enumerate().map(|(name, topic)| {
         let partitions = topic.partitions.iter().enumerate().map(|(number, (replicas, isr))| {
             json!({"partition": number, "leader": replicas[0], "replicas": brokers(replicas), "isrs": brokers(isr)})
         });
-        json!({"topic": format!("t{name}"), "partitions": Vec::from_iter(partitions)})
+        json!({"topic": format!("t{name}"), "partitions": partitions.collect::<Vec<_>>()})
     });
     format!(
         "{}\n",
-        json!({"brokers": brokers(BROKERS), "topics": Vec::from_iter(topics)})
+        json!({"brokers": brokers(BROKERS), "topics": topics.collect::<Vec<_>>()})
     )
 }
 
@@ -147,7 +147,7 @@ proptest! {
     fn deleting_lines_of_risky_output_never_makes_it_pass(
         topics in risky_cluster(),
         tool in select(&TOOLS[..2]),
-        deleted in subsequence(Vec::from_iter(0..6_usize), 1..4),
+        deleted in subsequence((0..6_usize).collect::<Vec<_>>(), 1..4),
     ) {
         let output = print(tool, &topics);
         let lines = output.split_inclusive('\n').enumerate();

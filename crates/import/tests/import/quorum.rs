@@ -105,7 +105,7 @@ impl Cluster {
         });
         format!(
             "Kafka version: 3.9.0\nTopic: t PartitionCount: {count} Configs: min.insync.replicas={min_isr}\n{}",
-            String::from_iter(lines)
+            lines.collect::<String>()
         )
     }
 
@@ -131,7 +131,7 @@ impl Cluster {
         match self.evidence {
             Evidence::Replication => format!(
                 "NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n{}",
-                String::from_iter(self.nodes().iter().map(row))
+                self.nodes().iter().map(row).collect::<String>()
             ),
             Evidence::Status => format!(
                 "LeaderId: {leader}\nMaxFollowerLag: {lag}\nMaxFollowerLagTimeMs: {}\nCurrentVoters: [{voters}]\n",
@@ -144,7 +144,7 @@ impl Cluster {
 
     fn racks(&self) -> String {
         let row = |id: u32| format!("{id} h 9092 z{}\n", self.zones[id as usize]);
-        let rows = String::from_iter(self.nodes().into_iter().map(row));
+        let rows: String = self.nodes().into_iter().map(row).collect();
         format!("ID HOST PORT RACK\n{rows}")
     }
 

@@ -25,7 +25,7 @@ fn quoted_describe_lines_are_read() {
             ))
         });
     assert_eq!(
-        Vec::from_iter(read),
+        read.collect::<Vec<_>>(),
         [
             "Some(1) [1, 2] [1] [] []",
             "Some(1) [1, 2] [1] [2] []",

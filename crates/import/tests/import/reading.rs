@@ -72,13 +72,12 @@ fn describe_survives_wrapping_at_any_column() {
     let whole = document(&lines.join("\n"));
     assert_eq!(whole["partitions"][0]["elr"], json!([1012]));
     let wrap = |width| {
-        Vec::from_iter(
-            lines
-                .iter()
-                .flat_map(|line| line.as_bytes().chunks(width))
-                .map(String::from_utf8_lossy),
-        )
-        .join("\n")
+        lines
+            .iter()
+            .flat_map(|line| line.as_bytes().chunks(width))
+            .map(String::from_utf8_lossy)
+            .collect::<Vec<_>>()
+            .join("\n")
     };
     for text in (20..100).map(wrap).chain([lines.join(" ")]) {
         let found = document(&text);
@@ -330,7 +329,7 @@ fn explicit_idempotence_needs_acks_all() {
 #[test]
 fn aliases_that_multiply_the_input_are_refused() {
     let levels = (1..40).map(|level| format!("a{level}: &a{level} [*a{0}, *a{0}]\n", level - 1));
-    let text = format!("a0: &a0 [x]\n{}", String::from_iter(levels));
+    let text = format!("a0: &a0 [x]\n{}", levels.collect::<String>());
     assert_eq!(
         try_import(&text, &[]),
         Err(ImportError::Exceeds(InputLimit::Values))
@@ -339,7 +338,7 @@ fn aliases_that_multiply_the_input_are_refused() {
 
 #[test]
 fn the_older_of_two_release_lines_counts_in_either_order() {
-    let lines = Vec::from_iter(Release::all().map(|line| format!("{line}.0")));
+    let lines: Vec<_> = Release::all().map(|line| format!("{line}.0")).collect();
     for [older, newer] in lines.array_windows() {
         for (first, second) in [(older, newer), (newer, older)] {
             let found = document(&format!(

@@ -36,9 +36,12 @@ fn wrap(text: &str, key: &str, as_string: bool) -> String {
     let document = |document: &str| {
         let lines = document.lines().map(|line| format!("  {line}\n"));
         let style = if as_string { " |" } else { "" };
-        format!("{key}:{style}\n{}", String::from_iter(lines))
+        format!("{key}:{style}\n{}", lines.collect::<String>())
     };
-    Vec::from_iter(text.split("---\n").map(document)).join("---\n")
+    text.split("---\n")
+        .map(document)
+        .collect::<Vec<_>>()
+        .join("---\n")
 }
 
 fn wrapper() -> impl Strategy<Value = String> {

@@ -68,7 +68,7 @@ fn examples_come_from_different_topics() {
     let report = import(samples::LAGGING_BROKER);
     let examples = ImportSummary::new(&report, None).examples;
     assert_eq!(
-        Vec::from_iter(report.names(&examples)),
+        report.names(&examples).collect::<Vec<_>>(),
         ["clicks-0", "orders-0", "orders-1"]
     );
 }

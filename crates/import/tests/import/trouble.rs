@@ -101,12 +101,11 @@ impl Cluster {
                 .map(|id| row(*id, Some(*id) == troubled))
                 .collect()
         };
-        let observers = Vec::from_iter(
-            brokers
-                .iter()
-                .copied()
-                .filter(|id| !self.voters.contains(id)),
-        );
+        let observers: Vec<_> = brokers
+            .iter()
+            .copied()
+            .filter(|id| !self.voters.contains(id))
+            .collect();
         match tool {
             Tool::Kcat => {
                 let (count, leader, all) = (brokers.len(), self.replicas[0], ids(&self.replicas));
@@ -125,10 +124,12 @@ impl Cluster {
                         1791139754760
                     };
                     let leader = self.voters.iter().find(|id| Some(**id) != troubled);
-                    let status = match self.voters.contains(id) {
-                        _ if leader == Some(id) => "Leader",
-                        true => "Follower",
-                        false => "Observer",
+                    let status = if leader == Some(id) {
+                        "Leader"
+                    } else if self.voters.contains(id) {
+                        "Follower"
+                    } else {
+                        "Observer"
                     };
                     format!(
                         "{id:<6}\tq6t8O81ZR3Odgwr8kOJx6Q\t5635        \t0  \t{time}     \t{time}        \t{status}\t\n"
@@ -146,7 +147,7 @@ impl Cluster {
                     let node = |id| {
                         format!(r#"{{"id": {id}, "endpoints": ["CONTROLLER://kafka-{id}:9093"]}}"#)
                     };
-                    Vec::from_iter(ids.iter().map(node)).join(", ")
+                    ids.iter().map(node).collect::<Vec<_>>().join(", ")
                 };
                 let (leader, voters, observers) =
                     (self.voters[0], list(&self.voters), list(&observers));
@@ -212,7 +213,12 @@ impl Cluster {
     }
 
     fn evidence(&self, sign: Sign, broker: u32) -> String {
-        let without = |ids: &[u32]| Vec::from_iter(ids.iter().copied().filter(|id| *id != broker));
+        let without = |ids: &[u32]| {
+            ids.iter()
+                .copied()
+                .filter(|id| *id != broker)
+                .collect::<Vec<_>>()
+        };
         let isr = without(&self.replicas);
         match sign {
             Sign::OmittedBy(tool) => self.print(tool, &without(BROKERS), None),
@@ -238,7 +244,7 @@ fn report(texts: &[String]) -> ImportReport {
         name: String::new(),
         text: text.as_str().into(),
     };
-    import(&Vec::from_iter(texts.iter().map(source)), &[]).expect("a report")
+    import(&texts.iter().map(source).collect::<Vec<_>>(), &[]).expect("a report")
 }
 
 /// The answer for one crash, and for the stop of each broker with a replica.
@@ -338,8 +344,8 @@ proptest! {
         parts.retain(|part| part.lines().count() > 1);
         let facts = |texts: &[String]| {
             let report = report(texts);
-            let settings = Vec::from_iter(report.settings.iter().map(|row| (row.name.clone(), row.value.clone())));
-            let problems = Vec::from_iter(report.problems.iter().map(|(_, problem)| problem.clone()));
+            let settings: Vec<_> = report.settings.iter().map(|row| (row.name.clone(), row.value.clone())).collect();
+            let problems: Vec<_> = report.problems.iter().map(|(_, problem)| problem.clone()).collect();
             (answers(&report, &cluster), settings, problems, report.cluster)
         };
         let expected = facts(&parts);

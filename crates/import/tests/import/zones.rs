@@ -16,7 +16,7 @@ fn describe(partitions: &[Vec<u32>]) -> String {
     let count = partitions.len();
     format!(
         "Topic: t PartitionCount: {count} Configs: min.insync.replicas=2\n{}",
-        String::from_iter(lines)
+        lines.collect::<String>()
     )
 }
 
@@ -93,7 +93,7 @@ proptest! {
     ) {
         let without = describe(&partitions);
         let rows = (1..).zip(zone_of).map(|(id, zone)| format!("{id} h 9092 z{zone}\n"));
-        let report = import(&format!("{without}ID HOST PORT RACK\n{}", String::from_iter(rows)));
+        let report = import(&format!("{without}ID HOST PORT RACK\n{}", rows.collect::<String>()));
         let plain = import(&without);
         prop_assert_eq!((&report.assessment, &report.findings), (&plain.assessment, &plain.findings));
         for zone in &report.zones {
