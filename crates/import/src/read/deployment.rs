@@ -26,6 +26,7 @@ const BROKER_ONLY_ROLES: NodeRoles = NodeRoles {
     is_controller: false,
 };
 
+/// Reads the facts about a deployment from one map of a document.
 pub struct Deployment<'a> {
     pub locate: &'a dyn Fn(&Node) -> Location,
     pub context: &'a mut Context,
@@ -45,10 +46,12 @@ impl Deployment<'_> {
         if self.context.is_software(&TOOLS) {
             return;
         }
+
         let image = container::broker_image(node);
         if let Some((image, tag, source)) = image {
             image.read_tag(tag, (self.locate)(source), self.parsed);
         }
+
         // A known Kubernetes resource or Helm chart manages its own images and sidecars, so they are not read as
         // separate deployments.
         let is_inside =
@@ -56,6 +59,7 @@ impl Deployment<'_> {
         if self.identified.is_none() && self.context.software.is_some() && is_inside {
             return;
         }
+
         match node.text("kind") {
             Some("Kafka") => self.read_kafka_resource(node),
             Some("KafkaNodePool") => self.read_node_pool(node),
@@ -75,9 +79,11 @@ impl Deployment<'_> {
     /// Records the input format and the software of a map that configures Kafka nodes. Returns the software if it is known.
     fn record_software(&mut self, node: &Node) -> Option<&'static Software> {
         self.parsed.formats.insert(self.context.format);
-        let software = self
-            .identified
-            .filter(|_| !self.context.is_software(&PASS_THROUGH_RESOURCE));
+        let software = if self.context.is_software(&PASS_THROUGH_RESOURCE) {
+            None
+        } else {
+            self.identified
+        };
         match software {
             Some(software) => self.parsed.add_software(software),
             None => self.parsed.add_unknown_software((self.locate)(node)),
@@ -108,6 +114,7 @@ impl Deployment<'_> {
             return;
         };
         self.parsed.has_known_image = true;
+
         let mount = container::config_mount(node).filter(|mount| {
             compose::mount_source(mount)
                 .is_none_or(|name| !self.parsed.empty_volumes.contains(name))
@@ -137,14 +144,18 @@ impl Deployment<'_> {
             self.add_defaults(node, software);
         }
         let brokers = node.text("spec/replicas").and_then(|n| n.parse().ok());
-        if let Some(brokers) = brokers.filter(|_| self.context.is_software(&CONFLUENT_OPERATOR)) {
+        if self.context.is_software(&CONFLUENT_OPERATOR)
+            && let Some(brokers) = brokers
+        {
             for (name, value) in confluent_operator_defaults(brokers) {
                 self.add_default(node, Scope::ServiceDefault, name, value);
             }
         }
+
         if let Some(kafka) = node.get("spec/kafka") {
             self.read_strimzi_versions(kafka);
         }
+
         let zookeeper = node
             .get("spec/zookeeper")
             .or(node.get("spec/dependencies/zookeeper"));
@@ -156,6 +167,8 @@ impl Deployment<'_> {
         } else if let Some(kraft) = kraft {
             release::record_kraft_mode((self.locate)(kraft), self.parsed);
         }
+
+        // With node pools enabled, the `KafkaNodePool` resources give the replicas and storage.
         let annotations = node.get("metadata/annotations");
         let pools = annotations.and_then(|it| it.child("strimzi.io/node-pools")?.scalar());
         if !pools.is_some_and(|value| value.eq_ignore_ascii_case("enabled")) {
@@ -198,8 +211,10 @@ impl Deployment<'_> {
             node.get("spec/replicas"),
             roles,
         );
-        let names = NEW_TOPIC_DEFAULT_KEYS.into_iter();
-        let omitted = names.filter(|name| !node.has_setting(name));
+
+        let omitted = NEW_TOPIC_DEFAULT_KEYS
+            .into_iter()
+            .filter(|name| !node.has_setting(name));
         self.parsed
             .controller_omissions
             .extend(omitted.map(|name| (name, at)));
@@ -207,6 +222,7 @@ impl Deployment<'_> {
 
     fn read_node_pool(&mut self, node: &Node) {
         self.record_software(node);
+
         let has_role = |name| {
             node.items("spec/roles")
                 .iter()
@@ -217,6 +233,7 @@ impl Deployment<'_> {
             is_controller: has_role("controller"),
         };
         self.parsed.quorum.has_combined_nodes |= roles.is_broker && roles.is_controller;
+
         let label = node
             .get("metadata/labels")
             .and_then(|labels| labels.child("strimzi.io/cluster"));
@@ -250,18 +267,19 @@ impl Deployment<'_> {
             }
             return;
         }
+
         if let Some(status) = uncertain_config::unready_status(node) {
             self.parsed
                 .add_uncertain_config((self.locate)(status), UncertainConfig::NotReady);
         }
+
         let volumes = || pod.items("volumes").iter();
         let persists = node.get("spec/volumeClaimTemplates").is_some()
             || volumes().any(|volume| volume.has_any(&["persistentVolumeClaim", "hostPath"]));
-        self.warn_ephemeral_storage_at(
-            volumes()
-                .find_map(|volume| volume.get("emptyDir"))
-                .filter(|_| !persists),
-        );
+        if !persists {
+            self.warn_ephemeral_storage_at(volumes().find_map(|volume| volume.get("emptyDir")));
+        }
+
         if node.text("kind") == Some("StatefulSet") {
             let id = DeploymentId::StatefulSets(namespace(node));
             match node.get("spec/replicas") {
@@ -275,6 +293,7 @@ impl Deployment<'_> {
         let Some(services) = file.get("services") else {
             return;
         };
+
         let id = DeploymentId::Compose((self.locate)(file));
         self.parsed.empty_volumes = compose::empty_volumes(file, services);
         for (name, service) in services.entries() {
@@ -289,8 +308,11 @@ impl Deployment<'_> {
     }
 
     fn read_kafka_version(&mut self, node: Option<&Node>) {
-        if let Some((node, version)) = node.zip(node.and_then(Node::scalar)) {
-            let (at, version) = ((self.locate)(node), leading_version(version));
+        if let Some(node) = node
+            && let Some(version) = node.scalar()
+        {
+            let at = (self.locate)(node);
+            let version = leading_version(version);
             self.parsed
                 .add_implied_setting(at, Scope::Static, VERSION, version);
         }
@@ -311,7 +333,9 @@ impl Deployment<'_> {
     }
 
     fn add_pool(&mut self, id: DeploymentId, name: &str, count: Option<&Node>, roles: NodeRoles) {
-        if let Some((node, count)) = count.zip(count.and_then(|node| node.scalar()?.parse().ok())) {
+        if let Some(node) = count
+            && let Some(count) = node.scalar().and_then(|text| text.parse().ok())
+        {
             self.add_pool_of_size(id, node, name, count, roles);
         }
     }

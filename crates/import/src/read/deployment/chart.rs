@@ -17,28 +17,7 @@ const EXTERNAL_ENV_KEYS: [&str; 2] = ["extraEnvVarsCM", "extraEnvVarsSecret"];
 impl Deployment<'_> {
     pub(super) fn read_helm_values(&mut self, node: &Node) {
         let software = self.record_software(node);
-        let count = node.get("brokers").or(node.get("replicaCount"));
-        let has_groups = self.context.is_software(&BITNAMI_CHART_24)
-            || self.context.is_software(&BITNAMI_CHART_32)
-            || node.get("controller/replicaCount").is_some();
-        if has_groups {
-            self.read_node_groups(node);
-        } else if count.is_none() && self.context.is_software(&BITNAMI_CHART_23) {
-            self.add_pool_of_size(
-                self.standalone_deployment_id(node),
-                node,
-                "",
-                1,
-                BROKER_ONLY_ROLES,
-            );
-        } else {
-            self.add_pool(
-                self.standalone_deployment_id(node),
-                "",
-                count,
-                BROKER_ONLY_ROLES,
-            );
-        }
+        self.read_chart_pools(node);
         for group in bitnami_root_and_groups(node) {
             let enabled = group.get("persistence/enabled");
             self.warn_ephemeral_storage_at(
@@ -52,9 +31,12 @@ impl Deployment<'_> {
             Image::Bitnami.read_tag(text, (self.locate)(tag), self.parsed);
         }
         self.read_kraft_or_zookeeper(node);
-        let variables = EXTERNAL_ENV_KEYS
-            .iter()
-            .filter(|_| self.context.is_software(&BITNAMI_CHART_23));
+
+        let variables: &[&str] = if self.context.is_software(&BITNAMI_CHART_23) {
+            &EXTERNAL_ENV_KEYS
+        } else {
+            &[]
+        };
         let file = EXTERNAL_CONFIG_KEYS
             .iter()
             .chain(variables)
@@ -65,6 +47,24 @@ impl Deployment<'_> {
         match file {
             Some(file) => self.warn_external_config_file(file),
             None => self.add_defaults(node, software),
+        }
+    }
+
+    fn read_chart_pools(&mut self, node: &Node) {
+        let has_groups = self.context.is_software(&BITNAMI_CHART_24)
+            || self.context.is_software(&BITNAMI_CHART_32)
+            || node.get("controller/replicaCount").is_some();
+        if has_groups {
+            self.read_node_groups(node);
+            return;
+        }
+
+        let id = self.standalone_deployment_id(node);
+        let count = node.get("brokers").or(node.get("replicaCount"));
+        if count.is_none() && self.context.is_software(&BITNAMI_CHART_23) {
+            self.add_pool_of_size(id, node, "", 1, BROKER_ONLY_ROLES);
+        } else {
+            self.add_pool(id, "", count, BROKER_ONLY_ROLES);
         }
     }
 
@@ -90,35 +90,15 @@ impl Deployment<'_> {
         };
         let controllers = node.get("controller/replicaCount");
         let brokers = node.get("broker/replicaCount");
+
+        let id = self.standalone_deployment_id(node);
         match controllers {
-            Some(_) => self.add_pool(
-                self.standalone_deployment_id(node),
-                "controller",
-                controllers,
-                roles,
-            ),
-            None => self.add_pool_of_size(
-                self.standalone_deployment_id(node),
-                node,
-                "controller",
-                3,
-                roles,
-            ),
+            Some(_) => self.add_pool(id.clone(), "controller", controllers, roles),
+            None => self.add_pool_of_size(id.clone(), node, "controller", 3, roles),
         }
         match brokers {
-            Some(_) => self.add_pool(
-                self.standalone_deployment_id(node),
-                "broker",
-                brokers,
-                BROKER_ONLY_ROLES,
-            ),
-            None => self.add_pool_of_size(
-                self.standalone_deployment_id(node),
-                node,
-                "broker",
-                0,
-                BROKER_ONLY_ROLES,
-            ),
+            Some(_) => self.add_pool(id, "broker", brokers, BROKER_ONLY_ROLES),
+            None => self.add_pool_of_size(id, node, "broker", 0, BROKER_ONLY_ROLES),
         }
 
         // A setting such as min ISR that is under only one of `controller` and `broker` is missing on the other group's
@@ -131,13 +111,11 @@ impl Deployment<'_> {
                 !["controller", "broker", "provisioning"].contains(&&**key)
                     && value.has_setting(name)
             });
-            let controller_omits = has_controllers && !is_stated("controller");
-            let omits = match (is_stated("controller"), is_stated("broker")) {
-                (true, false) => has_brokers,
-                (false, true) => has_controllers,
-                _ => false,
-            };
-            if omits && !is_shared && self.identified.is_some() {
+            let controller_omits =
+                has_controllers && !is_stated("controller") && is_stated("broker");
+            let broker_omits = has_brokers && !is_stated("broker") && is_stated("controller");
+
+            if (controller_omits || broker_omits) && !is_shared && self.identified.is_some() {
                 if controller_omits {
                     self.warn(node, Problem::ControllerOmits(name.to_owned()));
                 }
