@@ -53,11 +53,14 @@ use crate::problem::Problem;
 use crate::source::Source;
 use context::Context;
 
+/// Reads each source, then draws the conclusions that need all of them.
 pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
     let mut parsed = ParsedInput::default();
     let module = hcl::Module::parse(sources, &mut parsed);
+
     let mut unread = Vec::new();
     for (index, source) in sources.iter().enumerate() {
+        // The formats so far are set aside to see whether this source has any.
         let earlier_formats = take(&mut parsed.formats);
         let earlier_entries = parsed.entries.len();
         read_source(index, source, &module, &mut parsed);
@@ -69,15 +72,18 @@ pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
         }
         parsed.formats.extend(earlier_formats);
     }
+
     let is_terraform = parsed.formats.contains(&Format::Terraform);
     for source in unread {
         if !(is_terraform && module.includes(source)) {
             parsed.warn(Location { source, line: 1 }, Problem::NothingRead);
         }
     }
+
     parsed.index.clear();
     parsed.partitions.sort_by_key(|(at, _)| *at);
     parsed.entries.sort_by_key(|entry| entry.at);
+
     attachment::mark_unmatched_msk_resources(&mut parsed);
     sections::finalize_entries(&mut parsed);
     quorum::infer_dynamic_voters(&mut parsed);
@@ -97,10 +103,13 @@ fn read_source(index: usize, source: &Source, module: &hcl::Module, parsed: &mut
     let mut lines = line::split(&text, parsed.new_section(), locate, parsed);
     let width = lines.iter().map(|line| line.text.len()).max();
     reflow::apply(&mut lines, &mut joined, parsed);
+
     completeness::warn_if_last_line_truncated(&lines, source.text.ends_with(['\n', '\r']), parsed);
     outage::read(&lines, parsed);
     completeness::read(&mut lines, parsed);
     session::read(&mut lines, width.unwrap_or_default(), parsed);
+
+    // Tool output and logs have fixed formats, so they are read before configs and code.
     for reader in [
         quorum::read,
         racks::read,
@@ -114,6 +123,7 @@ fn read_source(index: usize, source: &Source, module: &hcl::Module, parsed: &mut
     ] {
         reader(&mut lines, parsed);
     }
+
     let mut context = Context::new(&text);
     context.layer.profile = client::profile_of_file(&source.name);
     hcl::read(&mut lines, module, &context, parsed);

@@ -12,9 +12,14 @@ use crate::problem::UncertainConfig;
 pub fn mark_unmatched_msk_resources(parsed: &mut ParsedInput) {
     let clusters = take(&mut parsed.msk_clusters);
     let configurations = take(&mut parsed.msk_configurations);
-    let names = configurations.iter();
-    let defined = BTreeSet::from_iter(names.filter_map(|it| it.configuration.as_deref()));
-    let used = BTreeSet::from_iter(clusters.iter().map(|it| it.configuration.as_deref()));
+    let defined: BTreeSet<_> = configurations
+        .iter()
+        .filter_map(|it| it.configuration.as_deref())
+        .collect();
+    let used: BTreeSet<_> = clusters
+        .iter()
+        .map(|it| it.configuration.as_deref())
+        .collect();
 
     let unused = configurations
         .iter()
@@ -23,14 +28,15 @@ pub fn mark_unmatched_msk_resources(parsed: &mut ParsedInput) {
         let name = cluster.configuration.as_deref();
         name.is_some_and(|name| !defined.contains(name))
     });
-    let mut unmatched_sections = BTreeSet::new();
     let unused = unused.map(|it| (it, UncertainConfig::Unattached));
-    for (resource, kind) in
-        unused.chain(undefined.map(|it| (it, UncertainConfig::UnseenConfiguration)))
-    {
+    let undefined = undefined.map(|it| (it, UncertainConfig::UnseenConfiguration));
+
+    let mut unmatched_sections = BTreeSet::new();
+    for (resource, kind) in unused.chain(undefined) {
         parsed.add_uncertain_config(resource.at, kind);
         unmatched_sections.insert(resource.section);
     }
+
     // Warn if cluster A has a configuration and cluster B has none. The import merges the settings of all clusters, so A's
     // values would hide the MSK defaults that B runs with.
     if used.iter().flatten().any(|name| defined.contains(name))
@@ -38,6 +44,7 @@ pub fn mark_unmatched_msk_resources(parsed: &mut ParsedInput) {
     {
         parsed.add_uncertain_config(unconfigured.at, UncertainConfig::Unattached);
     }
+
     parsed.entries.retain_mut(|entry| {
         let layer = &mut entry.layer;
         if !unmatched_sections.contains(&layer.section) {

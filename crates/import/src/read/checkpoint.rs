@@ -18,24 +18,25 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
         if entries == 0 {
             continue;
         }
+
         let file = &mut lines[start..start + 2 + entries];
-        match read_epochs(&Vec::from_iter(file.iter().map(|line| line.text)).join("\n")) {
-            Ok(epochs) => {
-                parsed.formats.insert(Format::Checkpoint);
-                parsed.checkpoints.push((
-                    file[0].at,
-                    epochs
-                        .iter()
-                        .map(|(epoch, offset)| (epoch.0, offset.0))
-                        .collect(),
-                ));
-            }
-            Err(error) => parsed.warn(
-                file[error.line.clamp(1, file.len()) - 1].at,
-                Problem::InvalidCheckpoint,
-            ),
-        }
+        read_file(file, parsed);
         mark_used(file);
+    }
+}
+
+fn read_file(file: &[Line], parsed: &mut ParsedInput) {
+    let texts: Vec<_> = file.iter().map(|line| line.text).collect();
+    match read_epochs(&texts.join("\n")) {
+        Ok(epochs) => {
+            parsed.formats.insert(Format::Checkpoint);
+            let epochs = epochs.iter().map(|(epoch, offset)| (epoch.0, offset.0));
+            parsed.checkpoints.push((file[0].at, epochs.collect()));
+        }
+        Err(error) => parsed.warn(
+            file[error.line.clamp(1, file.len()) - 1].at,
+            Problem::InvalidCheckpoint,
+        ),
     }
 }
 

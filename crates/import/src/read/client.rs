@@ -63,6 +63,7 @@ pub fn add_mirror_maker_defaults(source: &str, lines: &[Line], parsed: &mut Pars
         let mut keys = text.split([' ', '"', '\'', '=', ':', '{', ',']);
         keys.any(|key| key == REPLICATION_FACTOR)
     };
+
     if !source.contains("ourceConnector") && !MIRROR_MAKER.matches_markers(source) {
         return;
     }
@@ -88,18 +89,18 @@ pub fn read_libraries(lines: &mut [Line], parsed: &mut ParsedInput) {
             .iter()
             .find(|(mark, _)| mentions_library(line.text, mark));
         // Skip lines with "rdkafka#", because they are kcat's log output and say nothing about the user's producers.
-        if let Some(&(mark, client)) = library.filter(|_| !line.text.contains("rdkafka#")) {
+        if let Some(&(mark, client)) = library
+            && !line.text.contains("rdkafka#")
+        {
             parsed.has_client = true;
             parsed.add_software(&software::CLIENT_LIBRARIES);
             parsed.has_kafka_python_version |=
                 matches!(client, Client::KafkaPython | Client::KafkaPython2);
-            if previous.replace((line.section, mark)) != Some((line.section, mark)) {
-                let layer = Layer::new(Scope::SoftwareDefault, line.section);
-                for (name, value) in keys::client_defaults(client) {
-                    let waits_for_all = name == ACKS && mark == KAFKA_GO_WRITER_CONFIG_MARKER;
-                    let value = if waits_for_all { "all" } else { &value };
-                    parsed.add_setting(Format::Properties, line.at, layer.clone(), name, value);
-                }
+
+            let is_repeat = previous == Some((line.section, mark));
+            previous = Some((line.section, mark));
+            if !is_repeat {
+                add_library_defaults(client, mark, line, parsed);
             }
         } else if line.text.contains("KafkaProducer(") {
             // Without `new`, this is kafka-python. Its default `acks` is ambiguous, because versions 2 and 3 differ.
@@ -108,8 +109,18 @@ pub fn read_libraries(lines: &mut [Line], parsed: &mut ParsedInput) {
             parsed.has_ambiguous_client = true;
         }
     }
+
     if previous.is_some() {
         erase_kafka_go_zero_acks(lines);
+    }
+}
+
+fn add_library_defaults(client: Client, mark: &str, line: &Line, parsed: &mut ParsedInput) {
+    let layer = Layer::new(Scope::SoftwareDefault, line.section);
+    for (name, value) in keys::client_defaults(client) {
+        let waits_for_all = name == ACKS && mark == KAFKA_GO_WRITER_CONFIG_MARKER;
+        let value = if waits_for_all { "all" } else { &value };
+        parsed.add_setting(Format::Properties, line.at, layer.clone(), name, value);
     }
 }
 
@@ -132,6 +143,7 @@ fn erase_kafka_go_zero_acks(lines: &mut [Line]) {
             None => continue,
         };
         depth = (depth + inside.matches('{').count()).saturating_sub(inside.matches('}').count());
+
         let value = inside.split_once("RequiredAcks:").map(|(_, value)| value);
         let value = value.and_then(|value| value.split([',', '}']).next());
         let is_zero =
@@ -161,6 +173,7 @@ pub fn read_literal_acks(
         let is_whole =
             after.is_empty() || after.starts_with([',', ';', ')', '}']) || after.starts_with("--");
         let is_literal = is_whole && keys::validate(ACKS, value).is_ok();
+
         if is_literal {
             let layer = Layer {
                 section: context.layer.section,
@@ -177,12 +190,8 @@ pub fn read_literal_acks(
 /// The profile in a name such as `application-prod.yml`.
 pub fn profile_of_file(path: &str) -> Option<Rc<str>> {
     let name = path.rsplit(['/', '\\']).next()?;
-    Some(
-        name.strip_prefix("application-")?
-            .rsplit_once('.')?
-            .0
-            .into(),
-    )
+    let (profile, _extension) = name.strip_prefix("application-")?.rsplit_once('.')?;
+    Some(profile.into())
 }
 
 /// Whether Spring Boot ignores a producer setting because it is at the wrong `path`. For example, it ignores
@@ -192,6 +201,15 @@ pub fn is_ignored_by_spring(path: &str) -> bool {
         Some(rest) => !["acks", "retries"].contains(&rest) && !rest.starts_with("properties."),
         None => path == "spring.kafka.acks",
     }
+}
+
+/// Whether a framework's key implies a producer with that framework's default `acks`.
+#[derive(PartialEq, Eq)]
+enum ImpliedDefault {
+    Absent,
+    Certain,
+    /// The default depends on a version or on code that the input does not show.
+    Uncertain,
 }
 
 /// Reads a Spring or Quarkus key. Stores its profile, channel and Spring precedence in `layer`, and records any profiles
@@ -212,53 +230,31 @@ pub fn read_framework(
     if read_profiles(path, value, layer, parsed) {
         parsed.formats.insert(format);
     }
-    let after = |marker| path.split_once(marker).map(|(_, rest)| rest);
-    let (mut has_default, mut is_uncertain) = (false, true);
-    if let Some(rest) = after("mp.messaging.outgoing.") {
-        let channel = QUARKUS_CHANNEL_KEY_SUFFIXES
-            .iter()
-            .find_map(|attribute| rest.strip_suffix(attribute));
-        has_default =
-            channel.is_some() && (!rest.ends_with(".connector") || value.contains("kafka"));
-        is_uncertain = false;
-        layer.channel = channel.map(Rc::from);
+
+    let implied = if let Some((_, rest)) = path.split_once("mp.messaging.outgoing.") {
+        read_quarkus_channel(rest, value, layer)
     } else if path.contains("spring.kafka.") || path.contains("spring.cloud.stream.") {
-        let group = SPRING_KEY_PREFIXES
-            .iter()
-            .rposition(|group| path.contains(group));
-        layer.spring_rank = Some(group.unwrap_or(SPRING_KEY_PREFIXES.len()) as u8);
-        if path.contains("kafka.streams.") {
-            layer.channel = Some("streams".into());
-        } else if let Some(rest) = after(".bindings.") {
-            let output = rest.strip_suffix(".destination").filter(|name| {
-                !name.contains(".in.") && !name.contains("input") || name.contains("out")
-            });
-            layer.channel = output
-                .or(rest.split_once(".producer.").map(|(name, _)| name))
-                .map(Rc::from);
-            has_default = layer.channel.is_some();
-        } else {
-            has_default = path.contains("spring.cloud.stream.");
-        }
+        read_spring_key(path, layer)
     } else if path.ends_with("kafka.bootstrap.servers")
         && !software::is_env_variable(key)
         && context.applications.contains(&&QUARKUS)
     {
         // Add the Kafka connector's defaults without seeing a channel, because Quarkus channels may be declared only in code.
-        has_default = true;
+        ImpliedDefault::Uncertain
     } else {
         return;
-    }
+    };
+
     parsed.has_client = true;
     parsed.formats.insert(format);
-    if has_default {
+    if implied != ImpliedDefault::Absent {
         // Record the defaults under `prod` for a Quarkus `%dev` or `%test` key, because production ignores that key.
         let profile = match layer.profile.as_deref() {
             Some("dev" | "test") if layer.spring_rank.is_none() => Some("prod".into()),
             _ => layer.profile.clone(),
         };
         let layer = Layer {
-            is_uncertain,
+            is_uncertain: implied == ImpliedDefault::Uncertain,
             profile,
             scope: Scope::SoftwareDefault,
             key: None,
@@ -268,6 +264,50 @@ pub fn read_framework(
         for (name, value) in QUARKUS.defaults {
             parsed.add_setting(format, at, layer.clone(), name, value);
         }
+    }
+}
+
+/// Stores the channel in `layer`. `rest` is the key's path after `mp.messaging.outgoing.`.
+fn read_quarkus_channel(rest: &str, value: &str, layer: &mut Layer) -> ImpliedDefault {
+    let channel = QUARKUS_CHANNEL_KEY_SUFFIXES
+        .iter()
+        .find_map(|attribute| rest.strip_suffix(attribute));
+    layer.channel = channel.map(Rc::from);
+
+    let is_other_connector = rest.ends_with(".connector") && !value.contains("kafka");
+    if channel.is_some() && !is_other_connector {
+        ImpliedDefault::Certain
+    } else {
+        ImpliedDefault::Absent
+    }
+}
+
+/// Stores the key's precedence and binding in `layer`. Only Spring Cloud Stream implies a default.
+fn read_spring_key(path: &str, layer: &mut Layer) -> ImpliedDefault {
+    let group = SPRING_KEY_PREFIXES
+        .iter()
+        .rposition(|group| path.contains(group));
+    layer.spring_rank = Some(group.unwrap_or(SPRING_KEY_PREFIXES.len()) as u8);
+
+    let has_default = if path.contains("kafka.streams.") {
+        layer.channel = Some("streams".into());
+        false
+    } else if let Some((_, rest)) = path.split_once(".bindings.") {
+        let output = rest.strip_suffix(".destination").filter(|name| {
+            !name.contains(".in.") && !name.contains("input") || name.contains("out")
+        });
+        layer.channel = output
+            .or(rest.split_once(".producer.").map(|(name, _)| name))
+            .map(Rc::from);
+        layer.channel.is_some()
+    } else {
+        path.contains("spring.cloud.stream.")
+    };
+
+    if has_default {
+        ImpliedDefault::Uncertain
+    } else {
+        ImpliedDefault::Absent
     }
 }
 

@@ -24,11 +24,31 @@ fn words(command: &str) -> impl Iterator<Item = &str> {
         .filter(|word| !word.is_empty())
 }
 
+/// The word after the option `name`.
+fn option_value<'a>(command: &'a str, name: &str) -> Option<&'a str> {
+    words(command).skip_while(|word| *word != name).nth(1)
+}
+
+/// The value of `--replication-factor`, or else the fewest replicas in `--replica-assignment`.
+fn replication_factor(command: &str) -> Option<String> {
+    if let Some(factor) = option_value(command, "--replication-factor") {
+        return Some(factor.to_owned());
+    }
+
+    let assignment =
+        option_value(command, "--replica-assignment").filter(|list| !list.contains('$'))?;
+    let counts = assignment
+        .split(',')
+        .map(|replicas| replicas.split(':').count());
+    counts.min().map(|count| count.to_string())
+}
+
 /// Reads a shell command's container image and options, and sets the scope for its `key=value` pairs in `context`.
 /// Returns whether it read a replication factor.
 pub fn read(command: &str, at: Location, context: &mut Context, parsed: &mut ParsedInput) -> bool {
     let has = |wanted| words(command).any(|word| word == wanted);
-    let option = |name| words(command).skip_while(|word| *word != name).nth(1);
+    let option = |name| option_value(command, name);
+
     // A `docker run` without `KAFKA_` variables probably runs a command-line tool. Its image is ignored, because the
     // brokers may use a different one.
     if let Some((image, tag)) = words(command).find_map(Image::parse)
@@ -39,20 +59,11 @@ pub fn read(command: &str, at: Location, context: &mut Context, parsed: &mut Par
             apply_docker_run_image(command, image.software(tag), at, context, parsed);
         }
     }
+
     if !command.contains("--") {
         return false;
     }
-    let entity = |kind| option("--entity-name").filter(|_| has(kind));
-    let assigned = option("--replica-assignment")
-        .filter(|list| !list.contains('$'))
-        .and_then(|list| {
-            list.split(',')
-                .map(|replicas| replicas.split(':').count())
-                .min()
-        });
-    let factor = option("--replication-factor")
-        .map(str::to_owned)
-        .or(assigned.map(|count| count.to_string()));
+    let factor = replication_factor(command);
     if factor.is_none()
         && !["--create", "--alter", "--config", "--add-config"]
             .into_iter()
@@ -60,6 +71,14 @@ pub fn read(command: &str, at: Location, context: &mut Context, parsed: &mut Par
     {
         return false;
     }
+
+    let entity = |kind| {
+        if has(kind) {
+            option("--entity-name")
+        } else {
+            None
+        }
+    };
     let topic = option("--topic").or(entity("topics"));
     context.layer.is_unverified |= !context.passes_settings_to_kafka();
     if topic.is_some() || factor.is_some() {
@@ -71,6 +90,7 @@ pub fn read(command: &str, at: Location, context: &mut Context, parsed: &mut Par
     } else if has("--entity-default") || has("--broker-defaults") {
         context.layer.scope = Scope::ClusterDefault;
     }
+
     // A later command for the same topic replaces the value.
     context.layer.key = context.layer.topic().map(Into::into);
     if let Some(factor) = &factor {
@@ -96,12 +116,14 @@ fn apply_docker_run_image(
 ) {
     context.software = software;
     context.prefix = Some("env".into());
+
     let Some(software) = software else { return };
     parsed.add_software(software);
     if command.contains("--env-file") || command.contains("server.properties") {
         parsed.mounted_config.get_or_insert(at);
         return;
     }
+
     parsed.broker_sections.insert(context.layer.section);
     for (name, value) in software.defaults {
         let layer = Layer::new(Scope::SoftwareDefault, context.layer.section);

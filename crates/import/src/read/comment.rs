@@ -22,6 +22,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
         if end.is_none() && line.is_comment() {
             continue;
         }
+
         let mut rest = line.text;
         while !rest.is_empty() {
             if let Some(delimiter) = end {
@@ -31,7 +32,9 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
                     parsed.warn(line.at, Problem::InComment(name.to_owned()));
                     line.text = "";
                 }
-                end = end.filter(|_| parts.is_none());
+                if parts.is_some() {
+                    end = None;
+                }
                 rest = after;
             } else if let Some((after, delimiter)) = find_start(rest) {
                 end = Some(delimiter);

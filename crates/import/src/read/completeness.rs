@@ -34,6 +34,7 @@ const ERROR_PHRASES: [&str; 9] = [
     "closed by remote host",
 ];
 
+/// Warns about and blanks error messages, and an ellipsis that follows a partition.
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut follows_partition = false;
     for line in lines {
@@ -79,12 +80,14 @@ pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, parsed: &
     let [earlier @ .., previous, last] = lines else {
         return;
     };
+
     let text = last.text.trim();
     let has_last_column = |line: &Line| line.text.contains("LastKnownElr:");
     let has_elr_columns =
         text.contains("\tE") || earlier.iter().chain([previous]).any(has_last_column);
     let lacks_column =
         !has_line_end && text.contains("Isr:") && has_elr_columns && !has_last_column(last);
+
     let in_partition = has_isr_column(text) && (text.ends_with(',') || lacks_column);
     let in_header = has_isr_column(previous.text) && "Topic".starts_with(text);
     if in_partition || in_header {
@@ -106,12 +109,16 @@ pub fn warn_incomplete_topics(parsed: &mut ParsedInput) {
             .or_default()
             .insert(partition.number);
     }
+
     let mut problems = Vec::new();
     let mut without_header = std::mem::take(&mut parsed.expected_headers);
     for (name, topic) in &parsed.topics {
         let found = numbers.get(&**name).map_or(0, BTreeSet::len);
         let Some((at, total)) = topic.partition_count else {
-            if let Some(at) = topic.listed.filter(|_| found == 0 && !numbers.is_empty()) {
+            if found == 0
+                && !numbers.is_empty()
+                && let Some(at) = topic.listed
+            {
                 problems.push((at, Problem::UndescribedTopic(name.to_string())));
             }
             continue;
@@ -124,12 +131,10 @@ pub fn warn_incomplete_topics(parsed: &mut ParsedInput) {
             ));
         }
     }
-    problems.extend(
-        without_header
-            .into_values()
-            .min()
-            .map(|at| (at, Problem::MissingHeader)),
-    );
+
+    if let Some(at) = without_header.into_values().min() {
+        problems.push((at, Problem::MissingHeader));
+    }
     for (at, problem) in problems {
         parsed.warn(at, problem);
     }

@@ -14,17 +14,21 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
         .any(|name| kafka_env_value(service, name).is_some());
     let is_configured = has_broker_image && service.has_any(&["environment", "env_file"]);
     let is_controller = kafka_env_value(service, "PROCESS_ROLES") == Some("controller");
+    if is_controller || !(has_id || is_configured) {
+        return None;
+    }
+
     let replicas = service.text("deploy/replicas").or(service.text("scale"));
-    ((has_id || is_configured) && !is_controller)
-        .then(|| replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
+    Some(replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
 }
 
 /// Finds a Compose service's tmpfs mount that may hold the broker's log directories. A path with a `$` variable may be anywhere.
 pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option<&'a Node> {
     let directories = match kafka_env_value(service, "LOG_DIRS") {
-        Some(list) => Vec::from_iter(list.split(',').map(str::trim)),
+        Some(list) => list.split(',').map(str::trim).collect(),
         None => image.data_directories().to_vec(),
     };
+
     let holds_data = |target: &str| {
         directories.iter().any(|directory| {
             Path::new(directory).starts_with(target)
@@ -32,6 +36,7 @@ pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option
                 || target.contains('$')
         })
     };
+
     let is_tmpfs =
         |volume: &str| file.text(&format!("volumes/{volume}/driver_opts/type")) == Some("tmpfs");
     let mounts = service.items("tmpfs").iter().chain(service.get("tmpfs"));
@@ -46,6 +51,7 @@ pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option
         };
         (volume.text("type") == Some("tmpfs") || is_tmpfs(source)).then_some((volume, target))
     });
+
     mounts
         .chain(volumes)
         .find(|(_, target)| holds_data(target))
@@ -63,7 +69,8 @@ pub fn mount_source(mount: &Node) -> Option<&str> {
 pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
     let declared = file.get("volumes").map(Node::entries).unwrap_or_default();
     let plain = declared.iter().filter(|(_, it)| it.entries().is_empty());
-    let mut names = BTreeSet::from_iter(plain.map(|(name, _)| name.to_string()));
+    let mut names: BTreeSet<_> = plain.map(|(name, _)| name.to_string()).collect();
+
     for (_, service) in services.entries() {
         if service.has_any(&["volumes_from"]) {
             names.clear();
@@ -80,8 +87,11 @@ pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
 
 /// The value of a Compose service's environment variable `KAFKA_{name}` or `KAFKA_CFG_{name}`.
 fn kafka_env_value<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
-    let entries = service.get("environment")?.entries().iter();
-    let entries = entries.filter_map(|(key, value)| Some((&**key, value.scalar()?)));
+    let entries = service
+        .get("environment")?
+        .entries()
+        .iter()
+        .filter_map(|(key, value)| Some((&**key, value.scalar()?)));
     let items = service
         .items("environment")
         .iter()

@@ -31,7 +31,6 @@ pub struct Context {
 
 impl Context {
     pub fn new(source: &str) -> Context {
-        let applications = APPLICATIONS.into_iter();
         Context {
             format: Format::Properties,
             layer: Layer::default(),
@@ -39,7 +38,8 @@ impl Context {
             root: 0,
             prefix: None,
             embedded: false,
-            applications: applications
+            applications: APPLICATIONS
+                .into_iter()
                 .filter(|app| app.matches_markers(source))
                 .collect(),
         }
@@ -85,6 +85,7 @@ impl Context {
             let can_read = !is_env_variable(key.text) || application.name != CLIENT_LIBRARIES.name;
             can_read.then(|| (application.usage(&InputKey { parent, ..*key }), application))
         });
+
         own.into_iter()
             .chain(applications)
             .find(|(usage, _)| *usage != KeyUsage::Unknown)
@@ -101,10 +102,11 @@ impl Context {
 
     /// The software that treats the map at `path` as a topic definition, if any.
     pub fn software_defining_topic(&self, path: &str) -> Option<&'static Software> {
-        let applications = self
-            .applications
-            .iter()
-            .filter(|_| self.is_software(&KAFKA));
+        let applications: &[_] = if self.is_software(&KAFKA) {
+            &self.applications
+        } else {
+            &[]
+        };
         let path = self.key_path_from_root(path);
         self.software
             .iter()

@@ -19,55 +19,82 @@ use crate::problem::Problem;
 const MAX_WRAPPED_LINES: usize = 60;
 
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
-    let mut topic = String::new();
+    let mut listing = Listing::default();
     let mut index = 0;
-    let mut has_header = false;
-    let mut placeholders = BTreeMap::new();
     while let Some(&Line { at, text, .. }) = lines.get(index) {
         if !starts_describe_entry(text) {
             index += 1;
             continue;
         }
+
         let (joined, count) =
             unwrap_lines(&lines[index..lines.len().min(index + MAX_WRAPPED_LINES)]);
         for mut record in records(&joined) {
-            if let Some(name) = record.get(Field::Topic).and_then(topic_name) {
-                name.clone_into(&mut topic);
-            } else if let Some(name) = record.get(Field::Topic)
-                && (record.get(Field::PartitionCount))
-                    .or(record.get(Field::Leader))
-                    .is_some()
-            {
-                // Text that is not a valid topic name may be a pasted secret, so report the topic as `invalid-name1` and so on.
-                let count = placeholders.len();
-                let number = placeholders.entry(name.to_owned()).or_insert_with(|| {
-                    parsed.warn(at, Problem::InvalidTopicName);
-                    count + 1
-                });
-                topic = format!("invalid-name{number}");
-                record.0.retain(|(field, _)| *field != Field::Topic);
-            }
-            let has = |field| record.get(field).is_some();
-            if has(Field::Partition) || has(Field::Leader) || has(Field::Isr) {
-                record
-                    .0
-                    .extend(unlabelled_number(&joined).map(|number| (Field::Partition, number)));
-                read_partition(&record, &topic, at, parsed);
-            } else if let Some(count) = record
-                .get(Field::PartitionCount)
-                .and_then(|count| count.parse().ok())
-            {
-                has_header = true;
-                parsed.add_header(at, &topic, count);
-                read_configs(&record, &topic, at, parsed);
-            } else if has_header || has(Field::PartitionCount) {
-                parsed.warn(at, Problem::Truncated);
-            } else if has(Field::ReplicationFactor) || has(Field::Configs) {
-                read_configs(&record, &topic, at, parsed);
-            }
+            listing.update_topic(&mut record, at, parsed);
+            listing.read_record(record, &joined, at, parsed);
         }
         mark_used(&mut lines[index..index + count]);
         index += count;
+    }
+}
+
+/// The state that carries over from one topic header or partition row to the next.
+#[derive(Default)]
+struct Listing {
+    topic: String,
+    has_header: bool,
+    /// The number that replaces each invalid topic name.
+    placeholders: BTreeMap<String, usize>,
+}
+
+impl Listing {
+    /// Switches to the topic that `record` names, if any.
+    fn update_topic(&mut self, record: &mut Fields, at: Location, parsed: &mut ParsedInput) {
+        let Some(name) = record.get(Field::Topic) else {
+            return;
+        };
+
+        if let Some(valid) = topic_name(name) {
+            valid.clone_into(&mut self.topic);
+        } else if record.get(Field::PartitionCount).is_some() || record.get(Field::Leader).is_some()
+        {
+            // Text that is not a valid topic name may be a pasted secret, so report the topic as `invalid-name1` and so on.
+            let count = self.placeholders.len();
+            let number = self.placeholders.entry(name.to_owned()).or_insert_with(|| {
+                parsed.warn(at, Problem::InvalidTopicName);
+                count + 1
+            });
+            self.topic = format!("invalid-name{number}");
+            record.0.retain(|(field, _)| *field != Field::Topic);
+        }
+    }
+
+    /// Reads a partition row or a topic header. `text` is the unwrapped line that holds it.
+    fn read_record<'a>(
+        &mut self,
+        mut record: Fields<'a>,
+        text: &'a str,
+        at: Location,
+        parsed: &mut ParsedInput,
+    ) {
+        let has = |field| record.get(field).is_some();
+        if has(Field::Partition) || has(Field::Leader) || has(Field::Isr) {
+            if let Some(number) = unlabelled_number(text) {
+                record.0.push((Field::Partition, number));
+            }
+            read_partition(&record, &self.topic, at, parsed);
+        } else if let Some(count) = record
+            .get(Field::PartitionCount)
+            .and_then(|count| count.parse().ok())
+        {
+            self.has_header = true;
+            parsed.add_header(at, &self.topic, count);
+            read_configs(&record, &self.topic, at, parsed);
+        } else if self.has_header || has(Field::PartitionCount) {
+            parsed.warn(at, Problem::Truncated);
+        } else if has(Field::ReplicationFactor) || has(Field::Configs) {
+            read_configs(&record, &self.topic, at, parsed);
+        }
     }
 }
 
@@ -79,6 +106,7 @@ fn labels(text: &str) -> impl Iterator<Item = (Field, Range<usize>)> {
         offset += part.len();
         let before = part.strip_suffix(':')?.trim_end();
         let word = before.rsplit(|c: char| !c.is_ascii_alphabetic()).next()?;
+
         // Unwrapping can glue a label to the previous value, as in `Topic: ordersPartition: 0`, so match labels as suffixes.
         // A capitalized word after a value and a space, such as `PreferredLeader`, is a separate column, not `Leader`.
         let is_column = word.starts_with(char::is_uppercase)
@@ -114,26 +142,31 @@ fn unwrap_lines(lines: &[Line]) -> (String, usize) {
     (joined, count)
 }
 
+/// Whether the first line of `rest` is the wrapped remainder of `record`.
 fn continues_describe_entry(record: &str, rest: &[Line]) -> bool {
     let next = rest[0].text.trim();
     if next.is_empty() || next.starts_with("Topic:") || rest[0].is_comment() {
         return false;
     }
+
     let seen: Vec<Field> = labels(record).map(|(field, _)| field).collect();
     let in_configs = seen.last() == Some(&Field::Configs);
     let is_complete = seen.contains(&Field::Configs) || seen.contains(&Field::Isr);
     if is_complete && starts_describe_entry(next) {
         return false;
     }
+
     let is_word = |line: &Line| !line.text.trim().contains(char::is_whitespace);
     let leads_to_record = || {
         rest.iter()
             .find(|line| !is_word(line))
             .is_some_and(|line| starts_describe_entry(line.text))
     };
+    // A lone `key=value` may start a config file, so it needs a comma above or an entry below.
     if in_configs {
         return record.trim_end().ends_with(',') || (is_word(&rest[0]) && leads_to_record());
     }
+
     let joined = format!("{record}{}", rest[0].text);
     let adds_column = labels(&joined).skip(seen.len()).any(|(field, range)| {
         let is_label = LABELS
@@ -187,9 +220,11 @@ fn read_partition(record: &Fields, topic: &str, at: Location, parsed: &mut Parse
     {
         return parsed.warn(at, Problem::InvalidField("Partition".to_owned()));
     }
+
     record.add_to(parsed, Format::Describe, at, topic);
     parsed.expect_header(at, topic);
     infer_release(record, at, parsed);
+
     // With `--bootstrap-server`, the `Configs` column includes values inherited from the brokers. An ELR column implies
     // that option, because its alternative, `--zookeeper`, was removed before ELR was added.
     if let Some(topic) = parsed.topics.get_mut(topic)
@@ -219,6 +254,7 @@ fn read_configs(record: &Fields, topic: &str, at: Location, parsed: &mut ParsedI
     if let Some(topic) = parsed.topics.get_mut(topic) {
         topic.has_configs_column |= shown == ConfigVisibility::Overrides;
     }
+
     if let Some(factor) = record.get(Field::ReplicationFactor) {
         parsed.add_setting(
             Format::Describe,

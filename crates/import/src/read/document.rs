@@ -13,12 +13,13 @@ use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
 use crate::location::Location;
 use crate::parsed_input::{ConfigVisibility, Format, ParsedInput};
 use crate::problem::Problem;
-use crate::software::{KAFKA, PASS_THROUGH_RESOURCE, join_dotted};
+use crate::software::{KAFKA, PASS_THROUGH_RESOURCE, Software, join_dotted};
 
 /// The maximum nesting depth that is visited. The YAML parser has its own limit, but aliases can nest deeper than that.
 const MAX_DEPTH: usize = 60;
 /// Longer keys are truncated to this length. No setting has a key this long.
 const MAX_KEY_BYTES: usize = 250;
+const ISR_KEYS: [&str; 4] = ["isr", "isrs", "inSyncReplicas", "in_sync_replicas"];
 const FACTOR_KEYS: [&str; 5] = [
     "replicationFactor",
     "replication_factor",
@@ -64,9 +65,11 @@ pub fn read(
     if kcat::is_json(root) {
         return kcat::read_json(root, |node| locate(lines, node.line), parsed);
     }
+
     if format == Format::Yaml && !context.embedded && may_be_helm_values(root) {
         parsed.chart_sources.insert(lines[0].at.source);
     }
+
     let mut context = Context {
         format,
         ..context.clone()
@@ -93,8 +96,10 @@ fn may_be_helm_values(root: &Node) -> bool {
         "Resources",
         "resource",
     ];
-    let mut values = root.entries().iter();
-    let is_nested = values.any(|(_, value)| !value.entries().is_empty());
+    let is_nested = root
+        .entries()
+        .iter()
+        .any(|(_, value)| !value.entries().is_empty());
     is_kafka_helm_values(root) || (is_nested && !root.has_any(&others))
 }
 
@@ -113,42 +118,46 @@ struct Visitor<'a> {
 
 impl<'a> Visitor<'a> {
     fn visit(&mut self, node: &'a Node, context: &Context) {
-        let (key, at) = (self.key(0), locate(self.lines, node.line));
+        if self.parsed.exceeded.is_some() {
+            return;
+        }
+
+        let key = self.key(0);
+        let at = locate(self.lines, node.line);
+        if self.keys.len() > MAX_DEPTH {
+            return self.parsed.warn(at, Problem::InvalidSyntax);
+        }
+        if ISR_KEYS.iter().any(|isr| key.eq_ignore_ascii_case(isr)) {
+            return self.parsed.warn(at, Problem::UnreadPartition);
+        }
+
         match &node.value {
-            _ if self.parsed.exceeded.is_some() => {}
-            _ if self.keys.len() > MAX_DEPTH => self.parsed.warn(at, Problem::InvalidSyntax),
-            _ if ["isr", "isrs", "inSyncReplicas", "in_sync_replicas"]
-                .iter()
-                .any(|isr| key.eq_ignore_ascii_case(isr)) =>
-            {
-                self.parsed.warn(at, Problem::UnreadPartition);
-            }
             Value::Scalar(value) => self.visit_scalar(value, node.line, context),
             // A list of replicas is a partition's assignment, as in a reassignment plan, which is not read.
             Value::List(_) if key == "replicas" => self.parsed.warn(at, Problem::UnreadPartition),
-            Value::List(items)
-                if items
-                    .iter()
-                    .filter_map(Node::scalar)
-                    .any(|item| item.starts_with("--")) =>
-            {
-                let command = Vec::from_iter(items.iter().filter_map(Node::scalar)).join(" ");
-                self.visit_embedded_text(&command, node.line, context);
-            }
-            Value::List(items) => {
-                self.keys.push(key);
-                let lists_topics = items.iter().any(|item| self.is_topic(item, context));
-                for item in items.iter() {
-                    // A topic that has only a name inherits all of its settings.
-                    if lists_topics && item.has_any(&["name"]) && !self.is_topic(item, context) {
-                        self.enter_topic(item, &mut context.clone());
-                    }
-                    self.visit(item, context);
-                }
-                self.keys.pop();
-            }
+            Value::List(items) => self.visit_list(items, node.line, context),
             Value::Map(_) => self.visit_map(node, context.clone()),
         }
+    }
+
+    fn visit_list(&mut self, items: &'a [Node], line: usize, context: &Context) {
+        // A list with an option in it holds the arguments of one command.
+        let scalars = || items.iter().filter_map(Node::scalar);
+        if scalars().any(|item| item.starts_with("--")) {
+            let command = scalars().collect::<Vec<_>>().join(" ");
+            return self.visit_embedded_text(&command, line, context);
+        }
+
+        self.keys.push(self.key(0));
+        let lists_topics = items.iter().any(|item| self.is_topic(item, context));
+        for item in items {
+            // A topic that has only a name inherits all of its settings.
+            if lists_topics && item.has_any(&["name"]) && !self.is_topic(item, context) {
+                self.enter_topic(item, &mut context.clone());
+            }
+            self.visit(item, context);
+        }
+        self.keys.pop();
     }
 
     /// `key(0)` is the current node's key, `key(1)` is its parent's, and so on. Empty above the root.
@@ -161,10 +170,8 @@ impl<'a> Visitor<'a> {
     }
 
     fn with_key_pushed(&mut self, key: &'a str, visit: impl FnOnce(&mut Self)) {
-        let (key, length) = (
-            &key[..key.floor_char_boundary(MAX_KEY_BYTES)],
-            self.path.len(),
-        );
+        let key = &key[..key.floor_char_boundary(MAX_KEY_BYTES)];
+        let length = self.path.len();
         if length > 0 {
             self.path.push('.');
         }
@@ -194,23 +201,9 @@ impl<'a> Visitor<'a> {
                 return;
             }
         }
-        if let Some(profile) = self.key(0).strip_prefix('%') {
-            context.layer.profile = Some(profile.into());
-            if self.keys.len() == 1 {
-                context.root = self.path.len();
-            }
-        }
-        let mut identified = None;
-        if context.is_software(&KAFKA) && context.prefix.is_none() {
-            match identify_software(&self.keys, node) {
-                SoftwareMatch::Inherited => {}
-                SoftwareMatch::Known(software) => {
-                    identified = Some(software);
-                    (context.software, context.root) = (identified, self.path.len());
-                }
-                SoftwareMatch::Unknown => context.software = None,
-            }
-        }
+
+        let identified = self.enter_profile_and_software(node, &mut context);
+
         // A setting whose value is a map, such as CloudFormation's `{Ref: X}`, cannot be read.
         if let Some(name) =
             keys::find(&keys::dotted(self.key(0))).and_then(|(name, _)| mention::in_key(name))
@@ -218,6 +211,7 @@ impl<'a> Visitor<'a> {
             self.parsed
                 .warn(at, Problem::NotUnderstood(name.to_owned()));
         }
+
         if self.is_topic(node, &context) {
             // A topic resource of a managed service, such as Confluent Cloud, implies that service's defaults.
             for (name, value) in identified.iter().flat_map(|software| software.defaults) {
@@ -227,7 +221,11 @@ impl<'a> Visitor<'a> {
             self.enter_topic(node, &mut context);
         } else if context.layer.topic().is_none() {
             let locate = &|node: &Node| locate(lines, node.line);
-            let resource_name = self.key(usize::from(self.key(0) == "Properties"));
+            // CloudFormation puts a resource's name one level above its `Properties`.
+            let resource_name = match self.key(0) {
+                "Properties" => self.key(1),
+                key => key,
+            };
             Deployment {
                 resource_name,
                 locate,
@@ -237,12 +235,46 @@ impl<'a> Visitor<'a> {
             }
             .read(node);
         }
+
         if let Some((part, kind)) = uncertain_config::find(node, &self.path, &context) {
             self.parsed
                 .add_uncertain_config(locate(lines, part.line), kind);
             context.software = None;
         }
-        let (is_resource, is_compose) = (node.has_any(&["kind"]), node.has_any(&["services"]));
+
+        self.visit_entries(node, &context);
+    }
+
+    /// Updates `context` for a map. Returns the software whose config starts at this map, if any.
+    fn enter_profile_and_software(
+        &self,
+        node: &Node,
+        context: &mut Context,
+    ) -> Option<&'static Software> {
+        if let Some(profile) = self.key(0).strip_prefix('%') {
+            context.layer.profile = Some(profile.into());
+            if self.keys.len() == 1 {
+                context.root = self.path.len();
+            }
+        }
+
+        if context.is_software(&KAFKA) && context.prefix.is_none() {
+            match identify_software(&self.keys, node) {
+                SoftwareMatch::Inherited => {}
+                SoftwareMatch::Known(software) => {
+                    context.software = Some(software);
+                    context.root = self.path.len();
+                    return Some(software);
+                }
+                SoftwareMatch::Unknown => context.software = None,
+            }
+        }
+        None
+    }
+
+    fn visit_entries(&mut self, node: &'a Node, context: &Context) {
+        let is_resource = node.has_any(&["kind"]);
+        let is_compose = node.has_any(&["services"]);
         for (key, child) in node.entries() {
             match &**key {
                 // Skip a Kubernetes resource's metadata and status, because they can hold outdated copies of its settings.
@@ -251,19 +283,23 @@ impl<'a> Visitor<'a> {
                 key if is_compose && key.starts_with("x-") => {}
                 "description" => {}
                 "provisioning" if child.has_any(&["topics", "replicationFactor"]) => {
-                    self.with_key_pushed(key, |visitor| visitor.visit_provisioning(child, &context))
+                    self.with_key_pushed(key, |visitor| visitor.visit_provisioning(child, context))
                 }
-                key => self.visit_child(key, child, &context),
+                key => self.visit_child(key, child, context),
             }
         }
     }
 
+    /// Whether a map defines a topic, judging by its own keys and those above it.
     fn is_topic(&self, node: &Node, context: &Context) -> bool {
-        let (key, parent) = (self.key(0), self.key(1));
+        let key = self.key(0);
+        let parent = self.key(1);
         let has_factor = node.has_any(&FACTOR_KEYS);
         if context.layer.topic().is_some() {
+            // Terraform's `for_each` defines several topics inside one topic resource.
             return parent == "for_each" && (has_factor || node.has_any(&TOPIC_KEYS));
         }
+
         let has_topic_keys = [Some(node), node.get("spec")]
             .into_iter()
             .flatten()
@@ -281,12 +317,14 @@ impl<'a> Visitor<'a> {
             || (has_factor && NAME_PATHS.iter().any(|path| node.text(path).is_some()))
     }
 
+    /// Records the topic that `node` defines, and makes it the scope of `context`.
     fn enter_topic(&mut self, node: &Node, context: &mut Context) {
         let own_key = Some(self.key(0)).filter(|key| *key != self.key(1) && *key != "topic");
         let name = NAME_PATHS
             .iter()
             .find_map(|path| node.text(path))
             .and_then(topic_name);
+
         self.parsed.formats.insert(context.format);
         if let Some(software) = context.software_defining_topic(&self.path) {
             self.parsed.add_software(software);
@@ -307,6 +345,7 @@ impl<'a> Visitor<'a> {
         if node.text("enabled") == Some("false") {
             return;
         }
+
         let factor = node.text("replicationFactor").unwrap_or("1");
         for topic in node.items("topics") {
             let mut context = context.clone();
@@ -326,7 +365,9 @@ impl<'a> Visitor<'a> {
     }
 
     fn visit_scalar(&mut self, value: &str, line: usize, context: &Context) {
-        let (key, at) = (self.key(0), locate(self.lines, line));
+        let key = self.key(0);
+        let at = locate(self.lines, line);
+
         if value == EXPRESSION
             && ((context.layer.topic().is_some() && key.starts_with("config"))
                 || key == "server_properties")
@@ -350,6 +391,8 @@ impl<'a> Visitor<'a> {
             prefix: Some(outer.key_path_from_root(&self.path).into()),
             ..outer.clone()
         };
+
+        // A key that is a file name, as in a ConfigMap, starts a config of its own.
         if [".properties", ".yml", ".yaml"]
             .iter()
             .any(|extension| self.key(0).ends_with(extension))
@@ -362,9 +405,11 @@ impl<'a> Visitor<'a> {
             self.parsed.has_config_map_properties |=
                 is_data && self.key(0).ends_with("server.properties");
             if is_data || (outer.is_software(&KAFKA) && parent.is_empty()) {
-                (context.software, context.prefix) = (Some(&KAFKA), None);
+                context.software = Some(&KAFKA);
+                context.prefix = None;
             }
         }
+
         let mut lines = line::split(
             text,
             context.layer.section,

@@ -55,6 +55,7 @@ pub const LABELS: [(&str, Field); 25] = [
     ("MarkedForDeletion", Field::Other),
 ];
 
+/// The labelled values of one topic header or partition row.
 #[derive(Default)]
 pub struct Fields<'a>(pub Vec<(Field, &'a str)>);
 
@@ -78,6 +79,7 @@ impl<'a> Fields<'a> {
         let invalid = |field: Field| Problem::InvalidField(format!("{field:?}"));
         let required = |field| self.get(field).and_then(ids).ok_or_else(|| invalid(field));
         let optional = |field| self.get(field).map_or(Ok(Vec::new()), |_| required(field));
+
         Ok(Partition {
             topic: self
                 .get(Field::Topic)
@@ -133,6 +135,7 @@ pub fn ids(text: &str) -> Option<Vec<u32>> {
         .next()
         .into_iter()
         .chain(words.take_while(|word| !is_remark(word)));
+
     let is_nothing = |word: &str| {
         ["none", "null", "n/a", "-1", "-"]
             .iter()

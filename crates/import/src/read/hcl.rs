@@ -41,11 +41,13 @@ pub struct Module {
 }
 
 impl Module {
+    /// Collects the variables that several files share. A single file defines its own when read.
     pub fn parse(sources: &[Source], parsed: &mut ParsedInput) -> Module {
         let mut module = Module {
             overrides: Overrides::find(sources),
             ..Module::default()
         };
+
         let is_candidate = |text: &str| {
             let mut blocks = TERRAFORM_BLOCK_STARTS.into_iter().chain(["output \""]);
             text.len() <= InputLimit::ItemLength.max() && blocks.any(|block| text.contains(block))
@@ -57,7 +59,8 @@ impl Module {
         if files.clone().nth(1).is_none() {
             return module;
         }
-        let mut files = Vec::from_iter(files.filter(|(_, text)| is_candidate(text)));
+
+        let mut files: Vec<_> = files.filter(|(_, text)| is_candidate(text)).collect();
         // Locals may refer to the variables of any file, so the files with locals go last.
         files.sort_by_key(|(_, text)| text.contains("locals {"));
         for (index, text) in files {
@@ -88,12 +91,14 @@ impl Module {
     }
 }
 
+/// Reads and blanks the Terraform in each section, from its first block to the end of its last.
 pub fn read(lines: &mut [Line], module: &Module, context: &Context, parsed: &mut ParsedInput) {
     let opens = |line: &Line| {
         TERRAFORM_BLOCK_STARTS
             .iter()
             .any(|block| line.text.trim_start().starts_with(block))
     };
+
     for lines in lines.chunk_by_mut(|a, b| a.section == b.section) {
         let Some((start, last)) = lines
             .iter()
@@ -102,6 +107,7 @@ pub fn read(lines: &mut [Line], module: &Module, context: &Context, parsed: &mut
         else {
             continue;
         };
+
         let closes = |line: &Line| {
             line.indent() <= lines[last].indent() && line.text.trim_end().ends_with('}')
         };
@@ -118,6 +124,7 @@ fn read_file(lines: &mut [Line], module: &Module, context: &Context, parsed: &mu
     if !parsed.check_limit(InputLimit::ItemLength, text.len()) {
         return;
     }
+
     match hcl_edit::parser::parse_body(&text) {
         Ok(body) => {
             let mut converter = Converter::new(&text, module, parsed);
@@ -134,6 +141,7 @@ fn read_file(lines: &mut [Line], module: &Module, context: &Context, parsed: &mu
     mark_used(lines);
 }
 
+/// Converts the syntax tree of one file into [`Node`]s.
 struct Converter<'a> {
     text: &'a str,
     line_ends: Vec<usize>,
@@ -162,7 +170,15 @@ impl<'a> Converter<'a> {
         let is_allowed = self
             .parsed
             .check_limit(InputLimit::Values, self.parsed.values);
-        is_allowed.then(|| own.map_or_else(|| node.moved_to(line), |_| node.clone()))
+        if !is_allowed {
+            return None;
+        }
+
+        Some(if own.is_some() {
+            node.clone()
+        } else {
+            node.moved_to(line)
+        })
     }
 
     fn define_variables(&mut self, body: &Body) {
@@ -176,11 +192,14 @@ impl<'a> Converter<'a> {
                     }
                     Some(_) => continue,
                 };
+
                 let before = self.parsed.values;
                 let mut node = self.expression(&attribute.value);
                 let default = self.source(&attribute.value);
                 let overrides = &self.module.overrides;
-                let is_overridden = (block.labels.first())
+                let is_overridden = block
+                    .labels
+                    .first()
                     .is_some_and(|label| overrides.contradict(label.as_str(), default));
                 // Two different definitions belong to two modules, and neither can be chosen.
                 let is_ambiguous = *defaults.entry(name.clone()).or_insert(default) != default;

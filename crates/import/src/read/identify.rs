@@ -118,6 +118,7 @@ fn identify_strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
                 | ("strimzi.io/pause-reconciliation", Some("true"))
         )
     });
+
     match kind {
         _ if is_unmanaged => None,
         "KafkaTopic" => Some(&known::STRIMZI_TOPIC),
@@ -136,12 +137,16 @@ fn identify_container(node: &Node) -> SoftwareMatch {
     if container::runs_only_tool(node) {
         return SoftwareMatch::Known(&known::TOOLS);
     }
+
     let is_built = node.has_any(&["build"]);
-    if container::runs_connect(node) && !is_built {
+    if is_built {
+        return SoftwareMatch::Known(&known::PASS_THROUGH_RESOURCE);
+    }
+    if container::runs_connect(node) {
         return SoftwareMatch::Known(&known::CONNECT_IMAGE);
     }
-    let image = container::broker_image(node).filter(|_| !is_built);
-    let Some((image, tag, _)) = image else {
+
+    let Some((image, tag, _)) = container::broker_image(node) else {
         return SoftwareMatch::Known(&known::PASS_THROUGH_RESOURCE);
     };
     if container::calls_kafka_server_start(node)
@@ -149,10 +154,10 @@ fn identify_container(node: &Node) -> SoftwareMatch {
     {
         return SoftwareMatch::Known(&known::CUSTOM_CONFIG_CONTAINER);
     }
-    let software = image.software(tag);
-    software
-        .filter(|_| !container::may_ignore_environment(node))
-        .into()
+    if container::may_ignore_environment(node) {
+        return SoftwareMatch::Unknown;
+    }
+    image.software(tag).into()
 }
 
 pub fn is_kafka_helm_values(node: &Node) -> bool {
@@ -161,6 +166,7 @@ pub fn is_kafka_helm_values(node: &Node) -> bool {
             || node.get("controller/extraConfig").is_some()
             || node.get("controller/overrideConfiguration").is_some());
     let has_listeners = node.has_any(&["extraConfig"]) && node.get("listeners/client").is_some();
+
     match container::broker_image(node) {
         Some((Image::Bitnami, ..)) if node.get("image/repository").is_some() => true,
         Some(_) if node.has_any(&["imageTag", "brokers"]) => true,
@@ -216,6 +222,7 @@ fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     } else {
         &known::BITNAMI_CHART_23
     };
+
     // Bitnami's chart 24 dropped the top-level `replicaCount`, so finding it next to a later key such as `extraConfig`
     // suggests another vendor's chart.
     let may_be_other_chart = node.has_any(&["replicaCount"])

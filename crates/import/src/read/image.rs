@@ -31,6 +31,7 @@ impl Image {
         {
             return None;
         }
+
         let image = match (owner, name) {
             ("confluentinc", "cp-kafka" | "cp-server" | "cp-enterprise-kafka") => Image::Confluent,
             ("confluentinc", "confluent-local") => Image::ConfluentLocal,
@@ -81,6 +82,7 @@ impl Image {
         if self == Image::Debezium && !debezium_uses_configured_voters(tag) {
             parsed.add_uncertain_config(at, UncertainConfig::OwnQuorum);
         }
+
         let release = match self {
             Image::Confluent | Image::ConfluentLocal => confluent_release(leading_version(tag)),
             Image::Debezium => None,
@@ -91,6 +93,7 @@ impl Image {
                 Some(leading_version(strip_scala_version(tag).unwrap_or(tag)).to_owned())
             }
         };
+
         match release.as_deref() {
             // A tag such as `3` points to the newest 3.x release.
             Some("1") => parsed.add_implied_setting(at, Scope::Inferred, VERSION, "1.1"),

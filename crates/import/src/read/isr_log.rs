@@ -8,12 +8,13 @@ use crate::problem::Problem;
 
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     for line in lines.iter_mut().filter(|line| line.text.contains("ISR")) {
-        let text = Vec::from_iter(line.text.split_whitespace()).join(" ");
+        let text = line.text.split_whitespace().collect::<Vec<_>>().join(" ");
         let phrases = ["Shrinking ISR", "Expanding ISR", "ISR updated"];
         let Some((prefix, change)) = phrases.iter().find_map(|phrase| text.split_once(phrase))
         else {
             continue;
         };
+
         match partition(prefix, change) {
             Some(partition) => parsed.add_partition(Format::IsrLog, line.at, partition),
             None => parsed.warn(line.at, Problem::InvalidField("Partition, ISR".to_owned())),
@@ -24,14 +25,13 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
 
 fn partition(prefix: &str, change: &str) -> Option<Partition> {
     // `[Partition orders-7 broker=2]`, or `Partition [orders,7] on broker 2:` before 1.0.
-    let (name, rest) = prefix.rsplit_once("Partition ")?.1.split_once(' ')?;
+    let (_, label) = prefix.rsplit_once("Partition ")?;
+    let (name, rest) = label.split_once(' ')?;
     let (topic, number) = name.trim_end_matches(']').rsplit_once(['-', ','])?;
-    let leader = rest
-        .split_once("broker")?
-        .1
-        .split(|c: char| !c.is_ascii_digit())
-        .find_map(id)?;
+    let (_, broker) = rest.split_once("broker")?;
+    let leader = broker.split(|c: char| !c.is_ascii_digit()).find_map(id)?;
     let isr = list_after(change, " to ").filter(|isr| !isr.is_empty())?;
+
     Some(Partition {
         topic: topic_name(topic)?.to_owned(),
         number: id(number)?,
@@ -44,9 +44,8 @@ fn partition(prefix: &str, change: &str) -> Option<Partition> {
 }
 
 fn list_after(text: &str, word: &str) -> Option<Vec<u32>> {
-    ids(text
-        .split_once(word)?
-        .1
+    let (_, rest) = text.split_once(word)?;
+    ids(rest
         .split(|c: char| !c.is_ascii_digit() && !", [".contains(c))
         .next()?)
 }

@@ -23,6 +23,10 @@ struct Listing<'a> {
 }
 
 impl<'a> Listing<'a> {
+    fn has_every_broker(&self) -> bool {
+        self.broker_count == Some(self.live.len())
+    }
+
     fn add_broker(&mut self, broker: &str, parsed: &mut ParsedInput) {
         if let Some(id) = id(broker) {
             self.live.insert(id);
@@ -38,13 +42,14 @@ impl<'a> Listing<'a> {
         has_error: bool,
         parsed: &mut ParsedInput,
     ) {
+        self.topics += 1;
         self.topic = topic_name(name).unwrap_or_default();
         if self.topic.is_empty() {
             parsed.warn(at, Problem::InvalidTopicName);
+            return;
         }
-        self.topics += 1;
+
         match partitions {
-            _ if self.topic.is_empty() => {}
             _ if has_error => parsed.warn(at, Problem::TopicError(self.topic.to_owned())),
             Some(count) => parsed.add_header(at, self.topic, count),
             None => parsed.warn(at, Problem::Truncated),
@@ -52,33 +57,33 @@ impl<'a> Listing<'a> {
     }
 
     fn add_partition(&self, at: Location, fields: &Fields, parsed: &mut ParsedInput) {
-        match fields.partition(self.topic) {
-            Ok(mut partition) => {
-                // kcat lists only live brokers, so if that list is complete, a replica on any other broker is offline.
-                if self.broker_count == Some(self.live.len()) {
-                    partition.offline.extend(
-                        partition
-                            .replicas
-                            .iter()
-                            .filter(|id| !self.live.contains(id)),
-                    );
-                }
-                if self.topics == 0 || !self.topic.is_empty() {
-                    parsed.expect_header(at, self.topic);
-                }
-                parsed.add_partition(Format::Kcat, at, partition);
-            }
-            Err(problem) => parsed.warn(at, problem),
+        let mut partition = match fields.partition(self.topic) {
+            Ok(partition) => partition,
+            Err(problem) => return parsed.warn(at, problem),
+        };
+
+        // kcat lists only live brokers, so if that list is complete, a replica on any other broker is offline.
+        if self.has_every_broker() {
+            partition.offline.extend(
+                partition
+                    .replicas
+                    .iter()
+                    .filter(|id| !self.live.contains(id)),
+            );
         }
+
+        if self.topics == 0 || !self.topic.is_empty() {
+            parsed.expect_header(at, self.topic);
+        }
+        parsed.add_partition(Format::Kcat, at, partition);
     }
 
     fn finish(self, parsed: &mut ParsedInput) {
         if let Some((at, count)) = self.topic_count.filter(|(_, count)| self.topics < *count) {
             parsed.warn(at, Problem::MissingTopics(self.topics, count));
         }
-        if let Some(at) = self
-            .start
-            .filter(|_| self.broker_count == Some(self.live.len()))
+        if self.has_every_broker()
+            && let Some(at) = self.start
         {
             parsed.nodes.add_roster(at, self.live);
         }
@@ -89,7 +94,8 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut listing = Listing::default();
     for line in lines {
         let mut words = line.text.split_whitespace();
-        match [(); 3].map(|()| words.next().unwrap_or_default()) {
+        let first_words: [&str; 3] = std::array::from_fn(|_| words.next().unwrap_or_default());
+        match first_words {
             ["Metadata", "for", "all"] => {}
             ["Metadata", "for", _] => {
                 parsed
@@ -110,7 +116,9 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
                     parsed.warn(line.at, Problem::MissingHeader);
                 }
                 let partitions = words.next().and_then(|count| count.parse().ok());
-                listing.add_topic(line.at, name, partitions, words.nth(1).is_some(), parsed);
+                // Any text after `partitions:` is the broker's error.
+                let has_error = words.nth(1).is_some();
+                listing.add_topic(line.at, name, partitions, has_error, parsed);
             }
             ["partition", number, "leader"] => {
                 listing.add_partition(line.at, &fields(number, line.text), parsed)
@@ -144,11 +152,10 @@ pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, parsed: &mut P
             .transcript
             .add_filter(locate(root), OutputKind::Partitions, Filter::Topics);
     }
+
     for topic in root.items("topics") {
-        let (name, partitions) = (
-            topic.text("topic").unwrap_or_default(),
-            topic.items("partitions"),
-        );
+        let name = topic.text("topic").unwrap_or_default();
+        let partitions = topic.items("partitions");
         listing.add_topic(
             locate(topic),
             name,
@@ -157,17 +164,8 @@ pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, parsed: &mut P
             parsed,
         );
         for partition in partitions {
-            let ids = |key| {
-                let ids = partition
-                    .items(key)
-                    .iter()
-                    .map(|broker| broker.text("id").or(broker.scalar()));
-                partition
-                    .get(key)
-                    .and(ids.collect::<Option<Vec<_>>>())
-                    .map(|ids| ids.join(","))
-            };
-            let (replicas, isr) = (ids("replicas"), ids("isrs"));
+            let replicas = json_broker_ids(partition, "replicas");
+            let isr = json_broker_ids(partition, "isrs");
             let fields = [
                 (Field::Partition, partition.text("partition").or(Some(""))),
                 (Field::Leader, partition.text("leader")),
@@ -182,15 +180,21 @@ pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, parsed: &mut P
     }
 }
 
+/// The list at `key` as text: `[{"id": 1}, {"id": 2}]` and `[1, 2]` both give `1,2`.
+fn json_broker_ids(partition: &Node, key: &str) -> Option<String> {
+    partition.get(key)?;
+    let ids = partition
+        .items(key)
+        .iter()
+        .map(|broker| broker.text("id").or(broker.scalar()));
+    Some(ids.collect::<Option<Vec<_>>>()?.join(","))
+}
+
+/// Splits a line such as `partition 0, leader 1, replicas: 1,2, isrs: 1,2`.
 fn fields<'a>(number: &'a str, line: &'a str) -> Fields<'a> {
     let value = |(field, label)| {
-        Some((
-            field,
-            line.split_once(label)?
-                .1
-                .split(char::is_alphabetic)
-                .next()?,
-        ))
+        let (_, rest) = line.split_once(label)?;
+        Some((field, rest.split(char::is_alphabetic).next()?))
     };
     let lists = [
         (Field::Leader, "leader"),

@@ -51,6 +51,7 @@ pub fn clean(text: &str) -> String {
     if !text.contains('\u{1b}') {
         return text;
     }
+
     let mut parts = text.split("\u{1b}[");
     let first = parts.next();
     let rest = parts.map(|part| {
@@ -85,6 +86,7 @@ pub fn split<'a>(
         } else {
             without_prefix(text)
         };
+
         if !parsed.check_limit(InputLimit::Lines, lines.len() + 1) {
             return Vec::new();
         }
@@ -125,9 +127,11 @@ fn without_prefix(mut line: &str) -> &str {
                 .trim_start()
                 .starts_with(|c: char| c.is_lowercase() || "|./(".contains(c))
     };
+
     while let Some(quoted) = line.strip_prefix('>') {
         line = quoted.strip_prefix(' ').unwrap_or(quoted);
     }
+
     let is_service = |name: &str| {
         name.starts_with(|c: char| c.is_ascii_alphanumeric())
             && name

@@ -101,7 +101,7 @@ pub fn settings(text: &str) -> Vec<&'static str> {
     let found = SETTING_PHRASES
         .iter()
         .filter(|(phrase, _)| words.contains(phrase));
-    let mut names = Vec::from_iter(found.map(|(_, name)| *name));
+    let mut names: Vec<_> = found.map(|(_, name)| *name).collect();
     names.dedup();
     if is_topic_creation_code(text) && !names.contains(&REPLICATION_FACTOR) {
         names.push(REPLICATION_FACTOR);

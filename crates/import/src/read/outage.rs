@@ -26,6 +26,7 @@ pub fn read(lines: &[Line], parsed: &mut ParsedInput) {
         if line.is_comment() || line.text.contains("Isr:") {
             continue;
         }
+
         let mut text = line.text.to_owned();
         if text.contains("WARN ") || text.contains("|FAIL|") {
             let below = lines[index..].iter().take(MAX_WRAPPED_LINES - 1);
@@ -34,6 +35,7 @@ pub fn read(lines: &[Line], parsed: &mut ParsedInput) {
                 index += 1;
             }
         }
+
         match unreachable_node(&text) {
             Some(node @ 0..) => {
                 // Clients address a group's coordinator as `i32::MAX` minus its id.
@@ -41,7 +43,10 @@ pub fn read(lines: &[Line], parsed: &mut ParsedInput) {
                 parsed.nodes.add(node, NodeTrouble::Unreachable);
             }
             None if !shows_outage(&text) => {}
-            _ => _ = parsed.transcript.unnamed_outage.get_or_insert(line.at),
+            // A bootstrap address or a general phrase does not identify the node.
+            _ => {
+                parsed.transcript.unnamed_outage.get_or_insert(line.at);
+            }
         }
     }
 }
@@ -70,6 +75,7 @@ fn unreachable_node(text: &str) -> Option<i32> {
         let (thread, _) = text.split_once("]:")?;
         return thread.rsplit_once('/')?.1.parse().ok();
     }
+
     if !text.contains("WARN ") && !text.contains("Connection to node") {
         return None;
     }

@@ -82,6 +82,16 @@ impl Pair<'_> {
         usage
     }
 
+    /// Whether the pair shows a Java or librdkafka client, whose default `acks` is known.
+    fn shows_standard_client(&self, layer: &Layer, parsed: &mut ParsedInput) -> bool {
+        (layer.spring_rank.is_some() && self.is_spring_property())
+            || self.context.is_software(&STRIMZI_CONNECT)
+            || self.context.is_software(&CONNECT_IMAGE)
+            || (self.key.ends_with("bootstrap.servers")
+                && self.resolve_and_record_usage("bootstrap.servers", Owner::Producer, parsed)
+                    == KeyUsage::Read)
+    }
+
     /// Whether the key is a `spring.*` property, in a place from which Spring reads it.
     fn is_spring_property(&self) -> bool {
         let parent = self.parent_path();
@@ -103,7 +113,6 @@ pub fn read(
 ) -> Option<&'static str> {
     let value = value.trim_matches(['"', '\'']);
     let own_key = keys::dotted(key);
-    let is_env_variable = is_env_variable(key);
     let pair = Pair {
         path,
         key,
@@ -111,8 +120,9 @@ pub fn read(
         at,
         context,
     };
+
     // An environment variable's parents, such as its service's name, do not change its meaning.
-    let path = if is_env_variable { &own_key } else { path };
+    let path = if is_env_variable(key) { &own_key } else { path };
     let mut layer = context.layer.clone();
     release::read_setting(&own_key, value, at, parsed);
     if context.is_software(&BITNAMI_IMAGE_3) || context.is_software(&BITNAMI_IMAGE_4) {
@@ -121,16 +131,13 @@ pub fn read(
     if quorum::read_bootstrap_controllers(&own_key, value, at, parsed) {
         return None;
     }
+
     read_identifying_key(&own_key, &pair, parsed);
     client::read_framework(path, key, value, at, context, &mut layer, parsed);
     if !parsed.has_standard_client {
-        parsed.has_standard_client = (layer.spring_rank.is_some() && pair.is_spring_property())
-            || context.is_software(&STRIMZI_CONNECT)
-            || context.is_software(&CONNECT_IMAGE)
-            || (key.ends_with("bootstrap.servers")
-                && pair.resolve_and_record_usage("bootstrap.servers", Owner::Producer, parsed)
-                    == KeyUsage::Read);
+        parsed.has_standard_client = pair.shows_standard_client(&layer, parsed);
     }
+
     if key == "KAFKA_CREATE_TOPICS"
         || (key == "CREATE_TOPICS" && context.is_software(&DEBEZIUM_IMAGE))
     {
@@ -139,21 +146,45 @@ pub fn read(
 
     if let Some(topic) = mention::component_topic(path) {
         parsed.formats.insert(context.format);
-        match value.parse::<i32>() {
-            // A replication factor of -1 selects the brokers' default, and 3 or more needs no warning.
-            Ok(-1 | 3..) => {}
-            Ok(1) => parsed.warn(at, Problem::SingleReplica(topic.to_owned())),
-            // Whether two replicas are enough depends on a min ISR that this file does not show.
-            Ok(_) => parsed.warn(at, Problem::NotUnderstood(REPLICATION_FACTOR.to_owned())),
-            Err(_) => parsed.warn(at, Problem::Unresolved(REPLICATION_FACTOR.to_owned())),
-        }
+        check_component_factor(topic, value, at, parsed);
         return None;
     }
+    read_setting(path, &own_key, &pair, layer, parsed)
+}
 
-    let Some((name, owner)) = find_setting(path, &own_key, &layer) else {
-        warn_lookalike_key(mention::in_key(key)?, &own_key, &pair, parsed);
+/// Warns about the replication factor of a component's topic, such as Connect's `config.storage`.
+fn check_component_factor(topic: &str, value: &str, at: Location, parsed: &mut ParsedInput) {
+    match value.parse::<i32>() {
+        // A replication factor of -1 selects the brokers' default, and 3 or more needs no warning.
+        Ok(-1 | 3..) => {}
+        Ok(1) => parsed.warn(at, Problem::SingleReplica(topic.to_owned())),
+        // Whether two replicas are enough depends on a min ISR that this file does not show.
+        Ok(_) => parsed.warn(at, Problem::NotUnderstood(REPLICATION_FACTOR.to_owned())),
+        Err(_) => parsed.warn(at, Problem::Unresolved(REPLICATION_FACTOR.to_owned())),
+    }
+}
+
+/// Records the setting that a pair sets and returns its name, or warns if the key has no effect.
+/// `own_key` is the dotted key without its parents.
+fn read_setting(
+    path: &str,
+    own_key: &str,
+    pair: &Pair,
+    mut layer: Layer,
+    parsed: &mut ParsedInput,
+) -> Option<&'static str> {
+    let Pair {
+        key,
+        value,
+        at,
+        context,
+        ..
+    } = *pair;
+    let Some((name, owner)) = find_setting(path, own_key, &layer) else {
+        warn_lookalike_key(mention::in_key(key)?, own_key, pair, parsed);
         return None;
     };
+
     let usage = pair.resolve_and_record_usage(name, owner, parsed);
     let needs_exact_name = path.contains("spec.config") || path.contains("spec.kafka.config");
     let is_misspelt = (needs_exact_name && own_key == name && key != name)
@@ -168,9 +199,11 @@ pub fn read(
         }
         return None;
     }
+
     if layer.topic().is_some() && ![REPLICATION_FACTOR, MIN_ISR, UNCLEAN].contains(&name) {
         layer.scope = Scope::Static;
     }
+    let is_env_variable = is_env_variable(key);
     let is_other_spelling =
         context.format == Format::Properties && !is_env_variable && own_key == name && key != name;
     layer.is_ignored_by_broker = layer.scope == Scope::Static
@@ -178,6 +211,7 @@ pub fn read(
         && layer.spring_rank.is_none()
         && (is_other_spelling || (name == REPLICATION_FACTOR && (is_env_variable || key == name)));
     layer.is_unverified |= usage == KeyUsage::Unknown;
+
     parsed.has_client |= owner != Owner::Broker;
     parsed.add_setting(context.format, at, layer, name, value);
     Some(name)
@@ -186,19 +220,20 @@ pub fn read(
 /// Warns about a key that only resembles the setting `name`. If the warning depends on whether the file turns out to be a
 /// broker's config, the key is queued in [`ParsedInput::lookalike_keys`] instead.
 fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, parsed: &mut ParsedInput) {
-    let (context, at) = (pair.context, pair.at);
+    let Pair { context, at, .. } = *pair;
     let prefix = INTENDED_SETTING_BY_PREFIX
         .into_iter()
         .find(|(prefix, _)| own_key.starts_with(prefix));
-    let intended = prefix.map(|(_, name)| name).filter(|_| name != keys::ACKS);
     let is_passed_on = context
         .software
         .is_some_and(|software| software.expects_config_at(&pair.parent_path()));
+
     if pair.key.starts_with("KAFKA_")
         && pair.resolve_and_record_usage(name, Owner::Broker, parsed) == KeyUsage::Ignored
     {
         parsed.warn(at, Problem::IgnoredKey(name.to_owned()));
-    } else if let Some(intended) = intended
+    } else if let Some((_, intended)) = prefix
+        && name != keys::ACKS
         && is_passed_on
         && context.layer.topic().is_none()
         && !is_env_variable(pair.key)
@@ -236,16 +271,11 @@ fn read_identifying_key(key: &str, pair: &Pair, parsed: &mut ParsedInput) {
     } = *pair;
     let section = context.layer.section;
     let bare = key.trim_start_matches("kafka.").trim_start_matches("cfg.");
+
     if bare == RACK {
-        let usage = pair.resolve_and_record_usage(RACK, Owner::Broker, parsed);
-        if usage != KeyUsage::Ignored {
-            parsed.formats.insert(context.format);
-            if usage == KeyUsage::Unknown {
-                parsed.unverified_rack.get_or_insert(at);
-            }
-            parsed.racks.add_configured(section, value);
-        }
+        read_rack(pair, parsed);
     }
+
     let broker = BROKER_IDENTIFYING_KEYS
         .into_iter()
         .find(|signature| bare == *signature);
@@ -255,6 +285,7 @@ fn read_identifying_key(key: &str, pair: &Pair, parsed: &mut ParsedInput) {
     let Some(signature) = broker.or(client) else {
         return;
     };
+
     parsed.formats.insert(context.format);
     parsed.has_client |= client.is_some();
     if broker.is_some() {
@@ -274,13 +305,16 @@ fn read_identifying_key(key: &str, pair: &Pair, parsed: &mut ParsedInput) {
             _ => {}
         }
     }
+
     if signature == "process.roles" {
         parsed.quorum.roles.add_configured(section, value);
         if value.contains("controller") && !value.contains("broker") {
             parsed.controllers.insert(section, at);
         }
     }
-    if let Some(id) = id(value).filter(|_| signature.ends_with(".id")) {
+    if signature.ends_with(".id")
+        && let Some(id) = id(value)
+    {
         parsed.add_broker(id);
         parsed.racks.add_node_id(section, id);
         parsed.quorum.roles.add_node_id(section, id);
@@ -288,6 +322,21 @@ fn read_identifying_key(key: &str, pair: &Pair, parsed: &mut ParsedInput) {
     if !parsed.signatures.insert((section, signature)) {
         parsed.concatenated_sections.insert(section);
     }
+}
+
+fn read_rack(pair: &Pair, parsed: &mut ParsedInput) {
+    let usage = pair.resolve_and_record_usage(RACK, Owner::Broker, parsed);
+    if usage == KeyUsage::Ignored {
+        return;
+    }
+
+    parsed.formats.insert(pair.context.format);
+    if usage == KeyUsage::Unknown {
+        parsed.unverified_rack.get_or_insert(pair.at);
+    }
+    parsed
+        .racks
+        .add_configured(pair.context.layer.section, pair.value);
 }
 
 /// Reads `name:partitions:replicas,…`, the list of topics that wurstmeister's and Debezium's images create at startup.
@@ -305,6 +354,7 @@ fn read_create_topics_variable(pair: &Pair, parsed: &mut ParsedInput) {
     {
         return parsed.warn(at, Problem::IgnoredKey(REPLICATION_FACTOR.to_owned()));
     }
+
     for topic in list
         .split([',', ' ', '\n'])
         .filter(|topic| topic.contains([':', '$']))

@@ -18,42 +18,52 @@ const CONSTRUCTOR_MARKERS: [&str; 4] = [
     "sarama.NewConfig(",
 ];
 
+struct Producer<'a> {
+    line: &'a Line<'a>,
+    /// Whether `acks` is set between this line and the next producer. A `kafka.WriterConfig` counts
+    /// as set, because it defaults to `all`.
+    has_acks: bool,
+}
+
+/// Records the first producer of each section whose `acks` is unknown.
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     for section in lines.chunk_by(|a, b| a.section == b.section) {
         let code = section.iter().filter(|line| !line.is_comment());
         if !code.clone().any(|line| count_producers(line.text) > 0) {
             continue;
         }
-        // Each entry is the line of a producer, and whether `acks` is set between that line and the next producer. A
-        // `kafka.WriterConfig` counts as set, because it defaults to `all`.
-        let mut producers: Vec<(&Line, bool)> = Vec::new();
+
+        let mut producers = Vec::new();
         let mut has_acks = false;
         for line in code {
             let text = &line.text[..trailing_comment(line.text).unwrap_or(line.text.len())];
             // Cap the count, because two producers on one line already leave one without `acks`: only the last is marked below.
-            producers.extend(std::iter::repeat_n(
-                (line, text.contains(KAFKA_GO_WRITER_CONFIG_MARKER)),
-                count_producers(text).min(2),
-            ));
+            for _ in 0..count_producers(text).min(2) {
+                producers.push(Producer {
+                    line,
+                    has_acks: text.contains(KAFKA_GO_WRITER_CONFIG_MARKER),
+                });
+            }
             if sets_acks(text) {
                 has_acks = true;
-                if let Some((_, is_set)) = producers.last_mut() {
-                    *is_set = true;
+                if let Some(last) = producers.last_mut() {
+                    last.has_acks = true;
                 }
             }
         }
+
         // Find a producer whose `acks` is unknown. A sole producer is assumed to use the section's `acks`, even one set above
         // its constructor. With no `acks` at all, only Python producers are in doubt: their default varies by library version.
-        let without_acks = producers.iter().find(|(line, is_set)| {
+        let without_acks = producers.iter().find(|producer| {
             if has_acks {
-                !is_set && producers.len() > 1
+                !producer.has_acks && producers.len() > 1
             } else {
-                line.text.contains(PYTHON_CONSTRUCTOR)
+                producer.line.text.contains(PYTHON_CONSTRUCTOR)
             }
         });
-        parsed
-            .producers_without_acks
-            .extend(without_acks.map(|(line, _)| line.at));
+        if let Some(producer) = without_acks {
+            parsed.producers_without_acks.push(producer.line.at);
+        }
     }
 }
 

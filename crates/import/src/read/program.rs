@@ -22,16 +22,19 @@ pub fn commands(pipeline: &str) -> Vec<String> {
             let (inner, after) = rest.split_once(close).unwrap_or((rest, ""));
             // A nested substitution becomes a further stage of the one around it.
             pipelines.push(inner.replace("$(", "|").replace('`', "|"));
+            // A variable takes the place of the substitution, so that it still counts as a word.
             outer = format!("{before}$_{after}");
         }
     }
+
     pipelines.push(outer);
     let stages = pipelines.iter().flat_map(|pipeline| stages(pipeline));
     stages.map(str::to_owned).collect()
 }
 
 fn stages(pipeline: &str) -> Vec<&str> {
-    let (mut stages, mut start) = (Vec::new(), 0);
+    let mut stages = Vec::new();
+    let mut start = 0;
     for (end, _) in pipeline.match_indices('|') {
         if !ends_inside_pattern(&pipeline[start..end]) {
             stages.push(&pipeline[start..end]);
@@ -57,7 +60,7 @@ fn ends_inside_pattern(command: &str) -> bool {
 /// A command's program and arguments, without wrappers such as `sudo` or `ssh HOST`. A wrapper that is given no command
 /// opens a shell, and so remains the program.
 fn unwrapped_words(command: &str) -> Vec<&str> {
-    let words = Vec::from_iter(words(command).take(MAX_WORDS));
+    let words: Vec<_> = words(command).take(MAX_WORDS).collect();
     without_wrappers(&words).to_vec()
 }
 
@@ -125,6 +128,7 @@ pub fn is_harmless(command: &str) -> bool {
         &SESSION_PROGRAMS,
         &SHELL_KEYWORDS,
     ];
+
     let words = unwrapped_words(command);
     let Some((first, arguments)) = words.split_first() else {
         return true;

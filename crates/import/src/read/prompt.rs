@@ -31,7 +31,9 @@ impl OwnPrompts {
         if self.texts.is_empty() {
             return None;
         }
-        let (mut text, mut command) = (String::new(), None);
+
+        let mut text = String::new();
+        let mut command = None;
         for (index, c) in line.char_indices().take(MAX_PROMPT_CHARACTERS) {
             if c.is_ascii_digit() {
                 continue;
@@ -96,6 +98,7 @@ pub fn marked_starts(line: &str) -> Vec<&str> {
             starts.push(&head[..=end]);
         }
     }
+
     if has_other_command {
         // A later mark may belong to that command, which must not be dropped with the prompt.
         starts.truncate(1);
@@ -110,12 +113,13 @@ pub fn before_kafka_command(line: &str) -> Vec<&str> {
     if !starts.is_empty() || has_other_command {
         return starts;
     }
+
     let before = head
         .rfind("kafka-")
         .map(|tool| head[..tool].trim_end_matches(is_path_character));
     // Punctuation alone is a quotation mark or the shell's syntax.
     let is_prompt = |text: &&str| text.contains(|c: char| c != ' ' && !c.is_ascii_punctuation());
-    Vec::from_iter(before.filter(is_prompt))
+    before.into_iter().filter(is_prompt).collect()
 }
 
 fn is_path_character(c: char) -> bool {

@@ -15,7 +15,9 @@ pub fn read(lines: &[Line], outer: &Context, parsed: &mut ParsedInput) {
         .iter()
         .filter(|line| !line.text.is_empty() && !line.is_comment());
     let mut nesting = NestingTracker::default();
-    while let Some(line) = lines.next().filter(|_| parsed.exceeded.is_none()) {
+    while parsed.exceeded.is_none()
+        && let Some(line) = lines.next()
+    {
         let mut text = line.text.trim().to_owned();
         while text.ends_with('\\')
             && let Some(next) = lines.next()
@@ -23,11 +25,13 @@ pub fn read(lines: &[Line], outer: &Context, parsed: &mut ParsedInput) {
             text.pop();
             text += next.text.trim();
         }
+
         // A closing bracket or a TOML or INI heading suggests several configs in one section. Record that, so that a key in one
         // config does not override the same key in another.
         if text.starts_with(['}', ')']) || (text.starts_with('[') && text.ends_with(']')) {
             parsed.concatenated_sections.insert(line.section);
         }
+
         let mut context = outer.clone();
         context.format = Format::Properties;
         context.layer.section = line.section;
@@ -42,14 +46,17 @@ pub fn read(lines: &[Line], outer: &Context, parsed: &mut ParsedInput) {
         if creates_topic {
             parsed.formats.insert(context.format);
         }
-        if let Some((key, value)) = pair.filter(|_| !creates_topic) {
+        if !creates_topic && let Some((key, value)) = pair {
             context.layer.key = Some(key.into());
             let name = pair::read(&keys::dotted(key), key, value, line.at, &context, parsed);
             // A properties file makes a trailing comment part of the value. Shells and most languages do not.
             let is_property = !key.contains('_')
                 && !value.contains(['"', '\''])
                 && (key.contains('.') || line.indent() == 0);
-            if let Some(name) = name.filter(|_| comment.is_some() && is_property) {
+            if comment.is_some()
+                && is_property
+                && let Some(name) = name
+            {
                 parsed.warn(line.at, Problem::InlineComment(name.to_owned()));
             }
         } else {
@@ -78,12 +85,14 @@ impl NestingTracker {
                 ..NestingTracker::default()
             };
         }
+
         let heading = line
             .strip_prefix('[')
             .and_then(|rest| rest.strip_suffix(']'));
         self.has_heading |= heading.is_some_and(|name| name.chars().all(is_key_character));
         let depth = self.depth + line.matches('{').count();
         self.depth = depth.saturating_sub(line.matches('}').count());
+
         // Client code sets `acks` and idempotence inside braces too, so only a broker's setting there indicates another
         // program's config.
         let is_for_broker = || {
@@ -99,6 +108,7 @@ impl NestingTracker {
 fn read_statement(text: &str, at: Location, mut context: Context, parsed: &mut ParsedInput) {
     let mut unread = mention::settings(text);
     let is_partition = unread.is_empty() && mention::is_partition(text);
+
     // Once any partition is read, a "Replication factor" row needs no warning: the replica lists show the factor.
     let repeats_factor = !unread.is_empty()
         && !parsed.partitions.is_empty()
@@ -106,6 +116,7 @@ fn read_statement(text: &str, at: Location, mut context: Context, parsed: &mut P
     if command::read(text, at, &mut context, parsed) || repeats_factor {
         unread.retain(|name| *name != keys::REPLICATION_FACTOR);
     }
+
     for (key, value) in pairs(text) {
         pair::read(&keys::dotted(key), key, value, at, &context, parsed);
         unread.retain(|name| !mention::settings(key).contains(name));
@@ -113,6 +124,7 @@ fn read_statement(text: &str, at: Location, mut context: Context, parsed: &mut P
     if unread.contains(&ACKS) && client::read_literal_acks(text, at, &context, parsed) {
         unread.retain(|name| *name != ACKS);
     }
+
     // Searches and lists of metrics name a setting without setting it.
     if !["grep ", "--describe", "metrics.include="]
         .iter()
@@ -158,7 +170,6 @@ fn pair_without_equals(line: &str, indent: usize) -> Option<(&str, &str)> {
 
 /// Every `key=value` on a line, except the synonyms that `kafka-configs.sh` lists after a value.
 pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
-    let is_padding = |c: char| c.is_whitespace() || c == '"' || c == '\'';
     line.split('=')
         .zip(line.split('=').skip(1))
         .enumerate()
@@ -173,38 +184,51 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
             {
                 return None;
             }
+
             let key = &left[before.len()..];
-            // Kafka logs a list as `key = [a, b]`, so read up to the bracket, not the first space. `kafka-configs.sh` prints an
-            // empty value as `key= sensitive=false`, where `sensitive` is the next key.
-            if let Some((list, _)) = right
-                .trim_start()
-                .strip_prefix('[')
-                .and_then(|rest| rest.split_once(']'))
-            {
-                return Some((key, list));
-            } else if right == " sensitive" {
-                return None;
-            }
-            let value = right
-                .trim_start_matches(is_padding)
-                .split(is_padding)
-                .next()?;
-            // A comma separates pairs, except in a list and in `30,000`, which must not be read as 30.
-            let value = match value.split_once([',', ';']) {
-                Some((value, rest))
-                    if !has_list_value(key) && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
-                {
-                    value
-                }
-                _ => value,
-            };
-            let value = if value.starts_with('$') {
-                value
-            } else {
-                value.trim_end_matches([')', '}', ']', '`'])
-            };
-            Some((key, value))
+            Some((key, leading_value(key, right)?))
         })
+}
+
+fn is_padding(c: char) -> bool {
+    c.is_whitespace() || c == '"' || c == '\''
+}
+
+/// The value of `key` at the start of `right`, which is the text between its `=` and the next one.
+fn leading_value<'a>(key: &str, right: &'a str) -> Option<&'a str> {
+    // Kafka logs a list as `key = [a, b]`, so read up to the bracket, not the first space.
+    if let Some((list, _)) = right
+        .trim_start()
+        .strip_prefix('[')
+        .and_then(|rest| rest.split_once(']'))
+    {
+        return Some(list);
+    }
+    // `kafka-configs.sh` prints an empty value as `key= sensitive=false`.
+    if right == " sensitive" {
+        return None;
+    }
+
+    let value = right
+        .trim_start_matches(is_padding)
+        .split(is_padding)
+        .next()?;
+    // A comma separates pairs, except in a list and in `30,000`, which must not be read as 30.
+    let value = match value.split_once([',', ';']) {
+        Some((value, rest))
+            if !has_list_value(key) && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
+        {
+            value
+        }
+        _ => value,
+    };
+
+    // A placeholder such as `${ACKS}` keeps its closing bracket.
+    if value.starts_with('$') {
+        Some(value)
+    } else {
+        Some(value.trim_end_matches([')', '}', ']', '`']))
+    }
 }
 
 fn has_list_value(key: &str) -> bool {

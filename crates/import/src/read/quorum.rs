@@ -24,6 +24,7 @@ const MAX_COLUMNS: usize = 20;
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     read_status_lag(lines, parsed);
     read_status(lines, parsed);
+
     let mut rest = &mut *lines;
     while let Some(start) = rest.iter().position(is_table_header) {
         let rows = rest[start + 1..]
@@ -35,6 +36,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
         mark_used(table);
         rest = after;
     }
+
     if let Some(row) = lines.iter().find(|line| is_table_row(line)) {
         parsed.warn(row.at, Problem::MissingHeader);
     }
@@ -66,6 +68,7 @@ fn read_status_lag(lines: &[Line], parsed: &mut ParsedInput) {
     }
 }
 
+/// Reads the voters and observers of `describe --status`, and warns if it ends before the voters.
 fn read_status(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut without_voters = None;
     let mut voters = None;
@@ -77,13 +80,17 @@ fn read_status(lines: &mut [Line], parsed: &mut ParsedInput) {
             }
             without_voters = Some(line.at);
         }
+
         let Some((label @ ("CurrentVoters" | "CurrentObservers"), list)) = text.split_once(':')
         else {
             continue;
         };
         line.text = "";
         let is_voters = label == "CurrentVoters";
-        without_voters = without_voters.filter(|_| !is_voters);
+        if is_voters {
+            without_voters = None;
+        }
+
         let Some(nodes) = parse_node_list(list) else {
             parsed.warn(line.at, Problem::Truncated);
             continue;
@@ -97,6 +104,7 @@ fn read_status(lines: &mut [Line], parsed: &mut ParsedInput) {
                 .add_roster(line.at, voters.into_iter().chain(nodes).collect());
         }
     }
+
     if let Some(at) = without_voters {
         parsed.warn(at, Problem::Truncated);
     }
@@ -105,11 +113,11 @@ fn read_status(lines: &mut [Line], parsed: &mut ParsedInput) {
 /// Older releases print `[1,2,3]`, newer ones `[{"id": 1, …}, …]`. `None` if the list is cut off or invalid.
 fn parse_node_list(list: &str) -> Option<Vec<u32>> {
     let is_closed = list.matches('[').count() == list.matches(']').count();
-    let (inner, _) = list
-        .trim()
-        .strip_prefix('[')?
-        .rsplit_once(']')
-        .filter(|_| is_closed)?;
+    if !is_closed {
+        return None;
+    }
+    let (inner, _) = list.trim().strip_prefix('[')?.rsplit_once(']')?;
+
     if inner.contains('{') {
         let objects = inner.split("\"id\":").skip(1);
         objects
@@ -143,14 +151,17 @@ fn is_table_row(line: &Line) -> bool {
 fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
     let mut titles = header.text.split_whitespace().take(MAX_COLUMNS);
     let lag_column = titles.position(|title| title == "Lag");
-    let mut voters = Vec::new();
     let leader = rows.iter().find(|row| status(row) == Some("Leader"));
-    let [_, now] = leader.map(timestamps).unwrap_or_default();
+    let now = leader.and_then(|row| timestamps(row).last_caught_up);
+    let age = |time: Option<i64>| Some(now?.saturating_sub(time?));
+
     let mut last_fetches = BTreeMap::new();
     for row in rows {
         let last = last_fetches.entry(node_id(row)).or_insert(None);
-        *last = timestamps(row)[0].max(*last);
+        *last = timestamps(row).last_fetch.max(*last);
     }
+
+    let mut voters = Vec::new();
     for row in rows {
         let (Some(id), Some(role @ ("Leader" | "Follower" | "Observer"))) =
             (node_id(row), status(row))
@@ -158,29 +169,33 @@ fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
             parsed.warn(row.at, Problem::Truncated);
             continue;
         };
+
+        let times = timestamps(row);
         if role != "Observer" {
             voters.push(id);
-        } else if timestamps(row)[0] < last_fetches[&Some(id)] {
+        } else if times.last_fetch < last_fetches[&Some(id)] {
             // After a disk is replaced, Kafka lists the observer's old directory for five more minutes.
             continue;
         }
+
         let lag = lag_column.and_then(|column| row.text.split_whitespace().nth(column));
-        let [silence, delay] = timestamps(row).map(|time| Some(now?.saturating_sub(time?)));
-        let trouble = match silence {
+        let delay = age(times.last_caught_up);
+        let trouble = match age(times.last_fetch) {
             Some(ms) if ms > QUORUM_FETCH_TIMEOUT_MS => {
                 NodeTrouble::Silent(ms.unsigned_abs() / 1_000)
             }
             _ if role != "Leader" && is_follower_behind(lag, delay) => NodeTrouble::Lagging,
             _ => {
                 // A voter's row is not replaced by that of the same node as an observer, which has no vote.
-                let is_stand_in = role == "Observer" && voters.contains(&id);
-                parsed.transcript.shows_recovery |= parsed.nodes.has_lagged(id) && !is_stand_in;
+                let is_also_voter = role == "Observer" && voters.contains(&id);
+                parsed.transcript.shows_recovery |= parsed.nodes.has_lagged(id) && !is_also_voter;
                 continue;
             }
         };
         parsed.nodes.add(id, trouble);
         parsed.quorum.names_lagging_voter |= role == "Follower";
     }
+
     if leader.is_some() {
         voters.sort_unstable();
         add_voters(header.at, &ids(&voters), parsed);
@@ -194,14 +209,25 @@ fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
 
 /// When a node last fetched and when it was last caught up, in milliseconds since 1970. For `--human-readable` output,
 /// `5 ms ago` gives -5.
-fn timestamps(row: &Line) -> [Option<i64>; 2] {
+struct Timestamps {
+    last_fetch: Option<i64>,
+    last_caught_up: Option<i64>,
+}
+
+/// Reads the two columns before a row's status, from right to left.
+fn timestamps(row: &Line) -> Timestamps {
     let mut cells = row.text.split_whitespace().rev().skip(1);
     let mut previous = || match cells.next()? {
         "ago" => cells.nth(1)?.parse::<i64>().ok()?.checked_neg(),
         time => time.parse().ok().filter(|time| *time >= 0),
     };
-    let caught_up = previous();
-    [previous(), caught_up]
+
+    let last_caught_up = previous();
+    let last_fetch = previous();
+    Timestamps {
+        last_fetch,
+        last_caught_up,
+    }
 }
 
 fn add_voters(at: Location, voters: &str, parsed: &mut ParsedInput) {
@@ -226,18 +252,23 @@ pub fn read_bootstrap_controllers(
     if !key.ends_with(CONTROLLER_BOOTSTRAP_SERVERS) {
         return false;
     }
+
     let addresses = value.split(',').map(str::trim).take(MAX_LISTED_REPLICAS);
-    let addresses = BTreeSet::from_iter(addresses.filter(|it| !["", "null"].contains(it)));
+    let addresses: BTreeSet<_> = addresses.filter(|it| !["", "null"].contains(it)).collect();
     let count = match addresses.len() {
         0 => return true,
         // Use 0 for an unknown count, because a variable such as `${CONTROLLERS}` may hold any number of addresses.
         1 if value.starts_with(['$', '{']) && value.ends_with('}') => 0,
         count => count,
     };
+
     release::record_kraft_mode(at, parsed);
-    let longest = parsed.quorum.bootstrap.get_or_insert((at, count));
-    if count > longest.1 {
-        *longest = (at, count);
+    if parsed
+        .quorum
+        .bootstrap
+        .is_none_or(|(_, longest)| count > longest)
+    {
+        parsed.quorum.bootstrap = Some((at, count));
     }
     true
 }
@@ -248,13 +279,15 @@ pub fn infer_dynamic_voters(parsed: &mut ParsedInput) {
     let Some((at, addresses)) = parsed.quorum.bootstrap else {
         return;
     };
+
     let roles = std::mem::take(&mut parsed.quorum.roles).resolve();
-    let controllers = roles
+    let controllers: Vec<_> = roles
         .iter()
-        .filter_map(|(id, roles)| roles.as_ref()?.contains("controller").then_some(*id));
-    let controllers = Vec::from_iter(controllers);
+        .filter_map(|(id, roles)| roles.as_ref()?.contains("controller").then_some(*id))
+        .collect();
     // An input with fewer than `MIN_VOTERS` nodes may be just one host's part of the cluster.
     let seems_whole = roles.len() >= MIN_VOTERS && !controllers.is_empty();
+
     if let Some(at) = controller_without_voters(parsed) {
         parsed.add_uncertain_config(at, UncertainConfig::NoInitialControllers);
         // The warning does not count against a running cluster, whose voters are then unknown instead.
@@ -263,6 +296,7 @@ pub fn infer_dynamic_voters(parsed: &mut ParsedInput) {
             return;
         }
     }
+
     if seems_whole && controllers.len() >= addresses {
         parsed.add_implied_setting(at, Scope::Inferred, VOTERS, &ids(&controllers));
     } else {
@@ -298,9 +332,14 @@ pub fn read_bitnami_variable(
 
 /// A controller that Bitnami's image formats as a quorum of its own, or without voters. A running quorum settles the doubt.
 fn controller_without_voters(parsed: &ParsedInput) -> Option<Location> {
-    let nodes = parsed.quorum.bitnami_nodes.values();
-    let mut nodes = nodes.filter(|node| node.is_controller && !node.has_voters);
-    nodes
+    if parsed.quorum.is_described {
+        return None;
+    }
+
+    parsed
+        .quorum
+        .bitnami_nodes
+        .values()
+        .filter(|node| node.is_controller && !node.has_voters)
         .find_map(|node| node.bootstrap)
-        .filter(|_| !parsed.quorum.is_described)
 }

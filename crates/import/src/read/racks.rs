@@ -10,6 +10,9 @@ use crate::nodes::NodeTrouble;
 use crate::parsed_input::{Format, ParsedInput};
 
 const MAX_WORDS_PER_LINE: usize = 20;
+const ENDPOINT_HEADER: [&str; 4] = ["ID", "HOST", "PORT", "RACK"];
+/// `STATE` and `ENDPOINT_TYPE`.
+const COLUMNS_AFTER_RACK: usize = 2;
 
 /// The brokers that one run of a tool has listed so far.
 #[derive(Default)]
@@ -17,10 +20,13 @@ struct Roster(Option<(Location, BTreeSet<u32>)>);
 
 impl Roster {
     fn add(&mut self, at: Location, node: u32, parsed: &mut ParsedInput) {
+        // A repeated id starts the output of another run.
         if self.0.as_ref().is_some_and(|(_, ids)| ids.contains(&node)) {
             self.finish(parsed);
         }
-        self.0.get_or_insert((at, BTreeSet::new())).1.insert(node);
+
+        let (_, nodes) = self.0.get_or_insert((at, BTreeSet::new()));
+        nodes.insert(node);
     }
 
     fn finish(&mut self, parsed: &mut ParsedInput) {
@@ -35,14 +41,20 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut trailing_columns = None;
     let mut in_api_list = false;
     let mut roster = Roster::default();
+
     for line in lines {
         let text = line.text.trim();
-        let words = || Vec::from_iter(text.split_whitespace().take(MAX_WORDS_PER_LINE));
+        let words = || {
+            text.split_whitespace()
+                .take(MAX_WORDS_PER_LINE)
+                .collect::<Vec<_>>()
+        };
         // A row with a state can be read without the header, which `grep` removes.
-        let columns = trailing_columns.or(text.contains("fenced ").then_some(2));
-        if text.starts_with("ID") && words().starts_with(&["ID", "HOST", "PORT", "RACK"]) {
+        let columns = trailing_columns.or(text.contains("fenced ").then_some(COLUMNS_AFTER_RACK));
+
+        if text.starts_with("ID") && words().starts_with(&ENDPOINT_HEADER) {
             roster.finish(parsed);
-            trailing_columns = Some(words().len() - 4);
+            trailing_columns = Some(words().len() - ENDPOINT_HEADER.len());
         } else if let Some((node, rack)) = columns.and_then(|n| parse_endpoint(&words(), n)) {
             let is_fenced = words().contains(&"fenced");
             let is_controller = text.ends_with("controller");
@@ -53,14 +65,8 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
             let rack = Some(&*rack).filter(|rack| !is_controller || *rack != "null");
             add_node(node, rack, is_fenced.then_some(NodeTrouble::Fenced), parsed);
         } else if let Some((node, rack)) = parse_api_heading(text) {
-            let fenced = text
-                .contains("isFenced: true")
-                .then_some(NodeTrouble::Fenced);
-            let failed = text
-                .contains("-> ERROR")
-                .then_some(NodeTrouble::Unreachable);
             roster.add(line.at, node, parsed);
-            add_node(node, Some(rack), fenced.or(failed), parsed);
+            add_node(node, Some(rack), trouble_in_api_heading(text), parsed);
             in_api_list = text.contains("-> (");
         } else if in_api_list && (text == ")" || text.contains("): ")) {
             in_api_list = text != ")";
@@ -69,12 +75,23 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
             {
                 roster.finish(parsed);
             }
-            (trailing_columns, in_api_list) = (None, false);
+            trailing_columns = None;
+            in_api_list = false;
             continue;
         }
         line.text = "";
     }
     roster.finish(parsed);
+}
+
+fn trouble_in_api_heading(text: &str) -> Option<NodeTrouble> {
+    if text.contains("isFenced: true") {
+        Some(NodeTrouble::Fenced)
+    } else if text.contains("-> ERROR") {
+        Some(NodeTrouble::Unreachable)
+    } else {
+        None
+    }
 }
 
 fn add_node(node: u32, rack: Option<&str>, trouble: Option<NodeTrouble>, parsed: &mut ParsedInput) {
@@ -103,12 +120,14 @@ fn parse_api_heading(text: &str) -> Option<(u32, &str)> {
         return None;
     }
     let (address, node) = text.split_once("(id: ")?;
+
     // Runbooks often quote the heading without `->`. Client logs print nodes in the same form, so require that nothing but the
     // address precedes `(id: `.
-    let bare = node
-        .strip_suffix(')')
-        .filter(|_| !address.trim().contains(' '));
-    let node = node.split_once(") ->").map(|(node, _)| node).or(bare)?;
+    let node = match node.split_once(") ->") {
+        Some((node, _)) => node,
+        None if address.trim().contains(' ') => return None,
+        None => node.strip_suffix(')')?,
+    };
     let (number, rest) = node.split_once(" rack: ")?;
     Some((id(number)?, rest.split(" isFenced:").next()?))
 }

@@ -57,6 +57,7 @@ pub fn apply<'a>(
     if !lines.iter().any(has_marker) {
         return;
     }
+
     for index in 0..lines.len() {
         let rest = &lines[index..];
         if let Some((text, count)) = unwrap_list(rest).or_else(|| unwrap_record(rest)) {
@@ -67,6 +68,7 @@ pub fn apply<'a>(
     for (index, text) in joined {
         lines[*index].text = text;
     }
+
     let mut records = Vec::with_capacity(lines.len());
     for line in lines.iter().filter(|line| !line.text.is_empty()) {
         split_records(*line, &mut records);
@@ -114,6 +116,7 @@ fn unwrap_list(lines: &[Line]) -> Option<(String, usize)> {
     if first.len() > MAX_WRAPPED_BYTES || !LIST_STARTS.iter().any(|it| first.contains(it)) {
         return None;
     }
+
     let (mut opened, mut closed) = (0, 0);
     let mut candidates = lines.iter().take(MAX_LINES_PER_LIST);
     let last = candidates.position(|line| {
@@ -121,6 +124,7 @@ fn unwrap_list(lines: &[Line]) -> Option<(String, usize)> {
         closed += line.text.matches([']', '}']).count();
         opened > 0 && opened <= closed
     })?;
+
     let text = lines[..=last].iter().map(|line| line.text);
     let is_one_list = !lines[1..=last].iter().any(|line| is_record(line.text));
     (last > 0 && is_one_list).then(|| (text.collect(), last + 1))
@@ -137,6 +141,7 @@ fn unwrap_record(lines: &[Line]) -> Option<(String, usize)> {
     if first.is_empty() || first.contains('=') || ends_before(first, 1) {
         return None;
     }
+
     let mut parts = Vec::new();
     for line in lines.iter().take(MAX_LINES_PER_RECORD) {
         if line.text.len() > MAX_WRAPPED_BYTES || (!parts.is_empty() && is_record(line.text)) {
@@ -153,10 +158,15 @@ fn unwrap_record(lines: &[Line]) -> Option<(String, usize)> {
 
 /// Cuts a line before each record, and before a prompt that follows a record.
 fn split_records<'a>(line: Line<'a>, records: &mut Vec<Line<'a>>) {
-    let (mut start, mut follows_record) = (0, false);
+    if !has_marker(&line) {
+        records.push(line);
+        return;
+    }
+
+    let mut start = 0;
+    let mut follows_record = false;
     let mut words = line.text.split_whitespace();
-    let is_candidate = has_marker(&line);
-    while let Some(word) = words.clone().next().filter(|_| is_candidate) {
+    while let Some(word) = words.clone().next() {
         let rest = skip_record_start(&words);
         let is_prompt = word.ends_with('$') || (word.ends_with('#') && word.contains('@'));
         if rest.is_some() || (is_prompt && follows_record) {
@@ -173,6 +183,7 @@ fn split_records<'a>(line: Line<'a>, records: &mut Vec<Line<'a>>) {
             None => _ = words.next(),
         }
     }
+
     let text = &line.text[start..];
     records.push(Line { text, ..line });
 }

@@ -12,31 +12,17 @@ use crate::parsed_input::ParsedInput;
 
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     for line in lines.iter_mut().filter(|line| !line.text.is_empty()) {
-        let (text, at) = (line.text, line.at);
+        let Line { text, at, .. } = *line;
         let after = |marker| text.split_once(marker).map(|(_, rest)| rest);
         if line.is_comment() {
             continue;
         }
+
         if let Some(version) = after("Kafka version: ")
             .or(after("Kafka version : "))
             .map(leading_version)
         {
-            // Brokers and Java clients both log their version, but a broker's layout has the logger in parentheses after it.
-            // A line without a logger is the user stating the brokers' release. A client's version only gives its default `acks`.
-            if text.trim_start().starts_with("Kafka version")
-                || text.contains("AppInfoParser)")
-                || is_from_strimzi_broker(text, version)
-            {
-                parsed.add_implied_setting(at, Scope::Static, VERSION, version);
-            } else if let Some(release) = Release::parse(version) {
-                let waits_for_all = Client::Java.defaults(release).acks == Acks::All;
-                parsed.add_implied_setting(
-                    at,
-                    Scope::Inferred,
-                    ACKS,
-                    if waits_for_all { "all" } else { "1" },
-                );
-            }
+            read_logged_version(text, version, at, parsed);
         } else if let Some(version) = after("kafka_").and_then(strip_scala_version) {
             // The tools may be from another release than the brokers, so the version in a path counts only on a line about a
             // broker's config file, start script or log directory.
@@ -61,6 +47,22 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     }
 }
 
+/// Reads the `version` from a line such as `INFO Kafka version: 3.9.1`.
+fn read_logged_version(text: &str, version: &str, at: Location, parsed: &mut ParsedInput) {
+    // Brokers and Java clients both log their version, but a broker's layout has the logger in parentheses after it.
+    // A line without a logger is the user stating the brokers' release. A client's version only gives its default `acks`.
+    if text.trim_start().starts_with("Kafka version")
+        || text.contains("AppInfoParser)")
+        || is_from_strimzi_broker(text, version)
+    {
+        parsed.add_implied_setting(at, Scope::Static, VERSION, version);
+    } else if let Some(release) = Release::parse(version) {
+        let waits_for_all = Client::Java.defaults(release).acks == Acks::All;
+        let acks = if waits_for_all { "all" } else { "1" };
+        parsed.add_implied_setting(at, Scope::Inferred, ACKS, acks);
+    }
+}
+
 /// Strimzi's brokers log `[main] AppInfoParser:125 - Kafka version: 4.1.0`. A client may use that layout too, so a release
 /// whose producer defaults to `acks=1` still counts as a client's.
 fn is_from_strimzi_broker(line: &str, version: &str) -> bool {
@@ -79,7 +81,9 @@ fn read_metadata_version(supported: &str, finalized: &str, at: Location, parsed:
 
 /// Records the metadata version in force, such as `3.9`. ELR needs at least 4.0, whatever the brokers' release.
 pub fn read_finalized_metadata_version(finalized: &str, at: Location, parsed: &mut ParsedInput) {
-    if let Some(level) = Version::of_release(finalized).filter(|_| finalized.contains('.')) {
+    if finalized.contains('.')
+        && let Some(level) = Version::of_release(finalized)
+    {
         parsed.protocol_version = parsed.protocol_version.into_iter().chain([level]).min();
         if level < Version::V4_0 {
             read_elr("0", at, parsed);
@@ -132,6 +136,7 @@ pub fn strip_scala_version(name: &str) -> Option<&str> {
         .find_map(|scala| name.strip_prefix(scala))
 }
 
+/// The version number at the start of a text: `3.9-IV0` gives `3.9`. Empty if there is none.
 pub fn leading_version(text: &str) -> &str {
     text.split(|c: char| !c.is_ascii_digit() && c != '.')
         .next()

@@ -13,6 +13,7 @@ use crate::problem::Problem;
 
 pub fn finalize_entries(parsed: &mut ParsedInput) {
     assign_profiles_and_drop_ignored(parsed);
+    warn_about_lookalike_keys(parsed);
     record_unknown_software(parsed);
     for name in NEW_TOPIC_DEFAULT_KEYS {
         add_default_where_omitted(name, parsed);
@@ -26,6 +27,7 @@ fn assign_profiles_and_drop_ignored(parsed: &mut ParsedInput) {
         if let Some(profile) = parsed.profiles.by_section.get(&layer.section) {
             layer.profile = Some(profile.clone());
         }
+
         let is_ignored =
             layer.is_ignored_by_broker && parsed.broker_sections.contains(&layer.section);
         if is_ignored {
@@ -36,6 +38,7 @@ fn assign_profiles_and_drop_ignored(parsed: &mut ParsedInput) {
             };
             parsed.warn(entry.at, Problem::IgnoredKey(name.to_owned()));
         }
+
         // A dedicated controller serves no clients and creates no internal topics, so drop its image's defaults for settings such
         // as `offsets.topic.replication.factor`.
         let is_unused = layer.scope == Scope::SoftwareDefault
@@ -44,7 +47,9 @@ fn assign_profiles_and_drop_ignored(parsed: &mut ParsedInput) {
         !is_ignored && !is_unused
     });
     parsed.entries = entries;
+}
 
+fn warn_about_lookalike_keys(parsed: &mut ParsedInput) {
     for (section, at, name) in take(&mut parsed.lookalike_keys) {
         let problem = if parsed.broker_sections.contains(&section) {
             Problem::IgnoredKey(name.to_owned())
@@ -61,18 +66,25 @@ fn record_unknown_software(parsed: &mut ParsedInput) {
     let unverified = parsed.entries.iter().find(|entry| {
         entry.layer.is_unverified && (keys::affects_answer(entry.name) || entry.name == IDEMPOTENCE)
     });
-    let unknown_file_consumer = parsed
-        .unknown_stateful_set
-        .filter(|_| parsed.has_broker_file)
-        .or(parsed
-            .unknown_workload
-            .filter(|_| parsed.has_config_map_properties))
-        .filter(|_| !parsed.has_known_image);
-    let unverified = unverified.map(|entry| entry.at);
-    for at in unverified.into_iter().chain(unknown_file_consumer) {
-        parsed.add_unknown_software(at);
+    if let Some(entry) = unverified {
+        parsed.add_unknown_software(entry.at);
     }
-    if let Some(at) = parsed.mounted_config.filter(|_| !parsed.has_broker_file) {
+
+    if !parsed.has_known_image {
+        if parsed.has_broker_file
+            && let Some(at) = parsed.unknown_stateful_set
+        {
+            parsed.add_unknown_software(at);
+        } else if parsed.has_config_map_properties
+            && let Some(at) = parsed.unknown_workload
+        {
+            parsed.add_unknown_software(at);
+        }
+    }
+
+    if !parsed.has_broker_file
+        && let Some(at) = parsed.mounted_config
+    {
         parsed.warn(at, Problem::MountedConfig);
     }
 }
@@ -80,8 +92,10 @@ fn record_unknown_software(parsed: &mut ParsedInput) {
 /// Accounts for a dedicated controller or a container that omits `name` while another node sets it, by adding Kafka's default of
 /// 1. A `KRaftController` resource's default is unknown, so an omission there marks the setting as unread.
 fn add_default_where_omitted(name: &'static str, parsed: &mut ParsedInput) {
-    let entries = parsed.entries.iter();
-    let stated = entries.filter(|entry| entry.name == name && entry.layer.scope == Scope::Static);
+    let stated = parsed
+        .entries
+        .iter()
+        .filter(|entry| entry.name == name && entry.layer.scope == Scope::Static);
     let stating: BTreeSet<_> = stated.map(|entry| entry.layer.section).collect();
     if stating.is_empty() || parsed.unread_settings.contains(name) {
         return;
@@ -90,18 +104,20 @@ fn add_default_where_omitted(name: &'static str, parsed: &mut ParsedInput) {
         parsed.unread_settings.insert(name.to_owned());
         return parsed.warn(at, Problem::ControllerOmits(name.to_owned()));
     }
+
     let controller = parsed.controllers.iter().find(|(section, _)| {
         !stating.contains(section) && parsed.broker_sections.contains(section)
     });
+    if let Some((_, &at)) = controller {
+        parsed.warn(at, Problem::ControllerOmits(name.to_owned()));
+        parsed.add_kafka_default(at, name, "1");
+        return;
+    }
+
     let containers = || parsed.containers.iter();
-    let container = containers()
-        .find(|(section, _)| !stating.contains(section))
-        .filter(|_| containers().any(|(section, _)| stating.contains(section)));
-    let is_controller = controller.is_some();
-    if let Some((_, &at)) = controller.or(container) {
-        if is_controller {
-            parsed.warn(at, Problem::ControllerOmits(name.to_owned()));
-        }
+    if containers().any(|(section, _)| stating.contains(section))
+        && let Some((_, &at)) = containers().find(|(section, _)| !stating.contains(section))
+    {
         parsed.add_kafka_default(at, name, "1");
     }
 }

@@ -136,8 +136,9 @@ fn kinds_shown(output: &[Line]) -> BTreeSet<OutputKind> {
 }
 
 fn kind_shown(line: &Line) -> Option<OutputKind> {
-    let mut markers = OUTPUT_MARKERS.into_iter();
-    let (_, kind) = markers.find(|(marker, _)| line.text.contains(marker))?;
+    let (_, kind) = OUTPUT_MARKERS
+        .into_iter()
+        .find(|(marker, _)| line.text.contains(marker))?;
     Some(kind)
 }
 
@@ -199,6 +200,7 @@ impl Terminal {
         while let Some(first) = lines.first() {
             let command = self.command(lines);
             lines = &lines[command.as_ref().map_or(1, |it| it.line_count)..];
+
             let text = command.as_ref().map_or(first.text, |it| &it.text);
             let is_known = |line| {
                 prompt::strip_common(line).is_some() || prompt::obvious_command(line) == Some(line)
@@ -206,18 +208,18 @@ impl Terminal {
             if !text.contains(" -") || is_known(first.text.trim_start()) {
                 continue;
             }
+
             let has_output = lines.first().and_then(kind_shown).is_some();
             if self.is_kafka_command(text, first.indent())
                 || (has_output && !first.is_comment() && is_query(text))
             {
                 for start in prompt::before_kafka_command(first.text.trim_start()) {
                     // A paste that lost its line breaks has output before a command.
-                    if kind_shown(&Line {
+                    let prefix = Line {
                         text: start,
                         ..*first
-                    })
-                    .is_none()
-                    {
+                    };
+                    if kind_shown(&prefix).is_none() {
                         prompts.add(start);
                     }
                 }
@@ -233,9 +235,12 @@ impl Terminal {
             word.starts_with(|c: char| c.is_ascii_alphabetic() || "./~".contains(c));
         let after_angle =
             (self.has_angle_prompt && line.is_quoted && starts_with_word).then_some(text);
-        let obvious = prompt::obvious_command(text)
-            .or_else(|| self.prompts.strip_similar(text))
-            .filter(|_| Some(line.indent()) == self.margin);
+        let obvious = if Some(line.indent()) == self.margin {
+            prompt::obvious_command(text).or_else(|| self.prompts.strip_similar(text))
+        } else {
+            None
+        };
+
         self.prompts
             .strip(text)
             .or(prompt::strip_common(text))
@@ -270,6 +275,7 @@ impl Terminal {
         let after_prompt = self.strip_prompt(first);
         let mut text = after_prompt.unwrap_or(first.text).to_owned();
         let prompt = first.text.strip_suffix(&text).unwrap_or_default().trim();
+
         let mut line_count = 1;
         while let [previous, next, ..] = &lines[line_count - 1..]
             && let Some(continuation) = self.continuation(previous, next, after_prompt.is_some())
@@ -281,6 +287,7 @@ impl Terminal {
             text.push_str(next.text);
             line_count += 1;
         }
+
         text = shell::with_double_dashes(&text);
         let is_bare = self.is_kafka_command(&text, first.indent()) || self.runs_script(first);
         // The line below the longest one is read as its wrapped end, although it may be output.
@@ -354,6 +361,7 @@ fn read_command(command: &Command, shown: &BTreeSet<OutputKind>, parsed: &mut Pa
     let statements = shell::statements(&command.text);
     let mut facts = CommandFacts::default();
     let transcript = &mut parsed.transcript;
+
     // The output that no statement so far accounts for. Without a query or a file, it belongs to the last statement.
     let mut unclaimed = shown.clone();
     for statement in &statements {
@@ -370,6 +378,7 @@ fn read_command(command: &Command, shown: &BTreeSet<OutputKind>, parsed: &mut Pa
         }
     }
     transcript.add_unrequested_output(&unclaimed);
+
     let is_describe =
         |statement: &Statement| statement.output_kind() == Some(OutputKind::Partitions);
     if command.text.contains("kafka-topics") || statements.iter().any(is_describe) {
@@ -380,6 +389,7 @@ fn read_command(command: &Command, shown: &BTreeSet<OutputKind>, parsed: &mut Pa
         }
     }
     parsed.transcript.add_command(command.at, facts);
+
     let is_query = |statement: &Statement| statement.output_kind().is_some();
     command.is_typed && !statements.is_empty() && statements.iter().all(is_query)
 }
@@ -393,33 +403,29 @@ fn read_statement(
 ) -> bool {
     let at = command.at;
     let Some(mut kind) = statement.output_kind() else {
-        // A command such as `grep orders out.txt` is known only by its output.
-        let mut is_filtered = false;
-        for &kind in shown.iter().filter(|_| command.is_typed) {
-            if let Some(filter) = statement.filter(kind) {
-                transcript.add_filter(at, kind, filter);
-                is_filtered = true;
-            }
-        }
-        return is_filtered;
+        return command.is_typed && add_filters_by_output(statement, at, shown, transcript);
     };
+
     // An alias with `--describe --topic` may also stand for `kafka-configs.sh`.
     if kind == OutputKind::Partitions && shown.iter().eq([&OutputKind::Configs]) {
         kind = OutputKind::Configs;
     }
     let has_output = shown.contains(&kind);
+
     // An empty list of unhealthy partitions is good news, but a count of them hides their lines.
-    if let Some(option) = statement.state_option().filter(|_| !has_output) {
+    if !has_output && let Some(option) = statement.state_option() {
         if let Some(count) = command.number {
             let reason = Reason::UnhealthyCount(at, option.to_owned(), count.get());
             transcript.add_missing_output(kind, reason);
         }
         return false;
     }
+
     let filter = statement.filter(kind);
     if let Some(filter) = filter {
         transcript.add_filter(at, kind, filter);
     }
+
     if has_output {
         let is_complete = filter.is_none() && statement.is_describe();
         transcript.add_fresh_output(at, kind, statement.text(), is_complete);
@@ -443,4 +449,22 @@ fn read_statement(
         }
     }
     filter.is_some()
+}
+
+/// Records the filters of a command such as `grep orders out.txt`, which is known only by its
+/// output. Returns whether it has any.
+fn add_filters_by_output(
+    statement: &Statement,
+    at: Location,
+    shown: &BTreeSet<OutputKind>,
+    transcript: &mut Transcript,
+) -> bool {
+    let mut is_filtered = false;
+    for &kind in shown {
+        if let Some(filter) = statement.filter(kind) {
+            transcript.add_filter(at, kind, filter);
+            is_filtered = true;
+        }
+    }
+    is_filtered
 }

@@ -39,9 +39,13 @@ pub fn with_double_dashes(line: &str) -> String {
         let is_name_byte = |byte: &u8| byte.is_ascii_lowercase() || *byte == b'-';
         !name.starts_with('-') && name.bytes().take_while(is_name_byte).count() > 2
     };
+
     let mut spelled = String::new();
     for word in line.split_inclusive([' ', '\t', '"', '\'']) {
-        spelled.extend([if is_long_option(word) { "-" } else { "" }, word]);
+        if is_long_option(word) {
+            spelled.push('-');
+        }
+        spelled.push_str(word);
     }
     spelled
 }
@@ -61,7 +65,9 @@ pub fn statements(line: &str) -> Vec<Statement<'_>> {
         .into_iter()
         .find_map(|end| Some(line.split_once(end)?.1))
         .filter(|pipe| !pipe.starts_with('|'));
-    let (mut parts, mut start) = (Vec::new(), 0);
+
+    let mut parts = Vec::new();
+    let mut start = 0;
     for (end, mark) in line.match_indices([';', '&', '|']) {
         let (before, after) = (&line[..end], &line[end + 1..]);
         let is_separator = match mark {
@@ -76,6 +82,7 @@ pub fn statements(line: &str) -> Vec<Statement<'_>> {
         }
     }
     parts.push(&line[start..]);
+
     parts
         .into_iter()
         .filter(|text| !text.trim().is_empty())
@@ -186,8 +193,8 @@ impl<'a> Statement<'a> {
         if self.text.len() > MAX_STATEMENT_BYTES {
             return vec![crash::classify(self.text)];
         }
-        let commands = program::commands(self.text).into_iter();
-        commands
+        program::commands(self.text)
+            .into_iter()
             .filter_map(|command| Statement::new(&command, None).change())
             .collect()
     }

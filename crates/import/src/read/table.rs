@@ -7,6 +7,7 @@ use crate::problem::Problem;
 
 const MAX_COLUMNS: usize = 100;
 
+/// Reads and blanks each table, which ends at the first row without a partition number.
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut columns = Vec::new();
     let mut topic = "";
@@ -14,6 +15,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
         if let Some(name) = parse_topic_heading(line.text) {
             topic = name;
         }
+
         if let Some(found) = header(line.text) {
             columns = found;
             line.text = "";
@@ -28,6 +30,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
                 columns.clear();
                 continue;
             }
+
             if is_single_spaced && cells.len() != columns.len() {
                 // An empty cell leaves no trace between single spaces, so the cells cannot be matched to their columns.
                 parsed.warn(line.at, Problem::UnreadPartition);
@@ -48,10 +51,12 @@ fn parse_topic_heading(line: &str) -> Option<&str> {
     topic_name(name).filter(|name| *name != "Value")
 }
 
+/// The field in each column, if the line is the header of a partition table.
 fn header(line: &str) -> Option<Vec<Field>> {
     if !line.contains("eader") && !line.contains("LEADER") {
         return None;
     }
+
     let column = |cell: &str| {
         let title = cell.trim().replace(['_', '-'], " ");
         let known = LABELS
@@ -59,16 +64,18 @@ fn header(line: &str) -> Option<Vec<Field>> {
             .find(|(label, _)| label.eq_ignore_ascii_case(&title));
         known.map_or(Field::Other, |(_, field)| *field)
     };
+
     let required = [Field::Partition, Field::Leader, Field::Replicas, Field::Isr];
     [cells, split_words]
         .into_iter()
-        .map(|split| Vec::from_iter(split(line).into_iter().map(column)))
+        .map(|split| split(line).into_iter().map(column).collect::<Vec<_>>())
         .find(|columns| required.iter().all(|field| columns.contains(field)))
 }
 
 /// Splits a row at every space, except inside `[1 2]` and after a comma as in `1, 2`.
 fn split_words(line: &str) -> Vec<&str> {
-    let (mut in_list, mut previous) = (false, ' ');
+    let mut in_list = false;
+    let mut previous = ' ';
     let separates = |c: char| {
         in_list = (in_list || c == '[') && c != ']';
         let follows_comma = std::mem::replace(&mut previous, c) == ',';
@@ -78,6 +85,7 @@ fn split_words(line: &str) -> Vec<&str> {
     words.take(MAX_COLUMNS).collect()
 }
 
+/// Splits a row at its vertical bars, or else at tabs and runs of spaces.
 fn cells(line: &str) -> Vec<&str> {
     if line.contains(['|', '│']) {
         return line.split(['|', '│']).take(MAX_COLUMNS).collect();

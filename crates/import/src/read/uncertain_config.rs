@@ -37,16 +37,22 @@ pub fn find<'a>(
     {
         return None;
     }
+
+    if let Some(value) = find_wrong_type(map, path, context) {
+        return Some((value, UncertainConfig::WrongType));
+    }
+    if let Some(value) = find_repeated_key(map, context) {
+        return Some((value, UncertainConfig::CompetingKeys));
+    }
+
     let is_root = path.len() == context.root && context.prefix.is_none();
-    let with_kind = |kind| move |node| (node, kind);
-    find_wrong_type(map, path, context)
-        .map(with_kind(UncertainConfig::WrongType))
-        .or_else(|| find_repeated_key(map, context).map(with_kind(UncertainConfig::CompetingKeys)))
-        .or_else(|| {
-            let root = Some(map).filter(|_| is_root)?;
-            let status = unready_status(root).map(with_kind(UncertainConfig::NotReady));
-            status.or_else(|| find_ineffective_bitnami_value(root, context))
-        })
+    if !is_root {
+        return None;
+    }
+    if let Some(status) = unready_status(map) {
+        return Some((status, UncertainConfig::NotReady));
+    }
+    find_ineffective_bitnami_value(map, context)
 }
 
 /// The type of a value, or `None` if it is empty or an expression.
@@ -77,10 +83,13 @@ fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&
 /// Finds the second value of a repeated YAML key that may hold config. A YAML parser would discard the first value or reject the
 /// file. Terraform is exempt, because it repeats blocks on purpose.
 fn find_repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
+    if context.format != Format::Yaml {
+        return None;
+    }
+
     let mut seen = BTreeSet::new();
-    let entries = map.entries().iter();
-    entries
-        .filter(|_| context.format == Format::Yaml)
+    map.entries()
+        .iter()
         .filter(|(key, value)| value.scalar().is_none() || key_may_hold_config(key))
         .find(|(key, _)| !seen.insert(key))
         .map(|(_, value)| value)
@@ -98,6 +107,7 @@ pub fn unready_status(resource: &Node) -> Option<&Node> {
             _ => false,
         }
     };
+
     let lags = |wanted, found| {
         let values = resource.text(wanted).zip(status.text(found));
         values.is_some_and(|(wanted, found)| wanted != found)
@@ -125,12 +135,14 @@ fn find_ineffective_bitnami_value<'a>(
     if !charts.iter().any(|chart| context.is_software(chart)) {
         return None;
     }
+
     let stated = |path: &str| values.get(path).filter(|node| value_type(node).is_some());
     let in_group = |key| stated(&format!("controller/{key}")).or(stated(&format!("broker/{key}")));
     // `controller.config` or `broker.config` replaces the chart's top-level `config` instead of adding to it.
     if let Some(own) = stated("config").and(in_group("config")) {
         return Some((own, UncertainConfig::CompetingKeys));
     }
+
     let tag = leading_version(values.text("image/tag")?);
     let release = Version::of_release(tag)?;
     // Chart 29.2 added `extraConfigYaml`, but earlier charts also ship Kafka 3.7.0, so that tag does not prove support.

@@ -8,7 +8,7 @@ use super::line::{clean, trailing_comment};
 use crate::source::Source;
 
 /// The blocks whose attributes cannot set a variable.
-const CLOSED_BLOCKS: [&str; 7] = [
+const SKIPPED_BLOCKS: [&str; 7] = [
     "resource",
     "variable",
     "provider",
@@ -24,14 +24,15 @@ pub struct Overrides(BTreeMap<String, BTreeSet<String>>);
 
 impl Overrides {
     pub fn find(sources: &[Source]) -> Overrides {
-        let declarations = sources.iter();
-        let declarations = declarations.flat_map(|it| it.text.split("variable \"").skip(1));
+        let declarations = sources
+            .iter()
+            .flat_map(|it| it.text.split("variable \"").skip(1));
         let names = declarations.filter_map(|rest| Some(rest.split_once('"')?.0.to_owned()));
         let mut overrides = Overrides(names.map(|name| (name, BTreeSet::new())).collect());
         if !overrides.0.is_empty() {
-            sources
-                .iter()
-                .for_each(|it| overrides.read(&clean(&it.text)));
+            for source in sources {
+                overrides.read(&clean(&source.text));
+            }
         }
         overrides
     }
@@ -43,22 +44,24 @@ impl Overrides {
     }
 
     fn read(&mut self, text: &str) {
-        // The number of open braces in the current closed block.
+        // The number of open braces in the current skipped block.
         let mut depth = 0_usize;
         for line in text.lines().map(str::trim) {
             if line.starts_with('#') || line.starts_with("//") {
                 continue;
             }
+
             let line = &line[..trailing_comment(line).unwrap_or(line.len())];
             let (keyword, rest) = line.split_once(' ').unwrap_or_default();
             let opens_block = rest.starts_with(['"', '{']);
             if opens_block && keyword == "module" {
                 depth = 0;
             }
-            if depth > 0 || (opens_block && CLOSED_BLOCKS.contains(&keyword)) {
+            if depth > 0 || (opens_block && SKIPPED_BLOCKS.contains(&keyword)) {
                 depth += line.matches('{').count();
                 depth = depth.saturating_sub(line.matches('}').count());
             } else {
+                // The replacement turns JSON's `"name": value` into an assignment.
                 self.read_assignments(&line.replace("\":", "="));
             }
         }

@@ -54,6 +54,7 @@ fn parse_document(
     if !is_json && lines[0].text.trim_end().ends_with([',', ';', '{', '(']) {
         return;
     }
+
     // Prefix JSON with `---`, so that the parser does not buffer the whole `{…}` or `[…]` in case it is a mapping key.
     let start = if is_json { "--- " } else { "" };
     let text = lines
@@ -67,10 +68,12 @@ fn parse_document(
             iter::repeat_n(c, 1)
         }
     });
+
     let yaml = parser::parse(text, parsed);
     if let Some(root) = &yaml.root {
         visit(root, lines, parsed);
     }
+
     let has_marker = || {
         lines.iter().any(|line| {
             KAFKA_CONFIG_MARKERS
@@ -79,15 +82,20 @@ fn parse_document(
         })
     };
     let Some(error) = yaml.error else {
-        if let Some(at) = first_tab_indented_entry(lines).filter(|_| !is_json && has_marker()) {
+        if !is_json
+            && let Some(at) = first_tab_indented_entry(lines)
+            && has_marker()
+        {
             parsed.warn(at, Problem::InvalidSyntax);
         }
         return mark_used(lines);
     };
+
     let has_marker = has_marker();
     if has_marker && (is_json || lines.len() > 1) {
         parsed.warn(lines[error.min(lines.len() - 1)].at, Problem::InvalidSyntax);
     }
+
     // Hide all of a broken JSON config from the other readers, because they would misread nested keys as top-level ones.
     let used = if is_json && has_marker {
         lines.len()
@@ -117,14 +125,16 @@ fn first_tab_indented_entry(lines: &[Line]) -> Option<Location> {
     lines.iter().find(has_tab).map(|line| line.at)
 }
 
+/// Whether the lines start with `{"` or `[{"`, ignoring whitespace.
 fn opens_json(lines: &[Line]) -> bool {
+    if lines[0].text.is_empty() {
+        return false;
+    }
+
     let characters = lines.iter().take(3).flat_map(|line| line.text.chars());
     let mut characters = characters.filter(|c| !c.is_whitespace());
-    !lines[0].text.is_empty()
-        && matches!(
-            [(); 3].map(|()| characters.next().unwrap_or(' ')),
-            ['{', '"', _] | ['[', '{', '"']
-        )
+    let start: [char; 3] = std::array::from_fn(|_| characters.next().unwrap_or(' '));
+    matches!(start, ['{', '"', _] | ['[', '{', '"'])
 }
 
 /// Whether the line is `key:` or `key: value`, possibly as a list item.
@@ -136,6 +146,7 @@ fn is_entry(line: &Line) -> bool {
     else {
         return false;
     };
+
     let is_key = key
         .trim_end()
         .chars()
@@ -146,12 +157,14 @@ fn is_entry(line: &Line) -> bool {
         && value.chars().next().is_none_or(char::is_whitespace)
 }
 
+/// The number of lines in the document that starts on the first line.
 fn document_length(lines: &[Line]) -> usize {
     let indent = lines[0].indent();
     let is_json = !is_entry(&lines[0]);
     let is_array = lines[0].text.trim_start().starts_with('[');
     let is_resource = |line: &Line| line.text.trim_start().starts_with("apiVersion:");
     let mut has_resource = lines.first().is_some_and(is_resource);
+
     let belongs = |line: &&Line| {
         let text = line.text.trim_start();
         if text.is_empty() || line.is_comment() {

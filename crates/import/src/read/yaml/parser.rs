@@ -36,6 +36,7 @@ pub fn parse(text: impl Iterator<Item = char>, parsed: &mut ParsedInput) -> Pars
         error: None,
         line: 0,
     };
+
     ParsedYaml {
         root: builder.node(0),
         error: builder.error,
@@ -63,6 +64,7 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
         {
             return None;
         }
+
         let event = self.parser.next()?;
         self.parsed
             .check_limit(InputLimit::ItemLength, self.buffered.take());
@@ -80,6 +82,7 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
             self.error = Some(line);
             return None;
         }
+
         let values_before = self.parsed.values;
         let (value, anchor) = match event {
             Event::StreamStart | Event::DocumentStart(_) => return self.node(depth),
@@ -92,6 +95,7 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
                 return Some(node.clone());
             }
             Event::Scalar(text, style, anchor, _) => {
+                // The content of a block scalar starts below its `|` or `>`.
                 line += usize::from(matches!(style, ScalarStyle::Literal | ScalarStyle::Folded));
                 self.parsed.values += text.len() / BYTES_PER_VALUE;
                 (Value::Scalar(text.into()), anchor)
@@ -106,6 +110,7 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
             ),
             _ => return None,
         };
+
         let node = Node { line, value };
         if anchor > 0 {
             self.anchors
@@ -140,7 +145,8 @@ fn resolve_merge_keys(mut entries: Vec<(Rc<str>, Node)>) -> Value {
     if matches!(&entries[..], [(key, _)] if &**key == EXPRESSION) {
         return Value::Scalar(EXPRESSION.into());
     }
-    let merged = Vec::from_iter(entries.extract_if(.., |(key, _)| &**key == "<<"));
+
+    let merged: Vec<_> = entries.extract_if(.., |(key, _)| &**key == "<<").collect();
     if !merged.is_empty() {
         let mut keys: BTreeSet<Rc<str>> = entries.iter().map(|(key, _)| key.clone()).collect();
         let maps = merged.iter().flat_map(|(_, node)| match &node.value {
