@@ -70,12 +70,14 @@ pub fn format_partition_state(report: &ImportReport, finding: &PartitionHealth) 
         [] => "none".to_owned(),
         _ => ids(brokers),
     };
-    let (partition, profile) = (&finding.partition, &report.profiles[finding.profile]);
+    let partition = &finding.partition;
+    let profile = &report.profiles[finding.profile];
     let elr = if partition.elr.is_empty() {
         String::new()
     } else {
         format!("  Elr: {}", list(&partition.elr))
     };
+
     format!(
         "Leader: {}  Replicas: {}  Isr: {}{elr}  min ISR: {}",
         list(partition.leader.as_slice()),
@@ -109,6 +111,7 @@ pub fn remarks(text: &Text, report: &ImportReport, finding: &PartitionHealth) ->
         Status::BelowMinIsr => Some(say!(text, ImportRejectsNow)),
         _ => None,
     };
+
     let remarks = [
         now,
         may_fail_now.then(|| say!(text, ImportMayFailNow, n = in_sync)),
@@ -144,7 +147,7 @@ pub fn describe_profile(text: &Text, profile: &Profile) -> String {
 
 /// The first few names, and how many more there are.
 pub fn some_names(text: &Text, mut names: impl ExactSizeIterator<Item = String>) -> String {
-    let first = Vec::from_iter(names.by_ref().take(3)).join(", ");
+    let first = names.by_ref().take(3).collect::<Vec<_>>().join(", ");
     match names.len() {
         0 => first,
         n => say!(text, ImportAndMore, names = first, n),
@@ -164,11 +167,9 @@ pub fn describe_recognized_formats(text: &Text, report: &ImportReport) -> String
         Format::Nodes => say!(text, ImportNodeList),
         Format::IsrLog => say!(text, ImportIsrLog),
     };
-    say!(
-        text,
-        ImportRecognized,
-        names = Vec::from_iter(report.formats.iter().map(name)).join(", ")
-    )
+
+    let names: Vec<_> = report.formats.iter().map(name).collect();
+    say!(text, ImportRecognized, names = names.join(", "))
 }
 
 /// The entries of the checkpoint file, newest first.
@@ -215,7 +216,8 @@ pub fn no_ladder(text: &Text, profile: &Profile) -> String {
     if profile.is_unknown(keys::REPLICATION_FACTOR) {
         answer::describe_unknown_setting(text, keys::REPLICATION_FACTOR)
     } else {
-        status(text, Status::NotSimulated).1
+        let (_name, meaning) = status(text, Status::NotSimulated);
+        meaning
     }
 }
 

@@ -15,6 +15,10 @@ use crate::problem::{Problem, UncertainConfig};
 use crate::report::ImportReport;
 use crate::summary::{CommonCause, has_unclean_election, weak_acks};
 
+/// Three replicas with min ISR 2 keep acks=all writes durable and available after one failure.
+const ADVISED_REPLICAS: usize = 3;
+const ADVISED_MIN_ISR: u32 = 2;
+
 pub fn how_to_find_racks(text: &Text) -> String {
     say!(text, ImportNextRacks)
 }
@@ -38,9 +42,11 @@ pub fn collect_advice(
             advice_for_cause(text, report, cause)
         }
     });
+
     let for_files = assessment.reasons.is_empty() && !report.has_partitions();
     let for_files = for_files.then(|| say!(text, ImportNextRealAnswer));
     let for_reasons = assessment.reasons.iter().filter_map(for_reason);
+
     let mut steps = Vec::new();
     for step in remedies.chain(for_reasons).chain(for_files) {
         if !steps.contains(&step) {
@@ -58,8 +64,10 @@ fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> 
         CommonCause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker),
         CommonCause::ManyBehind(_) => say!(text, ImportNextCatchUpAll),
         CommonCause::SingleReplica(topics) | CommonCause::NoSpareReplica(topics) => {
-            let findings = report.findings.iter();
-            let weak = findings.filter(|it| topics.binary_search(&it.partition.topic).is_ok());
+            let weak = report
+                .findings
+                .iter()
+                .filter(|it| topics.binary_search(&it.partition.topic).is_ok());
             return replication_advice(text, report, weak);
         }
         CommonCause::Observers(_) | CommonCause::WeakAcks(_) => return None,
@@ -85,9 +93,13 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
             say!(text, ImportNextBrokers, n)
         }
         Reason::Hazard(Problem::SingleReplica(topic)) => {
-            let change = format!("{topic}.{}=3", keys::REPLICATION_FACTOR);
+            let change = format!("{topic}.{}={ADVISED_REPLICAS}", keys::REPLICATION_FACTOR);
             let mut sentences = vec![say!(text, ImportNextSet, names = change)];
-            sentences.extend(brokers_needed(text, 3, report.cluster.known_brokers));
+            sentences.extend(brokers_needed(
+                text,
+                ADVISED_REPLICAS,
+                report.cluster.known_brokers,
+            ));
             text.sentences(sentences)
         }
         Reason::Hazard(Problem::NoQuorumLeader) => say!(text, ImportNextMajority),
@@ -99,7 +111,9 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
             let unverified = &report.unverified_settings;
             if unverified.iter().any(|name| name == ACKS) {
                 say!(text, ImportNextProducerConfig)
-            } else if let Some(name) = unverified.first().filter(|_| report.has_partitions()) {
+            } else if report.has_partitions()
+                && let Some(name) = unverified.first()
+            {
                 how_to_find(text, name)
             } else if report.chart_sources.contains(&at.source) {
                 say!(text, ImportNextRender)
@@ -166,25 +180,37 @@ fn replication_advice<'a>(
     let mut lowers_min_isr = false;
 
     for finding in findings {
-        let (topic, profile) = (&finding.partition.topic, &report.profiles[finding.profile]);
+        let topic = &finding.partition.topic;
+        let profile = &report.profiles[finding.profile];
         // Advise a broker setting only for a topic that may not exist yet, because an existing topic needs a reassignment.
-        let internal = keys::internal_topic(topic).filter(|_| finding.is_example());
-        match internal {
-            _ if profile.replicas >= 3 => {}
-            Some(internal) => _ = changes.insert((internal.factor, 3)),
-            None if topic.is_empty() && finding.is_example() => {
-                let mut rows = report.settings.iter();
-                let own = rows.find(|row| row.name == keys::REPLICATION_FACTOR);
-                changes.insert((own.map_or(DEFAULT_REPLICATION_FACTOR, |row| &row.name), 3));
-            }
-            None => needs_reassignment = true,
-        }
-        adds_replicas |= profile.replicas < 3;
+        let internal = if finding.is_example() {
+            keys::internal_topic(topic)
+        } else {
+            None
+        };
 
-        let has_spare = (profile.min_isr as usize) < profile.replicas.max(3);
-        if (!has_spare || profile.lowest_min_isr < 2) && !profile.is_unknown(MIN_ISR) {
-            changes.insert((internal.map_or(MIN_ISR, |internal| internal.min_isr), 2));
-            lowers_min_isr |= profile.min_isr > 2;
+        if profile.replicas < ADVISED_REPLICAS {
+            adds_replicas = true;
+            if let Some(internal) = internal {
+                changes.insert((internal.factor, ADVISED_REPLICAS));
+            } else if topic.is_empty() && finding.is_example() {
+                let own = report
+                    .settings
+                    .iter()
+                    .find(|row| row.name == keys::REPLICATION_FACTOR);
+                let name = own.map_or(DEFAULT_REPLICATION_FACTOR, |row| &row.name);
+                changes.insert((name, ADVISED_REPLICAS));
+            } else {
+                needs_reassignment = true;
+            }
+        }
+
+        let has_spare = (profile.min_isr as usize) < profile.replicas.max(ADVISED_REPLICAS);
+        if (!has_spare || profile.lowest_min_isr < ADVISED_MIN_ISR) && !profile.is_unknown(MIN_ISR)
+        {
+            let name = internal.map_or(MIN_ISR, |internal| internal.min_isr);
+            changes.insert((name, ADVISED_MIN_ISR as usize));
+            lowers_min_isr |= profile.min_isr > ADVISED_MIN_ISR;
         }
     }
 
@@ -200,7 +226,11 @@ fn replication_advice<'a>(
         sentences.push(say!(text, ImportNextSet, names = settings.join(", ")));
     }
     if adds_replicas {
-        sentences.extend(brokers_needed(text, 3, report.cluster.known_brokers));
+        sentences.extend(brokers_needed(
+            text,
+            ADVISED_REPLICAS,
+            report.cluster.known_brokers,
+        ));
     }
     if lowers_min_isr {
         sentences.push(say!(text, ImportNextFewerCopies));

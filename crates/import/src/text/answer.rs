@@ -134,10 +134,16 @@ fn describe_unavailable(
 ) -> String {
     let sentence = |is_presumed: bool| {
         let findings = report.described_partitions_with_status(status);
-        let findings = Vec::from_iter(findings.filter(|it| it.is_presumed() == is_presumed));
+        let findings: Vec<_> = findings
+            .filter(|it| it.is_presumed() == is_presumed)
+            .collect();
+        if findings.is_empty() {
+            return None;
+        }
+
         let n = findings.len();
         let names = some_names(text, findings.iter().map(|it| it.partition.name()));
-        (n > 0).then(|| match (status, is_presumed) {
+        Some(match (status, is_presumed) {
             (Status::Offline, false) => say!(text, ImportHeadOffline, names, n, total),
             (Status::Offline, true) => say!(text, ImportHeadMayBeOffline, names, n, total),
             (_, false) => say!(text, ImportHeadBelow, names, n, total),
@@ -184,6 +190,7 @@ pub fn describe_assumed_settings(text: &Text, report: &ImportReport) -> String {
     let typical = rows().filter(|row| row.origin == Origin::Typical);
     let typical = typical.map(|row| (row.name.trim_start_matches("default."), row.value.as_str()));
     let typical = kafka_names::settings(text, typical);
+
     let producer = rows()
         .filter(|row| row.name == ACKS)
         .find_map(|row| match row.origin {
@@ -196,6 +203,7 @@ pub fn describe_assumed_settings(text: &Text, report: &ImportReport) -> String {
             )),
             _ => None,
         });
+
     let premises = [
         (!typical.is_empty()).then(|| say!(text, ImportTypicalTopic, names = typical)),
         producer,

@@ -7,11 +7,11 @@ use crate::report::ImportReport;
 
 /// A line number, with the name of its source if there are several.
 pub fn format_location(text: &Text, report: &ImportReport, at: Location) -> String {
-    let source = report
-        .sources
-        .get(at.source)
-        .filter(|_| report.sources.len() > 1);
-    line(text, source.map_or("", String::as_str), at.line)
+    let source = match report.sources.get(at.source) {
+        Some(name) if report.sources.len() > 1 => name.as_str(),
+        _ => "",
+    };
+    line(text, source, at.line)
 }
 
 pub(super) fn line(text: &Text, source: &str, number: usize) -> String {

@@ -80,8 +80,11 @@ pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessme
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);
     let brokers = to_broker_ids(&quorum.voters);
-    let mut problems = report.problems.iter();
-    let is_counted = problems.any(|(_, problem)| matches!(problem, Problem::FragileQuorum(_)));
+    let is_counted = report
+        .problems
+        .iter()
+        .any(|(_, problem)| matches!(problem, Problem::FragileQuorum(_)));
+
     let voters = match row(VOTERS) {
         None if row(CONTROLLER).and_then(|row| row.known_value()) == Some("zookeeper") => {
             return String::new();
@@ -96,9 +99,17 @@ pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessme
         Some(row) if row.is_assumed() => say!(text, ImportVotersAssumed, brokers),
         Some(_) => say!(text, ImportVoters, brokers),
     };
-    let mut reasons = assessment.reasons.iter();
-    let are_named = reasons.any(|reason| matches!(reason, Reason::Quorum(..) | Reason::UnnamedLag));
-    let absences = absent_voter_sentences(text, quorum).filter(|_| !are_named);
-    let lag = (!quorum.shows_lag).then(|| say!(text, ImportVotersLagUnseen));
-    text.sentences([voters].into_iter().chain(absences).chain(lag))
+
+    let are_named = assessment
+        .reasons
+        .iter()
+        .any(|reason| matches!(reason, Reason::Quorum(..) | Reason::UnnamedLag));
+    let mut sentences = vec![voters];
+    if !are_named {
+        sentences.extend(absent_voter_sentences(text, quorum));
+    }
+    if !quorum.shows_lag {
+        sentences.push(say!(text, ImportVotersLagUnseen));
+    }
+    text.sentences(sentences)
 }

@@ -97,13 +97,22 @@ pub fn warnings<'a>(
     assessment: &'a Assessment,
 ) -> impl Iterator<Item = &'a (Location, Problem)> {
     let is_reason = |problem: &Problem| {
-        let mut reasons = assessment.reasons.iter();
-        reasons.any(|reason| reason_matches_problem(reason, problem))
+        assessment
+            .reasons
+            .iter()
+            .any(|reason| reason_matches_problem(reason, problem))
     };
     report
         .problems
         .iter()
         .filter(move |(_, problem)| !is_reason(problem))
+}
+
+/// The warnings of one [`Problem`] variant.
+struct WarningGroup<'a> {
+    at: Location,
+    first: &'a Problem,
+    others: usize,
 }
 
 /// One line per kind of warning, such as "line 4: ... There are 2 more like this." Warnings about incomplete input come first.
@@ -112,24 +121,29 @@ pub fn warnings_by_kind(
     report: &ImportReport,
     assessment: &Assessment,
 ) -> Vec<String> {
-    let mut kinds: Vec<(&(Location, Problem), usize)> = Vec::new();
-    for warning in warnings(report, assessment) {
-        let kind = discriminant(&warning.1);
-        match kinds
+    let mut groups: Vec<WarningGroup> = Vec::new();
+    for (at, problem) in warnings(report, assessment) {
+        let kind = discriminant(problem);
+        match groups
             .iter_mut()
-            .find(|(first, _)| discriminant(&first.1) == kind)
+            .find(|group| discriminant(group.first) == kind)
         {
-            Some((_, others)) => *others += 1,
-            None => kinds.push((warning, 0)),
+            Some(group) => group.others += 1,
+            None => groups.push(WarningGroup {
+                at: *at,
+                first: problem,
+                others: 0,
+            }),
         }
     }
-    kinds.sort_by_key(|((_, problem), _)| !problem.is_incomplete_input());
-    let line = |((at, first), others): (&(Location, Problem), usize)| {
+    groups.sort_by_key(|group| !group.first.is_incomplete_input());
+
+    let line = |WarningGroup { at, first, others }| {
         let similar = (others > 0).then(|| say!(text, ImportSimilarWarnings, n = others));
         let message = text.sentences([problem(text, first)].into_iter().chain(similar));
-        format!("{}: {message}", format_location(text, report, *at))
+        format!("{}: {message}", format_location(text, report, at))
     };
-    kinds.into_iter().map(line).collect()
+    groups.into_iter().map(line).collect()
 }
 
 /// Says what the answer rests on: cluster state or config files, assumed settings, and what is known about the quorum.
@@ -172,6 +186,7 @@ pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -
             names = some_names(text, impact.partitions.iter().map(describe))
         )
     });
+
     let quorum = match zone.majority {
         Majority::Lost if zone.voters.is_empty() => Some(say!(text, ImportQuorumDown)),
         Majority::Lost => Some(say!(
@@ -183,6 +198,7 @@ pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -
         Majority::Uncounted => Some(describe_unknown_setting(text, VOTERS)),
         Majority::Kept => None,
     };
+
     let effects = text.sentences(outages.chain(quorum));
     say!(text, ImportZoneLost, name = zone.name, effect = effects)
 }
@@ -193,14 +209,19 @@ pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
     if report.zones.is_empty() {
         return say!(text, ImportZonesUnchecked);
     }
+
     let without_rack = &report.cluster.without_rack;
     let spared = report.zones.iter().filter(|zone| !zone.may_cause_outage());
-    let spared = Vec::from_iter(spared.map(|zone| zone.name.clone()));
+    let spared: Vec<_> = spared.map(|zone| zone.name.clone()).collect();
+
     // Call no zone safe to lose while a partition is already unavailable, because that would suggest a healthy cluster.
-    let mut findings = report.findings.iter();
-    let has_outage = findings.any(|finding| finding.status <= Status::BelowMinIsr);
+    let has_outage = report
+        .findings
+        .iter()
+        .any(|finding| finding.status <= Status::BelowMinIsr);
     let cluster = &report.cluster;
     let is_in_doubt = cluster.has_suspect_host || !cluster.doubts.is_empty();
+
     if !without_rack.is_empty() {
         say!(
             text,
