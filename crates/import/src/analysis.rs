@@ -30,15 +30,22 @@ pub fn analyze(
     ignore: &[String],
 ) -> Result<ImportReport, InputLimit> {
     let mut config = Config::resolve(&mut parsed, edits);
+
     // Ignored topics still show which nodes are in trouble.
     let troubles =
         std::mem::take(&mut parsed.nodes).resolve(&mut parsed.partitions, &mut parsed.transcript);
-    let examples = invent_unlisted_partitions(&parsed, &config).into_iter();
-    let examples = examples.map(|partition| (None, partition));
-    let read = std::mem::take(&mut parsed.partitions).into_iter();
-    let read = read.map(|(at, partition)| (Some(at), partition));
 
-    let patterns = Vec::from_iter(ignore.iter().map(|pattern| WildMatch::new(pattern)));
+    let examples = invent_unlisted_partitions(&parsed, &config)
+        .into_iter()
+        .map(|partition| (None, partition));
+    let described = std::mem::take(&mut parsed.partitions)
+        .into_iter()
+        .map(|(at, partition)| (Some(at), partition));
+
+    let patterns: Vec<_> = ignore
+        .iter()
+        .map(|pattern| WildMatch::new(pattern))
+        .collect();
     let mut ignored = BTreeSet::new();
     let mut keep = |topic: &str| {
         let matches = !topic.is_empty() && patterns.iter().any(|pattern| pattern.matches(topic));
@@ -47,16 +54,18 @@ pub fn analyze(
         }
         !matches
     };
-    parsed
-        .problems
-        .retain(|(_, problem)| !matches!(problem, Problem::TopicError(topic) | Problem::UndescribedTopic(topic) if !keep(topic)));
-    let partitions = read
+    parsed.problems.retain(|(_, problem)| match problem {
+        Problem::TopicError(topic) | Problem::UndescribedTopic(topic) => keep(topic),
+        _ => true,
+    });
+    let partitions = described
         .chain(examples)
         .filter(|(_, partition)| keep(&partition.topic));
     let (mut findings, profiles) = group_into_profiles(partitions, &config, &parsed)?;
     if profiles.iter().any(|profile| profile.is_unknown(MIN_ISR)) {
         config.mark_min_isr_unknown();
     }
+
     let cluster = Cluster::inspect(&mut parsed, &config, &findings, troubles);
     warn_about_partitions_and_checkpoints(&findings, &mut parsed);
 
@@ -74,18 +83,12 @@ pub fn analyze(
 
     parsed.problems.sort_by_key(|(at, _)| *at);
     parsed.problems.dedup();
-    let is_running = described_partitions(&findings).next().is_some() || parsed.quorum.is_described;
-    let basis = if !is_running && !findings.is_empty() {
-        AssessmentBasis::Files
-    } else if parsed.has_file_settings {
-        AssessmentBasis::Both
-    } else {
-        AssessmentBasis::Cluster
-    };
-    let software = parsed.software.iter();
+
     let mut report = ImportReport {
-        basis,
-        software: software
+        basis: assessment_basis(&parsed, &findings),
+        software: parsed
+            .software
+            .iter()
             .map(|(name, source)| ((*name).to_owned(), (*source).to_owned()))
             .collect(),
         unknown_software: parsed.unknown_software,
@@ -110,6 +113,17 @@ pub fn analyze(
     Ok(ImportReport { profiles, ..report })
 }
 
+fn assessment_basis(parsed: &ParsedInput, findings: &[PartitionHealth]) -> AssessmentBasis {
+    let is_running = described_partitions(findings).next().is_some() || parsed.quorum.is_described;
+    if !is_running && !findings.is_empty() {
+        AssessmentBasis::Files
+    } else if parsed.has_file_settings {
+        AssessmentBasis::Both
+    } else {
+        AssessmentBasis::Cluster
+    }
+}
+
 /// Invents a healthy partition for each topic whose partitions the input does not list, so that its settings can still be
 /// simulated. Internal topics get one only if their replication factor is a risk.
 fn invent_unlisted_partitions(parsed: &ParsedInput, config: &Config) -> Vec<Partition> {
@@ -121,12 +135,15 @@ fn invent_unlisted_partitions(parsed: &ParsedInput, config: &Config) -> Vec<Part
     if topics.is_empty() && parsed.partitions.is_empty() && !has_only_quorum {
         topics.insert("");
     }
-    let internal = INTERNAL_TOPICS.into_iter();
-    let weak = internal.filter(|topic| config.is_internal_topic_at_risk(*topic, parsed));
+
+    let weak = INTERNAL_TOPICS
+        .into_iter()
+        .filter(|topic| config.is_internal_topic_at_risk(*topic, parsed));
     topics.extend(weak.map(|topic| topic.name));
     for (_, partition) in &parsed.partitions {
         topics.remove(partition.topic.as_str());
     }
+
     let example = |topic| {
         let factor = config.replication_factor(topic);
         Partition::healthy(topic, factor.unwrap_or(TYPICAL_REPLICAS))
@@ -153,6 +170,7 @@ fn group_into_profiles(
         if profiles.len() > InputLimit::Profiles.max() {
             return Err(InputLimit::Profiles);
         }
+
         let topics = &mut profiles[index].topics;
         if !partition.topic.is_empty() && topics.last() != Some(&partition.topic) {
             topics.push(partition.topic.clone());
@@ -166,6 +184,7 @@ fn group_into_profiles(
             other_states: Vec::new(),
         });
     }
+
     for profile in &mut profiles {
         profile.topics.sort_unstable();
         profile.topics.dedup();
@@ -177,21 +196,28 @@ fn group_into_profiles(
 /// when there is exactly one partition.
 fn warn_about_partitions_and_checkpoints(findings: &[PartitionHealth], parsed: &mut ParsedInput) {
     for PartitionHealth { partition, at, .. } in findings {
-        if let Some(at) = at.filter(|_| !partition.is_consistent()) {
+        if let Some(at) = *at
+            && !partition.is_consistent()
+        {
             parsed.warn(at, Problem::Inconsistent(partition.name()));
         }
     }
-    for unused in usize::from(findings.len() == 1)..parsed.checkpoints.len() {
-        parsed.warn(parsed.checkpoints[unused].0, Problem::UnusedCheckpoint);
+
+    let used_count = usize::from(findings.len() == 1);
+    for unused in used_count..parsed.checkpoints.len() {
+        let (at, _) = parsed.checkpoints[unused];
+        parsed.warn(at, Problem::UnusedCheckpoint);
     }
 }
 
 /// Sets a partition's status and weakest broker, by simulating its current state and a crash of each ISR member.
 fn assess_partition(finding: &mut PartitionHealth, simulator: &mut Simulator) {
-    let (partition, profile) = (&finding.partition, finding.profile);
+    let partition = &finding.partition;
+    let profile = finding.profile;
     let mut crash = |brokers: &[u32]| simulator.run(profile, partition, Outage::Crash, brokers);
     let now = crash(&[]);
-    let crashes = Vec::from_iter(partition.isr.iter().map(|&id| (id, crash(&[id]))));
+    let crashes: Vec<_> = partition.isr.iter().map(|&id| (id, crash(&[id]))).collect();
+
     let weakest = |variant: usize| {
         let effects = crashes
             .iter()
@@ -211,6 +237,8 @@ fn assess_partition(finding: &mut PartitionHealth, simulator: &mut Simulator) {
         _ if !partition.is_fully_replicated() => Status::UnderReplicated,
         _ => Status::Healthy,
     };
+
+    // If the variants agree on the risk, report the first, which has the profile's own settings.
     let risks = (0..now.len()).map(|variant| status(variant).is_risk());
     finding.status = simulator
         .record_and_merge_results(profile, risks)
@@ -232,13 +260,15 @@ fn broker_reports(
             hosted.entry(broker).or_default().push((index, finding));
         }
     }
+
     let stop = cluster.effective_outage(Outage::Stop);
     let report = |(id, hosted): (u32, Vec<_>)| BrokerReport {
         id,
         stop: impacts(hosted.iter().copied(), simulator, stop, &[id]),
         crash: impacts(hosted.into_iter(), simulator, Outage::Crash, &[id]),
     };
-    let mut brokers = Vec::from_iter(hosted.into_iter().map(report));
+    let mut brokers: Vec<_> = hosted.into_iter().map(report).collect();
+
     // List the most harmful crash first. Harmless crashes (`LeaderMoves`, `Unchanged`) tie and stay in id order.
     brokers.sort_by_key(|broker| {
         broker

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use crate::answer::{Assessment, ImportAnswer, QuorumTrigger, Reason};
-
 use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, Status, described_partitions};
 use crate::impacts::impacts;
 use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, CONTROLLER, MIN_ISR, VOTERS};
@@ -90,14 +89,33 @@ impl Assessment {
     /// Asks for the voters if one broker is down and another goes, because two missing brokers end a quorum of three combined
     /// nodes. Call this after the risks were added: the voters cannot change that answer.
     fn add_unknown_voters_reason(&mut self, report: &ImportReport, stopped: &[u32]) {
-        let (quorum, troubles) = (&report.cluster.quorum, &report.cluster.troubles);
-        let is_other_down = troubles.keys().any(|id| stopped != [*id]);
+        let quorum = &report.cluster.quorum;
+        let is_other_down = report.cluster.troubles.keys().any(|id| stopped != [*id]);
         let may_lose_majority = quorum.may_exist && quorum.voters.is_empty() && is_other_down;
         if may_lose_majority && self.answer() != ImportAnswer::Risk {
             self.add_unknown_settings([VOTERS]);
             if report.profiles.iter().any(|it| it.is_unknown(CONTROLLER)) {
                 self.add_unknown_settings([CONTROLLER]);
             }
+        }
+    }
+
+    /// Reports the settings that matter for a stop, but are unreadable or may not reach Kafka.
+    fn add_doubtful_stop_settings(&mut self, report: &ImportReport) {
+        // After a controlled shutdown, the producer's acks only decide a note about records in flight.
+        let matters = |name: &&str| {
+            [MIN_ISR, CONTROLLED_SHUTDOWN, VOTERS].contains(name)
+                || (*name == ACKS && report.cluster.stops_abruptly)
+        };
+
+        let unread = report.unread_settings.iter().map(String::as_str);
+        self.add_unknown_settings(unread.filter(matters));
+
+        let mut unverified = report.unverified_settings.iter().map(String::as_str);
+        if let Some(at) = report.unknown_software
+            && unverified.any(|name| matters(&name))
+        {
+            self.add_unverified_config_reason(report, at);
         }
     }
 
@@ -144,17 +162,22 @@ pub fn assess_zone_shutdown(
     zones: &[String],
     brokers: &[u32],
 ) -> ShutdownReport {
-    let (racks, without_rack) = (&report.cluster.racks, &report.cluster.without_rack);
-    let in_zones = racks.iter().filter(|(_, rack)| zones.contains(rack));
-    let others = in_zones
+    let others = report
+        .cluster
+        .racks
+        .iter()
+        .filter(|(_, rack)| zones.contains(rack))
         .map(|(id, _)| id)
         .filter(|id| !brokers.contains(id));
-    let nodes = Vec::from_iter(brokers.iter().chain(others).copied());
+    let nodes: Vec<_> = brokers.iter().chain(others).copied().collect();
     let mut stop = assess_shutdown(report, &nodes);
     stop.zones = zones.to_vec();
     if zones.is_empty() || stop.assessment.answer() != ImportAnswer::Safe {
         return stop;
     }
+
+    // A node without a known rack may be in one of the zones.
+    let without_rack = &report.cluster.without_rack;
     let worst = || assess_shutdown(report, &[&nodes[..], without_rack].concat());
     if !without_rack.is_empty() && worst().assessment.answer() != ImportAnswer::Safe {
         stop.assessment
@@ -190,6 +213,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
     );
     let majority = report.cluster.quorum.majority_without(brokers);
     assessment.add_quorum_reason_if_worse(report, QuorumTrigger::Stop, majority);
+
     // Simulate each partition with no broker stopped, so that `deciding_settings` below also names the unknown settings
     // that could make it unavailable already.
     for finding in described_partitions(&report.findings).flat_map(|(_, it)| it.states()) {
@@ -210,21 +234,10 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
     if !report.has_partitions() {
         assessment.add(no_partitions_reason(report));
     }
+
     assessment.add_unknown_settings(simulator.deciding_settings());
-    // After a controlled shutdown, the producer's acks only decide a note about records in flight.
-    let matters = |name: &&str| {
-        [MIN_ISR, CONTROLLED_SHUTDOWN, VOTERS].contains(name)
-            || (*name == ACKS && report.cluster.stops_abruptly)
-    };
-    let unread = report.unread_settings.iter().map(String::as_str);
-    assessment.add_unknown_settings(unread.filter(matters));
-    let mut unverified = report.unverified_settings.iter().map(String::as_str);
-    if let Some(at) = report
-        .unknown_software
-        .filter(|_| unverified.any(|name| matters(&name)))
-    {
-        assessment.add_unverified_config_reason(report, at);
-    }
+    assessment.add_doubtful_stop_settings(report);
+
     if let Some(impact) = impacts
         .iter()
         .find(|impact| impact.effect == OutageEffect::NotSimulated)
@@ -232,6 +245,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
         assessment.add_not_simulated_reason(&report.findings[impact.partitions[0]], brokers);
     }
     assessment.add_unknown_voters_reason(report, brokers);
+
     ShutdownReport {
         zones: Vec::new(),
         brokers: brokers.to_vec(),
@@ -251,9 +265,11 @@ pub(crate) fn assess_one_failure(
     let findings = || report.findings.iter();
     assessment.add_current_outage_reasons(report);
     assessment.add_partition_status_reason(report, Status::OneFailureAway);
+
     let quorum = &report.cluster.quorum;
     match quorum.voter_count_if_too_few() {
         Some(count) => assessment.add(Reason::Hazard(Problem::FragileQuorum(count))),
+        // The loop over the hazards below reports this problem.
         None if problems(report).any(|problem| matches!(problem, Problem::FragileQuorum(_))) => {}
         None => assessment.add_quorum_reason_if_worse(
             report,
@@ -261,6 +277,7 @@ pub(crate) fn assess_one_failure(
             quorum.majority_after_one_failure(),
         ),
     }
+
     if loses_record {
         assessment.add(Reason::LosesRecord);
     }
@@ -270,12 +287,14 @@ pub(crate) fn assess_one_failure(
     for problem in problems(report).filter(|problem| problem.is_hazard()) {
         assessment.add(Reason::Hazard(problem.clone()));
     }
+
     // Unrecognized software may ignore its config files, so report it if the result relies on values from config files.
     let depends_on_files =
         findings().any(PartitionHealth::is_example) || !report.unverified_settings.is_empty();
-    if let Some(at) = report.unknown_software.filter(|_| depends_on_files) {
+    if depends_on_files && let Some(at) = report.unknown_software {
         assessment.add_unverified_config_reason(report, at);
     }
+
     assessment.add_incomplete_input_reasons(report);
     assessment.add_unknown_settings(deciding_settings);
     let unread = report.unread_settings.iter().map(String::as_str);

@@ -53,16 +53,11 @@ impl Cluster {
         findings: &[PartitionHealth],
         troubles: BTreeMap<u32, NodeTrouble>,
     ) -> Cluster {
-        let examples = findings.iter().filter(|finding| finding.is_example());
-        let factors = examples.filter_map(|example| {
-            let topic = example.partition.topic.as_str();
-            Some((config.replication_factor(topic)?, topic))
-        });
-        let largest =
-            factors.max_by_key(|(factor, topic)| (*factor, keys::internal_topic(topic).is_none()));
+        let largest = largest_example_factor(config, findings);
         let declared_brokers = parsed.min_declared_brokers().unwrap_or(0);
         for (id, pools) in std::mem::take(&mut parsed.deployments) {
-            check_deployment(&id, &Vec::from_iter(pools.into_values()), largest, parsed);
+            let pools: Vec<_> = pools.into_values().collect();
+            check_deployment(&id, &pools, largest, parsed);
         }
 
         let quorum = Quorum::inspect(&parsed.quorum, config, &troubles);
@@ -80,36 +75,21 @@ impl Cluster {
             parsed.warn(at, Problem::NoControlledShutdown);
         }
 
-        let mut racks = std::mem::take(&mut parsed.racks).resolve();
-        let given = config
-            .row(RACK)
-            .and_then(|row| keys::parse_racks(&row.value));
-        racks.extend(
-            given
-                .into_iter()
-                .flatten()
-                .map(|(id, rack)| (id, Some(rack.to_owned()))),
-        );
+        let racks = take_racks(parsed, config);
         parsed
             .brokers
             .extend(quorum.voters.iter().chain(racks.keys()));
         let racks = racks.into_iter().filter_map(|(id, rack)| Some((id, rack?)));
         let racks: BTreeMap<u32, String> = racks.collect();
-        let partitions = || described_partitions(findings).map(|(_, finding)| &finding.partition);
+
         let mut hosts = BTreeSet::new();
-        hosts.extend(partitions().flat_map(|partition| partition.replicas.iter().copied()));
+        for (_, finding) in described_partitions(findings) {
+            hosts.extend(finding.partition.replicas.iter().copied());
+        }
         let mut without_rack = hosts.clone();
         without_rack.extend(&quorum.voters);
         without_rack.retain(|id| !racks.contains_key(id));
-        let shows_configs = partitions().all(|partition| {
-            let topic = parsed.topics.get(partition.topic.as_str());
-            topic.is_some_and(|topic| topic.configs != ConfigVisibility::Hidden)
-        });
-        let lines = || findings.iter().filter_map(|finding| finding.at);
-        let doubts = match lines().min().zip(lines().max()) {
-            Some((first, last)) => parsed.transcript.doubts(shows_configs, &(first..=last)),
-            None => Vec::new(),
-        };
+
         Cluster {
             racks,
             without_rack: without_rack.into_iter().collect(),
@@ -121,7 +101,7 @@ impl Cluster {
             stops_abruptly: disabled.is_some(),
             troubles,
             shows_recovery: parsed.transcript.shows_recovery,
-            doubts,
+            doubts: doubts_about_output(parsed, findings),
             doubts_about_stop: parsed.transcript.doubts_about_stop(),
         }
     }
@@ -134,6 +114,46 @@ impl Cluster {
             outage
         }
     }
+}
+
+/// The highest replication factor of an example partition, with its topic. In a tie, a user's topic
+/// wins over an internal one.
+fn largest_example_factor<'a>(
+    config: &Config,
+    findings: &'a [PartitionHealth],
+) -> Option<(usize, &'a str)> {
+    let examples = findings.iter().filter(|finding| finding.is_example());
+    let factors = examples.filter_map(|example| {
+        let topic = example.partition.topic.as_str();
+        Some((config.replication_factor(topic)?, topic))
+    });
+    factors.max_by_key(|(factor, topic)| (*factor, keys::internal_topic(topic).is_none()))
+}
+
+/// Each node's rack, or `None` if it is unusable. The user's `broker.rack` overrides the input.
+fn take_racks(parsed: &mut ParsedInput, config: &Config) -> BTreeMap<u32, Option<String>> {
+    let mut racks = std::mem::take(&mut parsed.racks).resolve();
+    let given = config
+        .row(RACK)
+        .and_then(|row| keys::parse_racks(&row.value));
+    for (id, rack) in given.into_iter().flatten() {
+        racks.insert(id, Some(rack.to_owned()));
+    }
+    racks
+}
+
+/// Why the tools' output may not show the cluster as it is. Empty if it describes no partition.
+fn doubts_about_output(parsed: &ParsedInput, findings: &[PartitionHealth]) -> Vec<Reason> {
+    let lines = || findings.iter().filter_map(|finding| finding.at);
+    let Some((first, last)) = lines().min().zip(lines().max()) else {
+        return Vec::new();
+    };
+
+    let shows_configs = described_partitions(findings).all(|(_, finding)| {
+        let topic = parsed.topics.get(finding.partition.topic.as_str());
+        topic.is_some_and(|topic| topic.configs != ConfigVisibility::Hidden)
+    });
+    parsed.transcript.doubts(shows_configs, &(first..=last))
 }
 
 /// Warns if a deployment has fewer brokers than `largest` (the highest replication factor and its topic), or too few voters to
@@ -151,7 +171,9 @@ fn check_deployment(
             .fold(0, usize::saturating_add);
         pools().map(|pool| pool.at).min().map(|at| (at, count))
     };
-    if let Some(((at, count), (factor, topic))) = total(|pool| pool.roles.is_broker).zip(largest)
+
+    if let Some((at, count)) = total(|pool| pool.roles.is_broker)
+        && let Some((factor, topic)) = largest
         && count < factor
     {
         let problem = if id.may_be_partial(count) {
@@ -163,6 +185,7 @@ fn check_deployment(
         };
         parsed.warn(at, problem);
     }
+
     let controllers = total(|pool| pool.roles.is_controller);
     if let Some((_, count @ 1..)) = controllers {
         let fewest = parsed.quorum.controller_count.get_or_insert(count);

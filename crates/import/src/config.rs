@@ -25,6 +25,7 @@ const DURABILITY_SETTINGS: [&str; 5] = [VERSION, ACKS, MIN_ISR, UNCLEAN, ELR];
 /// internal topics.
 pub const TYPICAL_REPLICAS: usize = 3;
 
+/// The settings in force, for the cluster and for each topic that overrides them.
 #[derive(Default)]
 pub struct Config {
     rows: Vec<SettingRow>,
@@ -68,10 +69,13 @@ impl Config {
         let mut problems = Vec::new();
         config.add_entries(parsed, &mut problems);
         parsed.entries = Vec::new();
-        edits.iter().for_each(|edit| config.apply(edit));
+        for edit in edits {
+            config.apply(edit);
+        }
         config.add_chosen_client();
         config.add_topic_defaults(parsed);
         config.add_release_defaults(parsed);
+
         if let Some(at) = config.idempotence_conflict() {
             problems.push((at, Problem::IdempotenceNeedsAcksAll));
         }
@@ -84,7 +88,11 @@ impl Config {
     fn add_entries(&mut self, parsed: &ParsedInput, problems: &mut Vec<(Location, Problem)>) {
         let mut indexes = BTreeMap::new();
         for ((topic, name), range) in precedence::resolve(parsed, problems) {
-            let (worst, best) = (range.worst, range.best);
+            let precedence::ValueRange {
+                worst,
+                best,
+                is_verified,
+            } = range;
             let target = topic.map_or(Target::Cluster, |_| Target::Topics(worst.value.clone()));
             let origin = match worst.layer.scope {
                 Scope::Inferred | Scope::ServiceDefault | Scope::SoftwareDefault
@@ -97,10 +105,11 @@ impl Config {
                 Scope::Inferred => Origin::Inferred(worst.at),
                 _ => Origin::Read(worst.at),
             };
+
             let index = *indexes
                 .entry((name, target.clone()))
                 .or_insert_with(|| self.push(name, &worst.value, origin, target));
-            if !range.is_verified {
+            if !is_verified {
                 self.unverified.insert(index);
             }
             if name == MIN_ISR && best.value != worst.value {
@@ -120,6 +129,7 @@ impl Config {
         if !matches!(edit.target, Target::Topics(_)) {
             self.set_if_absent(name, &value, Origin::Edited);
         }
+
         for (index, row) in self.rows.iter_mut().enumerate() {
             if row.name == name && (edit.target == Target::Everywhere || edit.target == row.target)
             {
@@ -153,12 +163,15 @@ impl Config {
             && parsed.partitions.is_empty();
         let is_unread =
             self.is_unread(REPLICATION_FACTOR) || self.is_unread(DEFAULT_REPLICATION_FACTOR);
-        let (factor, origin) = match (is_unread, has_broker_config, only_clients) {
-            (false, true, _) => (1, Origin::Default),
-            (false, _, true) => (TYPICAL_REPLICAS, Origin::Typical),
-            _ => (TYPICAL_REPLICAS, Origin::Unknown),
+        let (factor, origin) = if has_broker_config && !is_unread {
+            (1, Origin::Default)
+        } else if only_clients && !is_unread {
+            (TYPICAL_REPLICAS, Origin::Typical)
+        } else {
+            (TYPICAL_REPLICAS, Origin::Unknown)
         };
         self.set_if_absent(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
+
         // An unrecognized client library may default to any `acks`. Idempotence removes the doubt, as it requires `acks=all`.
         if only_clients
             && !parsed.has_standard_client
@@ -166,6 +179,7 @@ impl Config {
         {
             self.set_if_absent(ACKS, "1", Origin::Unknown);
         }
+
         if only_clients
             && !self.is_unread(MIN_ISR)
             && self
@@ -180,18 +194,18 @@ impl Config {
         if self.is_unread(ACKS) || parsed.has_ambiguous_client {
             self.set_if_absent(ACKS, "1", Origin::Unknown);
         }
+
         let defaults = self.shared_query();
         let is_guessed = self.row(VERSION).is_none_or(SettingRow::is_assumed);
-        let oldest = match parsed.protocol_version {
-            version if parsed.reports_elr => {
-                version.map_or(Version::V3_9, |version| version.max(Version::V3_9))
-            }
-            version => version.unwrap_or(Version::V2_8),
-        };
+        let mut oldest = parsed.protocol_version.unwrap_or(Version::V2_8);
+        if parsed.reports_elr {
+            oldest = oldest.max(Version::V3_9);
+        }
         self.oldest_release = is_guessed.then_some(oldest);
         if is_guessed && oldest < Version::V0_11 {
             self.set_if_absent(UNCLEAN, "false", Origin::Unknown);
         }
+
         // Releases 2.8 to 3.9 run with ZooKeeper or KRaft, so the controller is unknown. An ELR in the input proves KRaft.
         let release = Version::of_release(&defaults.value(VERSION));
         if release.is_some_and(|release| (Version::V2_8..Version::V4_0).contains(&release))
@@ -199,12 +213,14 @@ impl Config {
         {
             self.set_if_absent(CONTROLLER, &defaults.value(CONTROLLER), Origin::Unknown);
         }
+
         // ELR is on by default only in new clusters, so it is unknown if the release is a guess or the cluster may have
         // been upgraded without it.
         let may_be_upgraded = !parsed.partitions.is_empty() || parsed.upgrade_leaves_elr_off;
         if defaults.value(ELR) == "on" && (is_guessed || may_be_upgraded) {
             self.set_if_absent(ELR, "off", Origin::Unknown);
         }
+
         for name in DURABILITY_SETTINGS {
             self.set_if_absent(name, &defaults.value(name), Origin::Default);
         }
@@ -213,9 +229,14 @@ impl Config {
     /// The line to warn about if idempotence and `acks` are both stated and contradict each other.
     fn idempotence_conflict(&self) -> Option<Location> {
         let stated = |name| self.row(name).filter(|row| !row.is_assumed());
-        let (idempotence, acks) = (stated(IDEMPOTENCE)?, stated(ACKS)?);
-        let conflicts = idempotence.value == "true" && matches!(acks.value.as_str(), "0" | "1");
-        idempotence.line().or(acks.line()).filter(|_| conflicts)
+        let idempotence = stated(IDEMPOTENCE)?;
+        let acks = stated(ACKS)?;
+
+        if idempotence.value == "true" && matches!(acks.value.as_str(), "0" | "1") {
+            idempotence.line().or(acks.line())
+        } else {
+            None
+        }
     }
 
     /// The cluster-wide row of a setting.
@@ -256,6 +277,7 @@ impl Config {
             self.topic_override_index(topic, name)
                 .unwrap_or(self.shared[name])
         };
+
         let visibility = parsed
             .topics
             .get(topic)
@@ -266,6 +288,7 @@ impl Config {
             || (overrides_are_known
                 && !parsed.broker_sections.is_empty()
                 && !self.is_unread(MIN_ISR));
+
         let min_isr = &self.rows[index(MIN_ISR)];
         let internal = keys::internal_topic(topic);
         let mut config = TopicSettings {
@@ -280,6 +303,7 @@ impl Config {
                     .row(ACKS)
                     .is_some_and(|row| !matches!(row.known_value(), Some("all" | "-1"))),
         };
+
         // Kafka creates the transaction and share topics with a min ISR from their own broker settings.
         if let Some(internal) = internal.filter(|internal| internal.min_isr != MIN_ISR)
             && visibility == ConfigVisibility::Hidden
@@ -313,6 +337,7 @@ impl Config {
         query.remove(REPLICATION_FACTOR);
         query.remove(DEFAULT_REPLICATION_FACTOR);
         query.set("defaults", "kafka");
+
         // Drop a redundant controller setting: the model defaults to KRaft since 3.0, and 4.0 removed ZooKeeper.
         let release = Version::of_release(&query.value(VERSION));
         let is_kraft = self.row(CONTROLLER).is_some_and(|row| row.value == "kraft");
@@ -336,13 +361,12 @@ impl Config {
 
     /// The replication factor of a topic whose partitions are not in the input, if it is known.
     pub fn replication_factor(&self, topic: &str) -> Option<usize> {
-        match (
-            self.replication_factor_row(topic),
-            keys::internal_topic(topic),
-        ) {
-            (Some(row), _) => row.known_value()?.parse().ok(),
-            (None, internal) => (!self.is_unread(internal?.factor)).then_some(TYPICAL_REPLICAS),
+        if let Some(row) = self.replication_factor_row(topic) {
+            return row.known_value()?.parse().ok();
         }
+
+        let internal = keys::internal_topic(topic)?;
+        (!self.is_unread(internal.factor)).then_some(TYPICAL_REPLICAS)
     }
 
     /// Whether an internal topic has too few replicas (under three, or none to spare above min ISR), or more than the
@@ -357,6 +381,7 @@ impl Config {
         if topic.name == SHARE_TOPIC && !is_stated && min_isr.is_none() {
             return false;
         }
+
         // Without a broker's config, the default factor may not apply: an operator or a managed service may lower it to fit.
         let is_certain = is_stated || !parsed.broker_sections.is_empty();
         let min_isr = min_isr.and_then(|row| row.value.parse().ok());
@@ -376,6 +401,7 @@ impl Config {
             }),
             name => [ACKS, CONTROLLED_SHUTDOWN, VOTERS].contains(&name),
         };
+
         let rows = self
             .unverified
             .iter()
@@ -404,6 +430,7 @@ impl Config {
                 _ => self.topic_override_index(&partition.topic, name).is_some(),
             });
         }
+
         self.rows
             .retain(|row| !(row.is_assumed() && unused.contains(row.name.as_str())));
         self.rows.sort_by_cached_key(|row| {

@@ -45,6 +45,7 @@ pub fn looks_like_kafka_text(text: &str) -> bool {
         .map(str::trim)
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
         .collect();
+
     // Rule out JSON scenarios, exported pictures and recordings, because the lab opens those files itself.
     if ["\"steps\"", "<svg", "\0"]
         .iter()
@@ -53,6 +54,7 @@ pub fn looks_like_kafka_text(text: &str) -> bool {
     {
         return false;
     }
+
     let has_marker = lines.iter().any(|line| {
         KAFKA_TEXT_MARKERS
             .iter()

@@ -135,8 +135,10 @@ pub(crate) fn merge_states(findings: Vec<PartitionHealth>) -> Vec<PartitionHealt
 pub(crate) fn described_partitions(
     findings: &[PartitionHealth],
 ) -> impl Iterator<Item = (usize, &PartitionHealth)> {
-    let all = findings.iter().enumerate();
-    all.filter(|(_, finding)| !finding.is_example())
+    findings
+        .iter()
+        .enumerate()
+        .filter(|(_, finding)| !finding.is_example())
 }
 
 /// A group of partitions on which an outage has the same effect.

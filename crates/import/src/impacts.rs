@@ -16,11 +16,10 @@ pub fn impacts<'a>(
 ) -> Vec<OutageImpact> {
     let mut groups: BTreeMap<OutageEffect, Vec<usize>> = BTreeMap::new();
     for (index, finding) in findings {
-        let states = finding.states();
-        if let Some(worst) = states
-            .map(|it| effect(it, simulator, outage, brokers))
-            .min()
-        {
+        let effects = finding
+            .states()
+            .map(|state| effect(state, simulator, outage, brokers));
+        if let Some(worst) = effects.min() {
             groups.entry(worst).or_default().push(index);
         }
     }
@@ -30,6 +29,7 @@ pub fn impacts<'a>(
         .collect()
 }
 
+/// The effect on one state of a partition. `Unknown` if an unknown setting decides the risk.
 fn effect(
     finding: &PartitionHealth,
     simulator: &mut Simulator,
@@ -37,10 +37,13 @@ fn effect(
     brokers: &[u32],
 ) -> OutageEffect {
     let replicas = finding.partition.replicas.iter().copied();
-    let brokers = Vec::from_iter(replicas.filter(|id| brokers.binary_search(id).is_ok()));
+    let brokers: Vec<_> = replicas
+        .filter(|id| brokers.binary_search(id).is_ok())
+        .collect();
     let shrinks_isr = brokers
         .iter()
         .any(|broker| finding.partition.role(*broker) <= ReplicaRole::InSync);
+
     match finding.status {
         Status::Offline => OutageEffect::Unchanged,
         Status::NotSimulated => OutageEffect::NotSimulated,

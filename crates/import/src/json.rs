@@ -98,6 +98,7 @@ impl<'a> ReportJson<'a> {
         let english = Text::english();
         let rows = || report.settings.iter();
         let pair = |row: &'a SettingRow| (row.name.as_str(), row.value.as_str());
+
         // Later pairs replace earlier ones: topics override the cluster, and the most common value wins.
         let mut stated: Vec<_> = rows()
             .filter(|row| {
@@ -105,7 +106,7 @@ impl<'a> ReportJson<'a> {
             })
             .collect();
         stated.sort_by_key(|row| row.topics.len());
-        let quorum = &report.cluster.quorum;
+
         ReportJson {
             form: "highwater-import/1",
             formats: &report.formats,
@@ -130,31 +131,10 @@ impl<'a> ReportJson<'a> {
                 .iter()
                 .map(|(name, source)| json!({"name": name, "source": source}))
                 .collect(),
-            zones: report
-                .zones
-                .iter()
-                .map(|zone| ZoneJson {
-                    zone: &zone.name,
-                    nodes: &zone.nodes,
-                    impacts: impacts(report, &zone.impacts),
-                    voters: &zone.voters,
-                    loses_quorum: zone.majority == Majority::Lost,
-may_lose_quorum: zone.majority != Majority::Kept,
-                })
-                .collect(),
+            zones: zones_json(report),
             nodes_without_zone: &report.cluster.without_rack,
-            quorum: (!quorum.voters.is_empty()).then(|| {
-                json!({"voters": quorum.voters, "down": quorum.down, "behind": quorum.behind, "suspects": quorum.suspects})
-            }),
-            brokers: report
-                .brokers
-                .iter()
-                .map(|broker| BrokerJson {
-                    broker: broker.id,
-                    stop: impacts(report, &broker.stop),
-                    crash: impacts(report, &broker.crash),
-                })
-                .collect(),
+            quorum: quorum_json(report),
+            brokers: brokers_json(report),
         }
     }
 }
@@ -170,6 +150,47 @@ pub fn impacts<'a>(report: &'a ImportReport, impacts: &'a [OutageImpact]) -> Vec
             .then_some(PartitionNames(report, &impact.partitions)),
     };
     impacts.iter().map(summary).collect()
+}
+
+fn zones_json(report: &ImportReport) -> Vec<ZoneJson<'_>> {
+    report
+        .zones
+        .iter()
+        .map(|zone| ZoneJson {
+            zone: &zone.name,
+            nodes: &zone.nodes,
+            impacts: impacts(report, &zone.impacts),
+            voters: &zone.voters,
+            loses_quorum: zone.majority == Majority::Lost,
+            may_lose_quorum: zone.majority != Majority::Kept,
+        })
+        .collect()
+}
+
+fn quorum_json(report: &ImportReport) -> Option<Value> {
+    let quorum = &report.cluster.quorum;
+    if quorum.voters.is_empty() {
+        return None;
+    }
+
+    Some(json!({
+        "voters": quorum.voters,
+        "down": quorum.down,
+        "behind": quorum.behind,
+        "suspects": quorum.suspects,
+    }))
+}
+
+fn brokers_json(report: &ImportReport) -> Vec<BrokerJson<'_>> {
+    report
+        .brokers
+        .iter()
+        .map(|broker| BrokerJson {
+            broker: broker.id,
+            stop: impacts(report, &broker.stop),
+            crash: impacts(report, &broker.crash),
+        })
+        .collect()
 }
 
 fn partitions_json(report: &ImportReport) -> Vec<PartitionJson<'_>> {

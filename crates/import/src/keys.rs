@@ -187,6 +187,7 @@ fn prefix_keeps_meaning(prefix: &str, name: &str, owner: Owner) -> bool {
     let has_parent_word = words()
         .next()
         .is_some_and(|last| ALLOWED_PREFIX_WORDS.contains(&last));
+
     // The client word nearest to the name decides which client is meant, because a service called "consumer" may
     // configure a producer.
     let client = words()
@@ -230,6 +231,7 @@ pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
     let java = Settings::kafka_defaults(Version::LATEST);
     let mut settings = java.clone();
     client.apply(&mut settings);
+
     let differs =
         |name: &&str| *name == ACKS || names::get(&settings, name) != names::get(&java, name);
     let names = KEYS.into_iter().map(|(name, _)| name).filter(differs);
@@ -243,6 +245,7 @@ pub fn canonical_value(name: &str, value: &str) -> String {
     if name == RACK {
         return value.to_owned();
     }
+
     let value = value.to_ascii_lowercase();
     match name {
         // The constants of Sarama, kafka-go and the .NET client.
@@ -260,7 +263,10 @@ pub fn canonical_value(name: &str, value: &str) -> String {
                 .trim_matches(['[', ']'])
                 .split(',')
                 .take(MAX_LISTED_REPLICAS);
-            Vec::from_iter(voters.filter_map(|voter| voter.trim().split('@').next())).join(",")
+            voters
+                .filter_map(|voter| voter.trim().split('@').next())
+                .collect::<Vec<_>>()
+                .join(",")
         }
         _ => value,
     }
@@ -321,6 +327,7 @@ pub fn validate(name: &str, value: &str) -> Result<(), SettingError> {
             return names::set(&mut Settings::default(), name, &value);
         }
     };
+
     if is_valid {
         Ok(())
     } else {

@@ -73,6 +73,7 @@ pub fn import_ignoring(
     if size > MAX_BYTES {
         return Err(ImportError::TooLarge);
     }
+
     let parsed = read::read(sources).map_err(ImportError::Exceeds)?;
     if parsed.formats.is_empty() {
         let first = parsed
@@ -83,6 +84,7 @@ pub fn import_ignoring(
             ImportError::Invalid(sources[at.source].name.clone(), at, problem)
         }));
     }
+
     let names = sources.iter().map(|source| source.name.clone()).collect();
     analysis::analyze(parsed, names, edits, patterns).map_err(ImportError::Exceeds)
 }

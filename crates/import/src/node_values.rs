@@ -11,8 +11,14 @@ const MAX_NAME_BYTES: usize = 100;
 pub struct NodeValues {
     /// Each node's value as a running cluster reports it. `None` if it is empty, is not a literal name, or conflicts.
     reported: BTreeMap<u32, Option<String>>,
-    /// The node ids and the values that each section of a config file states, in input order.
-    configured: BTreeMap<Section, (Vec<u32>, Vec<Option<String>>)>,
+    configured: BTreeMap<Section, SectionValues>,
+}
+
+/// The node ids and the values that one section of a config file states, in input order.
+#[derive(Default)]
+struct SectionValues {
+    nodes: Vec<u32>,
+    values: Vec<Option<String>>,
 }
 
 impl NodeValues {
@@ -25,7 +31,7 @@ impl NodeValues {
     }
 
     pub fn add_node_id(&mut self, section: Section, node: u32) {
-        let (nodes, _) = self.configured.entry(section).or_default();
+        let nodes = &mut self.configured.entry(section).or_default().nodes;
         // Skip a repeated id, because one node's file may set both `broker.id` and `node.id`.
         if nodes.last() != Some(&node) {
             nodes.push(node);
@@ -33,7 +39,7 @@ impl NodeValues {
     }
 
     pub fn add_configured(&mut self, section: Section, value: &str) {
-        let (_, values) = self.configured.entry(section).or_default();
+        let values = &mut self.configured.entry(section).or_default().values;
         values.push(parse_literal_name(value));
     }
 
@@ -41,9 +47,10 @@ impl NodeValues {
     /// value. A config file's node is omitted if no value can be paired with its id.
     pub fn resolve(self) -> BTreeMap<u32, Option<String>> {
         let mut all = BTreeMap::new();
-        for (nodes, mut values) in self.configured.into_values() {
+        for SectionValues { nodes, mut values } in self.configured.into_values() {
+            // In one node's config, the last value replaces the earlier ones.
             if nodes.len() == 1 {
-                values = Vec::from_iter(values.pop());
+                values = values.pop().into_iter().collect();
             }
             // Ids and values are paired by position, which is reliable only if their counts match.
             if nodes.len() == values.len() {

@@ -84,6 +84,7 @@ impl NodeSigns {
     ) -> BTreeMap<u32, NodeTrouble> {
         let hosts = self.add_partition_signs(partitions);
         self.add_unlisted(&hosts, transcript);
+
         for (_, partition) in partitions {
             for id in &partition.replicas {
                 let is_offline = self.troubles.get(id).is_some_and(|trouble| {
@@ -114,6 +115,7 @@ impl NodeSigns {
                 self.add(id, NodeTrouble::OutOfSync);
             }
         }
+
         for (id, _) in in_sync.iter().filter(|(_, state)| **state == Some(false)) {
             self.add(*id, NodeTrouble::OutOfSync);
         }
@@ -128,11 +130,13 @@ impl NodeSigns {
         if self.logged_exits.is_empty() {
             return Vec::new();
         }
+
         let key = (partition.topic.clone(), partition.number);
         let exits = self.logged_exits.get(&key).into_iter().flatten().copied();
         exits.filter(|id| partition.isr.contains(id)).collect()
     }
 
+    /// Marks the `hosts` that an unfiltered list of the running nodes omits.
     fn add_unlisted(&mut self, hosts: &BTreeSet<u32>, transcript: &mut Transcript) {
         let mut listed = hosts.clone();
         for (at, roster) in &self.rosters {
@@ -140,13 +144,14 @@ impl NodeSigns {
                 if !hosts.is_subset(roster) {
                     transcript.add_partial_roster(*at);
                 }
-            // Some broker described the partitions, so a list without any of them does not show which are down.
             } else if roster.is_disjoint(hosts) {
+                // Some broker described the partitions, so a list without any of them does not show which are down.
                 transcript.roster_without_brokers.get_or_insert(*at);
             } else {
                 listed.retain(|id| roster.contains(id));
             }
         }
+
         for &id in hosts.difference(&listed) {
             self.add(id, NodeTrouble::Unlisted);
         }

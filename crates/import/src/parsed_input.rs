@@ -25,6 +25,7 @@ const MAX_WARNINGS: usize = 1_000;
 /// because each YAML alias or Terraform reference reads the string again.
 pub(crate) const BYTES_PER_VALUE: usize = 32;
 
+/// A kind of text that the import recognizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Format {
@@ -242,6 +243,7 @@ impl ParsedInput {
     pub fn warn(&mut self, at: Location, problem: Problem) {
         self.unread_settings
             .extend(problem.unread_setting().map(str::to_owned));
+
         let count = self
             .warning_counts
             .entry(discriminant(&problem))
@@ -352,15 +354,18 @@ impl ParsedInput {
         {
             return;
         }
-        partition
-            .replicas
-            .iter()
-            .for_each(|id| self.add_broker(*id));
+
+        for &id in &partition.replicas {
+            self.add_broker(id);
+        }
         if partition.from_log {
             self.nodes.add_logged_change(&partition);
         }
+
         let key = (partition.topic.clone(), partition.number);
-        if let Some(&index) = self.index.get(&key).filter(|_| !partition.topic.is_empty()) {
+        if !partition.topic.is_empty()
+            && let Some(&index) = self.index.get(&key)
+        {
             let (known_at, known) = &mut self.partitions[index];
             if known.from_log {
                 if partition.from_log {
@@ -368,25 +373,25 @@ impl ParsedInput {
                 }
                 (*known_at, *known) = (at, partition);
                 return;
-            } else if partition.from_log {
-                return;
-            } else if known.has_same_state(&partition) {
-                // Merge the two descriptions, because not every tool prints offline replicas, the ELR or reassignments.
-                known.offline = union(&known.offline, &partition.offline);
-                known.elr = union(&known.elr, &partition.elr);
-                known.last_known_elr = union(&known.last_known_elr, &partition.last_known_elr);
-                known.observers = union(&known.observers, &partition.observers).into();
-                known.reassigning |= partition.reassigning;
+            }
+            if partition.from_log {
                 return;
             }
+            if known.has_same_state(&partition) {
+                known.merge_details(&partition);
+                return;
+            }
+
             self.transcript.shows_recovery |= partition.has_recovered_from(known);
             self.nodes.add_isr_difference(known, &partition);
             self.warn(at, Problem::RepeatedPartition(partition.name()));
         }
+
         self.index.insert(key, self.partitions.len());
         self.partitions.push((at, partition));
     }
 
+    /// Records a value that the input states, or warns if it is an expression or invalid.
     pub fn add_setting(
         &mut self,
         format: Format,
@@ -400,6 +405,7 @@ impl ParsedInput {
             .trim_end_matches([',', ';'])
             .trim_matches(['"', '\'']);
         let value = keys::canonical_value(name, resolve_placeholder(name, value));
+
         let is_code = format == Format::Properties && layer.key.is_none();
         let means_default = value == "null"
             || (name == keys::REPLICATION_FACTOR && value == "-1")
@@ -407,6 +413,7 @@ impl ParsedInput {
         if means_default || self.exceeded.is_some() {
             return;
         }
+
         if keys::validate(name, &value).is_ok() {
             self.formats.insert(format);
             self.has_file_settings |= matches!(
@@ -419,6 +426,7 @@ impl ParsedInput {
             self.formats.insert(format);
             self.warn(at, Problem::Unresolved(name.to_owned()));
         } else {
+            // An invalid value may be a secret, so only a short, plain one is shown.
             let is_safe_to_show =
                 value.len() <= 5 && value.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
             let shown = if is_safe_to_show {

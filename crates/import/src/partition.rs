@@ -95,9 +95,11 @@ impl Partition {
     /// The state after the controller has removed the [stale members](Self::stale_members). `None` if there are none.
     pub(crate) fn after_fencing(&self) -> Option<Partition> {
         self.stale_members().next()?;
+
         let is_live = |id: &u32| self.isr.contains(id) && !self.offline.contains(id);
         let mut candidates = self.leader.iter().chain(&self.replicas).copied();
         let leader = candidates.find(is_live);
+
         let mut isr = self.isr.clone();
         // The last member stays listed.
         isr.retain(|id| is_live(id) || (leader.is_none() && self.leader == Some(*id)));
@@ -112,7 +114,17 @@ impl Partition {
     pub(crate) fn has_same_state(&self, other: &Partition) -> bool {
         self.leader == other.leader
             && self.replicas == other.replicas
-            && BTreeSet::from_iter(&self.isr) == BTreeSet::from_iter(&other.isr)
+            && self.isr.iter().collect::<BTreeSet<_>>() == other.isr.iter().collect()
+    }
+
+    /// Merges in another description of the same state, because not every tool prints offline
+    /// replicas, the ELR or reassignments.
+    pub(crate) fn merge_details(&mut self, other: &Partition) {
+        self.offline = union(&self.offline, &other.offline);
+        self.elr = union(&self.elr, &other.elr);
+        self.last_known_elr = union(&self.last_known_elr, &other.last_known_elr);
+        self.observers = union(&self.observers, &other.observers).into();
+        self.reassigning |= other.reassigning;
     }
 
     /// Whether it has a leader or an ISR member that was missing in the `earlier` state.
@@ -142,7 +154,7 @@ impl Partition {
 
 /// Broker ids as Kafka's tools list them.
 pub fn ids(ids: &[u32]) -> String {
-    Vec::from_iter(ids.iter().map(u32::to_string)).join(",")
+    ids.iter().map(u32::to_string).collect::<Vec<_>>().join(",")
 }
 
 /// The ids of `first`, then the new ones of `second`.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_core::kafka::release::Release;
 
-use crate::entry::{Entry, Scope};
+use crate::entry::{Entry, Scope, Section};
 use crate::keys::{self, ACKS, IDEMPOTENCE};
 use crate::location::Location;
 use crate::parsed_input::ParsedInput;
@@ -36,6 +36,7 @@ pub fn resolve<'a>(
             .or_default()
             .push(entry);
     }
+
     let mut ranges = BTreeMap::new();
     for (key, mut entries) in groups {
         if entries.len() > 1 {
@@ -43,6 +44,7 @@ pub fn resolve<'a>(
             keep_last_of_each_key(&mut entries, parsed, problems);
             keep_last_merged(&mut entries, parsed);
         }
+
         let entries = || entries.iter().copied();
         let worst = entries()
             .rev()
@@ -51,6 +53,7 @@ pub fn resolve<'a>(
         let Some((worst, best)) = worst.zip(best) else {
             continue;
         };
+
         let is_explained = || {
             let omission = Problem::ControllerOmits(worst.name.to_owned());
             worst.layer.is_uncertain || parsed.problems.iter().any(|(_, other)| *other == omission)
@@ -62,6 +65,7 @@ pub fn resolve<'a>(
             let problem = Problem::Disagreement(worst.name.to_owned(), worst.value.clone());
             problems.push((worst.at, problem));
         }
+
         let is_verified = entries().any(|entry| !entry.layer.is_unverified);
         ranges.insert(
             key,
@@ -72,6 +76,7 @@ pub fn resolve<'a>(
             },
         );
     }
+
     // If producers disagree on `acks`, idempotence is dropped, so that one producer's idempotence is not combined with
     // another's `acks=1`.
     if let Some(ValueRange { worst, best, .. }) = ranges.get(&(None, ACKS))
@@ -110,6 +115,7 @@ fn profile_may_be_active(entry: &Entry, parsed: &ParsedInput) -> bool {
     let (Some(profiles), Some(active)) = (&entry.layer.profile, parsed.profiles.active()) else {
         return true;
     };
+
     let holds = |term: &str| match term.trim().strip_prefix('!') {
         Some(excluded) => !active.contains(excluded),
         None => active.contains(term.trim()),
@@ -124,6 +130,7 @@ fn keep_highest_scope(entries: &mut Vec<&Entry>, parsed: &ParsedInput) {
     let scopes: BTreeSet<&Scope> = entries.iter().map(|entry| &entry.layer.scope).collect();
     let has_own_value = |id: &u32| scopes.contains(&Scope::Broker(*id));
     let lowest = match scopes.last() {
+        // `Broker(0)` is the lowest broker scope, so it keeps the value of every broker.
         Some(Scope::Broker(_)) if parsed.brokers.iter().all(has_own_value) => Scope::Broker(0),
         _ if scopes.contains(&Scope::ClusterDefault) => Scope::ClusterDefault,
         Some(Scope::Inferred) => Scope::Inferred,
@@ -157,54 +164,89 @@ fn keep_last_of_each_key(
     entries.reverse();
 }
 
+/// Identifies the application that a value configures.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Application {
+    is_spring: bool,
+    /// `None` if all Spring sections count as one application.
+    section: Option<Section>,
+}
+
+/// Identifies the producer that a value configures.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Producer<'a> {
+    application: Application,
+    channel: Option<&'a str>,
+    /// Set only if the active profiles are unknown, so that each profile is a possible producer.
+    profile: Option<&'a str>,
+}
+
+fn is_default(entry: &Entry) -> bool {
+    entry.layer.scope == Scope::SoftwareDefault
+}
+
+/// Orders values as a framework merges them: defaults first, then by Spring's rank, and a profile's
+/// value after the base value.
+fn merge_order(entry: &Entry) -> (bool, Option<u8>, bool) {
+    (
+        !is_default(entry),
+        entry.layer.spring_rank,
+        entry.layer.profile.is_some(),
+    )
+}
+
 /// For each producer, keeps the value that its framework merges last.
 fn keep_last_merged<'a>(entries: &mut Vec<&'a Entry>, parsed: &ParsedInput) {
     let is_decided = parsed.profiles.active().is_some();
-    let is_default = |entry: &Entry| entry.layer.scope == Scope::SoftwareDefault;
     // An active profile's file, such as `application-prod.yml`, overrides the base file, so treat all Spring sections as one
     // application.
     let has_active = is_decided && entries.iter().any(|entry| entry.layer.profile.is_some());
-    let application = |entry: &Entry| {
-        let is_spring = entry.layer.spring_rank.is_some();
-        (
-            is_spring,
-            (!(is_spring && has_active)).then_some(entry.layer.section),
-        )
-    };
-    let producer = |entry: &'a Entry| {
-        let profile = entry.layer.profile.as_deref().filter(|_| !is_decided);
-        (application(entry), entry.layer.channel.as_deref(), profile)
-    };
-    let order = |entry: &Entry| {
-        (
-            !is_default(entry),
-            entry.layer.spring_rank,
-            entry.layer.profile.is_some(),
-        )
+    let producer_of = |entry: &'a Entry| {
+        let layer = &entry.layer;
+        let is_spring = layer.spring_rank.is_some();
+        let spans_sections = is_spring && has_active;
+        Producer {
+            application: Application {
+                is_spring,
+                section: (!spans_sections).then_some(layer.section),
+            },
+            channel: layer.channel.as_deref(),
+            profile: if is_decided {
+                None
+            } else {
+                layer.profile.as_deref()
+            },
+        }
     };
 
     let mut last = BTreeMap::new();
-    let (mut with_channels, mut with_shared_value) = (BTreeSet::new(), BTreeSet::new());
+    let mut with_channels = BTreeSet::new();
+    let mut with_shared_value = BTreeSet::new();
     for &entry in entries.iter() {
-        let highest = last.entry(producer(entry)).or_insert(order(entry));
-        *highest = order(entry).max(*highest);
-        match producer(entry) {
-            (application, Some(_), _) => with_channels.insert(application),
-            (application, None, None) if !is_default(entry) => {
-                with_shared_value.insert(application)
-            }
-            _ => continue,
-        };
+        let producer = producer_of(entry);
+        let order = merge_order(entry);
+        let highest = last.entry(producer).or_insert(order);
+        *highest = order.max(*highest);
+
+        if producer.channel.is_some() {
+            with_channels.insert(producer.application);
+        } else if producer.profile.is_none() && !is_default(entry) {
+            with_shared_value.insert(producer.application);
+        }
     }
+
     let has_base = entries
         .iter()
         .any(|entry| entry.layer.profile.is_none() && entry.layer.spring_rank.is_some());
     entries.retain(|&entry| {
-        let (application, channel, profile) = producer(entry);
-        let needs_no_default = with_shared_value.contains(&application)
-            || (channel.is_none() && with_channels.contains(&application))
-            || (profile.is_some()
-                && (has_base || last.contains_key(&(application, channel, None))));
-        last[&producer(entry)] == order(entry) && !(is_default(entry) && needs_no_default)
+        let producer = producer_of(entry);
+        let base = Producer {
+            profile: None,
+            ..producer
+        };
+        let needs_no_default = with_shared_value.contains(&producer.application)
+            || (producer.channel.is_none() && with_channels.contains(&producer.application))
+            || (producer.profile.is_some() && (has_base || last.contains_key(&base)));
+        last[&producer] == merge_order(entry) && !(is_default(entry) && needs_no_default)
     });
 }

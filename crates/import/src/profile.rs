@@ -37,39 +37,8 @@ impl Profile {
         } else {
             query.set(REPLICATION_FACTOR, &replicas.to_string());
         }
-        let mut unknown = Vec::new();
-        let mut add = |name: &str, values: &[&str]| {
-            let mut values = Vec::from_iter(values.iter().map(|value| (*value).to_owned()));
-            values.dedup();
-            unknown.push((name.to_owned(), values));
-        };
-        if topic.unknown_factor {
-            add(REPLICATION_FACTOR, &[&replicas.to_string(), "1"]);
-        }
-        if topic.unknown_min_isr {
-            // Try only 1, 2 and the replication factor, because a value in between gives no new result.
-            add(MIN_ISR, &["1", "2", &replicas.max(2).to_string()]);
-        }
-        if topic.unknown_unclean {
-            add(UNCLEAN, &["false", "true"]);
-        }
-        if config.is_unknown(ACKS) && !topic.overrides_acks {
-            add(ACKS, &["1", "all"]);
-        }
-        if config.is_unknown(ELR) {
-            add(ELR, &["off", "on"]);
-        }
-        if config.is_unknown(CONTROLLER) {
-            let mut kinds = ["kraft", "zookeeper"];
-            kinds.sort_by_key(|kind| *kind != query.value(CONTROLLER));
-            add(CONTROLLER, &kinds);
-        }
-        let release = query.value(VERSION);
-        if let Some(oldest) = config.oldest_release
-            && Some(oldest) < Version::of_release(&release)
-        {
-            add(VERSION, &[&release, oldest.name()]);
-        }
+
+        let unknown = unknown_settings(config, topic, &query, replicas);
         let min_isr = query.value(MIN_ISR).parse().unwrap_or(1);
         Profile {
             query,
@@ -97,6 +66,7 @@ impl Profile {
         if self.lowest_min_isr < self.min_isr {
             weakest.set(MIN_ISR, &self.lowest_min_isr.to_string());
         }
+
         let all_replicas = self.replicas.to_string();
         let mut changes = vec![(ACKS, "all"), (MIN_ISR, all_replicas.as_str()), (ELR, "on")];
         // With unclean election on, ZooKeeper is less durable: it elects out-of-sync replicas, and KRaft before 3.9 may not.
@@ -104,11 +74,14 @@ impl Profile {
             weakest.set(CONTROLLER, "zookeeper");
             changes.push((CONTROLLER, "kraft"));
         }
+
+        if self.is_unknown(REPLICATION_FACTOR) || weakest.settings().is_err() {
+            return None;
+        }
         let changes = changes
             .into_iter()
             .filter(|(name, _)| self.is_unknown(name));
-        (!self.is_unknown(REPLICATION_FACTOR) && weakest.settings().is_ok())
-            .then(|| (weakest, changes.collect()))
+        Some((weakest, changes.collect()))
     }
 
     /// The settings for a link to the "What if" page: the least durable ones from [`Profile::ladder`]. `acks` and ELR are
@@ -147,6 +120,7 @@ impl Profile {
                 .zip(results)
                 .filter(move |(_, result)| **result == wanted)
         };
+
         let mut names = BTreeSet::new();
         for (a, _) in with(true) {
             for (b, _) in with(false) {
@@ -158,4 +132,49 @@ impl Profile {
         }
         names
     }
+}
+
+/// Each unknown setting with its plausible values, of which `query` has the first.
+fn unknown_settings(
+    config: &Config,
+    topic: &TopicSettings,
+    query: &Query,
+    replicas: usize,
+) -> Vec<(String, Vec<String>)> {
+    let mut unknown = Vec::new();
+    let mut add = |name: &str, values: &[&str]| {
+        let mut values: Vec<_> = values.iter().map(|value| (*value).to_owned()).collect();
+        values.dedup();
+        unknown.push((name.to_owned(), values));
+    };
+
+    if topic.unknown_factor {
+        add(REPLICATION_FACTOR, &[&replicas.to_string(), "1"]);
+    }
+    if topic.unknown_min_isr {
+        // Try only 1, 2 and the replication factor, because a value in between gives no new result.
+        add(MIN_ISR, &["1", "2", &replicas.max(2).to_string()]);
+    }
+    if topic.unknown_unclean {
+        add(UNCLEAN, &["false", "true"]);
+    }
+    if config.is_unknown(ACKS) && !topic.overrides_acks {
+        add(ACKS, &["1", "all"]);
+    }
+    if config.is_unknown(ELR) {
+        add(ELR, &["off", "on"]);
+    }
+    if config.is_unknown(CONTROLLER) {
+        let mut kinds = ["kraft", "zookeeper"];
+        kinds.sort_by_key(|kind| *kind != query.value(CONTROLLER));
+        add(CONTROLLER, &kinds);
+    }
+
+    let release = query.value(VERSION);
+    if let Some(oldest) = config.oldest_release
+        && Some(oldest) < Version::of_release(&release)
+    {
+        add(VERSION, &[&release, oldest.name()]);
+    }
+    unknown
 }

@@ -62,6 +62,7 @@ pub struct BitnamiNode {
     pub has_voters: bool,
 }
 
+/// The voters of a KRaft cluster, and which of them are or may be down.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quorum {
     /// The voters' node ids. Empty if the input does not name them.
@@ -91,9 +92,11 @@ impl Quorum {
         config: &Config,
         troubles: &BTreeMap<u32, NodeTrouble>,
     ) -> Quorum {
-        let ids = config.row(VOTERS).into_iter();
-        let ids = ids.flat_map(|row| row.value.split(','));
-        let voters = BTreeSet::from_iter(ids.filter_map(|id| id.parse::<u32>().ok()));
+        let ids = config
+            .row(VOTERS)
+            .into_iter()
+            .flat_map(|row| row.value.split(','));
+        let voters: BTreeSet<_> = ids.filter_map(|id| id.parse::<u32>().ok()).collect();
         let mut quorum = Quorum {
             voters: voters.iter().copied().collect(),
             shows_lag: facts.is_described,
@@ -102,6 +105,7 @@ impl Quorum {
             may_be_small: voters.is_empty() && facts.may_be_small,
             ..Quorum::default()
         };
+
         if voters.is_empty() && !facts.has_combined_nodes {
             return quorum;
         }
@@ -109,10 +113,14 @@ impl Quorum {
             quorum.absent_brokers = Some(troubles.keys().copied().collect());
             return quorum;
         }
+
         // `describe --status` reports lag without naming the voter. Suspect every follower, unless `--replication` named one.
         let follows = |id: &u32| {
-            let mut leaders = facts.leaders_with_lag.iter();
-            !facts.names_lagging_voter && leaders.any(|leader| *leader != Some(*id))
+            !facts.names_lagging_voter
+                && facts
+                    .leaders_with_lag
+                    .iter()
+                    .any(|leader| *leader != Some(*id))
         };
         quorum.suspects = voters.iter().copied().filter(follows).collect();
         for id in voters {
@@ -120,7 +128,9 @@ impl Quorum {
                 Some(NodeTrouble::Down) => quorum.down.push(id),
                 Some(trouble) => {
                     quorum.behind.push(id);
-                    quorum.without_lag.extend((!trouble.is_lag()).then_some(id));
+                    if !trouble.is_lag() {
+                        quorum.without_lag.push(id);
+                    }
                 }
                 None if quorum.suspects == [id] => quorum.behind.push(id),
                 None => {}
@@ -134,19 +144,24 @@ impl Quorum {
         if self.voters.is_empty() {
             return self.majority_with_unlisted_voters(nodes);
         }
+
         let needed = self.voters.len() / 2 + 1;
         let remaining = || {
-            let voters = self.voters.iter();
-            voters.filter(|id| !nodes.contains(id) && !self.down.contains(id))
+            self.voters
+                .iter()
+                .filter(|id| !nodes.contains(id) && !self.down.contains(id))
         };
         let current = || remaining().filter(|id| !self.behind.contains(id));
+
         // Cap the suspects at a minority of the voters, because the leader that reported the lag had a live majority.
         let suspects = current().filter(|id| self.suspects.contains(id)).count();
         let suspects = suspects.min(self.voters.len() - needed);
         let loses_voter = self.voters.iter().any(|id| nodes.contains(id));
+        let suspects = if loses_voter { suspects } else { 0 };
+
         if remaining().count() < needed {
             Majority::Lost
-        } else if current().count() < needed + if loses_voter { suspects } else { 0 } {
+        } else if current().count() < needed + suspects {
             Majority::InDoubt
         } else {
             Majority::Kept

@@ -107,8 +107,9 @@ impl ImportReport {
         &self,
         status: Status,
     ) -> impl Iterator<Item = &PartitionHealth> {
-        let findings = self.findings.iter();
-        findings.filter(move |finding| !finding.is_example() && finding.status == status)
+        self.findings
+            .iter()
+            .filter(move |finding| !finding.is_example() && finding.status == status)
     }
 
     /// Whether the input has partition state, as opposed to only settings.
@@ -125,12 +126,13 @@ impl ImportReport {
         brokers: &[u32],
     ) -> Option<String> {
         let settings = self.profiles.get(finding.profile)?.query.settings().ok()?;
+
         // A checkpoint file does not name its partition, so it is used only if the report has exactly one partition.
-        let epochs = self
-            .epochs
-            .as_ref()
-            .filter(|_| self.findings.len() == 1)
-            .map_or(&[][..], |(_, epochs)| epochs);
+        let epochs: &[_] = match &self.epochs {
+            Some((_, epochs)) if self.findings.len() == 1 => epochs,
+            _ => &[],
+        };
+
         let outage = self.cluster.effective_outage(outage);
         let fenced = finding.partition.after_fencing();
         let partition = fenced.as_ref().unwrap_or(&finding.partition);

@@ -35,12 +35,14 @@ pub(crate) fn build(
     if partition.replicas.len() > MAX_REPLICAS || !partition.is_consistent() {
         return None;
     }
+
     let mut settings = Settings {
         replicas: ids(&partition.replicas),
         brokers: ids(&partition.replicas),
         ..settings.clone()
     };
     settings.brokers.sort_unstable();
+
     let start = start(partition, &settings, epochs);
     let scenario = Scenario {
         title: String::new(),
@@ -55,9 +57,11 @@ fn ids<T: FromIterator<BrokerId>>(brokers: &[u32]) -> T {
     brokers.iter().copied().map(BrokerId).collect()
 }
 
+/// The partition's state at the start. `epochs` has each leader epoch and its first offset.
 fn start(partition: &Partition, settings: &Settings, epochs: &[(u32, u64)]) -> Start {
     let epochs = &epochs[epochs.len().saturating_sub(MAX_EPOCHS)..];
     let (epoch, epoch_start) = epochs.last().copied().unwrap_or_default();
+
     let replica = |&broker: &u32| {
         let role = partition.role(broker);
         let records = if role == ReplicaRole::Lagging {
@@ -66,8 +70,8 @@ fn start(partition: &Partition, settings: &Settings, epochs: &[(u32, u64)]) -> S
             RECORDS
         };
         let older = epochs
-            .windows(2)
-            .map(|pair| (LeaderEpoch(pair[0].0), pair[1].1 - pair[0].1));
+            .array_windows()
+            .map(|[(epoch, start), (_, end)]| (LeaderEpoch(*epoch), end - start));
         // In a partition without a leader, every electable replica must be down, or it would have been elected.
         let may_lead = role != ReplicaRole::Lagging
             || settings.unclean_leader_election
@@ -81,6 +85,7 @@ fn start(partition: &Partition, settings: &Settings, epochs: &[(u32, u64)]) -> S
             ..StartReplica::default()
         }
     };
+
     let if_elr = |brokers| {
         if settings.elr_enabled() {
             brokers
@@ -110,6 +115,7 @@ fn steps(start: &Start, settings: &Settings, outage: Outage, brokers: &[u32]) ->
     let failing: Vec<BrokerId> = running()
         .filter(|broker| brokers.contains(&broker.0))
         .collect();
+
     let produce = Action::Produce(Produce {
         records: 1,
         ..Produce::default()

@@ -33,6 +33,7 @@ struct ReplicaKey {
     failing: bool,
 }
 
+/// Caches simulation results, and tracks which unknown settings have changed one.
 pub struct Simulator<'a> {
     profiles: &'a [Profile],
     /// For each profile, the settings of each variant, if the model supports them.
@@ -67,6 +68,7 @@ impl<'a> Simulator<'a> {
         let Some(fenced) = partition.after_fencing() else {
             return self.run_cached(profile, partition, outage, brokers);
         };
+
         // A broker that counts as down may still run and lead, so the worse of the two states decides.
         let mut listed = partition.clone();
         listed.offline.retain(|id| !partition.isr.contains(id));
@@ -90,6 +92,7 @@ impl<'a> Simulator<'a> {
         if variants[0].is_none() || !partition.is_consistent() {
             return vec![OutageEffect::NotSimulated; variants.len()].into();
         }
+
         let replica = |broker: &u32| ReplicaKey {
             role: partition.role(*broker),
             offline: partition.offline.contains(broker),
@@ -98,22 +101,21 @@ impl<'a> Simulator<'a> {
         };
         let mut replicas: Vec<ReplicaKey> = partition.replicas.iter().map(replica).collect();
         replicas.sort_unstable();
-        let effects = self
-            .effects
-            .entry(SimulationKey {
-                profile,
-                outage,
-                replicas,
+
+        let key = SimulationKey {
+            profile,
+            outage,
+            replicas,
+        };
+        let effects = self.effects.entry(key).or_insert_with(|| {
+            for_each_variant(variants, |settings| match settings.replicas.len() {
+                count if count == partition.replicas.len() => {
+                    simulate(partition, settings, outage, brokers)
+                }
+                // The variant has another replication factor, so the partition is only an example.
+                count => simulate(&Partition::healthy("", count), settings, outage, brokers),
             })
-            .or_insert_with(|| {
-                for_each_variant(variants, |settings| match settings.replicas.len() {
-                    count if count == partition.replicas.len() => {
-                        simulate(partition, settings, outage, brokers)
-                    }
-                    // The variant has another replication factor, so the partition is only an example.
-                    count => simulate(&Partition::healthy("", count), settings, outage, brokers),
-                })
-            });
+        });
         Rc::clone(effects)
     }
 
@@ -127,6 +129,7 @@ impl<'a> Simulator<'a> {
             }
             worst_leader_crash(settings)
         });
+
         let losses = effects.iter().map(|effect| {
             matches!(
                 effect,
@@ -165,6 +168,7 @@ fn variant_settings(profile: &Profile) -> Vec<Option<Settings>> {
     let mut base = profile.query.clone();
     // Pin `acks`, because its default would otherwise change with each variant's Kafka release.
     base.set(ACKS, &profile.query.value(ACKS));
+
     let settings = |changes: Vec<(&str, &str)>| {
         let query: highwater_checker::Query = base.pairs().chain(changes).collect();
         let settings = query.settings().ok()?;
@@ -182,6 +186,7 @@ fn variant_settings(profile: &Profile) -> Vec<Option<Settings>> {
     profile.variants().into_iter().map(settings).collect()
 }
 
+/// Computes the effect for each variant, only once for variants with equal settings.
 fn for_each_variant(
     variants: &[Option<Settings>],
     effect: impl Fn(&Settings) -> OutageEffect,

@@ -12,6 +12,7 @@ use crate::keys::{
 
 type PathPatterns = &'static [&'static str];
 
+/// The rules by which one image, operator, chart or framework reads Kafka settings.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Software {
     pub name: &'static str,
@@ -574,11 +575,13 @@ impl Software {
                 KeyUsage::Ignored
             };
         }
+
         // Kafka has no topic config named `replication.factor`, so software that defines topics needs its own key for it.
         let is_config = key.setting != keys::REPLICATION_FACTOR || self.topics.is_empty();
         if key.text == key.setting && is_config && self.expects_config_at(key.parent) {
             return KeyUsage::Read;
         }
+
         let path = join_dotted(key.parent, &keys::dotted(key.text));
         let is_read = if key.is_for_client {
             let prefix = path.strip_suffix(key.setting);
@@ -588,6 +591,7 @@ impl Software {
         } else {
             matches_any(self.keys, &path)
         };
+
         if is_read {
             KeyUsage::Read
         } else if matches_any(self.ignores, &path) {

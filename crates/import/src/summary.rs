@@ -58,11 +58,18 @@ impl ImportSummary {
     /// Summarizes the findings for the shutdown `stop`. If `stop` is `None`, summarizes those for the crash of any one node.
     pub fn new(report: &ImportReport, stop: Option<&ShutdownReport>) -> ImportSummary {
         let affected = at_risk_partition_indexes(report, stop);
-        let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
+        let findings: Vec<_> = affected
+            .iter()
+            .map(|index| &report.findings[*index])
+            .collect();
+
         let mut causes = still_listed_causes(report);
         causes.extend(down_or_lagging_causes(report, &findings));
         causes.extend(replication_causes(report, &findings));
-        causes.extend(observers_note(report).filter(|_| findings.is_empty()));
+        if findings.is_empty() {
+            causes.extend(observers_note(report));
+        }
+
         match stop {
             Some(stop) => {
                 causes.extend(shutdown_causes(stop, &findings));
@@ -71,15 +78,20 @@ impl ImportSummary {
                     _ => false,
                 };
                 causes.sort_by_key(|cause| !explains_most(cause));
+
                 let is_harmless = stop.assessment.answer() != ImportAnswer::Risk;
-                let acks = weak_acks(report).filter(|_| is_harmless);
-                causes.extend(acks.map(|value| CommonCause::WeakAcks(value.to_owned())));
+                if is_harmless && let Some(acks) = weak_acks(report) {
+                    causes.push(CommonCause::WeakAcks(acks.to_owned()));
+                }
             }
-            None if report.assessment.reasons.contains(&Reason::LosesRecord) => {
-                causes.extend(has_unclean_election(report).then(|| unclean_election_cause(report)));
+            None if report.assessment.reasons.contains(&Reason::LosesRecord)
+                && has_unclean_election(report) =>
+            {
+                causes.push(unclean_election_cause(report));
             }
             None => {}
         }
+
         let assessment = stop.map_or(&report.assessment, |stop| &stop.assessment);
         if report.cluster.shows_recovery && assessment.answer() != ImportAnswer::Safe {
             causes.insert(0, CommonCause::EarlierOutput);
@@ -98,13 +110,17 @@ pub(crate) fn weak_acks(report: &ImportReport) -> Option<&str> {
 }
 
 pub(crate) fn has_unclean_election(report: &ImportReport) -> bool {
-    let mut profiles = report.profiles.iter();
-    profiles.any(|profile| profile.query.value(UNCLEAN) == "true")
+    report
+        .profiles
+        .iter()
+        .any(|profile| profile.query.value(UNCLEAN) == "true")
 }
 
 fn unclean_election_cause(report: &ImportReport) -> CommonCause {
-    let rows = report.settings.iter();
-    let mut rows = rows.filter(|row| row.name == UNCLEAN && row.value == "true");
+    let mut rows = report
+        .settings
+        .iter()
+        .filter(|row| row.name == UNCLEAN && row.value == "true");
     if rows.any(|row| matches!(row.origin, Origin::SoftwareDefault(_) | Origin::Inferred(_))) {
         CommonCause::UncleanByDefault
     } else {
@@ -116,14 +132,16 @@ fn unclean_election_cause(report: &ImportReport) -> CommonCause {
 /// shutdown, lists the partitions that it endangers, then those that are already unavailable.
 fn at_risk_partition_indexes(report: &ImportReport, stop: Option<&ShutdownReport>) -> Vec<usize> {
     let with_status = |is_wanted: fn(Status) -> bool| {
-        let groups = report.by_status().into_iter();
-        groups
+        report
+            .by_status()
+            .into_iter()
             .filter(move |(status, _)| is_wanted(*status))
             .flat_map(|(_, indexes)| indexes)
     };
     let Some(stop) = stop else {
         return with_status(Status::is_risk).collect();
     };
+
     let impacts = stop.impacts.iter().filter(|impact| impact.effect.is_risk());
     let unavailable = with_status(|status| status <= Status::BelowMinIsr)
         .filter(|index| report.findings[*index].at.is_some());
@@ -157,6 +175,7 @@ fn still_listed_causes(report: &ImportReport) -> Vec<CommonCause> {
     {
         *counts.entry(id).or_default() += 1;
     }
+
     let causes = counts.into_iter().filter_map(|(id, count)| {
         Some(CommonCause::StillListed(
             id,
@@ -188,6 +207,7 @@ fn down_or_lagging_causes(
         all: usize,
         is_down: bool,
     }
+
     let mut counts: BTreeMap<u32, MissingReplicaCounts> = BTreeMap::new();
     for (id, is_down) in report
         .findings
@@ -204,10 +224,12 @@ fn down_or_lagging_causes(
     {
         counts.entry(id).or_default().affected += 1;
     }
+
     // When partitions are at risk, a broker that lags only on other partitions is not a cause.
-    let mut brokers = Vec::from_iter(counts);
+    let mut brokers: Vec<_> = counts.into_iter().collect();
     brokers.retain(|(_, count)| count.affected > 0 || affected.is_empty());
     brokers.sort_by_key(|(_, count)| Reverse((count.affected, count.all)));
+
     // Keep the worst broker out of `ManyBehind` if it explains most of the problem while the others lag on a few partitions.
     let dominates =
         matches!(&brokers[..], [(_, first), (_, second), ..] if first.all >= 2 * second.all);
@@ -215,7 +237,8 @@ fn down_or_lagging_causes(
         count @ ..=MAX_BROKERS_REPORTED_SEPARATELY => count,
         _ => usize::from(dominates),
     };
-    let others = Vec::from_iter(brokers.drain(named..).map(|(id, _)| id));
+    let others: Vec<_> = brokers.drain(named..).map(|(id, _)| id).collect();
+
     let cause = |(id, count): (u32, MissingReplicaCounts)| {
         if count.is_down {
             CommonCause::Down(id, count.all)
@@ -231,7 +254,8 @@ fn replication_causes(
     report: &ImportReport,
     affected: &[&PartitionHealth],
 ) -> impl Iterator<Item = CommonCause> {
-    let (mut single, mut no_spare) = (BTreeSet::new(), BTreeSet::new());
+    let mut single = BTreeSet::new();
+    let mut no_spare = BTreeSet::new();
     for PartitionHealth {
         partition, profile, ..
     } in affected
@@ -245,8 +269,9 @@ fn replication_causes(
             no_spare.insert(&partition.topic);
         }
     }
+
     let names = |topics: BTreeSet<&String>| {
-        (!topics.is_empty()).then(|| Vec::from_iter(topics.into_iter().cloned()))
+        (!topics.is_empty()).then(|| topics.into_iter().cloned().collect::<Vec<_>>())
     };
     let single = names(single).map(CommonCause::SingleReplica);
     single
@@ -258,12 +283,18 @@ fn shutdown_causes(
     stop: &ShutdownReport,
     affected: &[&PartitionHealth],
 ) -> impl Iterator<Item = CommonCause> {
-    let stopped = BTreeSet::from_iter(&stop.brokers);
+    let stopped: BTreeSet<_> = stop.brokers.iter().collect();
     let loses_several = |finding: &&&PartitionHealth| {
-        let isr = finding.partition.isr.iter();
-        isr.filter(|id| stopped.contains(id)).count() > 1
+        finding
+            .partition
+            .isr
+            .iter()
+            .filter(|id| stopped.contains(id))
+            .count()
+            > 1
     };
     let count = affected.iter().filter(loses_several).count();
+
     let loses_latest = stop
         .impacts
         .iter()
@@ -280,9 +311,16 @@ fn example_indexes(report: &ImportReport, affected: &[usize]) -> Vec<usize> {
         let finding = &report.findings[*index];
         !finding.is_example() || finding.status < Status::Unknown
     });
+
     let mut topics = BTreeSet::new();
     let of_new_topic = |index: &usize| topics.insert(&report.findings[*index].partition.topic);
-    let mut examples = Vec::from_iter(candidates.clone().filter(of_new_topic).take(MAX_EXAMPLES));
+    let mut examples: Vec<_> = candidates
+        .clone()
+        .filter(of_new_topic)
+        .take(MAX_EXAMPLES)
+        .collect();
+
+    // With too few topics, fill up with further partitions of the same ones.
     for index in candidates.take(MAX_EXAMPLES) {
         if examples.len() < MAX_EXAMPLES && !examples.contains(&index) {
             examples.push(index);

@@ -21,7 +21,7 @@ pub enum OutputKind {
 }
 
 impl OutputKind {
-    /// Whether the output for this kind shows `other` too.
+    /// Whether output of this kind shows `other` too.
     pub fn includes(self, other: OutputKind) -> bool {
         self == other || (self, other) == (OutputKind::Replication, OutputKind::QuorumStatus)
     }
@@ -56,13 +56,16 @@ pub struct CommandFacts {
     pub uses_bootstrap_server: bool,
 }
 
+/// Tracks the output, filters and changes of the commands in the input.
 #[derive(Default)]
 pub struct Transcript {
     commands: BTreeMap<Location, CommandFacts>,
     shown: BTreeSet<OutputKind>,
     /// The kinds of output that a visible command printed without a filter. Filters hide nothing about them.
     complete: BTreeSet<OutputKind>,
+    /// The last command that lists only some topics.
     selection: Option<Location>,
+    /// For each kind, the last command whose output passed through a filter such as `grep`.
     filters: BTreeMap<OutputKind, Location>,
     /// The commands that printed nothing, unless later output makes up for it.
     silent: BTreeMap<OutputKind, Reason>,
@@ -76,10 +79,12 @@ pub struct Transcript {
     last_changes: BTreeMap<usize, Location>,
     /// The lines with a command that is known to change something.
     known_changes: BTreeSet<Location>,
+    /// The last command that creates a topic, unless a complete list of partitions follows it.
     creation: Option<Location>,
     /// The last command that kills or pauses something. No later command cancels it: a start can fail, and the ISR lists
     /// a dead broker until its session expires.
     crash: Option<Location>,
+    /// The first filtered list of nodes that omits a broker with a replica.
     partial_roster: Option<Location>,
     /// A line which shows that a server is down, without its node id.
     pub unnamed_outage: Option<Location>,
@@ -157,9 +162,12 @@ impl Transcript {
                 self.stale.remove(&(at.source, kind));
             }
         }
+
         if kind == OutputKind::Partitions {
             self.last_changes.remove(&at.source);
-            self.creation = self.creation.filter(|_| !is_complete);
+            if is_complete {
+                self.creation = None;
+            }
         }
     }
 
@@ -184,6 +192,7 @@ impl Transcript {
             Change::Crash => self.crash = Some(at),
             Change::Alteration | Change::Unknown => {}
         }
+
         self.last_changes.insert(at.source, at);
         for (kind, queries) in &mut self.current {
             if change != Change::Alteration || *kind == OutputKind::Partitions {
@@ -226,23 +235,31 @@ impl Transcript {
             OutputKind::Features => false,
             _ => true,
         };
-        let filters = self.filters.iter();
-        let filters = filters
+
+        let filters = self
+            .filters
+            .iter()
             .filter(|(kind, _)| matters(kind) && !self.complete.contains(kind))
             .map(|(kind, at)| match kind {
                 OutputKind::Partitions => Reason::Filtered(*at),
                 _ => Reason::Piped(*at),
             });
-        let unseen = self.redirected.iter();
+
         let silent = self.silent.iter();
-        let missing = unseen
+        let missing = self
+            .redirected
+            .iter()
             .filter(|(kind, _)| !self.shown.contains(kind))
             .map(|(kind, at)| (kind, Reason::NoOutput(*at)))
             .chain(silent.map(|(kind, reason)| (kind, reason.clone())))
             .filter(|(kind, _)| matters(kind))
             .map(|(_, reason)| reason);
-        let hides_node = !self.complete.contains(&OutputKind::Nodes);
-        let roster = self.partial_roster.filter(|_| hides_node);
+
+        let roster = if self.complete.contains(&OutputKind::Nodes) {
+            None
+        } else {
+            self.partial_roster
+        };
         let others = [
             self.unnamed_outage.map(Reason::UnnamedOutage),
             self.unseen_change(partitions).map(|at| self.changed(at)),
@@ -255,9 +272,11 @@ impl Transcript {
 
     /// The further reasons against a stop, which can harm topics that the output does not include.
     pub fn doubts_about_stop(&self) -> Vec<Reason> {
-        let is_partial = !self.complete.contains(&OutputKind::Partitions);
-        let selection = self.selection.filter(|_| is_partial).map(Reason::Filtered);
-        let creation = self.creation.map(|at| self.changed(at));
-        selection.into_iter().chain(creation).collect()
+        let mut doubts = Vec::new();
+        if !self.complete.contains(&OutputKind::Partitions) {
+            doubts.extend(self.selection.map(Reason::Filtered));
+        }
+        doubts.extend(self.creation.map(|at| self.changed(at)));
+        doubts
     }
 }

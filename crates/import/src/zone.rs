@@ -42,26 +42,34 @@ impl ZoneLoss {
     }
 }
 
+#[derive(Default)]
+struct Zone {
+    nodes: Vec<u32>,
+    /// The indexes of the findings with a replica in the zone.
+    hosted: Vec<usize>,
+}
+
 /// Simulates a crash of each zone. The results are sorted worst first: by quorum majority, then by effect on partitions.
 pub(crate) fn simulate_zone_losses(
     findings: &[PartitionHealth],
     profiles: &[Profile],
     cluster: &Cluster,
 ) -> Vec<ZoneLoss> {
-    let mut zones: BTreeMap<&str, (Vec<u32>, Vec<usize>)> = BTreeMap::new();
+    let mut zones: BTreeMap<&str, Zone> = BTreeMap::new();
     for (node, rack) in &cluster.racks {
-        zones.entry(rack).or_default().0.push(*node);
+        zones.entry(rack).or_default().nodes.push(*node);
     }
     if zones.is_empty() {
         return Vec::new();
     }
+
     for (index, finding) in described_partitions(findings) {
         for rack in finding
             .hosts()
             .iter()
             .filter_map(|id| cluster.racks.get(id))
         {
-            let (_, hosted) = zones.entry(rack).or_default();
+            let hosted = &mut zones.entry(rack).or_default().hosted;
             if hosted.last() != Some(&index) {
                 hosted.push(index);
             }
@@ -71,7 +79,7 @@ pub(crate) fn simulate_zone_losses(
     // A simulator records which unknown settings affect its results. Use a new one here, so that a setting which matters
     // only when a zone fails does not change the cluster's overall assessment.
     let mut simulator = Simulator::new(profiles);
-    let zone = |(name, (nodes, hosted)): (&str, (Vec<u32>, Vec<usize>))| {
+    let zone = |(name, Zone { nodes, hosted }): (&str, Zone)| {
         let hosted = hosted.into_iter().map(|index| (index, &findings[index]));
         let voters = cluster.quorum.voters.iter().copied();
         ZoneLoss {
@@ -82,7 +90,8 @@ pub(crate) fn simulate_zone_losses(
             nodes,
         }
     };
-    let mut zones = Vec::from_iter(zones.into_iter().map(zone));
+
+    let mut zones: Vec<_> = zones.into_iter().map(zone).collect();
     zones.sort_by_key(|zone| {
         let worst = zone.outages().next().map(|impact| impact.effect);
         (zone.majority, worst.unwrap_or(OutageEffect::Unchanged))
