@@ -1,7 +1,5 @@
 //! Randomly mutated inputs for the parsers' tests.
 
-use std::hash::{BuildHasher, RandomState};
-
 /// Generates inputs by applying up to six random edits to a seed text.
 pub struct Mutator {
     seeds: &'static [&'static str],
@@ -10,12 +8,12 @@ pub struct Mutator {
     round: usize,
 }
 
-/// `PROPTEST_RNG_SEED`, or a fresh seed. The test harness shows it when a test fails.
+/// Reads `PROPTEST_RNG_SEED`, which `.cargo/config.toml` sets. A failing test shows it.
 fn seed() -> u64 {
-    let given = std::env::var("PROPTEST_RNG_SEED")
+    let seed: u64 = std::env::var("PROPTEST_RNG_SEED")
         .ok()
-        .and_then(|seed| seed.parse().ok());
-    let seed: u64 = given.unwrap_or_else(|| RandomState::new().hash_one(()));
+        .and_then(|seed| seed.parse().ok())
+        .expect("PROPTEST_RNG_SEED should be a number");
     println!("PROPTEST_RNG_SEED={seed}");
     // Avoid a seed of zero, from which xorshift would generate only zeros.
     seed.wrapping_mul(0x9e37_79b9_7f4a_7c15).max(1)
@@ -51,6 +49,7 @@ impl Mutator {
             .as_bytes()
             .to_vec();
         self.round += 1;
+
         for _ in 0..=self.next() % 6 {
             let at = (self.next() as usize) % bytes.len();
             match self.next() % 4 {
