@@ -19,6 +19,7 @@ use highwater_i18n::{Text, say};
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
 pub use self::settings::{missing_retries, settings_for_display, shared_settings_for_display};
 use crate::link::widget::{self, Height};
+use crate::session::outcomes::Outcomes;
 use crate::session::{Session, describe, naming};
 
 /// A picture of a run as SVG, with the texts that accompany it.
@@ -48,59 +49,34 @@ impl Export {
         let has_all_timelines = Panel::ALL.into_iter().all(|panel| parts.has(panel));
         session.messages &=
             (has_all_timelines || parts.has(FigurePart::Requests)) && session.question().is_none();
+
         let width = options.width_for(session.compared().is_some());
         let name = match options.figure.heading.as_str() {
             "" => naming::name(text, &session),
             heading => heading.to_owned(),
         };
-        let (drawing, settings, title, mut about, alt);
-        if let Some(outcomes) = options.outcomes {
-            let sentences;
-            (drawing, sentences) = table::draw(text, outcomes, parts, width);
-            (title, about) = (name.clone(), sentences.join(" "));
-            alt = alt::compose_alt_text(
-                &with_trailing_colon(&name),
-                &options.figure.caption,
-                sentences,
-            );
-            settings = shared_settings_for_display(text, &outcomes.results(), parts);
-        } else {
-            let legend;
-            (drawing, legend) = figures::draw(&session, text, options, width);
-            (title, about) =
-                title_and_description(&session, text, &name, legend, options.figure.answer);
-            let sentences = alt::alt_text_sentences(text, &session, &options.figure);
-            alt = alt::compose_alt_text(
-                &with_trailing_colon(&title),
-                &options.figure.caption,
-                sentences,
-            );
-            settings = shared_settings_for_display(text, &Vec::from_iter(session.runs()), parts);
-        }
+        let Content {
+            drawing,
+            settings,
+            title,
+            mut about,
+            alt,
+        } = match options.outcomes {
+            Some(outcomes) => Content::of_table(outcomes, text, options, &name, width),
+            None => Content::of_diagrams(&session, text, options, &name, width),
+        };
         if !options.figure.caption.is_empty() {
             about = format!("{about} {}", options.figure.caption);
         }
+
         let link = options.link.clone().unwrap_or_else(|| {
             let language = text.locale().tag();
             session.figure_link(&options.figure, Height::Unspecified, language)
         });
         let link = format!("{}{link}", options.page);
-        let width = drawing.width;
-        // Use non-breaking spaces within each setting, so that the line wraps only between settings.
-        let settings = Vec::from_iter(settings.iter().map(|one| one.replace(' ', "\u{a0}")));
-        let heading = [
-            Figure::paragraph(TextStyle::TITLE, &name, width),
-            Figure::paragraph(TextStyle::NOTE, &settings.join("\u{a0}· "), width),
-        ];
-        let mut blocks = vec![Figure::column(0, heading), drawing];
-        let caption = widget::caption_lines(&options.figure.caption).into_iter();
-        let caption = caption.map(|line| draw_caption_line(&line, width));
-        blocks.push(Figure::column(2, caption));
-        if let Some(invitation) = lab_link_text(text, options.page) {
-            blocks.push(Figure::paragraph(TextStyle::LINK, &invitation, width));
-        }
+
         let file = SvgFile {
-            figure: Figure::column(8, blocks),
+            figure: add_heading_and_footer(drawing, text, options, &name, &settings),
             title: &title,
             about: &about,
             link: &link,
@@ -130,11 +106,97 @@ impl Export {
     }
 }
 
+/// The main drawing of a picture and its texts. See [`Export`] for `title`, `about` and `alt`.
+struct Content {
+    drawing: Figure,
+    /// The settings that all the runs in the drawing share.
+    settings: Vec<String>,
+    title: String,
+    about: String,
+    alt: String,
+}
+
+impl Content {
+    fn of_table(
+        outcomes: &Outcomes,
+        text: &Text,
+        options: &ExportOptions<'_>,
+        name: &str,
+        width: u32,
+    ) -> Content {
+        let figure = &options.figure;
+        let (drawing, sentences) = table::draw(text, outcomes, figure.parts, width);
+        Content {
+            drawing,
+            settings: shared_settings_for_display(text, &outcomes.results(), figure.parts),
+            title: name.to_owned(),
+            about: sentences.join(" "),
+            alt: alt::compose_alt_text(&with_trailing_colon(name), &figure.caption, sentences),
+        }
+    }
+
+    fn of_diagrams(
+        session: &Session,
+        text: &Text,
+        options: &ExportOptions<'_>,
+        name: &str,
+        width: u32,
+    ) -> Content {
+        let figure = &options.figure;
+        let (drawing, legend) = figures::draw(session, text, options, width);
+        let (title, about) = title_and_description(session, text, name, legend, figure.answer);
+        let sentences = alt::alt_text_sentences(text, session, figure);
+        let runs: Vec<_> = session.runs().collect();
+        Content {
+            drawing,
+            settings: shared_settings_for_display(text, &runs, figure.parts),
+            alt: alt::compose_alt_text(&with_trailing_colon(&title), &figure.caption, sentences),
+            title,
+            about,
+        }
+    }
+}
+
+/// Puts the name and settings above `drawing`, and the caption and the lab's address below it.
+fn add_heading_and_footer(
+    drawing: Figure,
+    text: &Text,
+    options: &ExportOptions<'_>,
+    name: &str,
+    settings: &[String],
+) -> Figure {
+    let width = drawing.width;
+
+    // Use non-breaking spaces within each setting, so that the line wraps only between settings.
+    let settings: Vec<_> = settings
+        .iter()
+        .map(|setting| setting.replace(' ', "\u{a0}"))
+        .collect();
+    let heading = [
+        Figure::paragraph(TextStyle::TITLE, name, width),
+        Figure::paragraph(TextStyle::NOTE, &settings.join("\u{a0}· "), width),
+    ];
+    let caption = widget::caption_lines(&options.figure.caption)
+        .into_iter()
+        .map(|line| draw_caption_line(&line, width));
+
+    let mut blocks = vec![
+        Figure::column(0, heading),
+        drawing,
+        Figure::column(2, caption),
+    ];
+    if let Some(invitation) = lab_link_text(text, options.page) {
+        blocks.push(Figure::paragraph(TextStyle::LINK, &invitation, width));
+    }
+    Figure::column(8, blocks)
+}
+
 fn draw_caption_line(line: &str, width: u32) -> Figure {
     const INDENT: u32 = 12;
     let Some(item) = line.strip_prefix("• ") else {
         return Figure::paragraph(TextStyle::BODY, line, width);
     };
+
     let mut figure = Figure::paragraph(TextStyle::BODY, "•", width);
     figure.place(
         &Figure::paragraph(TextStyle::BODY, item, width - INDENT),
@@ -177,12 +239,14 @@ fn title_and_description(
     if !shows_outcome {
         return (name.to_owned(), legend);
     }
+
     let name = with_trailing_colon(name);
     let verdict = session.result().headline(text).title;
     let about = describe::describe_for_screen_reader(text, session, legend);
     let Some(compared) = session.compared() else {
         return (format!("{name} {verdict}"), about);
     };
+
     let verdicts = [("A", verdict), ("B", compared.result.headline(text).title)];
     let verdicts = verdicts
         .map(|(run, verdict)| say!(text, InRun, run, text = verdict))

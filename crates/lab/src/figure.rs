@@ -58,6 +58,11 @@ impl FigureSpec {
         self.parts.has(FigurePart::Requests) || self.parts.has_any(&[PartView::Timelines])
     }
 
+    /// Whether the figure shows the cluster at one moment, and nothing from another time.
+    pub(crate) fn shows_only_cluster(&self) -> bool {
+        !self.answer && !self.has_timelines_or_messages()
+    }
+
     /// Shows or hides a part. The sequence diagram and the timelines exclude each other, so showing one hides the other.
     /// At least one diagram and one table column always stay visible.
     pub fn set_part_visible(&mut self, part: FigurePart, shown: bool) {
@@ -68,6 +73,7 @@ impl FigureSpec {
         } else if shown && part.view() == PartView::Timelines {
             parts.set(FigurePart::Requests, false);
         }
+
         if shown
             || (parts.has_any(PartView::IN_SHOW_ATTRIBUTE) && parts.has_any(&[PartView::Table]))
         {
@@ -87,21 +93,25 @@ impl FigureSpec {
     fn all_attributes(&self) -> [(&'static str, String); 10] {
         let names = |views, shown| {
             let parts = FigurePart::of(views).filter(|part| self.parts.has(*part) == shown);
-            Vec::from_iter(parts.map(FigurePart::name)).join(",")
+            parts.map(FigurePart::name).collect::<Vec<_>>().join(",")
         };
-        let controls = (Toggle::ALL.into_iter())
+        let controls: Vec<_> = Toggle::ALL
+            .into_iter()
             .filter(|toggle| self.controls.contains(toggle))
-            .map(control_name);
-        let controls = match self.controls.is_empty() {
-            true => "none".to_owned(),
-            false => Vec::from_iter(controls).join(","),
+            .map(control_name)
+            .collect();
+        let controls = if controls.is_empty() {
+            "none".to_owned()
+        } else {
+            controls.join(",")
         };
         let question = match &self.question {
             None => String::new(),
-            Some((asks, words)) if words.is_empty() => QUESTIONS[*asks as usize].to_owned(),
-            Some((asks, words)) => format!("{}: {words}", QUESTIONS[*asks as usize]),
+            Some((kind, wording)) if wording.is_empty() => QUESTIONS[*kind as usize].to_owned(),
+            Some((kind, wording)) => format!("{}: {wording}", QUESTIONS[*kind as usize]),
         };
         let layout = if self.parts.tree { "tree" } else { "rows" };
+
         [
             ("heading", self.heading.trim().to_owned()),
             ("rows", self.rows.trim().to_owned()),

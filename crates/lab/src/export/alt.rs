@@ -10,7 +10,7 @@ use highwater_i18n::{Text, say};
 use highwater_summary::scenes::Scene;
 
 use crate::figure::FigureSpec;
-use crate::session::{Session, views};
+use crate::session::{RunResult, Session, views};
 
 /// The maximum length of the alt text, in characters. It is short because screen readers read it without a break.
 pub const LONGEST: usize = 500;
@@ -23,6 +23,7 @@ pub(super) fn compose_alt_text(title: &str, caption: &str, sentences: Vec<String
     if alt.chars().count() > LONGEST {
         return alt.chars().take(LONGEST - 1).chain(['…']).collect();
     }
+
     for sentence in sentences {
         if alt.chars().count() + sentence.chars().count() >= LONGEST {
             break;
@@ -42,32 +43,47 @@ pub(super) fn alt_text_sentences(
     if session.compared().is_some() {
         return Vec::new();
     }
+
     let result = session.result();
-    let (run, index) = (&result.run, &result.summary.index);
     let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
     // Describe no more than the reader can see. A picture of only the cluster view ends at the playhead, and any other ends at
     // an unanswered prediction question, whose solution later scenes would reveal.
-    let moment =
-        (!figure.answer && !figure.has_timelines_or_messages()).then(|| session.playhead());
-    let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));
-    let describe = |scene: &Scene| {
-        let title = story::scene_title(text, run, index, scene, scene.end);
-        let sentence = match story::describe_consequences(text, run, index, scene) {
-            effects if effects.is_empty() => title,
-            effects => say!(text, TimelineDetail, a = title, b = effects),
-        };
-        say!(text, FullStop, sentence)
+    let limit = if figure.shows_only_cluster() {
+        session.playhead()
+    } else {
+        session.until().unwrap_or(Instant::end_of(to))
     };
     let scenes = result.scenes.all().iter();
     let shown = scenes.filter(|scene| from <= scene.end.at && scene.end <= limit);
+
     let parts = views::cluster_parts(session, figure.parts);
     let has_offsets = figure.parts.has(FigurePart::Cluster)
         && (parts.has(FigurePart::Hw) || parts.has(FigurePart::Leo));
-    let offsets = has_offsets.then(|| describe_offsets(text, run, session.playhead(), parts));
-    offsets
-        .into_iter()
-        .chain(shown.take(MAX_SCENES).map(describe))
-        .collect()
+    let mut sentences = Vec::new();
+    if has_offsets {
+        sentences.push(describe_offsets(
+            text,
+            &result.run,
+            session.playhead(),
+            parts,
+        ));
+    }
+    for scene in shown.take(MAX_SCENES) {
+        sentences.push(describe_scene(text, result, scene));
+    }
+    sentences
+}
+
+fn describe_scene(text: &Text, result: &RunResult, scene: &Scene) -> String {
+    let index = &result.summary.index;
+    let title = story::scene_title(text, &result.run, index, scene, scene.end);
+    let effects = story::describe_consequences(text, &result.run, index, scene);
+    let sentence = if effects.is_empty() {
+        title
+    } else {
+        say!(text, TimelineDetail, a = title, b = effects)
+    };
+    say!(text, FullStop, sentence)
 }
 
 /// Lists the LEO and HW that the cluster view shows for each broker at `instant`, in one sentence.
@@ -81,6 +97,7 @@ fn describe_offsets(text: &Text, run: &Run, instant: Instant, parts: Parts) -> S
             .map(|mark| format!(" {} {}", mark.name, mark.offset));
         Some(labels::name(text, node) + &marks.collect::<Vec<_>>().join(","))
     });
+
     let brokers = brokers.collect::<Vec<_>>().join("; ");
     say!(
         text,

@@ -14,6 +14,7 @@ use highwater_summary::prevention::Prevention;
 
 use super::messages;
 use super::options::ExportOptions;
+use crate::figure::FigureSpec;
 use crate::session::playback::Progress;
 use crate::session::{RunResult, Session, views};
 
@@ -21,6 +22,8 @@ use crate::session::{RunResult, Session, views};
 const GAP: u32 = 12;
 /// The minimum picture width, in pixels, for drawing runs A and B side by side. Otherwise B goes below A.
 const SIDE_BY_SIDE_WIDTH: u32 = 900;
+/// The index of run A in [`Session::runs`].
+const RUN_A: usize = 0;
 
 /// Draws the diagrams of a picture. Also returns a text description of run A's diagrams.
 pub fn draw(
@@ -29,109 +32,168 @@ pub fn draw(
     options: &ExportOptions<'_>,
     width: u32,
 ) -> (Figure, String) {
-    let results = Vec::from_iter(session.runs());
-    let side_by_side = results.len() > 1 && width >= SIDE_BY_SIDE_WIDTH;
-    let run_width = if side_by_side {
-        (width - GAP) / 2
-    } else {
-        width
-    };
-    let heading = |side| {
-        Figure::paragraph(
-            TextStyle::TITLE,
-            &views::run_name(text, session, side),
-            run_width,
-        )
-    };
-    // Calls `draw` for each run, and puts the run's name above each drawing.
-    let each_run = |draw: &mut dyn FnMut(usize) -> Figure| {
-        let runs = (0..results.len()).map(|side| Figure::column(2, [heading(side), draw(side)]));
-        Figure::rows(GAP, width, runs)
-    };
-    let parts = options.figure.parts;
-    let mut descriptions = [Vec::new(), Vec::new()];
+    let figure = &options.figure;
+    let mut sections = Sections::new(session, text, width);
+
     let mut blocks = vec![match session.question() {
         Some(question) => Figure::paragraph(TextStyle::TITLE, &question.wording(text), width),
-        None if !options.figure.answer => Figure::default(),
-        None => each_run(&mut |side| draw_outcome_summary(text, session, results[side], run_width)),
+        None if figure.answer => sections.outcomes(),
+        None => Figure::default(),
     }];
-    if parts.has(FigurePart::Cluster) {
-        // A cluster view on its own needs no time label, because the picture then shows nothing from another time.
-        let moment = match !options.figure.answer && !options.figure.has_timelines_or_messages() {
-            true => String::new(),
-            false => say!(text, ClusterAt, time = millis(session.playhead().at)),
-        };
-        blocks.push(each_run(&mut |side| {
-            let (figure, description) = cluster::draw_cluster(
-                text,
-                &results[side].script,
-                &results[side].run,
-                session.playhead(),
-                views::cluster_parts(session, parts),
-                session.shows_messages_in_transit(),
-                run_width,
-            );
-            descriptions[side].push(description);
-            Figure::column(
-                2,
-                [
-                    Figure::paragraph(TextStyle::TITLE, &moment, run_width),
-                    figure,
-                ],
-            )
-        }));
+    if figure.parts.has(FigurePart::Cluster) {
+        blocks.push(sections.clusters(figure));
     }
-    // Timelines replace the sequence diagram while a prediction question is unanswered. A figure of the sequence diagram
-    // selects no timelines of its own, so draw all three.
-    let panels = match parts.has(FigurePart::Requests) {
-        true => Parts::ALL,
-        false => parts,
-    };
-    match views::timeline_view(session) {
-        _ if !options.figure.has_timelines_or_messages() => {}
-        _ if session.messages => blocks.push(each_run(&mut |side| {
-            let (figure, description) = messages::draw(text, session, side, parts, run_width);
-            descriptions[side].push(description);
-            figure
-        })),
-        TimelineView::Charts => {
-            let charts = views::charts(text, session, panels);
-            blocks.push(each_run(&mut |side| {
-                descriptions[side].push(charts.describe(side));
-                let ChartDrawing { markup, height, .. } = charts.svg(side, run_width);
-                Figure {
-                    markup,
-                    width: run_width,
-                    height,
-                }
-            }));
-        }
-        TimelineView::Story => {
-            blocks.push(picture::draw_story(
-                text,
-                &views::story_from_timelines(text, session, &views::timelines(session), parts),
-                panels,
-                width,
-            ));
-            descriptions[0].push(say!(text, StoryInWords));
-        }
-        TimelineView::Steps => {
-            let highlight = Highlight {
-                playhead: Some(session.playhead().at),
-                record: session.selected(),
-            };
-            blocks.push(picture::draw_steps(
-                text,
-                &views::steps(text, session, panels),
-                highlight,
-                width,
-            ));
-            descriptions[0].push(say!(text, PictureInWords));
-        }
+    if figure.has_timelines_or_messages() {
+        blocks.push(if session.messages {
+            sections.messages(figure.parts)
+        } else {
+            sections.timelines(figure.parts)
+        });
     }
-    (Figure::column(GAP, blocks), descriptions[0].join(" "))
+
+    (Figure::column(GAP, blocks), sections.descriptions.join(" "))
 }
 
+/// Draws the sections of a picture, each of which shows every run of the session.
+struct Sections<'a> {
+    session: &'a Session,
+    text: &'a Text,
+    width: u32,
+    /// The width of one run's drawing.
+    run_width: u32,
+    /// The descriptions of the diagrams drawn so far for run A.
+    descriptions: Vec<String>,
+}
+
+impl<'a> Sections<'a> {
+    fn new(session: &'a Session, text: &'a Text, width: u32) -> Self {
+        let side_by_side = session.compared().is_some() && width >= SIDE_BY_SIDE_WIDTH;
+        let run_width = if side_by_side {
+            (width - GAP) / 2
+        } else {
+            width
+        };
+        Sections {
+            session,
+            text,
+            width,
+            run_width,
+            descriptions: Vec::new(),
+        }
+    }
+
+    fn outcomes(&self) -> Figure {
+        let summaries = self
+            .session
+            .runs()
+            .map(|result| draw_outcome_summary(self.text, self.session, result, self.run_width));
+        self.arrange_runs(summaries.collect())
+    }
+
+    fn clusters(&mut self, figure: &FigureSpec) -> Figure {
+        let playhead = self.session.playhead();
+        // A cluster view on its own needs no time label, because the picture then shows nothing
+        // from another time.
+        let time_label = if figure.shows_only_cluster() {
+            String::new()
+        } else {
+            say!(self.text, ClusterAt, time = millis(playhead.at))
+        };
+
+        let mut drawings = Vec::new();
+        for (side, result) in self.session.runs().enumerate() {
+            let (drawing, description) = cluster::draw_cluster(
+                self.text,
+                &result.script,
+                &result.run,
+                playhead,
+                views::cluster_parts(self.session, figure.parts),
+                self.session.shows_messages_in_transit(),
+                self.run_width,
+            );
+            let label = Figure::paragraph(TextStyle::TITLE, &time_label, self.run_width);
+            drawings.push(Figure::column(2, [label, drawing]));
+            if side == RUN_A {
+                self.descriptions.push(description);
+            }
+        }
+        self.arrange_runs(drawings)
+    }
+
+    fn messages(&mut self, parts: Parts) -> Figure {
+        let mut drawings = Vec::new();
+        for side in 0..self.session.runs().count() {
+            let (drawing, description) =
+                messages::draw(self.text, self.session, side, parts, self.run_width);
+            drawings.push(drawing);
+            if side == RUN_A {
+                self.descriptions.push(description);
+            }
+        }
+        self.arrange_runs(drawings)
+    }
+
+    fn timelines(&mut self, parts: Parts) -> Figure {
+        let Sections {
+            session,
+            text,
+            width,
+            ..
+        } = *self;
+        // Timelines replace the sequence diagram while a prediction question is unanswered. A
+        // figure of the sequence diagram selects no timelines of its own, so draw all three.
+        let panels = if parts.has(FigurePart::Requests) {
+            Parts::ALL
+        } else {
+            parts
+        };
+
+        match views::timeline_view(session) {
+            TimelineView::Charts => self.charts(panels),
+            TimelineView::Story => {
+                self.descriptions.push(say!(text, StoryInWords));
+                let timelines = views::timelines(session);
+                let story = views::story_from_timelines(text, session, &timelines, parts);
+                picture::draw_story(text, &story, panels, width)
+            }
+            TimelineView::Steps => {
+                self.descriptions.push(say!(text, PictureInWords));
+                let highlight = Highlight {
+                    playhead: Some(session.playhead().at),
+                    record: session.selected(),
+                };
+                picture::draw_steps(text, &views::steps(text, session, panels), highlight, width)
+            }
+        }
+    }
+
+    fn charts(&mut self, panels: Parts) -> Figure {
+        let charts = views::charts(self.text, self.session, panels);
+        self.descriptions.push(charts.describe(RUN_A));
+
+        let drawings = (0..self.session.runs().count()).map(|side| {
+            let ChartDrawing { markup, height, .. } = charts.svg(side, self.run_width);
+            Figure {
+                markup,
+                width: self.run_width,
+                height,
+            }
+        });
+        self.arrange_runs(drawings.collect())
+    }
+
+    /// Lays out one drawing for each run, below the run's name.
+    fn arrange_runs(&self, drawings: Vec<Figure>) -> Figure {
+        let runs = drawings.into_iter().enumerate().map(|(side, drawing)| {
+            let name = views::run_name(self.text, self.session, side);
+            let heading = Figure::paragraph(TextStyle::TITLE, &name, self.run_width);
+            Figure::column(2, [heading, drawing])
+        });
+        Figure::rows(GAP, self.width, runs)
+    }
+}
+
+/// Draws a run's result tiles, their cause, the settings that would prevent it, and any warnings.
 fn draw_outcome_summary(text: &Text, session: &Session, result: &RunResult, width: u32) -> Figure {
     let parts = Part::ALL.map(|part| answer::format_part(text, result.answer(), part));
     let mut cause = answer::explain_cause(text, result.answer());
@@ -142,24 +204,25 @@ fn draw_outcome_summary(text: &Text, session: &Session, result: &RunResult, widt
         // The picture shows the run before its end, so label the cause "End result".
         cause = format!("{} · {cause}", say!(text, EndResult));
     }
+
     let warnings = script_warnings(text, &result.script, &result.run).into_iter();
     let warnings = warnings.filter(|warning| {
         warning.severity == WarningSeverity::Warning && !cause.contains(&warning.text)
     });
     let warnings = text.sentences(warnings.map(|warning| warning.text));
-    // Omit "Prevented by" in a comparison, where run B already shows the effect of other settings.
-    let prevented_by = (session.compared().is_none())
-        .then(|| Prevention::of(result.analyzed()))
-        .flatten()
-        .map_or_else(Vec::new, |found| {
-            prevention::format_remedy_lines(text, &found)
-        });
+
     let mut blocks = vec![
         picture::draw_result_tiles(&parts, width),
         Figure::paragraph(TextStyle::LEAD_SENTENCE, &cause, width),
     ];
-    for paragraph in prevented_by.iter().chain([&warnings]) {
-        blocks.push(Figure::paragraph(TextStyle::BODY, paragraph, width));
+    // Omit "Prevented by" in a comparison, where run B already shows the effect of other settings.
+    if session.compared().is_none()
+        && let Some(found) = Prevention::of(result.analyzed())
+    {
+        for line in prevention::format_remedy_lines(text, &found) {
+            blocks.push(Figure::paragraph(TextStyle::BODY, &line, width));
+        }
     }
+    blocks.push(Figure::paragraph(TextStyle::BODY, &warnings, width));
     Figure::column(6, blocks)
 }

@@ -21,18 +21,24 @@ pub fn draw(
 ) -> (Figure, String) {
     let timelines = views::timelines(session);
     let source = &views::sources(text, session, &timelines)[side];
-    let (index, layout) = (
-        MessageIndex::new(source.run),
-        views::message_layout(session, width, parts),
-    );
+    let index = MessageIndex::new(source.run);
+    let layout = views::message_layout(session, width, parts);
     let mut diagram = Diagram::new(text, source, &index, session.clock(), layout);
-    let all = diagram.arrows().count();
+
+    let arrow_count = diagram.arrows().count();
     diagram.rows.truncate(MAX_ROWS);
-    let omitted = Some(all - diagram.arrows().count()).filter(|n| *n > 0);
-    let omitted = omitted.map(|n| say!(text, NotInPicture, n));
-    let folded = (diagram.omits_idle).then(|| say!(text, MessagesIdleOmitted));
-    let key = Some(say!(text, MessagesKey));
-    let note = text.sentences([omitted, key, folded].into_iter().flatten());
+    let omitted = arrow_count - diagram.arrows().count();
+
+    let mut notes = Vec::new();
+    if omitted > 0 {
+        notes.push(say!(text, NotInPicture, n = omitted));
+    }
+    notes.push(say!(text, MessagesKey));
+    if diagram.omits_idle {
+        notes.push(say!(text, MessagesIdleOmitted));
+    }
+    let note = text.sentences(notes);
+
     let height = diagram.height();
     let drawing = Figure {
         markup: format!(r#"<g class="arrows">{}</g>"#, diagram.markup(0, height)),

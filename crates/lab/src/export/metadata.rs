@@ -20,10 +20,12 @@ const SVG_SEARCH_BYTES: usize = 4096;
 
 /// Returns the link stored in an exported picture, or `None` if it has none. An image optimiser may strip the link.
 pub fn link(bytes: &[u8]) -> Option<String> {
-    let link = match is_svg(bytes) {
-        true => svg_metadata_text(&String::from_utf8_lossy(bytes))?,
-        false => png::text(bytes, png::LINK)?,
+    let link = if is_svg(bytes) {
+        svg_metadata_text(&String::from_utf8_lossy(bytes))?
+    } else {
+        png::text(bytes, png::LINK)?
     };
+
     // Other programs write `<metadata>` too, so check that the text looks like a lab link.
     let link = link.trim();
     let is_link = link.contains('?') && link.contains("v=") && !link.contains(['<', '\n']);

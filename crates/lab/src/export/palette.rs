@@ -21,15 +21,7 @@ impl IndexedImage {
     /// Converts opaque RGBA pixels in rows of `width`. The palette takes the most frequent colours that are at least
     /// `MIN_COLOUR_DISTANCE` apart, and every other colour maps to the nearest of them.
     pub fn new(rgba: &[u8], width: usize) -> IndexedImage {
-        let (mut counts, mut seen) = (vec![0_u32; BUCKET_COUNT], Vec::new());
-        for pixel in rgba.chunks_exact(4) {
-            let count = &mut counts[bucket_index(pixel)];
-            if *count == 0 {
-                seen.push([pixel[0], pixel[1], pixel[2]]);
-            }
-            *count += 1;
-        }
-        seen.sort_unstable_by_key(|colour| u32::MAX - counts[bucket_index(colour)]);
+        let seen = colours_by_frequency(rgba);
         let mut palette: Vec<Colour> = Vec::new();
         for colour in &seen {
             let is_new =
@@ -38,12 +30,14 @@ impl IndexedImage {
                 palette.push(*colour);
             }
         }
+
         let mut indices = vec![0; BUCKET_COUNT];
         for colour in &seen {
             let entries = (0..=u8::MAX).zip(&palette);
             let nearest = entries.min_by_key(|(_, entry)| max_channel_difference(entry, colour));
             indices[bucket_index(colour)] = nearest.map_or(0, |(index, _)| index);
         }
+
         let mut scanlines = Vec::new();
         for row in rgba.chunks_exact(4 * width) {
             scanlines.push(0);
@@ -54,6 +48,22 @@ impl IndexedImage {
         }
         IndexedImage { palette, scanlines }
     }
+}
+
+/// Returns the first colour found in each histogram bucket, starting with the fullest bucket.
+fn colours_by_frequency(rgba: &[u8]) -> Vec<Colour> {
+    let mut counts = vec![0_u32; BUCKET_COUNT];
+    let mut colours = Vec::new();
+    for pixel in rgba.chunks_exact(4) {
+        let count = &mut counts[bucket_index(pixel)];
+        if *count == 0 {
+            colours.push([pixel[0], pixel[1], pixel[2]]);
+        }
+        *count += 1;
+    }
+
+    colours.sort_unstable_by_key(|colour| u32::MAX - counts[bucket_index(colour)]);
+    colours
 }
 
 fn bucket_index(colour: &[u8]) -> usize {

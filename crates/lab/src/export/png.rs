@@ -23,6 +23,7 @@ pub fn encode((width, height): (u32, u32), palette: &[[u8; 3]], data: &[u8]) -> 
     // interlacing.
     let format = [8, 3, 0, 0, 0];
     let header = [&width.to_be_bytes()[..], &height.to_be_bytes(), &format].concat();
+
     let mut out = SIGNATURE.to_vec();
     write_chunk(&mut out, b"IHDR", &header);
     write_chunk(&mut out, b"PLTE", palette.as_flattened());
@@ -42,6 +43,7 @@ fn write_chunk(out: &mut Vec<u8>, kind: &[u8; 4], data: &[u8]) {
 pub fn with_texts(image: &[u8], texts: &[(&str, &str)]) -> Result<Vec<u8>, PngError> {
     let header = chunks(image).next().filter(|chunk| chunk.kind == b"IHDR");
     let header_end = SIGNATURE.len() + CHUNK_OVERHEAD + header.ok_or(PngError)?.data.len();
+
     let mut out = image[..header_end].to_vec();
     for (keyword, text) in texts {
         // The zeros end the keyword, turn compression off, and leave the language and the translated keyword empty.
@@ -64,12 +66,14 @@ pub fn text(image: &[u8], keyword: &str) -> Option<String> {
     if chunk.checksum != checksum(chunk.kind, chunk.data) {
         return None;
     }
+
     let inflate = |bytes| decompress_to_vec_zlib_with_limit(bytes, MAX_TEXT_BYTES).ok();
     let latin1 = |bytes: &[u8]| bytes.iter().copied().map(char::from).collect();
     match (chunk.kind, body) {
         (b"tEXt", text) => Some(latin1(text)),
         (b"zTXt", [_method, text @ ..]) => Some(latin1(&inflate(text)?)),
         (b"iTXt", [compressed, _method, fields @ ..]) => {
+            // The language and the translated keyword precede the text.
             let text = fields.splitn(3, |byte| *byte == 0).nth(2)?;
             let bytes = if *compressed == 0 {
                 text.to_vec()

@@ -11,13 +11,17 @@ use crate::toggle::Toggle;
 
 /// Lists the main settings ([`Toggle`]) that exist in the scenario's Kafka release, then all other non-default settings.
 pub fn settings_for_display(text: &Text, scenario: &Scenario) -> Vec<String> {
-    let toggles = (Toggle::ALL.into_iter())
+    let toggles = Toggle::ALL
+        .into_iter()
         .filter(|toggle| toggle.exists_in(&scenario.settings))
         .map(|toggle| toggle.describe(text, &scenario.settings));
+
     let script = print(scenario);
     let set_lines = script.lines().filter_map(|line| line.strip_prefix("set "));
     let is_toggle = |pair: &str| pair.split('=').next().and_then(Toggle::from_name).is_some();
-    let others = (set_lines.flat_map(str::split_whitespace)).filter(|pair| !is_toggle(pair));
+    let others = set_lines
+        .flat_map(str::split_whitespace)
+        .filter(|pair| !is_toggle(pair));
     toggles.chain(others.map(str::to_owned)).collect()
 }
 
@@ -25,17 +29,27 @@ pub fn settings_for_display(text: &Text, scenario: &Scenario) -> Vec<String> {
 /// settings names a shared non-default release, such as "Kafka 3.9".
 pub fn shared_settings_for_display(text: &Text, runs: &[&RunResult], parts: Parts) -> Vec<String> {
     let scenarios = runs.iter().map(|run| run.script.scenario());
-    let mut each = scenarios.map(|scenario| match parts.has(FigurePart::Settings) {
-        true => settings_for_display(text, scenario),
-        false => Vec::from_iter(naming::non_default_release_name(&scenario.settings)),
+    let mut each = scenarios.map(|scenario| {
+        if parts.has(FigurePart::Settings) {
+            settings_for_display(text, scenario)
+        } else {
+            naming::non_default_release_name(&scenario.settings)
+                .into_iter()
+                .collect()
+        }
     });
+
     let mut common = each.next().unwrap_or_default();
     for settings in each {
         common.retain(|pair| settings.contains(pair));
     }
-    let retries = missing_retries(runs)
-        .filter(|pair| parts.has(FigurePart::Settings) && !common.contains(pair));
-    common.extend(retries);
+
+    if parts.has(FigurePart::Settings)
+        && let Some(retries) = missing_retries(runs)
+        && !common.contains(&retries)
+    {
+        common.push(retries);
+    }
     common
 }
 

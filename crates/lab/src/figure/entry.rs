@@ -27,6 +27,7 @@ impl TableEntry {
             Some((label, run)) => (label, run.trim_start_matches('：')),
             None => written.rsplit_once(": ").unwrap_or(("", written)),
         };
+
         TableEntry {
             label: label.trim().to_owned(),
             run: run.trim().to_owned(),
@@ -46,7 +47,7 @@ impl TableEntry {
             "" => entry.run.clone(),
             label => format!("{}: {}", label.replace('|', "¦"), entry.run),
         };
-        Vec::from_iter(entries.iter().map(write)).join(" | ")
+        entries.iter().map(write).collect::<Vec<_>>().join(" | ")
     }
 
     /// Creates an entry for a session's run A. The entry includes the scenario, so it gives the same run in any figure.
@@ -74,6 +75,8 @@ impl TableEntry {
             _ if word.contains('=') => Ok(word.to_owned()),
             _ => Err(LinkError::new("", 0, word, Expected::NameAndValue)),
         };
+
+        // An empty `run` counts as one empty word, which `resolve` rejects.
         let mut words = self.run.split_whitespace();
         let first = words.next().unwrap_or_default();
         let words = std::iter::once(first).chain(words).map(resolve);
@@ -103,11 +106,12 @@ impl TableEntry {
     pub fn restore(saved: &str, base: &TableEntry) -> Vec<TableEntry> {
         let (saved_base, rows) = saved.split_once('\n').unwrap_or_default();
         let setting = |word: &str| Some(names::find(word.split('=').next()?)?.name);
+
         let mut rows = TableEntry::parse_all(rows);
         for row in &mut rows {
             if saved_base != base.run && !row.has_own_scenario() {
-                let own = Vec::from_iter(row.run.split(' ').filter_map(setting));
-                let mut words = Vec::from_iter(saved_base.split(' '));
+                let own: Vec<_> = row.run.split(' ').filter_map(setting).collect();
+                let mut words: Vec<_> = saved_base.split(' ').collect();
                 words.retain(|word| setting(word).is_none_or(|name| !own.contains(&name)));
                 row.run = format!("{} {}", words.join(" "), row.run);
             }

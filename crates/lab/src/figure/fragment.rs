@@ -29,12 +29,16 @@ pub fn widget_query(link: &str) -> Option<String> {
     // An author may copy the link from the source of a post.
     let link = link.replace("&amp;", "&");
     let (run, fragment) = link.split_once('#')?;
-    let mut attributes = Vec::from_iter(fragment.split('&'));
+
+    let mut attributes: Vec<_> = fragment.split('&').collect();
     attributes.retain(|pair| {
         pair.split_once('=')
             .is_some_and(|(name, _)| is_of_figure(name))
     });
-    (!attributes.is_empty()).then(|| format!("{run}&{}", attributes.join("&")))
+    if attributes.is_empty() {
+        return None;
+    }
+    Some(format!("{run}&{}", attributes.join("&")))
 }
 
 #[cfg(test)]

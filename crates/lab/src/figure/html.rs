@@ -3,7 +3,9 @@
 /// Parses the attributes at the start of `tag`, up to its `>`. Names are in lower case, and values are unescaped.
 pub fn attributes(tag: &str) -> Vec<(String, String)> {
     let ends_word = |c: char| c.is_whitespace() || c == '>';
-    let (mut found, mut rest) = (Vec::new(), tag.trim_start());
+    let mut found = Vec::new();
+    let mut rest = tag.trim_start();
+
     while !rest.is_empty() && !rest.starts_with('>') {
         let (name, after) = split_before(rest, |c| ends_word(c) || c == '=');
         let (value, after) = match after.trim_start().strip_prefix('=').map(str::trim_start) {

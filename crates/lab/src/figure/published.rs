@@ -25,13 +25,17 @@ pub fn lab_link(text: &str) -> Option<String> {
     if let Some(element) = element {
         return Some(of_widget_query(&element_query(element)));
     }
+
     if let Some(link) = html::values(text, "<iframe", "src").find_map(|url| of_widget_url(&url)) {
         return Some(link);
     }
+
+    // Markdown for a linked picture: `[![alt](picture)](url)`.
     if text.starts_with("[![") {
         let (url, _) = text.rsplit_once("](")?.1.split_once(')')?;
         return of_widget_url(url).or_else(|| names_a_run(url).then(|| url.to_owned()));
     }
+
     // The snippets for Notion and dev.to begin with the widget's URL.
     let url = text
         .trim_start_matches("{% embed")
@@ -51,7 +55,8 @@ fn names_a_run(url: &str) -> bool {
 fn element_query(element: &str) -> String {
     let link = html::values(element, "<a", "href").find(|url| names_a_run(url));
     let link = link.unwrap_or_default();
-    let mut pairs = Vec::from_iter(query_of(&link).split('&').map(str::to_owned));
+    let mut pairs: Vec<_> = query_of(&link).split('&').map(str::to_owned).collect();
+
     for (name, value) in html::attributes(element) {
         let name = if name == "data-controls" {
             "controls"
@@ -61,15 +66,16 @@ fn element_query(element: &str) -> String {
         let is_run = RUN_PARAMETERS.contains(&name);
         let is_setting = names::canonical(name.trim_start_matches("b.")).is_some();
         if is_run || is_setting || VIEW_PARAMETERS.contains(&name) || fragment::is_of_figure(name) {
-            let is_replaced = |old| old == name || (is_run && RUN_PARAMETERS.contains(&old));
-            let kept = pairs
-                .iter()
-                .filter(|pair| !pair.split('=').next().is_some_and(is_replaced));
+            let is_replaced = |old: &str| old == name || (is_run && RUN_PARAMETERS.contains(&old));
+            pairs.retain(|pair| !pair.split('=').next().is_some_and(is_replaced));
+
             let mut pair = format!("{name}=");
             query::encode(&mut pair, &value);
-            pairs = kept.cloned().chain([pair]).collect();
+            pairs.push(pair);
         }
     }
+
+    // The link format puts the version last.
     pairs.retain(|pair| pair != "v=1");
     format!("?{}&v=1", pairs.join("&"))
 }
@@ -90,11 +96,14 @@ fn of_widget_url(url: &str) -> Option<String> {
 fn of_widget_query(widget_query: &str) -> String {
     let options = widget::read(widget_query);
     let is_fixed = matches!(options.height, Height::Fixed(_));
-    let attributes = (widget::NAMES.iter().copied())
+    let attributes: Vec<_> = widget::NAMES
+        .iter()
+        .copied()
         .filter(|name| fragment::is_of_figure(name) && (*name != "height" || is_fixed))
         .map(|name| (name, query::plain(widget_query, name)))
-        .filter(|(_, value)| !value.is_empty());
-    options.link.trim_end_matches('&').to_owned() + &fragment::write(&Vec::from_iter(attributes))
+        .filter(|(_, value)| !value.is_empty())
+        .collect();
+    options.link.trim_end_matches('&').to_owned() + &fragment::write(&attributes)
 }
 
 #[cfg(test)]
