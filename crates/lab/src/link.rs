@@ -64,7 +64,10 @@ pub fn to_recording(id: &str) -> String {
 /// Returns the lesson URL, relative to the course index, for a link with `lesson` or `step`: `lesson=isr&step=2` gives
 /// `isr/?step=2`, and a missing or malformed `lesson` gives "". The lab rejects both parameters, so they are in `errors`.
 pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
-    errors.iter().find(|error| error.names_a_lesson())?;
+    if !errors.iter().any(LinkError::names_a_lesson) {
+        return None;
+    }
+
     let value = |name| {
         errors
             .iter()
@@ -74,16 +77,13 @@ pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
     let slug = value("lesson").filter(|slug| {
         !slug.is_empty() && slug.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
     });
-    Some(
-        match (
-            slug,
-            value("step").and_then(|step| step.parse::<u32>().ok()),
-        ) {
-            (Some(slug), Some(step)) => format!("{slug}/?step={step}"),
-            (Some(slug), None) => format!("{slug}/"),
-            (None, _) => String::new(),
-        },
-    )
+    let step = value("step").and_then(|step| step.parse::<u32>().ok());
+
+    Some(match (slug, step) {
+        (Some(slug), Some(step)) => format!("{slug}/?step={step}"),
+        (Some(slug), None) => format!("{slug}/"),
+        (None, _) => String::new(),
+    })
 }
 
 /// The scenario that a link opens.
@@ -198,6 +198,7 @@ impl LinkError {
             }
             short
         };
+
         LinkError {
             part: short(part),
             place,
@@ -209,7 +210,8 @@ impl LinkError {
 
     /// Translates the error for display. The suggested correction (`instead`) is not included.
     pub fn message(&self, text: &Text) -> String {
-        let (part, found) = (format!("`{}`", self.part), format!("`{}`", self.found));
+        let part = format!("`{}`", self.part);
+        let found = format!("`{}`", self.found);
         let expected = match self.part.as_str() {
             "v" if self.found.is_empty() => return say!(text, LinkEnds),
             "v" if self.has_newer_version() => {

@@ -29,18 +29,24 @@ pub enum HostRequest {
 /// Parses a message from the host page into its requests, in order. One invalid request rejects the whole message.
 /// The values of settings are not validated here.
 pub fn read(text: &str) -> Option<Vec<HostRequest>> {
-    let parts = text
-        .strip_prefix(PREFIX)
-        .filter(|_| text.len() <= MAX_LENGTH)?;
+    if text.len() > MAX_LENGTH {
+        return None;
+    }
+
+    let parts = text.strip_prefix(PREFIX)?;
     let found = query::parameters(&format!("?{parts}"));
     if found.is_empty() || found.len() > MAX_PARTS || found.len() != parts.split('&').count() {
         return None;
     }
+
     found
         .iter()
-        .map(|parameter| match parameter.utf8 {
-            true => parse_request(&parameter.name, &parameter.value),
-            false => None,
+        .map(|parameter| {
+            if parameter.utf8 {
+                parse_request(&parameter.name, &parameter.value)
+            } else {
+                None
+            }
         })
         .collect()
 }
@@ -80,7 +86,8 @@ impl RateLimiter {
     /// Counts a message and returns whether it is within the limit. `now` is a monotonic time in ms.
     pub fn allows(&mut self, now: f64) -> bool {
         if now - self.window_start >= f64::from(RateLimiter::WINDOW_MS) {
-            (self.window_start, self.count) = (now, 0);
+            self.window_start = now;
+            self.count = 0;
         }
         self.count = self.count.saturating_add(1);
         self.count <= RateLimiter::LIMIT

@@ -19,53 +19,68 @@ pub struct Parameter {
 /// Splits a URL, or just its query, into parameters, keeping their order.
 pub fn parameters(address: &str) -> Vec<Parameter> {
     let query = address.split_once('?').map_or(address, |(_, query)| query);
-    if !query.contains('=') && !query.is_empty() {
-        // The query has no `=`, so the whole URL may have been percent-encoded, including its separators.
-        let (decoded, _) = decode(address);
-        return match decoded.contains('=') {
-            true => split(&decoded),
-            // Keep parameters that have no value, so that the caller can report them as errors.
-            false if address.contains('?') => split(address),
-            false => Vec::new(),
-        };
+    if query.contains('=') || query.is_empty() {
+        return split(address);
     }
-    split(address)
+
+    // The query has no `=`, so the whole URL may have been percent-encoded, with its separators.
+    let (decoded, _) = decode(address);
+    if decoded.contains('=') {
+        split(&decoded)
+    } else if address.contains('?') {
+        // Keep parameters that have no value, so that the caller can report them as errors.
+        split(address)
+    } else {
+        Vec::new()
+    }
 }
 
 fn split(address: &str) -> Vec<Parameter> {
     let start = address.find('?').map_or(0, |at| at + 1);
     let query = address.get(start..).unwrap_or_default();
     let query = query.split('#').next().unwrap_or_default();
+
     let mut place = address.get(..start).map_or(0, |s| s.chars().count()) + 1;
     let mut found = Vec::new();
     for part in query.split('&') {
-        let whole = match part.contains('=') {
-            true => String::new(),
-            false => decode(part).0,
-        };
-        let pair = part.split_once('=').or(whole.split_once('='));
-        let (name, value) = pair.unwrap_or((part, ""));
-        let (name, name_is_utf8) = decode(name);
-        let (value, value_is_utf8) = decode(value);
-        let mut name = name.trim();
-        while let Some(rest) = name.strip_prefix("amp;") {
-            name = rest;
-        }
-        if !name.is_empty() {
-            found.push(Parameter {
-                name: name.to_owned(),
-                value,
-                place,
-                utf8: name_is_utf8 && value_is_utf8,
-            });
-        }
+        found.extend(parse_parameter(part, place));
         place += part.chars().count() + 1;
     }
+
     if let Some(last) = found.last_mut() {
         let kept = last.value.trim_end_matches(is_trailing_punctuation).len();
         last.value.truncate(kept);
     }
     found
+}
+
+/// Parses the text between two `&`s. Returns `None` if it has no name.
+fn parse_parameter(part: &str, place: usize) -> Option<Parameter> {
+    // The `=` itself may have been percent-encoded.
+    let decoded = if part.contains('=') {
+        String::new()
+    } else {
+        decode(part).0
+    };
+    let pair = part.split_once('=').or(decoded.split_once('='));
+    let (name, value) = pair.unwrap_or((part, ""));
+    let (name, name_is_utf8) = decode(name);
+    let (value, value_is_utf8) = decode(value);
+
+    let mut name = name.trim();
+    while let Some(rest) = name.strip_prefix("amp;") {
+        name = rest;
+    }
+    if name.is_empty() {
+        return None;
+    }
+
+    Some(Parameter {
+        name: name.to_owned(),
+        value,
+        place,
+        utf8: name_is_utf8 && value_is_utf8,
+    })
 }
 
 /// Whether the character may belong to the sentence that a link was pasted into.
@@ -99,11 +114,13 @@ fn decode(text: &str) -> (String, bool) {
             break;
         }
     }
+
     for byte in &mut bytes {
         if *byte == b'+' {
             *byte = b' ';
         }
     }
+
     let valid = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
     (valid.to_owned(), valid.len() == bytes.len())
 }

@@ -27,6 +27,7 @@ pub fn shorten(text: &str) -> String {
         Some(body) => (body, false),
         None => (text, true),
     };
+
     for (index, line) in body.split('\n').enumerate() {
         if index > 0 {
             out.push('~');
@@ -41,6 +42,7 @@ pub fn shorten(text: &str) -> String {
             }
         }
     }
+
     if unterminated {
         out.extend(['!', NO_FINAL_NEWLINE]);
     } else if !out.ends_with(|c: char| c.is_ascii_alphanumeric()) {
@@ -54,6 +56,7 @@ pub fn lengthen(short: &str) -> String {
     let mut out = String::with_capacity(short.len() * 2);
     let mut unterminated = false;
     let mut rest = short;
+
     loop {
         let end = line_end(rest);
         let (line, after) = rest.split_at_checked(end).unwrap_or((rest, ""));
@@ -73,6 +76,7 @@ pub fn lengthen(short: &str) -> String {
             None => break,
         }
     }
+
     if !unterminated {
         out.push('\n');
     }
@@ -131,6 +135,7 @@ fn shorten_line(line: &str) -> Option<String> {
     if let Some(action) = line.strip_prefix("then ") {
         return Some(format!(".{action}"));
     }
+
     let (prefix, rest) = match line.strip_prefix("at ") {
         Some(rest) => ("", rest),
         None => ("-", line.strip_prefix("after ")?),
@@ -140,6 +145,7 @@ fn shorten_line(line: &str) -> Option<String> {
     if is_number(time) || !time.starts_with(|c: char| c.is_ascii_digit()) {
         return None;
     }
+
     let short = time.strip_suffix("ms").filter(|time| is_number(time));
     Some(format!("{prefix}{} {action}", short.unwrap_or(time)))
 }
@@ -154,6 +160,7 @@ fn expand_line(out: &mut String, line: &str) {
         out.push_str(action);
         return;
     }
+
     let (word, rest) = match line.strip_prefix('-') {
         Some(rest) => ("after ", rest),
         None => ("at ", line),

@@ -175,7 +175,7 @@ proptest! {
         if how == 12 {
             // The order of the parameters means nothing.
             fn reversed(settings: &SettingsChange) -> SettingsChange {
-                Vec::from_iter(settings.pairs()).into_iter().rev().collect()
+                settings.pairs().collect::<Vec<_>>().into_iter().rev().collect()
             }
             found.settings = reversed(&found.settings);
             found.against = found.against.as_ref().map(reversed);

@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Expected, names, nearest, time};
 use highwater_diagram::view::TimelineView;
 
-use super::query;
+use super::query::{self, Parameter};
 use super::tracking::is_tracking;
 use super::{Content, Link, LinkError, Playhead, View, script};
 
@@ -38,36 +38,22 @@ const LANGUAGES: &[&str] = &["en", "ko", "zh"];
 pub fn read(link: &str) -> Link {
     let mut read = Link::default();
     for parameter in query::parameters(link) {
-        let name = canonical_name(&parameter.name);
-        let found = match &name {
-            None if is_tracking(&parameter.name) => continue,
-            None => Err((Expected::SettingName, suggest_name(&parameter.name, &read))),
-            Some(name) => {
-                let key = place_name(name);
-                let twice = read.places.iter().any(|(known, _)| known == key);
-                if !twice {
-                    read.places.push((key.to_owned(), parameter.place));
-                }
-                match (twice, parameter.utf8) {
-                    (true, _) => Err((Expected::Once, None)),
-                    (_, true) => apply(&mut read.view, name, &parameter.value),
-                    (_, false) => {
-                        // The link may have been truncated inside a character, so use the valid prefix.
-                        let _ = apply(&mut read.view, name, &parameter.value);
-                        Err((Expected::Utf8, None))
-                    }
-                }
+        if let Some(name) = canonical_name(&parameter.name) {
+            if let Err(expected) = read_parameter(&mut read, &name, &parameter) {
+                let Parameter {
+                    name, value, place, ..
+                } = &parameter;
+                read.mistakes
+                    .push(LinkError::new(name, *place, value, expected));
             }
-        };
-        if let Err((expected, instead)) = found {
-            let found = match name {
-                Some(_) => &parameter.value,
-                None => &parameter.name,
-            };
-            let mistake = LinkError::new(&parameter.name, parameter.place, found, expected);
+        } else if !is_tracking(&parameter.name) {
+            let name = &parameter.name;
+            let mistake = LinkError::new(name, parameter.place, name, Expected::SettingName);
+            let instead = suggest_name(name, &read);
             read.mistakes.push(LinkError { instead, ..mistake });
         }
     }
+
     let is_versioned = read.places.iter().any(|(name, _)| name == "v");
     if matches!(read.view.content, Content::Script(_)) && !is_versioned {
         // `v` is written last, so a link without it may have been truncated. Only links with a script are long enough
@@ -79,41 +65,59 @@ pub fn read(link: &str) -> Link {
     read
 }
 
-/// Returns a parameter's key in [`Link::places`]. `scenario`, `recording` and `script` share one key, because a link
-/// may have only one of them.
-pub fn place_name(name: &str) -> &str {
-    match CONTENT_PARAMETERS.contains(&name) {
-        true => "scenario",
-        false => name,
+/// Records the position of the parameter with the canonical `name`, and applies it to the view.
+fn read_parameter(link: &mut Link, name: &str, parameter: &Parameter) -> Result<(), Expected> {
+    let key = place_name(name);
+    if link.places.iter().any(|(known, _)| known == key) {
+        return Err(Expected::Once);
+    }
+    link.places.push((key.to_owned(), parameter.place));
+
+    // The link may have been truncated inside a character, so use the valid prefix in any case.
+    let applied = apply(&mut link.view, name, &parameter.value);
+    if parameter.utf8 {
+        applied
+    } else {
+        Err(Expected::Utf8)
     }
 }
 
-/// Applies one parameter to `view`. On failure, returns the valid values and an optional suggested correction.
-fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Option<String>)> {
+/// Returns a parameter's key in [`Link::places`]. `scenario`, `recording` and `script` share one key, because a link
+/// may have only one of them.
+pub fn place_name(name: &str) -> &str {
+    if CONTENT_PARAMETERS.contains(&name) {
+        "scenario"
+    } else {
+        name
+    }
+}
+
+/// Applies one parameter to `view`. On failure, returns the valid values.
+fn apply(view: &mut View, name: &str, given: &str) -> Result<(), Expected> {
     let value = given.trim();
-    let wrong = |expected| Err((expected, None));
-    let (min, max) = (Millis(0), time::LONGEST);
+    let expected_time = Expected::Time {
+        min: Millis(0),
+        max: time::LONGEST,
+    };
+
     match name {
         "v" => {
             // Ignore text that was appended to a pasted link.
             let number: String = value.chars().take_while(char::is_ascii_digit).collect();
             if number != "1" {
-                return wrong(Expected::Number { min: 1, max: 1 });
+                return Err(Expected::Number { min: 1, max: 1 });
             }
         }
         "scenario" => view.content = Content::Library(value.to_owned()),
         "recording" => view.content = Content::Recording(value.to_owned()),
         "script" => view.content = Content::Script(script::lengthen(given)),
-        "at" => match playhead(value) {
-            Some(playhead) => view.playhead = Some(playhead),
-            _ => return wrong(Expected::Time { min, max }),
-        },
+        "at" => view.playhead = Some(playhead(value).ok_or(expected_time)?),
         "record" => match (value, value.parse()) {
             ("none", _) => view.record = Some(None),
             (_, Ok(record)) => view.record = Some(Some(record)),
             _ => {
                 let max = names::INT_MAX;
-                return wrong(Expected::Number { min: 1, max });
+                return Err(Expected::Number { min: 1, max });
             }
         },
         "open" => {
@@ -121,13 +125,13 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
                 match time::read(word).filter(|at| *at <= time::LONGEST) {
                     Some(at) => view.open.push(at.0),
                     None if word == OPEN_ALL_KEYWORD => view.idle = true,
-                    None => return wrong(Expected::Time { min, max }),
+                    None => return Err(expected_time),
                 }
             }
         }
         "view" => {
             if !VIEWS.contains(&value) {
-                return wrong(Expected::OneOf(VIEWS));
+                return Err(Expected::OneOf(VIEWS));
             }
             view.messages = value == "messages";
             view.timeline_view = TimelineView::ALL
@@ -136,15 +140,18 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
         }
         "lang" => {
             if language(value).is_none() {
-                return wrong(Expected::OneOf(LANGUAGES));
+                return Err(Expected::OneOf(LANGUAGES));
             }
             view.language = Some(value.to_owned());
         }
-        "b" if value == "a" => drop(view.against.get_or_insert_default()),
-        "b" => return wrong(Expected::OneOf(&["a"])),
+        // `b=a` asks for a comparison in which run B has the settings of run A.
+        "b" if value == "a" => {
+            view.against.get_or_insert_default();
+        }
+        "b" => return Err(Expected::OneOf(&["a"])),
         // `lesson` and `step` identify a lesson, so reject them here. The lab turns the error into a link to that
         // lesson.
-        "lesson" | "step" => return wrong(Expected::OneOf(NAMES)),
+        "lesson" | "step" => return Err(Expected::OneOf(NAMES)),
         _ => {
             let (settings, name) = match name.strip_prefix("b.") {
                 Some(name) => (view.against.get_or_insert_default(), name),
@@ -175,10 +182,13 @@ fn canonical_name(name: &str) -> Option<String> {
 
 /// Suggests a name for an unknown parameter. Only the first few errors get one, to bound the cost.
 fn suggest_name(name: &str, read: &Link) -> Option<String> {
+    if read.mistakes.len() >= 3 {
+        return None;
+    }
+
     let all = names::ALL.iter().flat_map(|s| [Some(s.name), s.alias]);
     let all = all.flatten().chain(NAMES.iter().copied());
-    let few = read.mistakes.len() < 3;
-    few.then(|| nearest(name, all)).flatten().map(str::to_owned)
+    nearest(name, all).map(str::to_owned)
 }
 
 /// Returns a language tag, such as `ko-KR`, unchanged if its language is supported, or else `None`.
@@ -211,6 +221,7 @@ pub fn write(view: &View) -> String {
         query::encode(&mut out, value);
         out.push('&');
     };
+
     match &view.content {
         Content::Library(id) => add("scenario", id),
         Content::Recording(id) => add("recording", id),
@@ -228,6 +239,7 @@ pub fn write(view: &View) -> String {
             }
         }
     }
+
     match view.playhead {
         None => {}
         Some(Playhead::End) => add("at", "end"),
@@ -239,11 +251,16 @@ pub fn write(view: &View) -> String {
         Some(None) => add("record", "none"),
         Some(Some(record)) => add("record", &record.to_string()),
     }
-    let mut open = Vec::from_iter(view.idle.then(|| OPEN_ALL_KEYWORD.to_owned()));
+
+    let mut open = Vec::new();
+    if view.idle {
+        open.push(OPEN_ALL_KEYWORD.to_owned());
+    }
     open.extend(view.open.iter().map(u64::to_string));
     if !open.is_empty() {
         add("open", &open.join(","));
     }
+
     if view.messages {
         add("view", "messages");
     } else if let Some(timeline_view) = view.timeline_view {
@@ -252,6 +269,7 @@ pub fn write(view: &View) -> String {
     if let Some(tag) = &view.language {
         add("lang", tag);
     }
+
     out.push_str("v=1");
     out
 }

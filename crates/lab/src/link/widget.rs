@@ -122,6 +122,7 @@ impl WidgetOptions {
         let default = BASE_HEIGHT
             + u32::from(self.figure.question.is_some()) * QUESTION_HEIGHT
             + u32::from(two_diagrams) * SECOND_DIAGRAM_HEIGHT;
+
         match self.height {
             Height::Fixed(height) => [height; 2],
             Height::Fitted(heights) => heights,
@@ -166,13 +167,7 @@ pub fn read(address: &str) -> WidgetOptions {
     for parameter in query::parameters(address) {
         let (given, value) = (&parameter.name, &parameter.value);
         let Some(name) = NAMES.iter().find(|name| given.eq_ignore_ascii_case(name)) else {
-            // A setting may appear in the lab link and again, under another name, as a widget attribute. The attribute
-            // comes later in the query and replaces the link's value.
-            let setting = full_name(given);
-            let is_alias =
-                |name: &str| full_name(name) == setting && !name.eq_ignore_ascii_case(given);
-            link.retain(|(name, _)| setting.is_none() || !is_alias(name));
-            link.push((given.clone(), value.clone()));
+            add_link_parameter(&mut link, given, value);
             continue;
         };
         if seen.contains(name) {
@@ -180,32 +175,17 @@ pub fn read(address: &str) -> WidgetOptions {
             continue;
         }
         seen.push(name);
-        // Read free text with `query::plain`, because `query::parameters` percent-decodes repeatedly and strips
-        // trailing punctuation from the last value.
-        match *name {
-            "caption" => {
-                options.figure.caption =
-                    truncate_and_report(&mut options, name, &query::plain(address, name))
-            }
-            "heading" => {
-                options.figure.heading =
-                    truncate_and_report(&mut options, name, &query::plain(address, name))
-            }
-            "rows" => options.figure.rows = query::plain(address, name).trim().to_owned(),
-            "columns" => options.figure.columns = query::plain(address, name).trim().to_owned(),
-            "lab" => set_lab(&mut options, query::plain(address, name).trim()),
-            "question" => set_question(&mut options, &query::plain(address, name)),
-            _ => set_attribute(&mut options, name, &value.trim().to_ascii_lowercase()),
-        }
+        read_attribute(&mut options, address, name, value);
     }
+
     if options.figure.rows.is_empty() {
         options.figure.rows = std::mem::take(&mut options.figure.columns);
     }
     // A table of outcomes shows every result at once, so drop the prediction question.
-    options
-        .figure
-        .question
-        .take_if(|_| !options.figure.rows.is_empty());
+    if !options.figure.rows.is_empty() {
+        options.figure.question = None;
+    }
+
     options.link.push('?');
     for (name, value) in link {
         query::encode(&mut options.link, &name);
@@ -216,11 +196,38 @@ pub fn read(address: &str) -> WidgetOptions {
     options
 }
 
+/// Appends a parameter to those of the lab link. A setting may appear in the link and again, under
+/// another name, as a widget attribute. The attribute comes later and replaces the link's value.
+fn add_link_parameter(link: &mut Vec<(String, String)>, given: &str, value: &str) {
+    if let Some(setting) = full_name(given) {
+        let is_alias =
+            |name: &str| full_name(name) == Some(setting) && !name.eq_ignore_ascii_case(given);
+        link.retain(|(name, _)| !is_alias(name));
+    }
+    link.push((given.to_owned(), value.to_owned()));
+}
+
+fn read_attribute(options: &mut WidgetOptions, address: &str, name: &str, value: &str) {
+    // `value` was percent-decoded repeatedly and may have lost trailing punctuation, so free text
+    // is read again from the address.
+    let free_text = || query::plain(address, name);
+    match name {
+        "caption" => options.figure.caption = truncate_and_report(options, name, &free_text()),
+        "heading" => options.figure.heading = truncate_and_report(options, name, &free_text()),
+        "rows" => options.figure.rows = free_text().trim().to_owned(),
+        "columns" => options.figure.columns = free_text().trim().to_owned(),
+        "lab" => set_lab(options, free_text().trim()),
+        "question" => set_question(options, &free_text()),
+        _ => set_attribute(options, name, &value.trim().to_ascii_lowercase()),
+    }
+}
+
 /// Records an error for an invalid widget attribute, and suggests a valid value if it can.
 fn reject_attribute(options: &mut WidgetOptions, name: &str, found: &str, expected: Expected) {
     let near = match &expected {
         Expected::OneOf(words) => nearest(found, words.iter().copied()),
         Expected::Words(words) => nearest(found, words.iter().copied()),
+        // Only `height` expects a number.
         Expected::Number { .. } => {
             let number = found.strip_suffix("px").map(str::trim);
             number
@@ -230,6 +237,7 @@ fn reject_attribute(options: &mut WidgetOptions, name: &str, found: &str, expect
         _ => None,
     };
     let instead = near.map(str::to_owned);
+
     // Report no position in the query, because the author wrote an HTML attribute and never saw the query.
     let mistake = LinkError::new(name, 0, found, expected);
     options.mistakes.push(LinkError { instead, ..mistake });
@@ -287,17 +295,8 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
                 }
             }
         }
-        "start" | "end" => {
-            let at = time::read(word).filter(|at| *at <= time::LONGEST);
-            if at.is_none() {
-                let (min, max) = (Millis(0), time::LONGEST);
-                reject_attribute(options, name, word, Expected::Time { min, max });
-            }
-            match name {
-                "start" => options.start = at,
-                _ => options.end = at,
-            }
-        }
+        "start" => options.start = parse_time(options, name, word),
+        "end" => options.end = parse_time(options, name, word),
         "theme" => match Theme::of(word) {
             Some(theme) => options.figure.theme = theme,
             None => reject_attribute(options, name, word, Expected::OneOf(THEMES)),
@@ -313,6 +312,7 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
             ("autoplay", "off" | "false") => {}
             _ => reject_attribute(options, name, word, Expected::OneOf(&["on", "off"])),
         },
+        // `height` is the only attribute left.
         _ => match parse_height(word) {
             Some(height) => options.height = height,
             None => {
@@ -323,6 +323,16 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
     }
 }
 
+/// Parses the `start` or `end` attribute. An invalid time is reported in `options`.
+fn parse_time(options: &mut WidgetOptions, name: &str, word: &str) -> Option<Millis> {
+    let at = time::read(word).filter(|at| *at <= time::LONGEST);
+    if at.is_none() {
+        let (min, max) = (Millis(0), time::LONGEST);
+        reject_attribute(options, name, word, Expected::Time { min, max });
+    }
+    at
+}
+
 /// Parses the `show` or `hide` attribute. A word that names no [`FigurePart`] of `views` is skipped and reported in `options`.
 fn parse_parts(
     options: &mut WidgetOptions,
@@ -330,12 +340,14 @@ fn parse_parts(
     list: &str,
     views: &[PartView],
 ) -> Vec<FigurePart> {
-    let find = |word| {
-        let part = FigurePart::find(word, views);
-        part.map_err(|names| reject_attribute(options, name, word, Expected::Words(names)))
-            .ok()
-    };
-    split_list(list).filter_map(find).collect()
+    let mut parts = Vec::new();
+    for word in split_list(list) {
+        match FigurePart::find(word, views) {
+            Ok(part) => parts.push(part),
+            Err(names) => reject_attribute(options, name, word, Expected::Words(names)),
+        }
+    }
+    parts
 }
 
 fn parse_height(word: &str) -> Option<Height> {

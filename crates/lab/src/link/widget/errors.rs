@@ -14,36 +14,37 @@ pub fn error_messages(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
             .iter()
             .any(|name| error.part.starts_with(name))
     };
-    let syntax = (mistakes.iter().any(is_in_table)).then(|| say!(text, TableSyntax));
-    let sentences = mistakes.iter().map(|error| error_message(text, error));
-    sentences.chain(syntax).collect()
+
+    let mut sentences: Vec<_> = mistakes
+        .iter()
+        .map(|error| error_message(text, error))
+        .collect();
+    if mistakes.iter().any(is_in_table) {
+        sentences.push(say!(text, TableSyntax));
+    }
+    sentences
 }
 
 fn error_message(text: &Text, error: &LinkError) -> String {
-    // A bad version `v` is seldom the author's typo: the link was cut short or is from a newer release. Use the link's
-    // error message, which explains these causes.
-    if error.part == "v" {
-        return error.message(text);
-    }
     match (error.part.as_str(), &error.expected) {
-        ("rows", &Expected::Number { max, .. }) => {
-            return say!(
-                text,
-                TableTooManyRows,
-                n = error.found,
-                max,
-                runs = MAX_RUNS
-            );
-        }
+        // A bad version is seldom the author's typo: the link was cut short or is from a newer
+        // release. The link's own error message explains these causes.
+        ("v", _) => error.message(text),
+        ("rows", &Expected::Number { max, .. }) => say!(
+            text,
+            TableTooManyRows,
+            n = error.found,
+            max,
+            runs = MAX_RUNS
+        ),
         ("columns", &Expected::Number { max, .. }) => {
-            return say!(text, TableTooManyColumns, n = error.found, max);
+            say!(text, TableTooManyColumns, n = error.found, max)
         }
-        _ => {}
+        _ => {
+            let found = format!("`{}`", error.found);
+            let expected = expected(text, &error.expected);
+            let message = say!(text, WidgetMistake, part = error.part, found, expected);
+            with_suggestion(text, message, error.instead.as_deref())
+        }
     }
-    let (found, expected) = (
-        format!("`{}`", error.found),
-        expected(text, &error.expected),
-    );
-    let message = say!(text, WidgetMistake, part = error.part, found, expected);
-    with_suggestion(text, message, error.instead.as_deref())
 }

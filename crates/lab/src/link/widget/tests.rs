@@ -8,7 +8,7 @@ use super::*;
 fn shown(options: &WidgetOptions) -> String {
     let parts =
         FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).filter(|part| options.figure.parts.has(*part));
-    Vec::from_iter(parts.map(FigurePart::name)).join(",")
+    parts.map(FigurePart::name).collect::<Vec<_>>().join(",")
 }
 
 fn mistakes(query: &str) -> Vec<(String, String, Option<String>)> {
