@@ -98,6 +98,7 @@ impl NormalizedDocument {
         let weight = |phrase: &String| {
             let mentions = self.body.matches(phrase).count() as f32;
             let field = |text: &str, weight| if text.contains(phrase) { weight } else { 0.0 };
+            // Mentions in the body have diminishing returns, and never add up to a title match.
             field(&self.title, 3.0) + field(&self.about, 1.5) + 2.0 * mentions / (mentions + 4.0)
         };
         let synonyms = term
@@ -121,6 +122,7 @@ impl SearchIndex {
             .iter()
             .flat_map(|one| [&one.title, &one.about, &one.body]);
         let text = texts.map(String::as_str).collect();
+
         SearchIndex {
             vocabulary: Vocabulary::new(text, &index.synonyms, &index.ignored),
             documents: index.documents,
@@ -144,54 +146,92 @@ impl SearchIndex {
     /// Returns the best matches for `query`, best first. Drops weak matches and limits the number of scenarios and lessons.
     pub fn find(&self, query: &str) -> SearchResults<'_> {
         let query = self.vocabulary.parse_query(query);
-        // One `(score, found)` per document. `found / all_terms` is the fraction of the query that the document matches,
-        // with rare terms counting more.
-        let mut totals = vec![(0.0, 0.0); self.documents.len()];
-        let mut all_terms = 0.0;
-        for term in &query.terms {
-            let weights: Vec<f32> = self.fields.iter().map(|one| one.score(term)).collect();
-            let is_topic = !term.synonyms.is_empty()
-                || self
-                    .fields
-                    .iter()
-                    .any(|one| one.title.contains(&term.phrase));
-            let rarity = self.inverse_document_frequency(&weights)
-                * if is_topic { 1.0 } else { BODY_ONLY_TERM_WEIGHT };
-            all_terms += rarity;
-            for ((score, found), weight) in totals.iter_mut().zip(weights) {
-                *score += rarity * weight;
-                *found += if weight > 0.0 { rarity } else { 0.0 };
-            }
-        }
+        let relevances = self.relevances(&query.terms);
+        let has_full_match = relevances.iter().any(Relevance::has_all_terms);
 
-        let mut complete = false;
         let mut ranked = Vec::new();
-        for (document, (score, found)) in self.documents.iter().zip(totals) {
-            let coverage: f32 = found / all_terms;
-            let has_all = coverage >= 1.0;
-            complete |= has_all;
-            // A recording must match every term, because there are so many that partial matches would crowd out the rest.
-            if score > 0.0 && (has_all || document.kind != DocumentKind::Recording) {
+        for (document, relevance) in self.documents.iter().zip(relevances) {
+            // A recording must match every term, because there are so many that partial matches
+            // would crowd out the rest.
+            let is_eligible = relevance.has_all_terms() || document.kind != DocumentKind::Recording;
+            let Relevance { score, coverage } = relevance;
+            if score > 0.0 && is_eligible {
                 ranked.push((score * coverage * coverage, document));
             }
         }
-        ranked.sort_by(|a, b| b.0.total_cmp(&a.0));
-        let mut documents: Vec<&Document> = Vec::new();
-        for (score, document) in &ranked {
-            let best = ranked.iter().find(|(_, other)| other.kind == document.kind);
-            let is_close = best.is_some_and(|(best, _)| *score >= best * KIND_SCORE_CUTOFF)
-                && *score >= ranked[0].0 * OVERALL_SCORE_CUTOFF;
-            let same_kind = documents.iter().filter(|other| other.kind == document.kind);
-            if is_close
-                && (document.kind == DocumentKind::Recording
-                    || same_kind.count() < MAX_RESULTS_PER_KIND)
-            {
-                documents.push(document);
-            }
-        }
+        ranked.sort_by(|(a, _), (b, _)| b.total_cmp(a));
+
         SearchResults {
-            documents,
-            exact: complete && query.is_exact,
+            documents: best_matches(&ranked),
+            exact: has_full_match && query.is_exact,
         }
     }
+
+    /// Scores every document, in order.
+    fn relevances(&self, terms: &[Term]) -> Vec<Relevance> {
+        let mut relevances = vec![Relevance::default(); self.documents.len()];
+        let mut total_rarity = 0.0;
+        for term in terms {
+            let weights: Vec<f32> = self.fields.iter().map(|one| one.score(term)).collect();
+            let mut rarity = self.inverse_document_frequency(&weights);
+            if !self.is_topic(term) {
+                rarity *= BODY_ONLY_TERM_WEIGHT;
+            }
+            total_rarity += rarity;
+
+            for (relevance, weight) in relevances.iter_mut().zip(weights) {
+                relevance.score += rarity * weight;
+                if weight > 0.0 {
+                    relevance.coverage += rarity;
+                }
+            }
+        }
+
+        for relevance in &mut relevances {
+            relevance.coverage /= total_rarity;
+        }
+        relevances
+    }
+
+    /// Whether a term is in a title, a keyword or a synonym list.
+    fn is_topic(&self, term: &Term) -> bool {
+        !term.synonyms.is_empty()
+            || self
+                .fields
+                .iter()
+                .any(|one| one.title.contains(&term.phrase))
+    }
+}
+
+/// How well a document matches a query.
+#[derive(Clone, Copy, Default)]
+struct Relevance {
+    score: f32,
+    /// The fraction of the query that the document matches, with rare terms counting more.
+    coverage: f32,
+}
+
+impl Relevance {
+    fn has_all_terms(&self) -> bool {
+        self.coverage >= 1.0
+    }
+}
+
+/// Applies the score cutoffs and the limit per kind to `ranked`, which has the best score first.
+fn best_matches<'a>(ranked: &[(f32, &'a Document)]) -> Vec<&'a Document> {
+    let best_overall = ranked.first().map_or(0.0, |(score, _)| *score);
+
+    let mut documents: Vec<&Document> = Vec::new();
+    for &(score, document) in ranked {
+        let best_of_kind = ranked.iter().find(|(_, other)| other.kind == document.kind);
+        let is_close = best_of_kind.is_some_and(|(best, _)| score >= best * KIND_SCORE_CUTOFF)
+            && score >= best_overall * OVERALL_SCORE_CUTOFF;
+        let same_kind = documents.iter().filter(|other| other.kind == document.kind);
+        let has_room =
+            document.kind == DocumentKind::Recording || same_kind.count() < MAX_RESULTS_PER_KIND;
+        if is_close && has_room {
+            documents.push(document);
+        }
+    }
+    documents
 }

@@ -58,49 +58,45 @@ impl Vocabulary {
             chunks.resize(words.len(), start..words.len());
         }
 
-        let (mut phrases, mut is_exact, mut at) = (Vec::new(), true, 0);
+        let mut phrases = Vec::new();
+        let mut is_exact = true;
+        let mut at = 0;
         while let Some((system, word)) = words.get(at) {
             let chunk = &chunks[at];
-            let is_first = at == chunk.start;
             let rest = join(&words[at..]);
             let listed = longest_prefix_word_count(&rest, self.synonyms.iter().flatten());
             let ignored = longest_prefix_word_count(&rest, self.ignored.iter());
-            let length = match system {
+            let known = match system {
                 WritingSystem::Letters | WritingSystem::Digits => {
                     self.known_phrase_word_count(&words[at..chunk.end])
                 }
-                // In Korean, the syllables that follow a chunk's first word are particles or endings. Skip them unless they
-                // are in a synonym list.
-                WritingSystem::Hangul if !is_first => 0,
-                _ if listed.max(ignored) > 0 || chunk.end - at < 2 => 0,
-                // Most Chinese words have two characters, so the next arm tries a pair. Prevent that if the pair would take
-                // the first character of a synonym or stop word.
-                WritingSystem::Han
-                    if self.starts_with_synonym_or_stop_word(&join(&words[at + 1..])) =>
-                {
-                    0
-                }
-                _ if self.text.contains(&join(&words[at..at + 2])) => 2,
+                _ if listed == 0 && ignored == 0 && self.starts_known_pair(&words, at, chunk) => 2,
                 _ => 0,
-            }
-            .max(listed);
+            };
+            let length = known.max(listed);
+
             if ignored > 0 && ignored >= length {
                 at += ignored;
             } else if length > 0 {
                 phrases.push(join(&words[at..at + length]));
                 at += length;
             } else {
-                if *system == WritingSystem::Letters {
-                    let completed = self.complete_word(word);
-                    is_exact &= completed.is_some();
-                    let guess = completed.or_else(|| self.correct_spelling(word));
-                    phrases.extend(guess.map(|word| format!(" {word} ")));
-                } else if *system != WritingSystem::Han {
-                    is_exact &= *system == WritingSystem::Hangul && (!is_first || chunk.len() == 1);
+                // No known phrase starts with this word.
+                match system {
+                    WritingSystem::Letters => {
+                        let completed = self.complete_word(word);
+                        is_exact &= completed.is_some();
+                        let guess = completed.or_else(|| self.correct_spelling(word));
+                        phrases.extend(guess.map(|word| format!(" {word} ")));
+                    }
+                    WritingSystem::Digits => is_exact = false,
+                    WritingSystem::Hangul => is_exact &= at != chunk.start || chunk.len() == 1,
+                    WritingSystem::Han => {}
                 }
                 at += 1;
             }
         }
+
         ParsedQuery {
             terms: phrases
                 .into_iter()
@@ -108,6 +104,29 @@ impl Vocabulary {
                 .collect(),
             is_exact,
         }
+    }
+
+    /// Whether the Korean syllable or Chinese character `words[at]` and the next one in its `chunk`
+    /// form a word of the documents. Most Chinese words have two characters.
+    fn starts_known_pair(
+        &self,
+        words: &[(WritingSystem, String)],
+        at: usize,
+        chunk: &Range<usize>,
+    ) -> bool {
+        if chunk.end - at < 2 {
+            return false;
+        }
+
+        let (system, _) = words[at];
+        let may_start_word = if system == WritingSystem::Hangul {
+            // The syllables that follow a chunk's first word are particles or endings.
+            at == chunk.start
+        } else {
+            // The pair must not take the first character of a synonym or stop word.
+            !self.starts_with_synonym_or_stop_word(&join(&words[at + 1..]))
+        };
+        may_start_word && self.text.contains(&join(&words[at..at + 2]))
     }
 
     /// Splits a chunk of the query into words. An unknown Java name such as `NotEnoughReplicasAfterAppend` is split at

@@ -35,16 +35,17 @@ pub fn split(text: &str) -> Vec<(WritingSystem, String)> {
         }
         previous = system;
     }
+
     words.iter_mut().for_each(|(_, word)| stem(word));
     words
 }
 
 /// Like [`split`], but a capital after a lower-case letter also starts a word.
 pub fn split_camel_case(text: &str) -> Vec<(WritingSystem, String)> {
-    let chars = Vec::from_iter(text.chars());
+    let chars: Vec<_> = text.chars().collect();
     let parts = chars.chunk_by(|a, b| !(a.is_lowercase() && b.is_uppercase()));
     parts
-        .flat_map(|part| split(&String::from_iter(part)))
+        .flat_map(|part| split(&part.iter().collect::<String>()))
         .collect()
 }
 
@@ -77,6 +78,7 @@ fn stem(word: &mut String) {
             word.truncate(length);
         }
     }
+
     // Reduce a repeated final letter to one, so that "stopped" becomes "stop" and not "stopp".
     while let [_, _, .., a, b] = word.as_bytes()
         && a == b
