@@ -21,6 +21,7 @@ impl Session {
     /// Applies a command. If it is rejected, [`Session::error`] says why.
     pub fn apply(&mut self, command: Command) {
         match command {
+            // Scenario and edits
             Command::OpenLink(link) => self.open_link(&link),
             Command::RefuseLink(link) => self.refuse_link(link),
             Command::OpenText(text) => self.open_text(text),
@@ -42,18 +43,10 @@ impl Session {
             Command::Act(action) => self.act(action),
             Command::ActOnZone(action) => self.act_on_zone(action),
             Command::FinishTyping => self.history.is_typing = false,
-            Command::Undo => {
-                let now = self.undo_point();
-                if let Some(before) = self.history.undo(now) {
-                    self.restore(before);
-                }
-            }
-            Command::Redo => {
-                let now = self.undo_point();
-                if let Some(after) = self.history.redo(now) {
-                    self.restore(after);
-                }
-            }
+            Command::Undo => self.undo(),
+            Command::Redo => self.redo(),
+
+            // Comparison
             Command::Compare(change) => self.change_run_b(&change),
             Command::Swap => self.swap_runs(),
             Command::CloseB if self.compared.is_some() => {
@@ -66,25 +59,16 @@ impl Session {
                 }
             }
             Command::NextDifference => self.seek_next_difference(),
+
+            // Playback
             Command::Seek(instant) => self.seek(instant),
             Command::SeekEvent(event) => {
                 if let Some(instant) = self.result.after(event) {
                     self.seek(instant);
                 }
             }
-            Command::NextEvent => {
-                let later = self
-                    .runs()
-                    .filter_map(|result| result.moments.next(self.playhead));
-                let next = later.map(|(instant, _)| instant).min();
-                self.seek(next.unwrap_or_else(|| self.last()));
-            }
-            Command::PreviousEvent => {
-                let runs = self.runs();
-                let before = runs.filter_map(|result| result.moments.previous(self.playhead));
-                let previous = before.map(|(instant, _)| instant).max();
-                self.seek(previous.unwrap_or_default());
-            }
+            Command::NextEvent => self.seek_next_event(),
+            Command::PreviousEvent => self.seek_previous_event(),
             Command::First => self.seek(self.begin()),
             Command::Last => self.seek(self.last()),
             Command::PlayPause => self.play_pause(),
@@ -92,13 +76,15 @@ impl Session {
             Command::LetTimePass => self.let_time_pass(),
             Command::Pause => self.player.playing = false,
             Command::Tick(elapsed) => self.advance(elapsed),
+            Command::SetSpeed(speed) => self.set_speed(speed),
+            Command::ShowHops(shown) => self.hop_by_hop = shown,
+
+            // View
             Command::ShowIdle(shown) => self.idle = shown,
             Command::ShowMessages(shown) if shown != self.messages => {
                 self.messages = shown;
                 self.reset_playhead_unless_placed();
             }
-            Command::SetSpeed(speed) => self.set_speed(speed),
-            Command::ShowHops(shown) => self.hop_by_hop = shown,
             Command::Select(record) => self.selected = record.filter(|r| self.has_record(*r)),
             Command::ToggleFold(at) => {
                 if !self.unfolded.remove(&at) {
@@ -119,6 +105,8 @@ impl Session {
                     matrix.step();
                 }
             }
+
+            // The session is already in the requested state.
             Command::CloseB | Command::ShowMessages(_) => {}
         }
     }
@@ -140,6 +128,22 @@ impl Session {
         self.playhead = self.clamp_to_playback_range(instant);
     }
 
+    fn seek_next_event(&mut self) {
+        let later = self
+            .runs()
+            .filter_map(|result| result.moments.next(self.playhead));
+        let next = later.map(|(instant, _)| instant).min();
+        self.seek(next.unwrap_or_else(|| self.last()));
+    }
+
+    fn seek_previous_event(&mut self) {
+        let earlier = self
+            .runs()
+            .filter_map(|result| result.moments.previous(self.playhead));
+        let previous = earlier.map(|(instant, _)| instant).max();
+        self.seek(previous.unwrap_or_default());
+    }
+
     /// Expands or collapses the idle period that starts within `range`.
     fn expand_pause(&mut self, range: std::ops::Range<Millis>, expanded: bool) {
         let first = self
@@ -150,6 +154,7 @@ impl Session {
         // `range` may contain no idle period, for example if the producer retries throughout it. In that case, use the
         // start of `range` as the identifier of the expanded period.
         let start = first.unwrap_or(range.start);
+
         let others = self
             .unfolded
             .iter()
@@ -230,17 +235,33 @@ impl Session {
         }
     }
 
+    fn undo(&mut self) {
+        let now = self.undo_point();
+        if let Some(before) = self.history.undo(now) {
+            self.restore(before);
+        }
+    }
+
+    fn redo(&mut self) {
+        let now = self.undo_point();
+        if let Some(after) = self.history.redo(now) {
+            self.restore(after);
+        }
+    }
+
     fn restore(&mut self, point: UndoPoint) {
         self.remark = None;
         self.error = None;
         self.origin = point.origin;
         self.script_id = point.script_id;
+
         let (script, errors) = match Script::parse(&point.text) {
             Ok(script) => (script, Vec::new()),
             Err(errors) => (Scenario::clone(&point.scenario).into(), errors),
         };
         self.errors = Arc::new(errors);
         self.text = point.text;
+
         if !self.result.is_run_of(&script) {
             self.compared = None;
             self.run_script(script);
@@ -254,8 +275,10 @@ impl Session {
     /// still within the run. One at the end moves to the new end.
     pub(super) fn run_script(&mut self, script: Script) {
         let was_at_end = self.playhead >= self.end();
-        let overrides =
-            (self.compared()).map(|b| b.overrides_keeping_toggles(&self.result.script, &script));
+        let overrides = self
+            .compared()
+            .map(|b| b.overrides_keeping_toggles(&self.result.script, &script));
+
         self.result = self.cache.get_or_run(&script);
         self.scenario = Arc::new(script.into());
         if !self.player.playing {
@@ -265,6 +288,7 @@ impl Session {
             matrix.reset_if_script_changed(&self.result.script);
         }
         self.set_compared(overrides.map(Arc::new));
+
         if was_at_end {
             self.playhead = self.last();
         }

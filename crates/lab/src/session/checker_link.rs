@@ -31,6 +31,8 @@ pub fn query(script: &Script) -> String {
             query.push('&');
         }
     }
+
+    // Remove the last `&`, or the `?` of an empty query.
     query.pop();
     query
 }

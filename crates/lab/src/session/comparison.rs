@@ -38,23 +38,26 @@ pub fn reason<'a>(
     moment: Option<&Moment>,
 ) -> Option<&'a Event> {
     let until = moment.map_or(result.run.end, |moment| moment.at);
-    let decided = result.run.events.iter().rev().find(|event| {
-        let about = match event.kind {
-            EventKind::ProduceCompleted { send, .. }
-            | EventKind::ProduceParked { send, .. }
-            | EventKind::AppendRefused { send, .. } => send,
-            EventKind::MessageLost { message, .. } => {
-                let lost = result.run.messages.get(message.0 as usize);
-                match lost.and_then(|lost| lost.message.body.send()) {
-                    Some(send) => send,
-                    None => return false,
+    if let Subject::Answer { send, .. } = of {
+        let decides_send = |event: &&Event| {
+            let about = match event.kind {
+                EventKind::ProduceCompleted { send, .. }
+                | EventKind::ProduceParked { send, .. }
+                | EventKind::AppendRefused { send, .. } => Some(send),
+                EventKind::MessageLost { message, .. } => {
+                    crate::messages::find(&result.run, message)
+                        .and_then(|lost| lost.message.body.send())
                 }
-            }
-            _ => return false,
+                _ => None,
+            };
+            event.at <= until && about == Some(send)
         };
-        event.at <= until && matches!(of, Subject::Answer { send, .. } if send == about)
-    });
-    decided.or_else(|| result.event(moment?.event?))
+        if let Some(event) = result.run.events.iter().rfind(decides_send) {
+            return Some(event);
+        }
+    }
+
+    result.event(moment?.event?)
 }
 
 fn setting_values<'a>(script: &Script, names: impl Iterator<Item = &'a str>) -> SettingsChange {
@@ -79,7 +82,9 @@ fn reverse_change(change: &SettingsChange, original: &Script, changed: &Script) 
 impl Session {
     /// Runs `script` as run B, even if its steps differ from run A's. B reverts to A's steps when either run is recomputed.
     pub fn run_script_as_b(&mut self, script: Script) {
-        let (a, b) = (&self.result, self.cache.get_or_run(&script));
+        let a = &self.result;
+        let b = self.cache.get_or_run(&script);
+
         let differs = |name: &&str| a.script.get(name) != script.get(name);
         let set: Vec<_> = [&self.scenario.settings, script.settings()]
             .into_iter()
@@ -90,6 +95,7 @@ impl Session {
             .map(|setting| setting.name)
             .filter(|name| set.iter().any(|(other, _)| other == name))
             .chain([names::VOTERS]);
+
         self.compared = Some(Arc::new(ComparedRun {
             overrides: Arc::new(setting_values(&script, explicit.filter(differs))),
             comparison: compare((&a.run, &a.verdict), (&b.run, &b.verdict)),
@@ -131,7 +137,7 @@ impl Session {
 
     /// Rebuilds the playback slider's time scale, after a run has changed or an idle period was expanded.
     pub(super) fn rebuild_clock(&mut self) {
-        let runs = Vec::from_iter(self.runs().map(|result| &result.run));
+        let runs: Vec<_> = self.runs().map(|result| &result.run).collect();
         self.clock = Arc::new(Clock::new(&runs, &self.unfolded));
     }
 
@@ -162,6 +168,7 @@ impl Session {
         if let Err(invalid) = overrides.try_apply(script) {
             return self.reject_settings(invalid);
         }
+
         let full_name = |name| names::find(name).map_or(name, |setting| setting.name);
         let mut next: SettingsChange = overrides
             .pairs()
@@ -170,28 +177,35 @@ impl Session {
         if naming::unedited_library_entry(self).is_some() {
             next = library::with_kept_values(script, &next);
         }
-        if self.compared.as_ref().is_none_or(|b| *b.overrides != next) {
-            self.begin_edit();
-            let before = self.compared().map_or(&self.result, |b| &b.result).clone();
-            self.set_compared(Some(Arc::new(next)));
-            self.remark = self.unchanged_run_b_remark(&before);
-            if self.first_difference_instant().is_some() {
-                self.seek(self.default_focus().1);
-                self.player.reset(false);
-            }
+        if self.compared.as_ref().is_some_and(|b| *b.overrides == next) {
+            return;
+        }
+
+        self.begin_edit();
+        let before = self.compared().map_or(&self.result, |b| &b.result).clone();
+        self.set_compared(Some(Arc::new(next)));
+        self.remark = self.unchanged_run_b_remark(&before);
+        if self.first_difference_instant().is_some() {
+            self.seek(self.default_playhead());
+            self.player.reset(false);
         }
     }
 
     /// Swaps the settings of runs A and B, and rewrites the script's text to match the new A.
     pub(super) fn swap_runs(&mut self) {
-        let Some(overrides) = self.overrides().filter(|_| self.errors.is_empty()) else {
-            self.error = Some(CommandError::InvalidScript);
-            return;
+        let overrides = match self.overrides() {
+            Some(overrides) if self.errors.is_empty() => overrides,
+            _ => {
+                self.error = Some(CommandError::InvalidScript);
+                return;
+            }
         };
+
         let script = ComparedRun::script_with_overrides(&self.result.script, &overrides);
         if self.result.is_run_of(&script) {
             return;
         }
+
         self.begin_edit();
         let before = reverse_change(&overrides, &self.result.script, &script);
         let text = rewrite::with_settings(&self.text, &script);
@@ -207,7 +221,10 @@ impl Session {
             difference.b.as_ref().zip(other),
         ];
         let instants = moments.into_iter().flatten().map(|(moment, result)| {
-            (moment.event.and_then(|id| result.after(id))).unwrap_or(Instant::end_of(moment.at))
+            moment
+                .event
+                .and_then(|id| result.after(id))
+                .unwrap_or(Instant::end_of(moment.at))
         });
         instants.min().unwrap_or_default()
     }
@@ -217,6 +234,7 @@ impl Session {
         let Some(compared) = self.compared.clone() else {
             return;
         };
+
         let differences = compared.comparison.differences.iter();
         let instants: Vec<Instant> = differences
             .filter(|d| d.kind == Kind::Outcome)

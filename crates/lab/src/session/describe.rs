@@ -29,6 +29,7 @@ pub fn explain_events_at(
                 .event(*id)
                 .is_some_and(|event| matches!(event.kind, EventKind::Step { .. }))
         };
+
         // A script step alone does not say what it caused, so add the significant events that the timeline does not draw.
         if ids.iter().all(is_step) {
             let moments = result.moments.iter().filter(|(instant, _)| {
@@ -36,6 +37,7 @@ pub fn explain_events_at(
             });
             ids.extend(moments.map(|(_, id)| id));
         }
+
         let narrator = Narrator::new(text, &result.run);
         for event in ids
             .iter()
@@ -60,6 +62,7 @@ const MAX_DESCRIBED_RECORDS: usize = 12;
 pub fn describe_for_screen_reader(text: &Text, session: &Session, intro: String) -> String {
     let result = session.result();
     let mut out = vec![intro];
+
     let records = &result.verdict.records;
     out.extend(records.iter().take(MAX_DESCRIBED_RECORDS).map(|record| {
         say!(
@@ -72,6 +75,7 @@ pub fn describe_for_screen_reader(text: &Text, session: &Session, intro: String)
     if more > 0 {
         out.push(say!(text, RecordsMore, n = more));
     }
+
     let last = &result.run.last().cluster().controller.partition;
     out.push(match last.leader {
         Some(leader) => say!(

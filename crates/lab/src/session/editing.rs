@@ -23,10 +23,8 @@ use crate::toggle::Toggle;
 impl Session {
     /// Changes the settings of run A, and rewrites the script's text to match.
     pub(super) fn change_settings(&mut self, change: &SettingsChange) {
-        let (before, entry) = (
-            self.last_valid_script(),
-            naming::unedited_library_entry(self),
-        );
+        let before = self.last_valid_script();
+        let entry = naming::unedited_library_entry(self);
         let applied = match entry {
             Some(_) => library::with_kept_values(&before, change).try_apply(&before),
             None => change.try_apply(&before),
@@ -39,6 +37,7 @@ impl Session {
             self.error = None;
             return;
         }
+
         self.begin_edit();
         if !self.errors.is_empty() {
             // The script is invalid, so apply the change both to its text and to the last valid scenario.
@@ -48,6 +47,7 @@ impl Session {
             }
             return;
         }
+
         let text = Arc::<str>::from(match entry {
             Some(entry) => entry.script(&script),
             None => rewrite::with_settings(&self.text, &script),
@@ -70,6 +70,7 @@ impl Session {
             self.error = Some(CommandError::InvalidScript);
             return;
         };
+
         self.begin_edit();
         self.load_changed_settings(script, text.into(), None);
     }
@@ -84,12 +85,17 @@ impl Session {
     /// Runs a script whose settings have changed, and sets or clears [`Session::remark`], which explains the effect.
     /// `toggle` is the changed setting, if it is a [`Toggle`].
     fn load_changed_settings(&mut self, script: Script, text: Arc<str>, toggle: Option<Toggle>) {
-        let (before, playhead) = (self.result.clone(), self.playhead);
+        let before = self.result.clone();
+        let playhead = self.playhead;
         self.load_script(script, text);
         self.move_to_matching_scene(&before, playhead);
+
         // `ChangeRemark::Prevented` refers to the previous run, so skip it while the user is comparing A with B.
-        let prevented =
-            prevention_remark(&before, &self.result).filter(|_| self.compared.is_none());
+        let prevented = if self.compared.is_none() {
+            prevention_remark(&before, &self.result)
+        } else {
+            None
+        };
         self.remark = prevented.or_else(|| same_outcome_remark(toggle?, &before, &self.result));
     }
 
@@ -99,6 +105,7 @@ impl Session {
         if self.player.playing || !self.player.positioned || !self.moves_by_scene() {
             return;
         }
+
         let scenes = &self.result.scenes;
         let place = before
             .scenes
@@ -108,10 +115,15 @@ impl Session {
             .script_positions()
             .take_while(|other| Some(*other) <= place);
         let index = earlier.count().saturating_sub(1);
-        let target = match before.scenes.ends_around(playhead) {
-            (_, None) => self.end(),
-            (end, _) if end != Some(playhead) && scenes.index_at(playhead) == index => playhead,
-            _ => scenes.all()[index].end,
+
+        let (previous_end, next_end) = before.scenes.ends_around(playhead);
+        let target = if next_end.is_none() {
+            self.end()
+        } else if previous_end != Some(playhead) && scenes.index_at(playhead) == index {
+            // The playhead was inside a scene, and still is in the matching one.
+            playhead
+        } else {
+            scenes.all()[index].end
         };
         self.playhead = self.clamp_to_playback_range(target);
     }
@@ -128,9 +140,11 @@ impl Session {
         if *self.text == *text {
             return;
         }
+
         // Consecutive keystrokes share one undo point.
         if self.history.is_typing {
-            (self.remark, self.error) = (None, None);
+            self.remark = None;
+            self.error = None;
         } else {
             self.begin_edit();
         }

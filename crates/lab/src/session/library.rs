@@ -63,23 +63,25 @@ pub(super) fn with_kept_values(script: &Script, change: &SettingsChange) -> Sett
     if change.get("kafka.version").is_none() && change.get("replicas").is_none() {
         return completed;
     }
+
     let mut kept = script.settings().clone();
     let pairs: Vec<_> = change.pairs().collect();
     // An invalid pair is reported when the change is applied.
     let _ = names::set_all(&mut kept, &pairs);
+
     let named = script.named_settings();
     for name in ["brokers", "enable.idempotence", "acks", "retries"] {
         let is_kept = match name {
             "brokers" => true,
-            // Named idempotence would make Kafka reject a producer with which the default merely turns off.
+            // Kafka silently turns default idempotence off for an incompatible producer, but
+            // rejects that producer if idempotence is set explicitly.
             "enable.idempotence" if !kept.idempotence_in_force() => false,
             _ => named.iter().all(|(own, _)| *own != name),
         };
-        if let (true, Ok(changed), Some(value)) = (
-            is_kept,
-            completed.try_apply(script),
-            names::get(&kept, name),
-        ) && changed.get(name).as_ref() != Some(&value)
+        if is_kept
+            && let Ok(changed) = completed.try_apply(script)
+            && let Some(value) = names::get(&kept, name)
+            && changed.get(name).as_ref() != Some(&value)
         {
             completed.set(name, value);
         }

@@ -29,7 +29,8 @@ impl Session {
             _ => Session::with_script(library::DEFAULT_ID, ""),
         };
         session.open_link(link);
-        (session.history, session.script_id) = Default::default();
+        session.history = Default::default();
+        session.script_id = 0;
         session
     }
 
@@ -47,28 +48,34 @@ impl Session {
     /// language.
     pub fn link(&self, language: Option<&str>) -> String {
         let mut view = self.encode_script_for_link();
-        let (selected, playhead) = self.default_focus();
-        if self.playhead != playhead {
+        if self.playhead != self.default_playhead() {
             view.playhead = Some(self.link_playhead());
         }
-        if self.selected != selected {
+        if self.selected != self.default_selection() {
             view.record = Some(self.selected);
         }
+
         // List only the expanded idle periods that still exist, because an edit may have removed some.
         let open = self
             .clock
             .folds()
             .filter(|s| self.unfolded.contains(&s.from));
         view.open = open.map(|pause| pause.from.0).collect();
-        (view.messages, view.idle) = (self.messages, self.idle);
+        view.messages = self.messages;
+        view.idle = self.idle;
+
         // A link with a playhead or an expanded idle period opens in the Steps view by default, so write `view=story`.
-        let timeline_view = views::timeline_view(self);
         let points_inside = view.playhead.is_some() || !view.open.is_empty();
-        view.timeline_view = self
-            .timeline_view
-            .or((points_inside && timeline_view == TimelineView::Story).then_some(timeline_view));
+        view.timeline_view = if points_inside && views::timeline_view(self) == TimelineView::Story {
+            Some(TimelineView::Story)
+        } else {
+            self.timeline_view
+        };
+
         view.language = language.map(str::to_owned);
-        view.against = (self.compared()).map(|b| b.shortest_overrides(&self.result.script));
+        view.against = self
+            .compared()
+            .map(|b| b.shortest_overrides(&self.result.script));
         link::write(&view)
     }
 
@@ -104,6 +111,7 @@ impl Session {
             Origin::Recording(_) => None,
             Origin::Library(id) => library::find(id),
         };
+
         let mut read = Link::default();
         if let Some(entry) = library {
             read.view.content = Content::Library(entry.id.to_owned());
@@ -112,6 +120,7 @@ impl Session {
                 return read.view;
             }
         }
+
         (read.view.content, read.view.settings) = split_off_settings(&self.text);
         if resolve_script(&mut read) != *self.text {
             read.view.content = Content::Script(self.text.to_string());
@@ -179,6 +188,7 @@ impl Session {
         let Some(opened) = self.opened.take() else {
             return;
         };
+
         let id = opened.wanted.as_deref().unwrap_or_default();
         let mut read = link::read(&opened.original);
         let instead = nearest(id, known.iter().copied()).map(str::to_owned);
@@ -233,6 +243,7 @@ impl Session {
             }
             return;
         };
+
         let (_, invalid) = settings.apply_valid(&self.result.script);
         read.refuse_settings("b.", invalid);
         self.compare_with(&settings);
@@ -240,27 +251,38 @@ impl Session {
 
     /// Applies the link's view, comparison, playhead and selection.
     fn apply_link_view(&mut self, read: &mut Link) {
-        (self.messages, self.idle) = (read.view.messages, read.view.idle);
+        self.messages = read.view.messages;
+        self.idle = read.view.idle;
         self.timeline_view = read.view.timeline_view;
         if read.view.playhead.is_some() || !read.view.open.is_empty() {
             self.prefer_steps_view();
         }
+
         self.open_compared(read);
+        self.apply_link_playhead(read);
+        self.apply_link_selection(read);
+        self.expand_idle_periods(read);
+    }
+
+    fn apply_link_playhead(&mut self, read: &mut Link) {
         self.player.reset(read.view.playhead.is_some());
         let end = self.end();
         match read.view.playhead {
-            None => self.playhead = self.default_focus().1,
+            None => self.playhead = self.default_playhead(),
             Some(Playhead::End) => self.playhead = end,
             Some(Playhead::At(at, _)) if Millis(at) > end.at => {
                 let (min, max) = (Millis(0), end.at);
                 read.refuse("at", &format!("{at}ms"), Expected::Time { min, max }, None);
-                self.playhead = self.default_focus().1;
+                self.playhead = self.default_playhead();
             }
             Some(Playhead::At(at, position)) => {
                 let at = Millis(at);
                 self.playhead = Instant { at, position };
             }
         }
+    }
+
+    fn apply_link_selection(&mut self, read: &mut Link) {
         match read.view.record {
             None => {}
             Some(Some(record)) if !self.has_record(record) => {
@@ -270,7 +292,6 @@ impl Session {
             }
             Some(record) => self.selected = record,
         }
-        self.expand_idle_periods(read);
     }
 
     /// Switches from Story to Steps, which can show a single instant inside a scene. An explicitly chosen view is kept.
@@ -294,6 +315,7 @@ impl Session {
             let max = self.clock.folds().last().map_or(Millis(0), |s| s.to);
             read.refuse("open", &at.to_string(), Expected::Time { min, max }, None);
         }
+
         if self.unfolded != open {
             self.unfolded = open;
             self.rebuild_clock();

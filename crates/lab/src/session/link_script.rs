@@ -25,6 +25,8 @@ pub(super) fn resolve_script(read: &mut Link) -> String {
             (entry.text.to_owned(), Some(entry))
         }
     };
+
+    // A link keeps the defaults of its format, even where the model's have changed since.
     for (name, frozen_value, _) in frozen::changed_in(&Settings::default()) {
         if !lines::has_setting(&text, name) {
             text = lines::with_setting(&text, name, frozen_value);
@@ -33,6 +35,7 @@ pub(super) fn resolve_script(read: &mut Link) -> String {
     if read.view.settings.is_empty() {
         return text;
     }
+
     // The script may be invalid without the link's settings, for example if a step names a broker that they add.
     let original = Script::parse(&text).ok();
     let base = original.clone().unwrap_or_default();
@@ -43,6 +46,7 @@ pub(super) fn resolve_script(read: &mut Link) -> String {
         let kept = library::with_kept_values(&base, change).try_apply(&base);
         return entry.script(&kept.unwrap_or(wanted));
     }
+
     // Prefer the link's own words, so that a script comes back as it was written.
     let typed = lines::with_settings(&text, change);
     let has_wanted = |script: Script| script.named_settings() == wanted.named_settings();
@@ -74,28 +78,35 @@ pub(super) fn changed_defaults(text: &str) -> SettingsChange {
 pub(super) fn required_overrides(entry: &LibraryEntry, wanted: &Script) -> SettingsChange {
     let mut change = changed_defaults(entry.text);
     let original = Script::parse(entry.text).unwrap_or_default();
-    let (own, named) = (original.named_settings(), wanted.named_settings());
-    let mut from = original.settings().clone();
+    let named_by_entry = original.named_settings();
+    let named_by_wanted = wanted.named_settings();
+    // The entry's settings with the overrides chosen so far.
+    let mut current = original.settings().clone();
     // `replication.factor=N` implies replicas 1 to N. Any other list is written as `replicas`.
     let mut replicas = wanted.settings().replicas.iter().zip(1..);
     let is_consecutive = replicas.all(|(broker, n)| broker.0 == n);
+
     for setting in names::ALL {
+        let is_named = named_by_entry
+            .iter()
+            .chain(&named_by_wanted)
+            .any(|(name, _)| names::canonical(setting.name) == Some(*name));
+        if !is_named || (setting.name == "replication.factor" && !is_consecutive) {
+            continue;
+        }
+
         let pair = (setting.name, setting.get(wanted.settings()));
-        let is_same_setting =
-            |(name, _): &(&str, String)| names::canonical(setting.name) == Some(*name);
-        let is_needed = match setting.name {
-            "replication.factor" if !is_consecutive => false,
-            _ if !own.iter().chain(&named).any(is_same_setting) => false,
-            _ if setting.get(&from) != pair.1 => true,
-            name => named.contains(&pair) && !own.contains(&pair) && change.get(name).is_none(),
-        };
-        if is_needed && names::set(&mut from, pair.0, &pair.1).is_ok() {
-            change.set(pair.0, pair.1);
+        let is_newly_named = named_by_wanted.contains(&pair) && !named_by_entry.contains(&pair);
+        let (name, value) = pair;
+        let is_needed =
+            setting.get(&current) != value || (is_newly_named && change.get(name).is_none());
+        if is_needed && names::set(&mut current, name, &value).is_ok() {
+            change.set(name, value);
         }
     }
-    if let Some(voters) = wanted
-        .get(names::VOTERS)
-        .filter(|now| Some(now) != original.get(names::VOTERS).as_ref())
+
+    if let Some(voters) = wanted.get(names::VOTERS)
+        && original.get(names::VOTERS).as_ref() != Some(&voters)
     {
         change.set(names::VOTERS, voters);
     }

@@ -93,6 +93,7 @@ pub fn cell_for_answer(text: &Text, answer: &Answer) -> MatrixCell {
         Severity::Good => CellTone::Good,
         Severity::Neutral => CellTone::Muted,
     };
+
     MatrixCell {
         data: answer::format_part(text, answer, Part::Data).value,
         warnings,

@@ -32,7 +32,8 @@ fn has_original_steps(entry: &'static library::LibraryEntry, scenario: &Scenario
     }
     LAST_PARSED_ENTRY.with_borrow_mut(|(id, own)| {
         if *id != entry.id {
-            (*id, *own) = (entry.id, parse(entry.text).unwrap_or_default());
+            *id = entry.id;
+            *own = parse(entry.text).unwrap_or_default();
         }
         own.steps == scenario.steps && own.start == scenario.start
     })
@@ -94,6 +95,8 @@ pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
 
 /// Returns the name of the Kafka release in `settings`, such as "Kafka 0.10", or `None` if it is the default.
 pub fn non_default_release_name(settings: &Settings) -> Option<String> {
-    (settings.release() != Settings::default().release())
-        .then(|| format!("Kafka {}", settings.release_name()))
+    if settings.release() == Settings::default().release() {
+        return None;
+    }
+    Some(format!("Kafka {}", settings.release_name()))
 }

@@ -55,24 +55,27 @@ impl Outcomes {
         );
         let max_rows = MAX_RUNS / columns.len().max(1);
         let mut rows = run_rows_or_columns(base, "rows", &options.figure.rows, max_rows, mistakes);
+
         let mut runs = Vec::new();
-        rows.retain(|row| {
-            let sessions = match columns.is_empty() {
-                true => Ok(vec![row.session.clone()]),
-                false => columns
-                    .iter()
-                    .map(|column| run_grid_cell(row, column))
-                    .collect(),
-            };
-            let ready = sessions
-                .map(|sessions| runs.extend(sessions.into_iter().map(reset_view_and_comparison)));
-            ready.map_err(|error| mistakes.push(error)).is_ok()
+        rows.retain(|row| match run_row(row, &columns) {
+            Ok(sessions) => {
+                runs.extend(sessions.into_iter().map(reset_view_and_comparison));
+                true
+            }
+            Err(error) => {
+                mistakes.push(error);
+                false
+            }
         });
         // If the rows and a column both set `acks`, for example, every row has the same error. Report it only once.
         mistakes.dedup_by(|a, b| {
             a.expected == Expected::Once && (&a.expected, &a.found) == (&b.expected, &b.found)
         });
-        (!runs.is_empty()).then_some(Outcomes {
+
+        if runs.is_empty() {
+            return None;
+        }
+        Some(Outcomes {
             runs,
             rows,
             columns,
@@ -106,10 +109,14 @@ impl Outcomes {
         if self.columns.is_empty() {
             return rows.collect();
         }
-        let of_row = |row: String| {
-            (self.columns.iter()).map(move |column| format!("{row} · {}", column.label(text)))
-        };
-        rows.flat_map(of_row).collect()
+
+        let mut labels = Vec::new();
+        for row in rows {
+            for column in &self.columns {
+                labels.push(format!("{row} · {}", column.label(text)));
+            }
+        }
+        labels
     }
 }
 
@@ -137,10 +144,14 @@ fn run_rows_or_columns(
 ) -> Vec<RowOrColumn> {
     let written = TableEntry::parse_all(written);
     if written.len() > max {
-        let (found, max) = (written.len().to_string(), max as u64);
-        let expected = Expected::Number { min: 1, max };
+        let found = written.len().to_string();
+        let expected = Expected::Number {
+            min: 1,
+            max: max as u64,
+        };
         mistakes.push(LinkError::new(attribute, 0, &found, expected));
     }
+
     let mut variants = Vec::new();
     for (number, one) in (1..=max).zip(written) {
         let place = format!("{attribute}[{number}]");
@@ -160,25 +171,41 @@ fn with_error_location(place: &str, error: LinkError) -> LinkError {
     }
 }
 
+/// Returns a row's run for each column, or its only run if there are no columns.
+fn run_row(row: &RowOrColumn, columns: &[RowOrColumn]) -> Result<Vec<Session>, LinkError> {
+    if columns.is_empty() {
+        return Ok(vec![row.session.clone()]);
+    }
+    columns
+        .iter()
+        .map(|column| run_grid_cell(row, column))
+        .collect()
+}
+
 /// Runs a grid cell with the combined settings of its row and column. The row and the column must not both choose the
 /// scenario or the same setting: with `acks=1` in one and `acks=all` in the other, one heading would be wrong.
 fn run_grid_cell(row: &RowOrColumn, column: &RowOrColumn) -> Result<Session, LinkError> {
-    let (first, second) = match column.has_own_scenario {
-        true => (column, row),
-        false => (row, column),
+    let (base, added) = if column.has_own_scenario {
+        (column, row)
+    } else {
+        (row, column)
     };
-    let is_repeated = |(name, _): &(&str, &str)| first.settings.get(name).is_some();
-    let result = match second.settings.pairs().find(is_repeated) {
-        _ if second.has_own_scenario => Err(LinkError::new("", 0, "scenario", Expected::Once)),
-        Some((name, value)) => Err(LinkError::new(name, 0, value, Expected::Once)),
-        None => with_settings(&first.session, &second.settings),
+    let is_repeated = |(name, _): &(&str, &str)| base.settings.get(name).is_some();
+
+    let result = if added.has_own_scenario {
+        Err(LinkError::new("", 0, "scenario", Expected::Once))
+    } else if let Some((name, value)) = added.settings.pairs().find(is_repeated) {
+        Err(LinkError::new(name, 0, value, Expected::Once))
+    } else {
+        with_settings(&base.session, &added.settings)
     };
     result.map_err(|error| with_error_location(&format!("{} {}", row.place, column.place), error))
 }
 
 fn reset_view_and_comparison(mut session: Session) -> Session {
     session.apply(Command::CloseB);
-    (session.messages, session.timeline_view) = (false, None);
+    session.messages = false;
+    session.timeline_view = None;
     session.player.reset(false);
     session.set_window(Default::default());
     session.focus_on_outcome();
@@ -189,11 +216,13 @@ impl RowOrColumn {
     /// Simulates one row or column. `base` supplies the scenario if `entry` has only settings.
     fn run(base: &Session, place: &str, entry: TableEntry) -> Result<RowOrColumn, LinkError> {
         let entry = entry.expand_links()?;
-        let (query, has_own_scenario) = (entry.query(), entry.has_own_scenario());
+        let query = entry.query();
+        let has_own_scenario = entry.has_own_scenario();
         let read = link::read(&query);
         if let Some(mistake) = read.mistakes.into_iter().next() {
             return Err(mistake);
         }
+
         let session = match read.view.content {
             Content::Recording(_) => {
                 let expected = Expected::OneOf(&["scenario", "script"]);
@@ -216,11 +245,12 @@ impl RowOrColumn {
         if !self.entry.label.is_empty() {
             return self.entry.label.clone();
         }
-        let name = self
-            .has_own_scenario
-            .then(|| naming::name(text, &self.session));
-        let parts = name.into_iter().chain(self.describe_settings(text));
-        parts.collect::<Vec<_>>().join(" · ")
+
+        let mut parts = self.describe_settings(text);
+        if self.has_own_scenario {
+            parts.insert(0, naming::name(text, &self.session));
+        }
+        parts.join(" · ")
     }
 
     /// Describes each setting that the row or column assigns, such as `acks=1`.

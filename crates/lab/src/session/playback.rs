@@ -79,9 +79,7 @@ impl Session {
         let mut last_scenes = self.runs().flat_map(|run| run.scenes.all().last());
         let is_over =
             |scene: &Scene| scene.start <= self.playhead && scene.end.at <= self.playhead.at;
-        if self.scene_ends_around_playhead().1.is_none()
-            || (!self.player.playing && last_scenes.all(is_over))
-        {
+        if self.next_scene_end().is_none() || (!self.player.playing && last_scenes.all(is_over)) {
             Progress::Finished
         } else if self.player.playing {
             Progress::Playing
@@ -110,8 +108,7 @@ impl Session {
 
     pub fn next_button_target(&self) -> Instant {
         if self.moves_by_scene() {
-            self.scene_ends_around_playhead()
-                .1
+            self.next_scene_end()
                 .map_or(self.last(), |end| end.min(self.last()))
         } else {
             self.next_hop()
@@ -122,6 +119,7 @@ impl Session {
         if !self.moves_by_scene() {
             return self.previous_hop();
         }
+
         let earlier = self.runs().filter_map(|run| {
             let now = run.scenes.index_at(self.playhead);
             Some(run.scenes.all()[now.checked_sub(1)?].end)
@@ -129,13 +127,16 @@ impl Session {
         earlier.fold(self.begin(), Instant::max)
     }
 
-    /// Returns the last scene end at or before the playhead and the first one after it, across runs A and B.
-    pub(super) fn scene_ends_around_playhead(&self) -> (Option<Instant>, Option<Instant>) {
-        let ends = || self.runs().map(|run| run.scenes.ends_around(self.playhead));
-        (
-            ends().filter_map(|e| e.0).max(),
-            ends().filter_map(|e| e.1).min(),
-        )
+    /// The last scene end at or before the playhead, across runs A and B.
+    fn previous_scene_end(&self) -> Option<Instant> {
+        let ends = self.runs().map(|run| run.scenes.ends_around(self.playhead));
+        ends.filter_map(|(previous, _)| previous).max()
+    }
+
+    /// The first scene end after the playhead, across runs A and B.
+    pub(super) fn next_scene_end(&self) -> Option<Instant> {
+        let ends = self.runs().map(|run| run.scenes.ends_around(self.playhead));
+        ends.filter_map(|(_, next)| next).min()
     }
 
     /// Returns the next frame, which is the next instant that playback shows: a hop, a scene's end or the end of playback.
@@ -148,7 +149,7 @@ impl Session {
     pub(super) fn next_hop(&self) -> Instant {
         let next = self
             .runs()
-            .filter_map(|run| run.hops.split(self.playhead).1.first());
+            .filter_map(|run| run.hops.first_after(self.playhead));
         next.map(|hop| self.playhead_for_hop(hop))
             .fold(self.last(), Instant::min)
     }
@@ -158,7 +159,7 @@ impl Session {
             .playhead
             .min(self.instant_after_events_at(self.playhead.at));
         let previous = self.runs().filter_map(|run| {
-            let past = run.hops.split(now).0.iter();
+            let past = run.hops.up_to(now).iter();
             past.map(|hop| self.playhead_for_hop(hop))
                 .rfind(|stop| *stop < now)
         });
@@ -185,7 +186,7 @@ impl Session {
 
     /// The last [hop](hops) of `run` at or before the playhead.
     fn current_hop(&self, run: &RunResult) -> Option<Hop> {
-        run.hops.split(self.playhead).0.last().copied()
+        run.hops.up_to(self.playhead).last().copied()
     }
 
     /// The importance of the [hop](hops) just reached: the higher of runs A and B. `None` between hops.
@@ -199,11 +200,11 @@ impl Session {
     /// Whether playback has nothing more to show before the end of the visible time range.
     pub(super) fn is_finished(&self) -> bool {
         if self.moves_by_scene() {
-            return self.playhead >= self.last() || self.scene_ends_around_playhead().1.is_none();
+            return self.playhead >= self.last() || self.next_scene_end().is_none();
         }
         let mut next = self
             .runs()
-            .filter_map(|run| run.hops.split(self.playhead).1.first());
+            .filter_map(|run| run.hops.first_after(self.playhead));
         next.all(|hop| hop.instant > self.last())
     }
 
@@ -214,23 +215,10 @@ impl Session {
             self.compared.as_ref().map(|b| &*b.result),
         ];
         if self.moves_by_scene() {
-            return Caption::Scenes(runs.map(|run| {
-                let (scenes, index) = (run?.scenes.all(), run?.scenes.index_at(self.playhead));
-                (scenes[index].start <= self.playhead)
-                    .then(|| (index, scenes[index].end <= self.playhead))
-            }));
+            return Caption::Scenes(runs.map(|run| self.captioned_scene(run?)));
         }
-        let latest = |run: &RunResult| {
-            let hop = self.current_hop(run).map(|hop| (hop.instant, hop.event));
-            // The user can also put the playhead on an event at which playback does not stop.
-            let exact = run
-                .moments
-                .at(self.playhead)
-                .filter(|(at, _)| *at == self.playhead);
-            let newest = exact.into_iter().chain(hop).max_by_key(|(at, _)| *at);
-            newest.map(|(at, event)| (at.at, event))
-        };
-        let both = runs.map(|run| latest(run?));
+
+        let both = runs.map(|run| self.captioned_event(run?));
         let newest = both.iter().flatten().map(|(at, _)| *at).max();
         let gap = self.playhead.at.since(self.previous_hop().at);
         Caption::Hop {
@@ -242,6 +230,25 @@ impl Session {
             explained: !self.player.playing || self.current_hop_weight() == Some(Weight::Major),
             skipped: (gap >= LONG_PAUSE && self.current_hop_weight().is_some()).then_some(gap),
         }
+    }
+
+    /// The index of the scene at the playhead, and whether it has ended. `None` before it starts.
+    fn captioned_scene(&self, run: &RunResult) -> Option<(usize, bool)> {
+        let index = run.scenes.index_at(self.playhead);
+        let scene = &run.scenes.all()[index];
+        (scene.start <= self.playhead).then_some((index, scene.end <= self.playhead))
+    }
+
+    /// The event of `run` to describe at the playhead, with its time.
+    fn captioned_event(&self, run: &RunResult) -> Option<(Millis, EventId)> {
+        let hop = self.current_hop(run).map(|hop| (hop.instant, hop.event));
+        // The user can also put the playhead on an event at which playback does not stop.
+        let exact = run
+            .moments
+            .at(self.playhead)
+            .filter(|(at, _)| *at == self.playhead);
+        let (instant, event) = exact.into_iter().chain(hop).max_by_key(|(at, _)| *at)?;
+        Some((instant.at, event))
     }
 
     pub(super) fn set_speed(&mut self, speed: f64) {
@@ -273,16 +280,17 @@ impl Session {
         if !elapsed.is_finite() {
             return;
         }
-        let (stop, mut left) = (
-            self.next_button_target(),
-            elapsed * self.player.speed * self.player.time_scale,
-        );
+
+        let stop = self.next_button_target();
+        let mut left = elapsed * self.player.speed * self.player.time_scale;
         while self.player.playing && left > 0.0 {
             let duration = self.frame_ms();
             let progress = self.player.progress.unwrap_or(0.0);
             if progress + left / duration < 1.0 && self.playhead < self.playback_end() {
-                return self.player.progress = Some(progress + left / duration);
+                self.player.progress = Some(progress + left / duration);
+                return;
             }
+
             left -= (1.0 - progress) * duration;
             self.move_to_next_frame();
             if self.playhead >= stop && self.player.speedup <= 1.0 {
@@ -298,7 +306,8 @@ impl Session {
     }
 
     fn sum_remaining_frames(&self, frame_ms: fn(&Session) -> f64) -> f64 {
-        let (mut copy, mut total) = (self.clone(), 0.0);
+        let mut copy = self.clone();
+        let mut total = 0.0;
         while copy.player.playing && copy.playhead < copy.playback_end() {
             total += frame_ms(&copy) * (1.0 - copy.player.progress.unwrap_or(0.0));
             copy.move_to_next_frame();
@@ -328,9 +337,12 @@ impl Session {
     }
 
     fn move_to_next_frame(&mut self) {
-        let (next, end) = (self.next_frame(), self.playback_end());
+        let next = self.next_frame();
+        let end = self.playback_end();
         let is_last = next >= end.min(self.instant_after_events_at(end.at));
-        (self.playhead, self.player.progress) = (self.playhead.max(next), Some(0.0));
+
+        self.playhead = self.playhead.max(next);
+        self.player.progress = Some(0.0);
         if is_last || (self.moves_by_scene() && self.is_finished()) {
             self.playhead = self.clamp_to_playback_range(end.max(self.playhead));
             self.player.stop(true);
@@ -374,12 +386,14 @@ impl Session {
     }
 
     fn scene_frame_ms(&self) -> f64 {
-        let (previous, next) = self.scene_ends_around_playhead();
+        let previous = self.previous_scene_end();
+        let next = self.next_scene_end();
         if previous == Some(self.playhead) && self.playhead > self.begin() {
             return SCENE_END_PAUSE_MS;
         }
+
         let count = |run: &RunResult| {
-            let until = |instant: Instant| run.hops.split(instant).0.len();
+            let until = |instant: Instant| run.hops.up_to(instant).len();
             until(next.unwrap_or(self.end())) - previous.map_or(0, until)
         };
         let hops = self.runs().map(count).sum::<usize>() + 1;

@@ -64,6 +64,7 @@ impl RunResult {
         } = Analysis::of(&run);
         let moments = Moments::of(&run, &verdict.chain);
         let times = insert::times(&run.scenario, &run.steps);
+
         Arc::new(RunResult {
             scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
             hops: Hops::new(&run, &verdict.chain),
@@ -108,8 +109,11 @@ impl RunResult {
         let own = &self.script;
         let actions = |script: &Script| {
             let statements = script.statements().iter();
-            Vec::from_iter(statements.map(|statement| statement.action.clone()))
+            statements
+                .map(|statement| statement.action.clone())
+                .collect::<Vec<_>>()
         };
+
         own.scenario() == script.scenario()
             && own.client() == script.client()
             && own.placement() == script.placement()
@@ -142,8 +146,13 @@ impl RunResult {
     pub fn marked_instant(&self) -> Option<Instant> {
         let steps = self.run.scenario.steps.iter().zip(&self.run.steps);
         let mut checks = steps.filter(|(step, _)| step.action == Action::Check);
-        let (_, check) = checks.next().filter(|_| checks.next().is_none())?;
-        Some(self.moments.previous(self.after(check.event?)?)?.0)
+        let (_, check) = checks.next()?;
+        if checks.next().is_some() {
+            return None;
+        }
+
+        let (instant, _) = self.moments.previous(self.after(check.event?)?)?;
+        Some(instant)
     }
 
     pub fn end(&self) -> Instant {

@@ -141,6 +141,7 @@ impl Session {
         let mut cache = RunCache::default();
         let result = cache.get_or_run(&script);
         let unfolded = Set::new();
+
         let mut session = Session {
             origin: Origin::Library(id),
             script_id: 0,
@@ -286,13 +287,14 @@ impl Session {
 
     /// Resets the selection and the playhead to their defaults.
     pub fn focus_on_outcome(&mut self) {
-        (self.selected, self.playhead) = self.default_focus();
+        self.selected = self.default_selection();
+        self.playhead = self.default_playhead();
     }
 
     /// Moves the playhead to its default, but keeps a position that the user, a link or playback chose.
     pub(super) fn reset_playhead_unless_placed(&mut self) {
         if !self.player.positioned {
-            self.playhead = self.clamp_to_playback_range(self.default_focus().1);
+            self.playhead = self.clamp_to_playback_range(self.default_playhead());
         }
     }
 
@@ -300,28 +302,33 @@ impl Session {
         !self.messages && super::views::timeline_view(self) == TimelineView::Story
     }
 
-    /// Returns the initial selection and playhead position. Selects the first lost record, preferring acknowledged
-    /// ones.
+    /// The record that is selected initially: the first lost one, preferring acknowledged ones.
+    pub(super) fn default_selection(&self) -> Option<u64> {
+        let verdict = &self.result.verdict;
+        let lost = verdict.acknowledged_lost().chain(verdict.lost()).next()?;
+        Some(lost.record)
+    }
+
+    /// The initial playhead position.
     ///
     /// In Story the playhead is at the end. Other views use the first of these that exists: the first difference between
     /// runs A and B, the first cause of the verdict, the script's only `check` step, the last significant event, or the end.
-    pub(super) fn default_focus(&self) -> (Option<u64>, Instant) {
-        let verdict = &self.result.verdict;
-        let lost = verdict.acknowledged_lost().chain(verdict.lost()).next();
+    pub(super) fn default_playhead(&self) -> Instant {
         if self.shows_story() {
-            return (lost.map(|record| record.record), self.end());
+            return self.end();
         }
+
+        let verdict = &self.result.verdict;
         // Skip network link changes, such as pausing fetches, because they have no visible effect until later.
         let causes = verdict.chain.iter().filter_map(|id| self.result.event(*id));
         let mut causes = causes.filter(|e| !matches!(e.kind, EventKind::LinkChanged { .. }));
         let cause = causes.next().map(|event| self.result.run.after(event.id));
         let last = self.result.moments.iter().next_back().map(|(at, _)| at);
-        let playhead = self
-            .first_difference_instant()
+
+        self.first_difference_instant()
             .or(cause)
             .or_else(|| self.result.marked_instant())
             .or(last)
-            .unwrap_or_else(|| self.result.end());
-        (lost.map(|record| record.record), playhead)
+            .unwrap_or_else(|| self.result.end())
     }
 }

@@ -123,9 +123,10 @@ pub fn charts_from_timelines(
 /// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no room for the tree layout.
 pub fn cluster_parts(session: &Session, mut parts: Parts) -> Parts {
     parts.tree &= session.compared().is_none();
-    match parts.tree {
-        true => parts.with_tree_layout(session.scenario().all_replicas().len()),
-        false => parts,
+    if parts.tree {
+        parts.with_tree_layout(session.scenario().all_replicas().len())
+    } else {
+        parts
     }
 }
 

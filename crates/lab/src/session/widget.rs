@@ -40,25 +40,14 @@ impl Session {
         if options.start.is_some() || options.end.is_some() {
             self.prefer_steps_view();
             if !has_playhead {
-                self.playhead = self.default_focus().1;
+                self.playhead = self.default_playhead();
             }
         }
-        // Open Messages at the duplicate, because a diagram that is too tall scrolls to the playhead.
-        if options.figure.parts.has(FigurePart::Requests)
-            && !has_playhead
-            && matches!(self.result.answer().data, Data::Duplicated(..))
-            && let Some(duplicate) = Retries::new(&self.result.run).first_duplicate()
-        {
-            self.playhead = self.result.run.after(duplicate);
-        }
-        // Open the cluster view at the script's `check` step, which marks the moment that its author wants to show.
-        if options.figure.parts.has(FigurePart::Cluster)
-            && !has_playhead
-            && let Some(marked) = self.result.marked_instant()
-        {
-            self.playhead = marked;
+        if !has_playhead && let Some(instant) = self.opening_instant(&options.figure) {
+            self.playhead = instant;
         }
         self.apply_time_range(options);
+
         if let Some((asks, custom)) = options.figure.question.clone() {
             if !has_playhead {
                 self.playhead = question::default_pause(&self.result);
@@ -68,6 +57,7 @@ impl Session {
             self.until = Some(self.playhead);
             self.question = Some(Prompt { asks, custom });
         }
+
         self.seek(self.playhead);
         self.history = Default::default();
         if let Some(opened) = self.opened.take() {
@@ -77,6 +67,25 @@ impl Session {
         }
     }
 
+    /// The instant at which `figure` opens, if its diagram has a better one than the lab's default.
+    fn opening_instant(&self, figure: &FigureSpec) -> Option<Instant> {
+        // The script's `check` step marks the moment that its author wants to show.
+        if figure.parts.has(FigurePart::Cluster)
+            && let Some(marked) = self.result.marked_instant()
+        {
+            return Some(marked);
+        }
+
+        // Open Messages at the duplicate, because a tall diagram scrolls to the playhead.
+        if figure.parts.has(FigurePart::Requests)
+            && matches!(self.result.answer().data, Data::Duplicated(..))
+        {
+            let duplicate = Retries::new(&self.result.run).first_duplicate()?;
+            return Some(self.result.run.after(duplicate));
+        }
+        None
+    }
+
     fn apply_time_range(&mut self, options: &mut WidgetOptions) {
         let end = self.result.end().at;
         let mut refuse = |name: &str, at: Millis, min| {
@@ -84,6 +93,7 @@ impl Session {
             let mistake = LinkError::new(name, 0, &time::print(at), expected);
             options.mistakes.push(mistake);
         };
+
         let mut window = Window::default();
         match options.start {
             Some(start) if start >= end => refuse("start", start, Millis(0)),
@@ -108,16 +118,21 @@ impl Session {
             view.playhead = Some(self.link_playhead());
             view.timeline_view = Some(views::timeline_view(self));
         }
-        let (from, to) = (self.window.from, self.window.to);
+
         let mut attributes = figure.attributes();
-        attributes.extend((from > Millis(0)).then(|| ("start", time::print(from))));
-        attributes.extend(to.map(|to| ("end", time::print(to))));
+        if self.window.from > Millis(0) {
+            attributes.push(("start", time::print(self.window.from)));
+        }
+        if let Some(to) = self.window.to {
+            attributes.push(("end", time::print(to)));
+        }
         if figure.theme != Theme::Auto {
             attributes.push(("theme", figure.theme.name().to_owned()));
         }
         if let Height::Fixed(height) = height {
             attributes.push(("height", height.to_string()));
         }
+
         link::write(&view) + &fragment::write(&attributes)
     }
 

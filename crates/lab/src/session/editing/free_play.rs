@@ -20,16 +20,20 @@ impl Session {
         if self.result.script.depends_on_placement() {
             return self.insert_and_play_action(print_action(&action), at);
         }
+
         let mut scenario = Scenario::clone(&self.scenario);
         let index = insert::add(&mut scenario, &self.result.times, action, at);
         // If the previous step is still waiting for a broker to start, turn its wait off. Otherwise the new step
         // would interrupt the wait, which would be reported as a timeout.
         if let Some(previous) = index.checked_sub(1)
-            && (self.result.run.steps[previous].done).is_none_or(|done| done >= at)
+            && self.result.run.steps[previous]
+                .done
+                .is_none_or(|done| done >= at)
             && let Action::Start { wait, .. } = &mut scenario.steps[previous].action
         {
             *wait = false;
         }
+
         let text = rewrite::with_steps(&self.text, &scenario.steps);
         self.load_and_play_step(text, |_| index);
     }
@@ -64,19 +68,31 @@ impl Session {
                 return;
             }
         };
+
         let index = new_step(&script);
         self.begin_edit();
         self.load_script(script, text.into());
+        self.play_from_step(index);
+    }
+
+    /// Plays from the step at `index`, if it ran, until the cluster waits for a timeout.
+    fn play_from_step(&mut self, index: usize) {
         let run = &self.result.run;
-        if let Some(step) = run.steps.get(index).and_then(|step| step.event) {
-            let instant = run.after(step);
-            let (past, _) = self.result.hops.split(instant);
-            let is_hop = past.last().is_some_and(|hop| hop.instant == instant);
-            self.play(Some(instant), None);
-            self.player.waits_after = Some(instant.at);
-            if !is_hop {
-                self.playhead = self.next_hop().min(self.playback_end()).max(self.playhead);
-            }
+        let Some(step) = run.steps.get(index).and_then(|step| step.event) else {
+            return;
+        };
+        let instant = run.after(step);
+        let is_hop = self
+            .result
+            .hops
+            .up_to(instant)
+            .last()
+            .is_some_and(|hop| hop.instant == instant);
+
+        self.play(Some(instant), None);
+        self.player.waits_after = Some(instant.at);
+        if !is_hop {
+            self.playhead = self.next_hop().min(self.playback_end()).max(self.playhead);
         }
     }
 
@@ -87,6 +103,7 @@ impl Session {
         if is_send && self.scenario.steps.is_empty() {
             return Millis(0);
         }
+
         // During playback, add the step after the current scene, so that it cannot undo an ack that the user has seen.
         let scene_end = self.result.scenes.at(self.playhead).end;
         let now = if self.player.playing && (self.moves_by_scene() || self.shows_story()) {
@@ -97,7 +114,8 @@ impl Session {
         if let Some(wait) = self.next_wait().filter(|wait| wait.start <= now) {
             return self.settled_after(wait.start.max(self.playhead).at);
         }
-        let is_past_last_hop = self.runs().all(|run| run.hops.split(now).1.is_empty());
+
+        let is_past_last_hop = self.runs().all(|run| run.hops.first_after(now).is_none());
         // A scenario can open with the playhead after its last step, while the cluster is still recovering. Unless the
         // user has moved the playhead, delay a new send until the recovery is over.
         let sends_after_script = is_send

@@ -45,6 +45,7 @@ impl History {
         self.is_typing = false;
         self.revision += 1;
         self.past.push(before);
+
         let mut bytes: usize = self.past.iter().map(|one| one.text.len()).sum();
         while self.past.len() > MAX_EDITS || (bytes > MAX_BYTES && self.past.len() > 1) {
             bytes = bytes.saturating_sub(self.past.remove(0).text.len());

@@ -23,17 +23,16 @@ pub fn exceeds_step_limit(errors: &[ScriptError]) -> bool {
 /// Returns the start time of each step. A step that never ran gets its `at` time, or else the previous step's time.
 pub fn times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {
     let mut last = Millis(0);
-    let time = |(index, step): (usize, &Step)| {
-        last = match (
-            records.get(index).and_then(|record| record.began),
-            step.when,
-        ) {
+    let mut times = Vec::with_capacity(scenario.steps.len());
+    for (index, step) in scenario.steps.iter().enumerate() {
+        let began = records.get(index).and_then(|record| record.began);
+        last = match (began, step.when) {
             (Some(at), _) | (None, When::At(at)) => at,
             _ => last,
         };
-        last
-    };
-    scenario.steps.iter().enumerate().map(time).collect()
+        times.push(last);
+    }
+    times
 }
 
 /// Inserts a step at `at`, after any others in that millisecond. Returns its index.
@@ -44,6 +43,7 @@ pub fn add(scenario: &mut Scenario, times: &[Millis], mut action: Action, at: Mi
     {
         next.when = When::At(*time);
     }
+
     // A `start` step inserted before a send must not wait for its broker. The send would interrupt the wait, which
     // would be reported as a timeout.
     if let Action::Start { wait, .. } = &mut action
@@ -54,6 +54,7 @@ pub fn add(scenario: &mut Scenario, times: &[Millis], mut action: Action, at: Mi
     {
         *wait = false;
     }
+
     let step = Step {
         when: When::At(at),
         action,

@@ -48,6 +48,7 @@ pub fn without_setting(text: &str, name: &str) -> String {
         if !has_setting(line, name) {
             return line.to_owned();
         }
+
         let mut words: Vec<_> = assignments(line)
             .filter(|word| !assigns(word, name))
             .collect();
@@ -80,6 +81,7 @@ pub fn without_invalid(mut text: String) -> String {
             Err(errors) if exceeds_step_limit(&errors) => break,
             Err(errors) => errors,
         };
+
         let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
         for error in errors {
             if let Some(line) = lines.get_mut(error.line.saturating_sub(1) as usize) {
@@ -101,16 +103,20 @@ pub fn with_settings(text: &str, change: &SettingsChange) -> String {
             .take_while(|setting| Some(setting.name) != name)
             .count()
     });
-    (pairs.into_iter()).fold(text.to_owned(), |text, (name, value)| {
-        with_setting(&text, name, value)
-    })
+
+    pairs
+        .into_iter()
+        .fold(text.to_owned(), |text, (name, value)| {
+            with_setting(&text, name, value)
+        })
 }
 
 /// Updates a setting in its `set` line, or adds such a line before the first step. `text` need not be a valid script.
 pub fn with_setting(text: &str, name: &str, value: &str) -> String {
     let printed = names::find(name).map_or(name, |setting| setting.name);
     let pair = format!("{printed}={value}");
-    let mut lines = Vec::from_iter(text.split_inclusive('\n').map(str::to_owned));
+
+    let mut lines: Vec<_> = text.split_inclusive('\n').map(str::to_owned).collect();
     for line in &mut lines {
         let old = assignments(line).find(|word| assigns(word, name));
         if let Some(old) = old {
@@ -123,6 +129,7 @@ pub fn with_setting(text: &str, name: &str, value: &str) -> String {
             return lines.concat();
         }
     }
+
     let is_header = |line: &&String| {
         let first = line.split_whitespace().next();
         first.is_none_or(|word| is_comment(word) || ["title", "set"].contains(&word))

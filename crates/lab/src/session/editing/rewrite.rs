@@ -17,25 +17,35 @@ const MIN_REPEAT: usize = 3;
 pub fn with_settings(text: &str, wanted: &Script) -> String {
     let script = Script::parse(text).unwrap_or_default();
     let (header, body) = split(text, &script);
-    let named = wanted.named_settings();
-    let was_canonical = header == print_header(&script, &script.named_settings());
-    let edited = (!was_canonical).then(|| edit_header(header, &named));
-    let header = edited.flatten().unwrap_or_else(|| {
-        let comments = header.lines().filter_map(lines::comment);
-        let comments: String = comments.flat_map(|comment| [comment, "\n"]).collect();
-        comments + &print_header(&script, &named)
-    });
+    let header = rewrite_header(header, &script, &wanted.named_settings());
     let text = format!("{header}{body}");
     if script.depends_on_placement() || wanted.depends_on_placement() {
         // Keep the step lines as written, because a line such as `kill zone:a` must be expanded again under the new settings.
         return text;
     }
+
     // A step such as `kill leader` must still target the same broker, even if the new settings change the leader.
     let steps = &script.scenario().steps;
     if parse(&text).is_ok_and(|reparsed| reparsed.steps != *steps) {
         return with_steps(&text, steps);
     }
     text
+}
+
+/// Gives the `header` of `script` the `wanted` settings. A header with its author's own layout is
+/// edited in place if possible. Any other is printed anew, below its comments.
+fn rewrite_header(header: &str, script: &Script, wanted: &[(&'static str, String)]) -> String {
+    let is_canonical = header == print_header(script, &script.named_settings());
+    if !is_canonical && let Some(edited) = edit_header(header, wanted) {
+        return edited;
+    }
+
+    let comments: String = header
+        .lines()
+        .filter_map(lines::comment)
+        .flat_map(|comment| [comment, "\n"])
+        .collect();
+    comments + &print_header(script, wanted)
 }
 
 /// Formats the title and the start section of `script`, with a `set` line for each of `named`.
@@ -45,7 +55,7 @@ fn print_header(script: &Script, named: &[(&str, String)]) -> String {
         start: script.scenario().start.clone(),
         ..Scenario::default()
     });
-    (named.iter()).fold(header, |header, (name, value)| {
+    named.iter().fold(header, |header, (name, value)| {
         lines::with_setting(&header, name, value)
     })
 }
@@ -59,6 +69,7 @@ fn edit_header(header: &str, wanted: &[(&'static str, String)]) -> Option<String
         if current == wanted {
             return Some(header);
         }
+
         for (name, _) in &current {
             if wanted.iter().all(|(other, _)| other != name) {
                 header = lines::without_setting(&header, name);
@@ -84,7 +95,9 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
     let mut out = String::with_capacity(text.len());
     // Buffers comments and blank lines, so that inserted steps do not separate a comment from the step below it.
     let mut pending = String::new();
-    let (mut read, mut written) = (0, 0);
+    // The number of old steps read, and of new steps written.
+    let mut read = 0;
+    let mut written = 0;
     for (line, number) in text.lines().zip(1..) {
         let count = step_lines[read..]
             .iter()
@@ -95,6 +108,7 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
             target.extend([line, "\n"]);
             continue;
         }
+
         // Find this line's steps in the new list. An insertion or removal before them shifts their index by `growth`.
         let expected_shift = if read + count <= common_prefix {
             0
@@ -108,15 +122,19 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
                 at >= written && steps.get(at..at + count) == Some(&old[read..read + count])
             });
         read += count;
+
         if let Some(position) = position {
             push_steps(&mut out, &steps[written..position]);
             written = position + count;
         }
         out.push_str(&std::mem::take(&mut pending));
-        if let Some(kept) = position.map(|_| line).or_else(|| lines::comment(line)) {
-            out.extend([kept, "\n"]);
+        if position.is_some() {
+            out.extend([line, "\n"]);
+        } else if let Some(comment) = lines::comment(line) {
+            out.extend([comment, "\n"]);
         }
     }
+
     push_steps(&mut out, &steps[written..]);
     out + &pending
 }
@@ -134,7 +152,8 @@ fn split<'a>(text: &'a str, script: &Script) -> (&'a str, &'a str) {
 }
 
 fn push_steps(out: &mut String, steps: &[Step]) {
-    push_lines_with_repeats(out, &Vec::from_iter(steps.iter().map(print_step)));
+    let lines: Vec<_> = steps.iter().map(print_step).collect();
+    push_lines_with_repeats(out, &lines);
 }
 
 /// Appends step lines. `MIN_REPEAT` or more consecutive equal lines become one `repeat` line.

@@ -29,6 +29,7 @@ pub(in crate::session) fn insert_action(
 ) -> (String, usize) {
     let (mut out, mut entries, trailing) = split_script(text, script, times);
     let place = entries.iter().take_while(|entry| entry.at <= at).count();
+
     // Pin the next statement to its start time in the current run, so that the insertion does not shift it.
     if let Some(next) = entries.get_mut(place) {
         next.when = When::At(next.at);
@@ -38,20 +39,19 @@ pub(in crate::session) fn insert_action(
     if action.starts_with("start ") && !action.contains("no-wait") {
         action += " no-wait";
     }
-    let (when, comments) = (When::At(at), String::new());
-    entries.insert(
-        place,
-        TimedStatement {
-            when,
-            action,
-            at,
-            comments,
-        },
-    );
+    let inserted = TimedStatement {
+        when: When::At(at),
+        action,
+        at,
+        comments: String::new(),
+    };
+    entries.insert(place, inserted);
+
     for paragraph in entries.chunk_by(|_, next| next.comments.is_empty()) {
         out += &paragraph[0].comments;
         let line = |entry: &TimedStatement| format!("{} {}", print_when(entry.when), entry.action);
-        push_lines_with_repeats(&mut out, &Vec::from_iter(paragraph.iter().map(line)));
+        let lines: Vec<_> = paragraph.iter().map(line).collect();
+        push_lines_with_repeats(&mut out, &lines);
     }
     (out + &trailing, place)
 }
@@ -62,18 +62,20 @@ fn split_script(
     script: &Script,
     times: &[Millis],
 ) -> (String, Vec<TimedStatement>, String) {
-    let (mut header, mut entries, mut comments) = (String::new(), Vec::new(), String::new());
+    let mut header = String::new();
+    let mut entries = Vec::new();
+    let mut comments = String::new();
+
     let mut statements = script.statements().iter().peekable();
     for (line, number) in text.lines().zip(1..) {
         if entries.is_empty() && statements.peek().is_none_or(|next| next.line > number) {
             header.extend([line, "\n"]);
             continue;
         }
-        comments.extend(
-            lines::comment(line)
-                .into_iter()
-                .flat_map(|comment| [comment, "\n"]),
-        );
+
+        if let Some(comment) = lines::comment(line) {
+            comments.extend([comment, "\n"]);
+        }
         while let Some(statement) = statements.next_if(|next| next.line == number) {
             entries.push(TimedStatement {
                 when: statement.when,

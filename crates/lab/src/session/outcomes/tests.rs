@@ -30,16 +30,23 @@ fn table(rows: &str, columns: &str) -> OutcomeTable {
 fn lines(table: &OutcomeTable) -> Vec<String> {
     let heading = |heading: &OutcomeHeading| {
         let parts = [&*heading.label, &heading.settings, &heading.isr].into_iter();
-        Vec::from_iter(parts.filter(|part| !part.is_empty())).join(", ")
+        parts
+            .filter(|part| !part.is_empty())
+            .collect::<Vec<_>>()
+            .join(", ")
     };
     let cell = |cell: &OutcomeCell| {
         [vec![cell.value.clone()], cell.notes.clone()]
             .concat()
             .join("; ")
     };
-    let head = Vec::from_iter(table.columns.iter().map(|(words, _)| heading(words)));
+    let head: Vec<_> = table
+        .columns
+        .iter()
+        .map(|(words, _)| heading(words))
+        .collect();
     let rows = table.rows.iter().map(|(words, cells)| {
-        let cells = Vec::from_iter(cells.iter().map(cell));
+        let cells: Vec<_> = cells.iter().map(cell).collect();
         format!("{} | {}", heading(words), cells.join(" | "))
     });
     let lines = [head.join(" | ")].into_iter().chain(rows);
@@ -47,7 +54,7 @@ fn lines(table: &OutcomeTable) -> Vec<String> {
 }
 
 fn assert_runs(outcomes: &Outcomes, expected: &[(&str, &str)]) {
-    let labels = Vec::from_iter(expected.iter().map(|(label, _)| *label));
+    let labels: Vec<_> = expected.iter().map(|(label, _)| *label).collect();
     assert_eq!(outcomes.labels(&Text::english()), labels);
     assert_eq!(outcomes.runs.len(), expected.len());
     for (session, (_, query)) in outcomes.runs.iter().zip(expected) {
@@ -186,9 +193,13 @@ fn headings_show_the_settings_that_differ() {
     ] {
         let table = table(rows, columns);
         let columns = table.columns.iter().filter(|_| table.is_grid);
-        let headings = (table.rows.iter().map(|row| &row.0)).chain(columns.map(|column| &column.0));
+        let headings = table
+            .rows
+            .iter()
+            .map(|row| &row.0)
+            .chain(columns.map(|column| &column.0));
         assert_eq!(
-            Vec::from_iter(headings.map(|one| &one.settings)),
+            headings.map(|one| &one.settings).collect::<Vec<_>>(),
             expected,
             "{rows}"
         );
@@ -213,7 +224,9 @@ fn a_grid_tells_a_rejected_write_from_one_that_has_a_single_copy() {
     let cells = table.rows.iter().flat_map(|(_, cells)| cells);
     let [good, risky] = [Severity::Good, Severity::Warning];
     assert_eq!(
-        Vec::from_iter(cells.map(|cell| (cell.run, cell.severity))),
+        cells
+            .map(|cell| (cell.run, cell.severity))
+            .collect::<Vec<_>>(),
         [(0, good), (1, risky), (2, good), (3, risky)]
     );
 }
@@ -225,7 +238,11 @@ fn a_grid_names_an_isr_only_where_every_run_has_it() {
         "acks=1 | acks=all",
     );
     assert_eq!(lines(&by_row)[0], "acks=1 | acks=all");
-    let isrs = Vec::from_iter(by_row.rows.iter().map(|(heading, _)| &heading.isr));
+    let isrs: Vec<_> = by_row
+        .rows
+        .iter()
+        .map(|(heading, _)| &heading.isr)
+        .collect();
     assert_eq!(isrs, ["ISR {1, 2, 3}", "ISR {1}"]);
 
     let by_cell = table(

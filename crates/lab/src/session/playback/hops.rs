@@ -51,26 +51,18 @@ impl Hops {
         let mut hops: Vec<Hop> = Vec::new();
         let mut previous = None;
         let traffic = steady_traffic(run);
+
         for events in run.events.chunk_by(|a, b| a.at == b.at) {
             let mut candidates: Vec<_> = events
                 .iter()
-                .filter_map(|event| {
-                    let weight = if chain.contains(&event.id) {
-                        Weight::Major
-                    } else {
-                        weight(run, event)?
-                    };
-                    if weight < Weight::Major && traffic.contains(&event.at) {
-                        return is_send(event).then_some((event, Weight::Routine));
-                    }
-                    Some((event, weight))
-                })
+                .filter_map(|event| Some((event, hop_weight(run, event, chain, &traffic)?)))
                 .collect();
             let Some(top) = candidates.iter().map(|(_, weight)| *weight).max() else {
                 continue;
             };
             candidates.retain(|(_, weight)| *weight == top);
-            let first = candidates[0].0;
+
+            let (first, _) = candidates[0];
             let repeated = previous.replace(&first.kind) == Some(&first.kind);
             if top < Weight::Major {
                 if repeated {
@@ -78,15 +70,20 @@ impl Hops {
                 }
                 candidates.truncate(1);
             }
-            hops.extend(
-                message_departure_hop(run, first)
-                    .filter(|hop| hops.last().is_some_and(|last| last.instant < hop.instant)),
-            );
+
+            if let Some(departure) = message_departure_hop(run, first)
+                && hops
+                    .last()
+                    .is_some_and(|last| last.instant < departure.instant)
+            {
+                hops.push(departure);
+            }
             hops.extend(candidates.into_iter().map(|(event, weight)| Hop {
                 instant: run.after(event.id),
                 event: event.id,
                 weight,
             }));
+            // The last hop of a millisecond also shows the events that have no hop of their own.
             if let Some(last) = hops.last_mut() {
                 last.instant = end_of_millisecond(run, first);
             }
@@ -99,6 +96,35 @@ impl Hops {
         self.0
             .split_at(self.0.partition_point(|hop| hop.instant <= instant))
     }
+
+    /// The hops at or before `instant`.
+    pub(crate) fn up_to(&self, instant: Instant) -> &[Hop] {
+        let (past, _) = self.split(instant);
+        past
+    }
+
+    pub(crate) fn first_after(&self, instant: Instant) -> Option<&Hop> {
+        let (_, future) = self.split(instant);
+        future.first()
+    }
+}
+
+/// Adjusts an event's [`weight`] for the `chain` of causes and the period of steady `traffic`.
+fn hop_weight(
+    run: &Run,
+    event: &Event,
+    chain: &[EventId],
+    traffic: &Range<Millis>,
+) -> Option<Weight> {
+    if chain.contains(&event.id) {
+        return Some(Weight::Major);
+    }
+
+    let weight = weight(run, event)?;
+    if weight < Weight::Major && traffic.contains(&event.at) {
+        return is_send(event).then_some(Weight::Routine);
+    }
+    Some(weight)
 }
 
 fn is_send(event: &Event) -> bool {
@@ -129,13 +155,18 @@ fn message_departure_hop(run: &Run, event: &Event) -> Option<Hop> {
     };
     let record = run.messages.get(message.0 as usize)?;
     let sent = run.events.get(record.sent_event.0 as usize)?;
-    (sent.at < event.at && Flight::is_shown(&record.message.body)).then(|| Hop {
+    if sent.at >= event.at || !Flight::is_shown(&record.message.body) {
+        return None;
+    }
+
+    Some(Hop {
         instant: end_of_millisecond(run, sent),
         event: sent.id,
         weight: Weight::Minor,
     })
 }
 
+/// The importance of an event on its own. `None` if playback does not stop for it.
 fn weight(run: &Run, event: &Event) -> Option<Weight> {
     Some(match &event.kind {
         _ if event.idle || event.removes_nothing() => return None,

@@ -72,6 +72,7 @@ fn expired_timeout_period(event: &Event) -> Option<Range<Millis>> {
     if !matches!(event.cause.rule, Rule::SessionExpired | Rule::IsrShrink) {
         return None;
     }
+
     let mut numbers = event.cause.numbers.iter();
     numbers.find_map(|number| match (&number.quantity, &number.value) {
         (Quantity::LastContact(_) | Quantity::LastCaughtUp { .. }, Value::Millis(since)) => {

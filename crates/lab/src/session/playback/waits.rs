@@ -14,7 +14,11 @@ use crate::session::state::Session;
 impl Session {
     /// The simulated time until the timeout before which playback has stopped. `None` if it has not stopped before one.
     pub fn time_to_timeout(&self) -> Option<Millis> {
-        let wait = self.next_wait().filter(|_| !self.player.playing)?;
+        if self.player.playing {
+            return None;
+        }
+
+        let wait = self.next_wait()?;
         (wait.start <= self.playhead).then(|| wait.end.at.since(self.playhead.at))
     }
 
@@ -63,6 +67,7 @@ fn first_wait(result: &RunResult, after: Millis, playhead: Instant) -> Option<Ra
             && opens_with_timeout(result, scene)
             && !is_session_expiring(index)
     })?;
+
     let (previous, timeout) = (&scenes[index - 1], &scenes[index]);
     // Retries and steady traffic extend the previous scene up to the timeout, so only their beginning is played.
     let last_action = timeout.start.at.since(timeout.pause).max(after);
@@ -78,8 +83,11 @@ fn wait_after_last_scene(
     after: Millis,
     playhead: Instant,
 ) -> Option<Range<Instant>> {
-    let (start, end) = (result.scenes.all().last()?.end, result.end());
-    (end > playhead && end.at > after && end.at.since(start.at) >= LONG_PAUSE).then_some(start..end)
+    let start = result.scenes.all().last()?.end;
+    let end = result.end();
+    let is_ahead = end > playhead && end.at > after;
+    let is_long = end.at.since(start.at) >= LONG_PAUSE;
+    (is_ahead && is_long).then_some(start..end)
 }
 
 fn timer_event<'a>(result: &'a RunResult, scene: &Scene) -> Option<&'a EventKind> {

@@ -104,7 +104,9 @@ fn checked(run: &Run, instant: Instant) -> ClusterSnapshot {
                 );
                 assert_eq!(
                     cell.epoch,
-                    (broker.log.epoch_at(cell.offsets.start))
+                    broker
+                        .log
+                        .epoch_at(cell.offsets.start)
                         .filter(|_| logs_have_epochs(&cluster.settings)),
                     "{place}"
                 );
@@ -203,8 +205,9 @@ fn messages_show_what_they_carry_and_idle_connections_what_they_are_for() {
             .collect()
     };
     let links = at(99).links.into_iter();
-    let links =
-        Vec::from_iter(links.map(|link| (labels::link_label(&Text::english(), &link), link.to)));
+    let links: Vec<_> = links
+        .map(|link| (labels::link_label(&Text::english(), &link), link.to))
+        .collect();
     let leader = Node::Broker(BrokerId(1));
     assert_eq!(
         links,
@@ -258,26 +261,26 @@ fn a_crash_shows_the_timer_then_the_decision_then_the_new_leader() {
         let run = simulate(&format!(
             "set version={version}\nat 100ms kill 1\nat 60s check"
         ));
-        let mut stages = Vec::from_iter(
-            run.events
-                .iter()
-                .filter(|event| !event.idle && event.at.0 > 0)
-                .map(|event| {
-                    let snapshot = ClusterSnapshot::new(&run, run.after(event.id), COLUMNS);
-                    let roles = labels::role_labels(
-                        &Text::english(),
-                        &snapshot,
-                        Node::Broker(BrokerId(2)),
-                        Parts::ALL,
-                    );
-                    let timer = snapshot.timer_shown_on(Node::Controller, Parts::ALL);
-                    (
-                        timer.map(|timer| timer.broker.0),
-                        status(&snapshot, Node::Controller).remove(0),
-                        roles[0].text.clone(),
-                    )
-                }),
-        );
+        let mut stages: Vec<_> = run
+            .events
+            .iter()
+            .filter(|event| !event.idle && event.at.0 > 0)
+            .map(|event| {
+                let snapshot = ClusterSnapshot::new(&run, run.after(event.id), COLUMNS);
+                let roles = labels::role_labels(
+                    &Text::english(),
+                    &snapshot,
+                    Node::Broker(BrokerId(2)),
+                    Parts::ALL,
+                );
+                let timer = snapshot.timer_shown_on(Node::Controller, Parts::ALL);
+                (
+                    timer.map(|timer| timer.broker.0),
+                    status(&snapshot, Node::Controller).remove(0),
+                    roles[0].text.clone(),
+                )
+            })
+            .collect();
         stages.dedup();
         let elected = "elected broker 2 from the ISR";
         let expected = [
@@ -297,9 +300,10 @@ fn expired(event: &Event) -> Vec<(TimerKind, BrokerId)> {
         (EventKind::BrokerFenced { broker, .. }, Rule::SessionExpired) => {
             vec![(TimerKind::Session, *broker)]
         }
-        (EventKind::IsrProposed { members, .. }, Rule::IsrShrink) => {
-            Vec::from_iter(members.iter().map(|id| (TimerKind::Lag, id)))
-        }
+        (EventKind::IsrProposed { members, .. }, Rule::IsrShrink) => members
+            .iter()
+            .map(|id| (TimerKind::Lag, id))
+            .collect::<Vec<_>>(),
         _ => Vec::new(),
     }
 }
@@ -314,7 +318,7 @@ fn timers_agree_with_what_the_controller_and_the_leader_then_do() {
         let is_sample = |event: &&Event| {
             matches!(event.kind, EventKind::Step { .. }) || !expired(event).is_empty()
         };
-        let samples = Vec::from_iter(run.events.iter().filter(is_sample));
+        let samples: Vec<_> = run.events.iter().filter(is_sample).collect();
         for event in samples.iter().rev().take(12).filter(|event| event.at.0 > 0) {
             let snapshot =
                 ClusterSnapshot::new(&run, Instant::end_of(event.at.since(Millis(1))), COLUMNS);
@@ -392,8 +396,10 @@ fn folds_end_where_an_epoch_does() {
         simulate("start leader=1 isr=1 epoch=2\n  broker 1 log=0:20,1:10,2:10 hw=40\nat 0ms check");
     let start = checked(&run, Instant::default());
     let rows = labels::band_rows(&Text::english(), &start, &start.brokers[0], Parts::ALL);
-    let bands =
-        Vec::from_iter((rows[0].iter()).map(|(columns, band)| (columns.start, &*band.text)));
+    let bands: Vec<_> = rows[0]
+        .iter()
+        .map(|(columns, band)| (columns.start, &*band.text))
+        .collect();
     assert_eq!(bands, [(0, "epoch 0"), (1, "epoch 1"), (2, "epoch 2")]);
     let failover = simulate("produce\nstop 1\nproduce");
     let end = checked(&failover, failover.end());
@@ -477,7 +483,7 @@ fn the_tree_follows_the_leader() {
         let snapshot = ClusterSnapshot::new(&run, run.end(), COLUMNS);
         let levels = tree_levels(&Text::english(), &snapshot, Parts::ALL.with_tree_layout(3));
         let branch = |branch: TreeBox| (branch.node, branch.arrow.map(|(state, _)| state));
-        levels.map(|level| Vec::from_iter(level.into_iter().map(branch)))
+        levels.map(|level| level.into_iter().map(branch).collect::<Vec<_>>())
     };
     let (broker, open) = (|id| Some(Node::Broker(BrokerId(id))), Some(LinkState::Open));
     assert_eq!(
@@ -505,11 +511,10 @@ fn only_the_records_of_an_open_transaction_are_marked() {
     let marked = |instant| {
         let snapshot = ClusterSnapshot::new(&run, instant, COLUMNS);
         let cells = snapshot.brokers[0].cells.iter();
-        Vec::from_iter(
-            cells
-                .filter(|cell| cell.mark == Some(RecordMark::Undecided))
-                .filter_map(|cell| cell.record()),
-        )
+        cells
+            .filter(|cell| cell.mark == Some(RecordMark::Undecided))
+            .filter_map(|cell| cell.record())
+            .collect::<Vec<_>>()
     };
     let before_commit = Instant {
         at: Millis(4_900),

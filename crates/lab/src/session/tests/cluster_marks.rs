@@ -30,10 +30,12 @@ fn runs() -> impl Iterator<Item = Run> {
 
 /// The end of the run, and a few instants before it.
 fn samples(run: &Run) -> impl Iterator<Item = Instant> {
-    let events = Vec::from_iter(run.events.iter().filter(|event| !event.idle));
+    let events: Vec<_> = run.events.iter().filter(|event| !event.idle).collect();
     let stride = events.len() / 8 + 1;
     let instants = events.into_iter().step_by(stride);
-    (instants.map(|event| Instant::end_of(event.at))).chain([run.end()])
+    instants
+        .map(|event| Instant::end_of(event.at))
+        .chain([run.end()])
 }
 
 pub(super) fn at(script: &str, ms: Option<u64>) -> ClusterSnapshot {
@@ -166,7 +168,7 @@ fn bands_agree_with_the_log() {
                     let own = bands
                         .iter()
                         .filter(|(columns, _)| columns.contains(&column));
-                    let words = Vec::from_iter(own.map(|(_, band)| &*band.text));
+                    let words: Vec<_> = own.map(|(_, band)| &*band.text).collect();
                     let place = format!("{} at {instant:?}: {cell:?}", run.scenario.title);
                     if let Some(epoch) = words.iter().find_map(|words| words.strip_prefix("epoch "))
                     {
@@ -194,18 +196,19 @@ fn bands_agree_with_the_log() {
 fn the_labelled_copies_are_the_engines_duplicates_also_in_a_picture() {
     let result = RunResult::of_script(Script::parse(DUPLICATE).unwrap());
     let records = verdict(&result.run).records.into_iter();
-    let duplicated = Vec::from_iter(
-        records
-            .filter(|record| record.duplicated)
-            .map(|record| record.record),
-    );
+    let duplicated: Vec<_> = records
+        .filter(|record| record.duplicated)
+        .map(|record| record.record)
+        .collect();
     let snapshot = at(DUPLICATE, None);
     let labelled = snapshot.brokers[0]
         .cells
         .iter()
         .filter(|cell| cell.is_duplicate);
     assert_eq!(
-        Vec::from_iter(labelled.filter_map(|cell| cell.record())),
+        labelled
+            .filter_map(|cell| cell.record())
+            .collect::<Vec<_>>(),
         duplicated
     );
     let (picture, description) = draw_at_end(&Text::english(), &result);
@@ -257,7 +260,7 @@ fn a_fault_is_named_once_on_the_broker_that_has_it() {
 
     let slow = at("at 0ms slow 3 1 40ms\nat 1s check", Some(500));
     assert_eq!(status(&slow, broker(3)), ["slow link"]);
-    let states = Vec::from_iter(slow.links.iter().map(|link| link.state));
+    let states: Vec<_> = slow.links.iter().map(|link| link.state).collect();
     assert_eq!(states[..2], [LinkState::Open, LinkState::Slow]);
 }
 
@@ -335,6 +338,6 @@ fn a_controller_without_a_majority_looks_down_and_counts_its_voters() {
     let class = labels::card_class(&snapshot, Node::Controller, Parts::ALL);
     assert_eq!(class, "cl-card cl-down");
     let status = labels::status_labels(&Text::english(), &snapshot, Node::Controller, Parts::ALL);
-    let words = Vec::from_iter(status.into_iter().map(|label| label.text));
+    let words: Vec<_> = status.into_iter().map(|label| label.text).collect();
     assert_eq!(words, ["down", "voters ✓✕✕ 1 of 3 up, 2 needed"]);
 }

@@ -34,7 +34,9 @@ type Pairs = Vec<(&'static str, &'static str)>;
 fn any_values(most: usize) -> impl Strategy<Value = Pairs> {
     subsequence(VALUES, 0..=most).prop_flat_map(|settings| {
         let pairs = settings.into_iter();
-        Vec::from_iter(pairs.map(|(name, values)| (Just(name), select(values))))
+        pairs
+            .map(|(name, values)| (Just(name), select(values)))
+            .collect::<Vec<_>>()
     })
 }
 
@@ -75,11 +77,14 @@ fn text_of(settings: &Pairs) -> String {
     let words = settings
         .iter()
         .map(|(name, value)| format!(" {name}={value}"));
-    format!("set{}\nat 0ms produce\n", String::from_iter(words))
+    format!("set{}\nat 0ms produce\n", words.collect::<String>())
 }
 
 fn changed(script: &Script, pairs: &[(&str, &str)]) -> Script {
-    SettingsChange::from_iter(pairs.iter().copied())
+    pairs
+        .iter()
+        .copied()
+        .collect::<SettingsChange>()
         .apply(script)
         .unwrap()
 }

@@ -122,7 +122,7 @@ fn a_step_on_a_zone_is_one_scene() {
         highwater_diagram::story::scene_title(&Text::english(), run, index, scene, run.end())
     };
     assert_eq!(
-        Vec::from_iter(scenes.all().iter().map(title))[..4],
+        scenes.all().iter().map(title).collect::<Vec<_>>()[..4],
         [
             "Zone c goes down",
             "Zone b is cut off from the others",
