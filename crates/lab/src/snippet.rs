@@ -71,6 +71,7 @@ impl Embed {
             (_, link::Content::Library(id) | link::Content::Recording(id)) => id,
             (_, link::Content::Script(_)) => &session.scenario().title,
         };
+
         Embed {
             local_site: site.to_owned(),
             addresses: Hosting::default().addresses(site),
@@ -97,7 +98,9 @@ impl Embed {
     pub fn with_hosting(self, hosting: &Hosting) -> Embed {
         let chosen_addresses = hosting.addresses(&self.local_site);
         let mut addresses = chosen_addresses.clone();
-        addresses.folder.take_if(|_| !self.can_self_host());
+        if !self.can_self_host() {
+            addresses.folder = None;
+        }
         Embed {
             addresses,
             chosen_addresses,
@@ -160,13 +163,18 @@ impl Embed {
 
     /// Returns a warning if the snippet shows a picture that the author saved or linked before the figure's last change.
     pub fn outdated_picture_warning(&self, text: &Text) -> Option<String> {
-        let (form, file) = (&self.form, self.picture_file_name());
+        if !self.needs_published_picture() {
+            return None;
+        }
+
+        let form = &self.form;
+        let file = self.picture_file_name();
         let has_url = form.platform.uses_picture_url() && !form.picture_url.trim().is_empty();
         let is_older = |picture: &Option<String>| picture.as_ref().is_some_and(|old| *old != file);
-        match has_url {
-            _ if !self.needs_published_picture() => None,
-            true => is_older(&form.picture_at_url).then(|| say!(text, EmbedOldPictureUrl)),
-            false => is_older(&form.saved_picture).then(|| say!(text, EmbedOldPicture)),
+        if has_url {
+            is_older(&form.picture_at_url).then(|| say!(text, EmbedOldPictureUrl))
+        } else {
+            is_older(&form.saved_picture).then(|| say!(text, EmbedOldPicture))
         }
     }
 
@@ -175,6 +183,7 @@ impl Embed {
         if self.form.kind.is_lesson() {
             return Vec::new();
         }
+
         let (_, options, outcomes) = self.preview_widget(session);
         if self.form.kind == FigureKind::Table && outcomes.is_none() && options.mistakes.is_empty()
         {
@@ -192,6 +201,7 @@ impl Embed {
         let mut attributes = self.form.attributes(self.form.snippet_theme());
         attributes.extend(self.form.custom_height().map(|height| ("height", height)));
         let mut options = widget::read(&self.widget_query(attributes));
+
         let mut session = session.with_link_view(&options.link);
         session.apply_widget_options(&mut options);
         let outcomes = Outcomes::new(&session, &mut options);
@@ -224,32 +234,35 @@ impl Embed {
         if self.form.narrow {
             NARROW_PICTURE_WIDTH
         } else {
-            TEXT_COLUMN_WIDTHS[0]
+            let [desktop, _] = TEXT_COLUMN_WIDTHS;
+            desktop
         }
     }
 
     /// Returns the value of the `height` attribute: the typed height, or else the measured heights plus a margin, as
     /// `desktop,phone`. `None` if there is neither.
     fn height_attribute(&self) -> Option<String> {
-        self.form.custom_height().or_else(|| {
-            let measured = self.measured?;
-            let [wide, narrow] = [0, 1].map(|column| {
-                let feedback =
-                    FEEDBACK_HEIGHTS[column] * u32::from(self.form.figure.question.is_some());
-                // Add 12 px, in case the reader's font wraps the text differently.
-                (measured[column] + feedback + 12).next_multiple_of(10)
-            });
-            let limit =
-                |height: u32| height.clamp(widget::HEIGHT_LIMITS.0, widget::HEIGHT_LIMITS.1);
-            Some(format!("{},{}", limit(wide), limit(narrow.max(wide))))
-        })
+        if let Some(typed) = self.form.custom_height() {
+            return Some(typed);
+        }
+
+        let [wide, narrow] = self.measured?;
+        let [wide_feedback, narrow_feedback] = if self.form.figure.question.is_some() {
+            FEEDBACK_HEIGHTS
+        } else {
+            [0, 0]
+        };
+        let wide = padded_height(wide + wide_feedback);
+        let narrow = padded_height(narrow + narrow_feedback).max(wide);
+        Some(format!("{wide},{narrow}"))
     }
 
     fn lesson_step(&self) -> Option<&LessonStep> {
-        self.form
-            .lesson
-            .as_ref()
-            .filter(|_| self.form.kind.is_lesson())
+        if self.form.kind.is_lesson() {
+            self.form.lesson.as_ref()
+        } else {
+            None
+        }
     }
 
     /// Returns the attribute that limits a lesson to one step or one question, or `None` for the whole lesson.
@@ -277,6 +290,12 @@ impl Embed {
         let host = hosting::host(&self.addresses.site).unwrap_or_default();
         self.form.platform == Platform::DevTo && host.ends_with(".netlify.app")
     }
+}
+
+/// Adds 12 px, in case the reader's font wraps the text differently, and rounds to a valid height.
+fn padded_height(measured: u32) -> u32 {
+    let (min, max) = widget::HEIGHT_LIMITS;
+    (measured + 12).next_multiple_of(10).clamp(min, max)
 }
 
 /// Converts `name` to a file name stem that every file system and URL accepts unchanged.

@@ -32,8 +32,10 @@ impl Embed {
     pub fn code(&self) -> String {
         let platform = self.form.platform;
         let script = self.addresses.script_tag(platform);
-        let (attributes, fallback) = (self.element_attributes(), self.fallback_html());
+        let attributes = self.element_attributes();
+        let fallback = self.fallback_html();
         let element = format!("<highwater-lab {attributes}>\n  {fallback}\n</highwater-lab>");
+
         match platform {
             // Markdown leaves the content of a `<div>` alone, whereas some parsers do not know a custom element as a block.
             Platform::Html
@@ -59,13 +61,15 @@ impl Embed {
 
     /// Returns instructions that tell the author where to paste the snippet, and where to put any picture they must publish.
     pub fn instructions(&self, text: &Text) -> String {
-        let (platform, file) = (self.form.platform, self.picture_file_name());
+        let platform = self.form.platform;
+        let file = self.picture_file_name();
         let note = if self.is_netlify_embed() {
             Key::EmbedNoteNetlify
         } else {
             platform.instructions_key()
         };
         let mut sentences = vec![text.fill(note, &[])];
+
         if self.needs_published_picture() && platform.uses_picture_url() {
             let folder = platform.source_folder(platform.picture_folder());
             let folder = folder.or(self.picture_folder_url());
@@ -93,13 +97,15 @@ impl Embed {
         if !self.form.kind.is_lesson() {
             self.append_placeholder_text(&mut url);
         }
+        let [_, narrow_height] = self.reserved_heights();
+
         format!(
             r#"<div style="container-type:inline-size"><noscript>{}{}</noscript><iframe src="{}" title="{}" loading="lazy" width="100%" height="{}" style="display:block;height:{};border:0"></iframe></div>"#,
             self.summary_box_html(&platform.escape_text(&self.title)),
             stylesheet_link("noscript+iframe[src*='/embed.html']{display:none!important}"),
             platform.escape_attribute(&url),
             platform.escape_attribute(&self.title),
-            self.reserved_heights()[1],
+            narrow_height,
             self.css_height(),
         )
     }
@@ -121,6 +127,7 @@ impl Embed {
         if self.needs_published_picture() || self.gallery_id.is_some() {
             attributes.push(("title", self.title.clone()));
         }
+
         let written = attributes.iter().map(|(name, value)| {
             let prefix = if DATA_ATTRIBUTES.contains(name) {
                 "data-"
@@ -137,8 +144,8 @@ impl Embed {
 
     /// The heights in px that the page reserves for the widget, in a wide and in a narrow column.
     fn reserved_heights(&self) -> [u32; 2] {
-        let height = self.height_attribute().map(|height| ("height", height));
-        let attributes = [self.attributes(), Vec::from_iter(height)].concat();
+        let mut attributes = self.attributes();
+        attributes.extend(self.height_attribute().map(|height| ("height", height)));
         widget::read(&self.widget_query(attributes)).collapsed_heights()
     }
 
@@ -162,6 +169,7 @@ impl Embed {
                 .replace('<', "%3C")
                 .replace('\\', "%5C")
         };
+
         let source = match self.form.picture_url.trim() {
             "" => self.picture_file_name(),
             url => target(url),
@@ -188,7 +196,9 @@ fn escape_markdown(words: &str) -> String {
             '&' => !after.starts_with(' '),
             _ => "[]\\`*<$~|{".contains(c),
         };
-        escaped.extend(is_syntax.then_some('\\'));
+        if is_syntax {
+            escaped.push('\\');
+        }
         escaped.push(if c.is_control() { ' ' } else { c });
     }
     escaped

@@ -74,6 +74,7 @@ impl Draft {
         if follows_defaults && form.figure.controls == before.figure.controls {
             form.figure.controls = now.figure.controls;
         }
+
         let moments = kind::playhead_choices(text, session);
         let is_offered = moments.iter().any(|(at, _)| Some(*at) == form.playhead);
         if form.playhead == before.playhead || !is_offered {

@@ -55,6 +55,7 @@ impl Embed {
         if let Some(question) = run.question() {
             return vec![question.wording(text)];
         }
+
         if !options.figure.answer {
             // Build the alt text without the caption, which is shown separately and could crowd out the description.
             let mut bare = self.clone();
@@ -63,6 +64,7 @@ impl Embed {
             let description = alt.strip_prefix(&self.title).unwrap_or(&alt);
             return vec![description.trim_start_matches([':', '：', ' ']).to_owned()];
         }
+
         let lines = answer::format_lines(text, run.result().answer());
         let Some(compared) = run.compared() else {
             return lines;
@@ -77,8 +79,10 @@ impl Embed {
     /// Writes the content of `<highwater-lab>`, which readers see until `embed.js` has loaded. It links to the run and
     /// reserves the widget's height, unless scripts are disabled.
     pub(super) fn fallback_html(&self) -> String {
-        let (platform, height, link) =
-            (self.form.platform, self.css_height(), self.fallback_href());
+        let platform = self.form.platform;
+        let height = self.css_height();
+        let link = self.fallback_href();
+
         // Let content scroll if it exceeds the reserved height. Otherwise it would stretch the element, which would then
         // shrink when the widget loads.
         let reserve = [
@@ -88,6 +92,7 @@ impl Embed {
             ("overflow", "auto"),
         ];
         let reserve = platform.style(&reserve);
+
         let content = match self.fallback_picture_html(&height) {
             Some(picture) => format!(r#"<a href="{link}" {reserve}>{picture}</a>"#),
             None => {
@@ -98,6 +103,8 @@ impl Embed {
                 format!("<span {reserve}>{}</span>", self.summary_box_html(&title))
             }
         };
+
+        // Without scripts no widget loads, so give up the reserved height.
         let release =
             stylesheet_link("highwater-lab>*{min-height:0!important;contain:none!important}");
         format!("{content}<noscript>{release}</noscript>")
@@ -105,10 +112,9 @@ impl Embed {
 
     fn fallback_picture_html(&self, height: &str) -> Option<String> {
         let platform = self.form.platform;
-        let (img, alt) = (
-            platform.img_tag_start(),
-            platform.escape_attribute(&self.alt),
-        );
+        let img = platform.img_tag_start();
+        let alt = platform.escape_attribute(&self.alt);
+
         if self.needs_published_picture() {
             let file = self.picture_file_name();
             let source = match (self.form.picture_url.trim(), self.picture_folder_url()) {
@@ -116,14 +122,13 @@ impl Embed {
                 ("", None) => platform.picture_source(&file),
                 (url, _) => platform.escape_attribute(url),
             };
-            let (width, style) = (
-                self.picture_width(),
-                platform.style(&[("max-width", "100%")]),
-            );
+            let width = self.picture_width();
+            let style = platform.style(&[("max-width", "100%")]);
             return Some(format!(
                 r#"{img} src="{source}" alt="{alt}" width="{width}" {style} />"#
             ));
         }
+
         let id = self.gallery_id.as_deref()?;
         let [wide, narrow] = [false, true].map(|narrow| {
             let path = gallery_picture_path(id, self.form.locale, narrow);
@@ -136,6 +141,7 @@ impl Embed {
         };
         let source =
             format!(r#"<source media="(max-width:{NARROW_BREAKPOINT}px)" {srcset}="{narrow}" />"#);
+
         // A gallery picture is about as tall as its widget, so scale it down to fit instead of letting it scroll.
         let style = platform.style(&[
             ("display", "block"),
@@ -151,16 +157,21 @@ impl Embed {
     /// The URL of the folder for the author's pictures on a plain HTML site that serves the widget files: beside their folder,
     /// or in it if the author renamed it. A bare file name would fail where a post's URL is a folder, as in MkDocs.
     pub(super) fn picture_folder_url(&self) -> Option<String> {
+        if self.form.platform != Platform::Html {
+            return None;
+        }
+
         let widget_files = self.chosen_addresses.folder.as_deref()?;
         let parent = widget_files.strip_suffix(&format!("/{ARCHIVE_FOLDER_NAME}/"));
         let parent = parent.unwrap_or(widget_files.trim_end_matches('/'));
-        (self.form.platform == Platform::Html).then(|| format!("{parent}/{PICTURE_FOLDER_NAME}/"))
+        Some(format!("{parent}/{PICTURE_FOLDER_NAME}/"))
     }
 
     /// The `href` of the fallback's link, normally [`Embed::lab_or_lesson_url`]. It opens `embed.html` for a table, which the lab
     /// cannot show, and if the author hosts that page while the lab is on `localhost`, which readers cannot reach.
     fn fallback_href(&self) -> String {
-        let (platform, addresses) = (self.form.platform, &self.addresses);
+        let platform = self.form.platform;
+        let addresses = &self.addresses;
         let has_no_lab = addresses.folder.is_some() && is_loopback(&addresses.site);
         if self.form.kind != FigureKind::Table && !has_no_lab {
             return platform.escape_attribute(&self.lab_or_lesson_url());
@@ -173,17 +184,19 @@ impl Embed {
     /// a blog may wrap the snippet in a paragraph.
     pub(super) fn summary_box_html(&self, title: &str) -> String {
         let platform = self.form.platform;
-        let paragraphs = [
-            &self.summary,
-            &caption_lines(self.form.figure.caption.trim()),
-        ]
-        .map(|lines| {
-            Vec::from_iter(lines.iter().map(|line| platform.escape_text(line))).join("<br />")
-        });
-        let paragraphs = paragraphs.iter().filter(|paragraph| !paragraph.is_empty());
-        let body: String = paragraphs
-            .flat_map(|paragraph| ["<br /><br />", paragraph.as_str()])
-            .collect();
+        let caption = caption_lines(self.form.figure.caption.trim());
+        let mut body = String::new();
+        for lines in [&self.summary, &caption] {
+            let lines: Vec<_> = lines
+                .iter()
+                .map(|line| platform.escape_text(line))
+                .collect();
+            let paragraph = lines.join("<br />");
+            if !paragraph.is_empty() {
+                body.extend(["<br /><br />", &paragraph]);
+            }
+        }
+
         let style = platform.style(&[
             ("display", "block"),
             ("box-sizing", "border-box"),
@@ -209,14 +222,20 @@ impl Embed {
 fn table_lines(text: &Text, settings: String, table: OutcomeTable) -> Vec<String> {
     let name = |heading: &OutcomeHeading| {
         let parts = [&*heading.label, &heading.settings, &heading.isr].into_iter();
-        Vec::from_iter(parts.filter(|part| !part.is_empty())).join(" · ")
+        parts
+            .filter(|part| !part.is_empty())
+            .collect::<Vec<_>>()
+            .join(" · ")
     };
+
     let mut lines = vec![settings];
     for (row, cells) in &table.rows {
         let cells = table.columns.iter().map(|(column, _)| column).zip(cells);
         if table.is_grid {
             lines.extend(cells.map(|(column, cell)| {
-                let result = (cell.notes.iter())
+                let result = cell
+                    .notes
+                    .iter()
                     .fold(cell.value.clone(), |a, b| say!(text, SceneAlso, a, b));
                 format!("{} / {} – {result}", name(row), name(column))
             }));
@@ -225,13 +244,11 @@ fn table_lines(text: &Text, settings: String, table: OutcomeTable) -> Vec<String
                 let value = with_notes(text, &cell.value, &cell.notes);
                 say!(text, AnswerLine, name = name(column), value)
             });
-            lines.push(format!(
-                "{} – {}",
-                name(row),
-                Vec::from_iter(results).join(" · ")
-            ));
+            let results = results.collect::<Vec<_>>().join(" · ");
+            lines.push(format!("{} – {results}", name(row)));
         }
     }
+
     lines.push(table.common);
     lines.retain(|line| !line.is_empty());
     lines

@@ -91,10 +91,12 @@ impl EmbedForm {
         let timeline_view = views::timeline_view(session);
         let typed = |name| link::query::plain(query, name);
         let language = view.language.and_then(|tag| Locale::of_tag(&tag));
+
         EmbedForm {
-            kind: match options.figure.rows.is_empty() {
-                true => FigureKind::of_diagrams(options.figure.parts, timeline_view),
-                false => FigureKind::Table,
+            kind: if options.figure.rows.is_empty() {
+                FigureKind::of_diagrams(options.figure.parts, timeline_view)
+            } else {
+                FigureKind::Table
             },
             timeline_view,
             playhead: view.playhead,
@@ -108,11 +110,16 @@ impl EmbedForm {
 
     /// Lists the kinds of figure that the dialog offers. The lesson kinds come first, if it was opened from a lesson.
     pub fn kinds(&self) -> Vec<FigureKind> {
-        let of_lesson = self.lesson.iter().flat_map(|step| {
-            let question = step.has_question.then_some(FigureKind::Question);
-            [Some(FigureKind::Step), question, Some(FigureKind::Lesson)]
-        });
-        of_lesson.flatten().chain(FigureKind::RUN_KINDS).collect()
+        let mut kinds = Vec::new();
+        if let Some(step) = &self.lesson {
+            kinds.push(FigureKind::Step);
+            if step.has_question {
+                kinds.push(FigureKind::Question);
+            }
+            kinds.push(FigureKind::Lesson);
+        }
+        kinds.extend(FigureKind::RUN_KINDS);
+        kinds
     }
 
     /// Switches to `kind`, and resets the options that depend on the kind, such as the visible parts and the playhead.
@@ -135,6 +142,7 @@ impl EmbedForm {
             FigureKind::Charts => TimelineView::Charts,
             _ => TimelineView::Story,
         };
+
         figure.answer = matches!(
             kind,
             FigureKind::Story | FigureKind::Charts | FigureKind::Table
@@ -153,10 +161,16 @@ impl EmbedForm {
                 kind::rows_for_toggle(kind::default_table_toggle(session), session)
             });
         }
-        self.playhead = (figure.parts.has(FigurePart::Cluster) || session.is_playhead_placed())
-            .then(|| kind::playhead_at(session, kind::initial_instant(session)));
+
+        self.playhead = if figure.parts.has(FigurePart::Cluster) || session.is_playhead_placed() {
+            Some(kind::playhead_at(session, kind::initial_instant(session)))
+        } else {
+            None
+        };
         if !self.has_diagram_options() {
-            (self.figure.question, self.start, self.end) = Default::default();
+            self.figure.question = None;
+            self.start.clear();
+            self.end.clear();
         }
     }
 
@@ -186,6 +200,7 @@ impl EmbedForm {
         let (Some(from), Some(to)) = (from, to) else {
             return;
         };
+
         for (own, from, to) in [
             (&mut self.figure.heading, &from.heading, &to.heading),
             (&mut self.figure.caption, &from.caption, &to.caption),
@@ -211,7 +226,8 @@ impl EmbedForm {
 
     /// The parts of the figure that the author can hide, given the other options.
     pub fn hideable_parts(&self) -> Vec<FigurePart> {
-        let (parts, is_run) = (self.figure.parts, self.has_diagram_options());
+        let parts = self.figure.parts;
+        let is_run = self.has_diagram_options();
         let is_offered = |part: &FigurePart| match part.view() {
             _ if parts.tree && HIDDEN_IN_TREE.contains(part) => false,
             _ if *part == FigurePart::Offsets && parts.has(FigurePart::Lateness) => false,
@@ -224,6 +240,7 @@ impl EmbedForm {
             PartView::Table => self.kind == FigureKind::Table,
             PartView::Heading => !self.kind.is_lesson(),
         };
+
         FigurePart::of(PartView::IN_HIDE_ATTRIBUTE)
             .filter(is_offered)
             .collect()
@@ -243,11 +260,12 @@ impl EmbedForm {
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
             || self.timeline_view == TimelineView::Steps
             || self.figure.question.is_some();
-        view.playhead = self.playhead.filter(|_| has_moment);
+        view.playhead = if has_moment { self.playhead } else { None };
         view.messages = self.figure.parts.has(FigurePart::Requests);
         view.timeline_view = Some(self.timeline_view);
         if self.kind == FigureKind::Table {
-            (view.against, view.timeline_view) = (None, None);
+            view.against = None;
+            view.timeline_view = None;
         }
     }
 
@@ -278,6 +296,7 @@ impl EmbedForm {
             FigureKind::Table => *name != "controls",
             _ => !["rows", "columns"].contains(name),
         });
+
         let rest = [
             ("start", self.start.trim()),
             ("end", self.end.trim()),

@@ -74,8 +74,11 @@ impl Hosting {
     /// Returns the URL at which readers can open the lab. This is normally `site`, the URL of this copy of Highwater. A copy
     /// on `localhost` uses the `address` that the author typed instead, and returns `None` while that is blank.
     pub fn public_site_url(&self, site: &str) -> Result<Option<String>, AddressError> {
+        if !is_loopback(site) {
+            return Ok(Some(site.to_owned()));
+        }
+
         match self.address.trim() {
-            _ if !is_loopback(site) => Ok(Some(site.to_owned())),
             "" => Ok(None),
             typed => parse_folder_url(typed, false).map(Some),
         }
@@ -83,8 +86,11 @@ impl Hosting {
 
     /// The validated URL of the widget files on the author's site, or `None` if the author does not host them.
     pub fn self_hosted_url(&self) -> Result<Option<String>, AddressError> {
+        if !self.own_files {
+            return Ok(None);
+        }
+
         match self.folder.trim() {
-            _ if !self.own_files => Ok(None),
             "" => Ok(Some(DEFAULT_FOLDER_URL.to_owned())),
             typed => parse_folder_url(typed, true).map(Some),
         }
@@ -107,12 +113,20 @@ pub(crate) fn host(url: &str) -> Option<&str> {
     let is_http = ["http", "https"].contains(&scheme.to_ascii_lowercase().as_str());
     let authority = rest.split(['/', '?', '#']).next()?;
     let host = match authority.rsplit_once(':') {
+        // The colons of a bracketed IPv6 address do not start a port.
         Some((host, port)) if !authority.ends_with(']') => {
-            port.parse::<u16>().ok().and(Some(host))?
+            port.parse::<u16>().ok()?;
+            host
         }
         _ => authority,
     };
-    let is_valid = match host.strip_prefix('[').and_then(|ip| ip.strip_suffix(']')) {
+
+    (is_http && is_valid_host(host)).then_some(host)
+}
+
+/// Whether `host` has the form of a bracketed IPv6 address, or of labels separated by dots.
+fn is_valid_host(host: &str) -> bool {
+    match host.strip_prefix('[').and_then(|ip| ip.strip_suffix(']')) {
         Some(ip) => ip.contains(':') && ip.chars().all(|c| c.is_ascii_hexdigit() || c == ':'),
         None => host.trim_end_matches('.').split('.').all(|label| {
             !label.is_empty()
@@ -120,8 +134,7 @@ pub(crate) fn host(url: &str) -> Option<&str> {
                     .chars()
                     .all(|c| c.is_alphanumeric() || "-_".contains(c))
         }),
-    };
-    (is_http && is_valid).then_some(host)
+    }
 }
 
 /// Validates a URL and reduces it to its folder: `https://a.example/lab/embed.js?v=1` becomes `https://a.example/lab/`.
@@ -129,13 +142,18 @@ pub(crate) fn host(url: &str) -> Option<&str> {
 fn parse_folder_url(typed: &str, may_be_path: bool) -> Result<String, AddressError> {
     let url = typed.split(['?', '#']).next().unwrap_or_default();
     let files = ["/index.html", "/embed.html", "/embed.js"];
-    let url = (files.iter().find_map(|file| url.strip_suffix(file))).unwrap_or(url);
+    let url = files
+        .iter()
+        .find_map(|file| url.strip_suffix(file))
+        .unwrap_or(url);
+
     let is_path = ["/", "./", "../"]
         .iter()
         .any(|start| typed.starts_with(start));
     let is_url_or_path =
         host(url).is_some() || (may_be_path && is_path && !typed.starts_with("//"));
     let is_unescaped = |c: char| c.is_whitespace() || c.is_control() || "\"<>\\`{}|^".contains(c);
+
     if !is_url_or_path || url.contains(is_unescaped) {
         let example = if may_be_path {
             DEFAULT_FOLDER_URL

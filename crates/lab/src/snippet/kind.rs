@@ -92,25 +92,31 @@ impl FigureKind {
 /// Reruns the script with each toggle's other values. Returns the toggles that change the outcome, each with the most serious
 /// [`Part`] that it changes. Above [`MAX_EVENTS_TO_RERUN`] events, assumes that every toggle changes [`Part::Data`].
 pub(super) fn outcome_changing_toggles(session: &Session) -> Vec<(Toggle, Part)> {
-    let (result, settings) = (session.result(), &session.scenario().settings);
-    let changed_part = |toggle: Toggle| {
-        if result.run.events.len() > MAX_EVENTS_TO_RERUN {
-            return Some(Part::Data);
-        }
-        let mut others = toggle.values(settings);
-        others.retain(|value| *value != toggle.value(settings));
-        let diffs = Vec::from_iter(others.into_iter().filter_map(|value| {
-            let change = SettingsChange::from_iter([(toggle.name(), value)]);
-            let answer = change.answer(&result.script)?;
-            Some(AnswerDiff::new(result.answer(), &answer))
-        }));
-        let differs = |part: &Part| diffs.iter().any(|diff| diff.differs(*part));
-        AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter().find(differs)
-    };
-    (Toggle::ALL.into_iter())
-        .filter(|toggle| toggle.exists_in(settings))
-        .filter_map(|toggle| Some((toggle, changed_part(toggle)?)))
+    Toggle::ALL
+        .into_iter()
+        .filter(|toggle| toggle.exists_in(&session.scenario().settings))
+        .filter_map(|toggle| Some((toggle, most_serious_changed_part(session, toggle)?)))
         .collect()
+}
+
+fn most_serious_changed_part(session: &Session, toggle: Toggle) -> Option<Part> {
+    let result = session.result();
+    if result.run.events.len() > MAX_EVENTS_TO_RERUN {
+        return Some(Part::Data);
+    }
+
+    let settings = &session.scenario().settings;
+    let mut diffs = Vec::new();
+    for value in toggle.values(settings) {
+        if value != toggle.value(settings)
+            && let Some(answer) = SettingsChange::of(toggle.name(), value).answer(&result.script)
+        {
+            diffs.push(AnswerDiff::new(result.answer(), &answer));
+        }
+    }
+
+    let differs = |part: &Part| diffs.iter().any(|diff| diff.differs(*part));
+    AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter().find(differs)
 }
 
 /// Chooses the toggle whose values become the rows of a new table. For an `acks=all` run, `acks` is the last resort: weakening
@@ -119,13 +125,16 @@ pub(super) fn default_table_toggle(session: &Session) -> Toggle {
     if session.scenario().settings.acks != Acks::All {
         return Toggle::Acks;
     }
+
     let toggles = outcome_changing_toggles(session);
-    let with = |part| {
+    let changing = |part| {
         toggles
             .iter()
-            .find(|found| found.0 != Toggle::Acks && found.1 == part)
+            .find(|(toggle, changed)| *toggle != Toggle::Acks && *changed == part)
     };
-    let found = AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter().find_map(with);
+    let found = AnswerDiff::PARTS_BY_SERIOUSNESS
+        .into_iter()
+        .find_map(changing);
     found.map_or(Toggle::Acks, |(toggle, _)| *toggle)
 }
 
@@ -142,13 +151,17 @@ pub(super) fn comparison_rows_attribute(session: &Session) -> Option<String> {
     let changed = session
         .compared()?
         .changed_settings(&session.result().script);
-    let row = |side: usize| {
-        let pairs = changed
-            .iter()
-            .map(|(name, a, b)| format!("{name}={}", [a, b][side]));
-        pairs.collect::<Vec<_>>().join(" ")
-    };
-    (!changed.is_empty()).then(|| format!("{} | {}", row(0), row(1)))
+    if changed.is_empty() {
+        return None;
+    }
+
+    let mut row_a = Vec::new();
+    let mut row_b = Vec::new();
+    for (name, a, b) in changed {
+        row_a.push(format!("{name}={a}"));
+        row_b.push(format!("{name}={b}"));
+    }
+    Some(format!("{} | {}", row_a.join(" "), row_b.join(" ")))
 }
 
 /// Lists the tables that the dialog suggests for a session, as `(rows attribute, name)`.
@@ -163,9 +176,12 @@ pub fn suggested_tables(text: &Text, session: &Session) -> Vec<(String, String)>
 /// The instant that a cluster figure shows by default: the playhead. Until the playhead has been moved, the instant that the
 /// script marks with a `check` step takes precedence.
 pub(super) fn initial_instant(session: &Session) -> Instant {
-    let marked = session.result().marked_instant();
-    let marked = marked.filter(|_| !session.is_playhead_placed());
-    marked.unwrap_or(session.playhead())
+    if !session.is_playhead_placed()
+        && let Some(marked) = session.result().marked_instant()
+    {
+        return marked;
+    }
+    session.playhead()
 }
 
 /// Converts an instant to a link's playhead position. The end of run A becomes [`Playhead::End`].
@@ -187,6 +203,7 @@ pub fn playhead_choices(text: &Text, session: &Session) -> Vec<(Playhead, String
             (playhead_at(session, row.end), name)
         })
         .collect();
+
     let first = initial_instant(session);
     let playhead = playhead_at(session, first);
     if moments.iter().all(|(moment, _)| *moment != playhead) {

@@ -150,6 +150,7 @@ impl Platform {
             (Self::Mdx, None) => format!(r#"{name}: "{value}""#),
             _ => format!("{name}:{value}"),
         };
+
         let written: Vec<String> = declarations.iter().map(write).collect();
         match self {
             Self::Mdx => format!("style={{{{{}}}}}", written.join(", ")),
@@ -210,6 +211,7 @@ impl Platform {
             Self::WordPress => "[]",
             _ => "",
         };
+
         let escape = |c| match c {
             '&' => "&amp;".to_owned(),
             '"' => "&quot;".to_owned(),

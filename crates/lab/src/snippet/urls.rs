@@ -22,10 +22,11 @@ impl Embed {
     pub fn validate_url_length(&self) -> Result<(), UrlTooLong> {
         // The repeated query does not count, because no server receives it and the widget works without it.
         let frame = self.frame_url().split('#').next().map_or(0, str::len);
-        match frame.max(self.lab_or_lesson_url().len()) {
-            length if length > link::LONGEST => Err(UrlTooLong { length }),
-            _ => Ok(()),
+        let length = frame.max(self.lab_or_lesson_url().len());
+        if length > link::LONGEST {
+            return Err(UrlTooLong { length });
         }
+        Ok(())
     }
 
     /// The URL of the figure's own page, for use as an iframe's `src`.
@@ -42,6 +43,7 @@ impl Embed {
             "auto" => page_theme.unwrap_or("auto"),
             theme => theme,
         };
+
         let local = self.clone().with_hosting(&Hosting::default());
         let mut extra = vec![self.unmeasured_height_attribute()];
         if self.addresses != local.addresses {
@@ -119,9 +121,11 @@ impl Embed {
     /// The URL of the figure's page. A lesson ignores the `extra` attributes.
     fn build_frame_url(&self, theme: &str, extra: Vec<(&'static str, String)>) -> String {
         if let Some(step) = self.lesson_step() {
-            let only = self.lesson_scope_attribute();
-            let only = only.map(|(name, number)| format!("&only={name}-{number}"));
-            let (url, only) = (self.lesson_url(step), only.unwrap_or_default());
+            let only = match self.lesson_scope_attribute() {
+                Some((name, number)) => format!("&only={name}-{number}"),
+                None => String::new(),
+            };
+            let url = self.lesson_url(step);
             return format!("{url}?embed{only}&theme={theme}");
         }
         self.widget_page_url() + &self.frame_query(theme, extra)

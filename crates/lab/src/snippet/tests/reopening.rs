@@ -54,7 +54,7 @@ prop_compose! {
             form.figure.rows = TableEntry::format_all(&rows);
             form.figure.columns = if is_grid { "link.latency=1ms | link.latency=2ms" } else { "" }.into();
         } else {
-            let diagrams = Vec::from_iter(FigurePart::of(PartView::IN_SHOW_ATTRIBUTE));
+            let diagrams: Vec<_> = FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).collect();
             if let Some(part) = diagram.map(|index| *index.get(&diagrams)) {
                 form.figure.set_part_visible(part, !form.figure.parts.has(part));
             }
