@@ -42,9 +42,12 @@ impl Controls {
 
     /// Returns the actions that apply to `node` in its current state. Empty for [`Controls::NONE`].
     pub fn node_controls(&self, text: &Text, snapshot: &ClusterSnapshot, node: Node) -> ControlSet {
+        if !self.enabled {
+            return ControlSet::default();
+        }
+
         let mut offer = ControlSet::default();
         match (node, snapshot.replica(node)) {
-            _ if !self.enabled => {}
             (Node::Producer, _) => offer.add_producer_controls(text, snapshot),
             (Node::Controller, _) => offer.add_controller_controls(text, snapshot),
             (_, Some(replica)) => {
@@ -57,6 +60,7 @@ impl Controls {
             }
             _ => {}
         }
+
         if offer.buttons.is_empty() && offer.menu.len() == 1 {
             offer.buttons.append(&mut offer.menu);
         }
@@ -73,30 +77,26 @@ impl Controls {
         if !self.enabled {
             return ControlSet::default();
         }
+
         let control = |label, verb| Control {
             label,
             command: Command::ActOnZone(format!("{verb} zone:{}", zone.name)),
         };
-        let mut brokers = snapshot
-            .brokers
-            .iter()
-            .filter(|replica| zone.brokers.contains(&replica.id));
-        let is_up = brokers.any(Replica::is_up)
-            || zone.controllers.contains(&true)
-            || (zone.controllers.is_empty()
-                && (zone.brokers.iter()).all(|id| snapshot.replica(Node::Broker(*id)).is_none()));
-        let [fail, restart, isolate] = match snapshot.zones.has_racks() {
-            true => [
+        let keys = if snapshot.zones.has_racks() {
+            [
                 Key::ControlFailZone,
                 Key::ControlRestartZone,
                 Key::ControlIsolateZone,
-            ],
-            false => [Key::ControlCrash, Key::ControlRestart, Key::ControlIsolate],
-        }
-        .map(|key| text.fill(key, &[]));
-        let button = match is_up {
-            true => control(fail, "kill"),
-            false => control(restart, "start"),
+            ]
+        } else {
+            [Key::ControlCrash, Key::ControlRestart, Key::ControlIsolate]
+        };
+        let [fail, restart, isolate] = keys.map(|key| text.fill(key, &[]));
+
+        let button = if is_zone_up(snapshot, zone) {
+            control(fail, "kill")
+        } else {
+            control(restart, "start")
         };
         ControlSet {
             buttons: vec![button],
@@ -107,6 +107,24 @@ impl Controls {
             ],
         }
     }
+}
+
+/// Whether a broker or controller of the zone is running. A zone with no node in the snapshot
+/// counts as up.
+fn is_zone_up(snapshot: &ClusterSnapshot, zone: &Zone) -> bool {
+    let has_running_broker = snapshot
+        .brokers
+        .iter()
+        .any(|replica| zone.brokers.contains(&replica.id) && replica.is_up());
+    if has_running_broker || zone.controllers.contains(&true) {
+        return true;
+    }
+
+    zone.controllers.is_empty()
+        && zone
+            .brokers
+            .iter()
+            .all(|id| snapshot.replica(Node::Broker(*id)).is_none())
 }
 
 impl ControlSet {
@@ -130,6 +148,7 @@ impl ControlSet {
             change(&mut produce);
             Action::Produce(produce)
         };
+
         self.add_button(say!(text, ControlSend), send(|_| {}));
         self.add_menu_item(
             say!(text, ControlSendBatch, n = BATCH_SIZE),
@@ -143,6 +162,7 @@ impl ControlSet {
             say!(text, ControlLoseResponse),
             send(|produce| produce.lose_response = true),
         );
+
         if snapshot.in_transaction {
             self.add_menu_item(
                 say!(text, ControlCommit),
@@ -161,18 +181,19 @@ impl ControlSet {
         if !snapshot.controller_up {
             // A KRaft controller needs a majority of its voters, so offer no restart until the user has restored that majority.
             let voters = &snapshot.zones.voters;
-            if voters.is_empty()
-                || voters.iter().filter(|(_, is_running)| *is_running).count() > voters.len() / 2
-            {
+            let running = voters.iter().filter(|(_, is_running)| *is_running).count();
+            if voters.is_empty() || running > voters.len() / 2 {
                 self.add_button(say!(text, ControlRestart), Action::StartController);
             }
             return;
         }
+
         self.add_menu_item(say!(text, ControlCrash), Action::KillController);
         self.add_menu_item(
             say!(text, ControlElectPreferred),
             Action::Elect(ElectionKind::Preferred),
         );
+
         if snapshot.partition.is_reassigning() {
             self.add_menu_item(
                 say!(text, ControlCancelReassignment),
@@ -187,6 +208,7 @@ impl ControlSet {
                 );
             }
         }
+
         if snapshot.partition.leader.is_none() {
             self.add_menu_item(
                 say!(text, ControlElectUnclean),
@@ -207,6 +229,7 @@ impl ControlSet {
         if !replica.is_up() || replica.frozen || replica.leading.is_some() {
             return;
         }
+
         if replica.paused {
             self.add_button(say!(text, ControlResume), Action::ResumeFetch(broker));
             self.add_menu_item(
@@ -220,6 +243,7 @@ impl ControlSet {
         } else {
             self.add_button(say!(text, ControlPause), Action::PauseFetch(broker));
         }
+
         let (label, delay) = if replica.slow {
             (say!(text, ControlFast), Millis(0))
         } else {
@@ -240,6 +264,7 @@ impl ControlSet {
                 },
             );
         }
+
         if replica.frozen {
             self.add_button(say!(text, ControlThaw), Action::Thaw(broker));
         }
@@ -248,6 +273,7 @@ impl ControlSet {
             self.add_menu_item(say!(text, ControlStop), Action::Stop(broker));
             self.add_menu_item(say!(text, ControlFreeze), Action::Freeze(broker));
         }
+
         let power_loss = |keep| Action::PowerLoss { broker, keep };
         if replica.leo.since(replica.log_start) > 1 {
             self.add_menu_item(
@@ -267,6 +293,7 @@ impl ControlSet {
             return;
         };
         self.add_menu_item(say!(text, ControlWipe), Action::Wipe(replica.id));
+
         let leads = partition.leader == Some(replica.id) && replica.leading.is_some();
         if leads && !replica.frozen && replica.hw > replica.log_start {
             self.add_menu_item(
@@ -274,6 +301,7 @@ impl ControlSet {
                 Action::Retention(replica.hw),
             );
         }
+
         if !snapshot.controller_up || partition.is_reassigning() {
             return;
         }
@@ -285,6 +313,7 @@ impl ControlSet {
                 Action::Reassign(replicas.clone()),
             );
         }
+
         replicas.remove(position);
         if !replicas.is_empty() {
             self.add_menu_item(say!(text, ControlRemoveReplica), Action::Reassign(replicas));
@@ -299,6 +328,7 @@ impl ControlSet {
         if !replica.blackholed {
             self.add_menu_item(say!(text, ControlBlackhole), Action::Blackhole(broker));
         }
+
         if replica.cut_from.contains(&Node::Controller) {
             self.add_menu_item(
                 say!(text, ControlHealController),

@@ -28,24 +28,15 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> ComparisonSumma
     let differences = &b.comparison.differences;
     let changed = b.changed_settings(&a.script).into_iter();
     let settings = changed.map(|(name, a, b)| say!(text, DifferenceOf, subject = name, a, b));
+
     let Some(first) = b.comparison.first() else {
-        let differing =
-            AnswerDiff::new(a.answer(), b.result.answer()).most_serious_differing_part();
-        let title = match (differing, differences.len()) {
-            _ if b.comparison.cut_off => say!(text, ComparisonIncomplete),
-            (Some(part), _) => {
-                let name = answer::format_part(text, a.answer(), part).name;
-                say!(text, RemarkOnlyPart, name)
-            }
-            (None, 0) => say!(text, NoDifference),
-            (None, n) => say!(text, NoDifferenceTiming, n),
-        };
         return ComparisonSummary {
-            title,
+            title: title_without_first_difference(text, a, b),
             reasons: settings.collect(),
             ..ComparisonSummary::default()
         };
     };
+
     let in_a = cause(text, a, first.subject, first.a.as_ref());
     let in_b = cause(text, &b.result, first.subject, first.b.as_ref());
     let causes = if in_a == in_b {
@@ -53,6 +44,7 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> ComparisonSumma
     } else {
         [("A", in_a), ("B", in_b)].map(|(run, cause)| Some(say!(text, InRun, run, text = cause?)))
     };
+
     ComparisonSummary {
         title: say!(text, FirstDifferenceAt, time = first.at()),
         sentence: sentence(text, first, [&a.run, &b.result.run]),
@@ -64,6 +56,23 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> ComparisonSumma
     }
 }
 
+fn title_without_first_difference(text: &Text, a: &RunResult, b: &ComparedRun) -> String {
+    if b.comparison.cut_off {
+        return say!(text, ComparisonIncomplete);
+    }
+
+    let differing = AnswerDiff::new(a.answer(), b.result.answer()).most_serious_differing_part();
+    match (differing, b.comparison.differences.len()) {
+        (Some(part), _) => {
+            let name = answer::format_part(text, a.answer(), part).name;
+            say!(text, RemarkOnlyPart, name)
+        }
+        (None, 0) => say!(text, NoDifference),
+        (None, n) => say!(text, NoDifferenceTiming, n),
+    }
+}
+
+/// Explains one run's side of a difference in `subject`.
 fn cause(
     text: &Text,
     result: &RunResult,
@@ -75,6 +84,7 @@ fn cause(
         let cause = blocker(text, result.impact.outages.last()?.wait.held_by()?);
         return Some(say!(text, CauseWhole, cause));
     }
+
     let event = reason(result, subject, moment)?;
     Some(match &event.kind {
         // The usual explanation of a partition change describes the ISR, so a growing ELR needs its own wording.

@@ -23,9 +23,11 @@ impl ErrorSpan {
         let mut lines = script.lines();
         let above = lines.by_ref().take(error.line.saturating_sub(1) as usize);
         let line_start: usize = above.map(|line| line.encode_utf16().count() + 1).sum();
+
         let line: Vec<char> = lines.next().unwrap_or_default().chars().collect();
         let (before, rest) = line.split_at(line.len().min(error.column.saturating_sub(1) as usize));
         let (marked, after) = rest.split_at(rest.len().min(error.length as usize));
+
         let units = |chars: &[char]| chars.iter().map(|c| c.len_utf16()).sum::<usize>();
         let start = line_start + units(before);
         ErrorSpan {

@@ -36,9 +36,10 @@ pub struct NoEffect {
 pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<ChangeRemark> {
     let harm = Harm::of(before.answer(), &before.verdict)?;
     let runs = [before, after].map(RunResult::analyzed);
-    let costs = harm
-        .is_prevented(runs)
-        .then(|| harm.prevention_costs(runs))?;
+    if !harm.is_prevented(runs) {
+        return None;
+    }
+    let costs = harm.prevention_costs(runs);
     Some(ChangeRemark::Prevented(harm, costs))
 }
 
@@ -52,8 +53,6 @@ pub fn same_outcome_remark(
 ) -> Option<ChangeRemark> {
     let both = [before, after];
     let [old, new] = both.map(|result| toggle.value(&result.run.scenario.settings));
-    let [was_down, is_down] =
-        both.map(|result| result.verdict.unavailable.as_ref().map(discriminant));
     if old == new
         || both.iter().any(|result| result.run.cut_off)
         || AnswerDiff::new(before.answer(), after.answer())
@@ -62,20 +61,27 @@ pub fn same_outcome_remark(
     {
         return None;
     }
-    match RecordChange::find_first(both.map(|r| &r.verdict), both.map(|r| &r.impact)) {
-        Some(change) => Some(ChangeRemark::Record(change)),
-        None => (was_down == is_down)
-            .then(|| ChangeRemark::NoEffect(explain_no_effect(toggle, before, after))),
+
+    if let Some(change) =
+        RecordChange::find_first(both.map(|r| &r.verdict), both.map(|r| &r.impact))
+    {
+        return Some(ChangeRemark::Record(change));
     }
+
+    let [old_outage, new_outage] =
+        both.map(|result| result.verdict.unavailable.as_ref().map(discriminant));
+    if old_outage != new_outage {
+        return None;
+    }
+    Some(ChangeRemark::NoEffect(explain_no_effect(
+        toggle, before, after,
+    )))
 }
 
 fn explain_no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> NoEffect {
     let runs = [&before.run, &after.run];
     let settings = &after.run.scenario.settings;
-    let elected = |how| {
-        runs.iter()
-            .flat_map(|run| &run.events).any(|event| matches!(event.kind, EventKind::PartitionChanged { election, .. } if election == how))
-    };
+    let elected = |how| runs.iter().any(|run| has_election(run, how));
     let records = &after.verdict.records;
     let largest_min = settings
         .min_insync_replicas
@@ -83,6 +89,7 @@ fn explain_no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> N
     let isr_sufficed = runs
         .iter()
         .all(|run| smallest_isr(run) >= largest_min as usize);
+
     let reason = match toggle {
         Toggle::Acks if records.is_empty() => Key::NoEffectNoRecords,
         Toggle::Acks if acks_used(&before.run).eq(acks_used(&after.run)) => Key::NoteAcks,
@@ -107,6 +114,13 @@ fn explain_no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> N
         Toggle::Elr => Key::NoEffectElrUnused,
     };
     NoEffect { toggle, reason }
+}
+
+fn has_election(run: &Run, how: Election) -> bool {
+    run.events.iter().any(|event| match event.kind {
+        EventKind::PartitionChanged { election, .. } => election == how,
+        _ => false,
+    })
 }
 
 fn smallest_isr(run: &Run) -> usize {

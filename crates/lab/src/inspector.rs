@@ -34,6 +34,7 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<InspectorTable> {
         .iter()
         .filter(|broker| assigned.contains(&broker.id))
         .collect();
+
     let mut tables = vec![broker::overview_table(&replicas, &context)];
     let has_epochs = logs_have_epochs(&cluster.settings);
     tables.extend(
@@ -41,6 +42,7 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<InspectorTable> {
             .iter()
             .map(|replica| broker::log_table(replica, has_epochs)),
     );
+
     for replica in replicas {
         if let Some(leader) = replica.leader() {
             tables.push(broker::followers_table(text, replica, leader, &context));
@@ -50,6 +52,7 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<InspectorTable> {
             tables.push(broker::delayed_fetch_table(replica));
         }
     }
+
     tables.extend([
         controller::partition_table(cluster),
         controller::broker_sessions_table(cluster),
@@ -80,13 +83,15 @@ pub fn recent_messages(run: &Run, instant: Instant) -> Vec<RecentMessage> {
             None => "×".to_owned(),
         };
         let message = &record.message;
-        let (from, to, kind) = (node(message.from), node(message.to), name(&message.body));
+        let (from, to) = (node(message.from), node(message.to));
+        let kind = name(&message.body);
         RecentMessage {
             id: record.id,
             summary: format!("{} ms {arrival} · {from} → {to}: {kind}", record.sent_at),
             fields: fields(&message.body),
         }
     };
+
     let sent = run
         .messages
         .partition_point(|record| (record.sent_event.0 as usize) < happened);

@@ -305,12 +305,6 @@ fn fetch_request_fields(request: &FetchRequest) -> Vec<Field> {
 }
 
 fn fetch_response_fields(response: &FetchResponse) -> Vec<Field> {
-    let aborted = response.aborted.iter().map(ToString::to_string);
-    let batches = response.batches.iter().map(batch);
-    let (aborted, batches) = (
-        Vec::from_iter(aborted).join(", "),
-        Vec::from_iter(batches).join(", "),
-    );
     let mut fields = vec![
         error(response.error, Key::FieldErrorCode),
         field(
@@ -325,6 +319,7 @@ fn fetch_response_fields(response: &FetchResponse) -> Vec<Field> {
         ),
         field("logStartOffset", response.log_start, Key::FieldLogStart),
     ];
+
     if let Some(diverging) = response.diverging {
         let (epoch, end) = (diverging.epoch, diverging.end_offset);
         fields.extend([
@@ -332,11 +327,14 @@ fn fetch_response_fields(response: &FetchResponse) -> Vec<Field> {
             field_or_minus_one("divergingEpoch.endOffset", end, Key::FieldDivergingEnd),
         ]);
     }
+
+    let aborted: Vec<_> = response.aborted.iter().map(ToString::to_string).collect();
+    let batches: Vec<_> = response.batches.iter().map(batch).collect();
     let preferred = response.preferred_read_replica;
     fields.extend([
-        field("abortedTransactions", aborted, Key::FieldAborted),
+        field("abortedTransactions", aborted.join(", "), Key::FieldAborted),
         field_or_minus_one("preferredReadReplica", preferred, Key::FieldPreferred),
-        field("records", batches, Key::FieldFetchedRecords),
+        field("records", batches.join(", "), Key::FieldFetchedRecords),
     ]);
     fields
 }

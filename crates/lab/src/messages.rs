@@ -75,6 +75,7 @@ pub fn effects<'a>(run: &'a Run, record: &MessageRecord) -> Option<Vec<&'a Event
     let arrival = record.arrived_at.and(record.end_event)?;
     let mut causes = vec![arrival];
     let mut effects = Vec::new();
+
     for event in run.events.iter().skip(arrival.0 as usize + 1) {
         if effects.len() == MAX_EFFECTS || matches!(event.kind, EventKind::MessageArrived { .. }) {
             break;
@@ -85,7 +86,9 @@ pub fn effects<'a>(run: &'a Run, record: &MessageRecord) -> Option<Vec<&'a Event
             .is_some_and(|trigger| causes.contains(&trigger))
         {
             causes.push(event.id);
-            effects.extend(is_notable(event).then_some(event));
+            if is_notable(event) {
+                effects.push(event);
+            }
         }
     }
     Some(effects)

@@ -63,6 +63,7 @@ pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
         Err(OpenError::Invalid(errors)) => errors,
         other => return other,
     };
+
     let script = parser::decode(bytes).map_err(|error| OpenError::Invalid(vec![error]))?;
     if scenario_file::is_json(&script)
         || script.trim_start().starts_with(['[', '<'])
@@ -85,10 +86,13 @@ pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
 /// Fails if the text is too large, or is neither a link, a snippet nor a valid scenario, trace or exported picture.
 pub fn pasted(text: &str) -> Result<Command, OpenError> {
     let word = text.trim();
-    if word.contains('?') && !word.starts_with('{') && !word.contains(char::is_whitespace) {
+    let is_link =
+        word.contains('?') && !word.starts_with('{') && !word.contains(char::is_whitespace);
+    if is_link {
         let link = published::lab_link(word).unwrap_or_else(|| word.to_owned());
         return Ok(open_or_refuse(link));
     }
+
     open_strictly(text.as_bytes())
         .or_else(|error| published::lab_link(text).map(open_or_refuse).ok_or(error))
 }
@@ -114,12 +118,19 @@ fn open_or_refuse(link: String) -> Command {
 /// A warning if the file repeats a setting. Such a file still opens.
 pub fn warning(text: &Text, bytes: &[u8]) -> Option<String> {
     let duplicates = scenario_file::duplicate_settings(bytes);
+    if duplicates.is_empty() {
+        return None;
+    }
+
     let reasons = duplicates
         .iter()
         .take(MAX_REPORTED_ERRORS)
         .map(|error| mistake(text, error));
-    (!duplicates.is_empty())
-        .then(|| say!(text, FileRepeatsSetting, reason = text.sentences(reasons)))
+    Some(say!(
+        text,
+        FileRepeatsSetting,
+        reason = text.sentences(reasons)
+    ))
 }
 
 /// Returns the command that opens the content, or an error if any part of it is invalid.
@@ -134,26 +145,26 @@ fn open_strictly(bytes: &[u8]) -> Result<Command, OpenError> {
             max: scenario_file::MAX_BYTES,
         });
     }
-    Ok(
-        match scenario_file::read(bytes).map_err(OpenError::Invalid)? {
-            File::Trace(trace) => Command::LoadTrace {
-                id: String::new(),
-                file: recording::file(&trace),
-            },
-            File::Scenario(_) => {
-                // If the file is a script, open its original text to keep the comments and spacing.
-                let script = parser::decode(bytes)
-                    .ok()
-                    .filter(|script| parse(script).is_ok());
-                Command::OpenText(match script {
-                    Some(text) => text,
-                    None => scenario_file::read_script(bytes)
-                        .map_err(OpenError::Invalid)?
-                        .to_string(),
-                })
-            }
-        },
-    )
+
+    match scenario_file::read(bytes).map_err(OpenError::Invalid)? {
+        File::Trace(trace) => Ok(Command::LoadTrace {
+            id: String::new(),
+            file: recording::file(&trace),
+        }),
+        File::Scenario(_) => script_text(bytes).map(Command::OpenText),
+    }
+}
+
+/// Returns a scenario file as a script. A file that already is one keeps its comments and spacing.
+fn script_text(bytes: &[u8]) -> Result<String, OpenError> {
+    if let Ok(original) = parser::decode(bytes)
+        && parse(&original).is_ok()
+    {
+        return Ok(original);
+    }
+
+    let script = scenario_file::read_script(bytes).map_err(OpenError::Invalid)?;
+    Ok(script.to_string())
 }
 
 #[cfg(test)]

@@ -40,11 +40,10 @@ impl Default for Puzzle {
 impl Puzzle {
     /// Compares `attempt`, a run of the puzzle's script with the reader's settings, with the initial run.
     pub fn judge(&self, attempt: &RunResult) -> PuzzleState {
-        let both = [&*self.start, attempt];
-        let settings = both.map(|result| result.script.settings());
-        if settings[0] == settings[1] {
+        if self.start.script.settings() == attempt.script.settings() {
             return PuzzleState::Untouched;
         }
+
         let lost = attempt.answer().data.lost_records();
         if self
             .loss
@@ -54,9 +53,13 @@ impl Puzzle {
         {
             return PuzzleState::StillLost;
         }
-        match self.loss.prevention_costs(both.map(RunResult::analyzed)) {
-            costs if costs.is_empty() => PuzzleState::Solved,
-            costs => PuzzleState::SolvedWithDrawbacks(costs),
+
+        let runs = [self.start.analyzed(), attempt.analyzed()];
+        let costs = self.loss.prevention_costs(runs);
+        if costs.is_empty() {
+            PuzzleState::Solved
+        } else {
+            PuzzleState::SolvedWithDrawbacks(costs)
         }
     }
 

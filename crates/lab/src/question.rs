@@ -65,8 +65,10 @@ impl Question {
 
     fn about_leader(result: &RunResult, text: &Text) -> Question {
         let state = result.run.last();
-        let (cluster, replicas) = (state.cluster(), &result.run.scenario.settings.replicas);
+        let cluster = state.cluster();
+        let replicas = &result.run.scenario.settings.replicas;
         let leader = cluster.controller.partition.leader;
+
         let broker = |id: &BrokerId| Choice {
             label: Arg::Node(Node::Broker(*id)).write(text),
             reason: if cluster.broker(*id).is_some_and(|broker| !broker.is_up()) {
@@ -83,6 +85,7 @@ impl Question {
                 .map(|id| say!(text, QuestionHasLeader, broker = id))
                 .unwrap_or_default(),
         };
+
         let position = replicas.iter().position(|id| Some(*id) == leader);
         Question {
             mode: Mode::One,
@@ -129,12 +132,16 @@ impl Question {
         let distinct = (0..self.choices.len())
             .filter(|index| picks.contains(index))
             .count();
-        distinct == picks.len()
-            && match self.mode {
-                Mode::One => distinct == 1,
-                Mode::Many => true,
-                Mode::Order => distinct == self.choices.len(),
-            }
+        if distinct != picks.len() {
+            // A pick is repeated or out of range.
+            return false;
+        }
+
+        match self.mode {
+            Mode::One => distinct == 1,
+            Mode::Many => true,
+            Mode::Order => distinct == self.choices.len(),
+        }
     }
 
     /// Returns the choices that were wrongly picked and then, in `Mode::Many`, those wrongly omitted. For an ordering
@@ -229,7 +236,10 @@ mod tests {
             let Question {
                 choices, solution, ..
             } = Question::about_run(asks, &result, &Text::english());
-            Vec::from_iter(solution.iter().map(|index| choices[*index].label.clone()))
+            solution
+                .iter()
+                .map(|index| choices[*index].label.clone())
+                .collect::<Vec<_>>()
         };
         assert_eq!(solution(PredictionKind::Acknowledged), ["m1", "m2"]);
         assert_eq!(solution(PredictionKind::Lost), ["m2"]);

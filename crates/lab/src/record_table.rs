@@ -103,19 +103,9 @@ pub fn cells(
             no()
         }
     };
-    let appends = record.appended.iter().map(|append| {
-        let offset = say!(text, CellPlace, offset = append.offset);
-        say!(
-            text,
-            ListMore,
-            a = offset,
-            b = say!(text, CellEpoch, epoch = append.epoch)
-        )
-    });
+
     [
-        appends
-            .reduce(|a, b| format!("{a}\n{b}"))
-            .map_or_else(no, |all| RecordCell::new(all, CellTone::Plain)),
+        appended_cell(text, record).unwrap_or_else(no),
         timeout_cell(text, record, impact)
             .unwrap_or_else(|| acknowledgement_cell(text, record, baseline)),
         since(record.committed, Key::CellYes, CellTone::Plain),
@@ -126,12 +116,27 @@ pub fn cells(
     ]
 }
 
+/// Lists the offset and epoch of each append, one per line. `None` if there was no append.
+fn appended_cell(text: &Text, record: &RecordVerdict) -> Option<RecordCell> {
+    let lines = record.appended.iter().map(|append| {
+        let offset = say!(text, CellPlace, offset = append.offset);
+        let epoch = say!(text, CellEpoch, epoch = append.epoch);
+        say!(text, ListMore, a = offset, b = epoch)
+    });
+    let value = lines.reduce(|a, b| format!("{a}\n{b}"))?;
+    Some(RecordCell::new(value, CellTone::Plain))
+}
+
 /// Returns the acknowledgement cell of a send that timed out, or `None` for any other send. The cell shows the
 /// exception that the application receives, not the last error that the producer retried.
 fn timeout_cell(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<RecordCell> {
     let write = impact.record(record.record)?;
     let wait = write.ack.as_ref()?.duration()?;
-    (write.delivery == Delivery::TimedOut && record.acknowledged.is_none()).then(|| RecordCell {
+    if write.delivery != Delivery::TimedOut || record.acknowledged.is_some() {
+        return None;
+    }
+
+    Some(RecordCell {
         value: "TimeoutException".to_owned(),
         timing: say!(text, CellAfter, wait),
         tone: CellTone::Warning,
@@ -152,6 +157,7 @@ fn acknowledgement_cell(
         (.., Some((outcome, since))) => (outcome_words(text, outcome), CellTone::Warning, since),
         (.., None) => return RecordCell::new(say!(text, CellWaiting), CellTone::Warning),
     };
+
     let wait = say!(text, CellAfter, wait = since.at.since(record.sent.at));
     let acks = record
         .acknowledged

@@ -61,6 +61,7 @@ pub fn groups() -> Vec<(Key, Vec<&'static str>)> {
         .filter(|name| Toggle::from_name(name).is_none())
         .chain([names::VOTERS])
         .collect();
+
     GROUPS
         .into_iter()
         .map(|(title, prefixes)| {
@@ -83,7 +84,12 @@ pub fn choices(name: &str, settings: &Settings) -> Vec<String> {
             .collect(),
         _ => return Vec::new(),
     };
-    choices.extend(names::get(settings, name).filter(|current| !choices.contains(current)));
+
+    if let Some(current) = names::get(settings, name)
+        && !choices.contains(&current)
+    {
+        choices.push(current);
+    }
     choices
 }
 

@@ -31,8 +31,10 @@ impl Toggle {
     /// Returns the toggle that `change` sets, if it sets nothing else.
     pub fn changed_by(change: &SettingsChange) -> Option<Toggle> {
         let mut pairs = change.pairs();
-        let (name, _) = pairs.next().filter(|_| pairs.len() == 0)?;
-        Toggle::from_name(name)
+        match (pairs.next(), pairs.next()) {
+            (Some((name, _)), None) => Toggle::from_name(name),
+            _ => None,
+        }
     }
 
     /// The setting's full name in scripts and links.
@@ -83,10 +85,8 @@ impl Toggle {
             Toggle::Unclean => ["false", "true"].map(String::from).into(),
             Toggle::Elr => ["off", "on"].map(String::from).into(),
             Toggle::MinIsr => {
-                let (replicas, min) = (
-                    settings.replicas.len(),
-                    settings.min_insync_replicas as usize,
-                );
+                let replicas = settings.replicas.len();
+                let min = settings.min_insync_replicas as usize;
                 (1..=replicas)
                     .chain((min > replicas).then_some(min))
                     .map(|n| n.to_string())
@@ -141,7 +141,7 @@ mod tests {
 
     #[test]
     fn a_toggle_that_changes_the_answer_is_shown() {
-        let mut scenarios = Vec::from_iter((0..200).map(random::scenario));
+        let mut scenarios: Vec<_> = (0..200).map(random::scenario).collect();
         for version in ["2.8", "3.0", "3.6", "3.8", "3.9"] {
             let script = format!(
                 "set version={version} rule.controller=zookeeper unclean=true\nthen stop 2,3\n\

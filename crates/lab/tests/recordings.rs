@@ -47,7 +47,8 @@ fn a_change_in_the_model_alone_is_shown() {
     let recording = recording::from_trace(&trace::read(file).unwrap());
     let rows = recording.rows.iter().filter(|row| row.step == Some(0));
     assert_eq!(
-        Vec::from_iter(rows.map(|row| (&*row.name, row.values.clone()))),
+        rows.map(|row| (&*row.name, row.values.clone()))
+            .collect::<Vec<_>>(),
         [
             ("isr", Some(("[1, 2, 3]".into(), "[1, 2]".into()))),
             ("leader", None)

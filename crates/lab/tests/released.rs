@@ -258,19 +258,19 @@ fn tables_of_bd2b9009_keep_their_cells() {
     let table = outcomes("table widget");
     let labels = table.labels(&Text::english());
     assert_eq!([&labels[0], &labels[2]], ["Strict", "Healthy"]);
-    let answers = Vec::from_iter(table.runs.iter().map(|run| run.result().answer()));
+    let answers: Vec<_> = table.runs.iter().map(|run| run.result().answer()).collect();
     assert!(answers[0].rejection.is_some());
     let copies = answers[1..]
         .iter()
         .map(|answer| answer.copies.unwrap().fewest);
-    assert_eq!(Vec::from_iter(copies), [1, 3]);
+    assert_eq!(copies.collect::<Vec<_>>(), [1, 3]);
 
     let grid = outcomes("grid widget");
     let lost = grid
         .runs
         .iter()
         .map(|run| run.result().answer().data.lost_records().len());
-    assert_eq!(Vec::from_iter(lost), [0, 0, 1, 0]);
+    assert_eq!(lost.collect::<Vec<_>>(), [0, 0, 1, 0]);
 }
 
 fn assert_stops_for_11_s_without_loss(session: &Session) {

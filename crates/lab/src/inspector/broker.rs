@@ -24,6 +24,7 @@ pub fn overview_table(brokers: &[&Broker], context: &Context<'_>) -> InspectorTa
         ("replication-offset-checkpoint", Key::MeansCheckpoint),
         ("metadata offset", Key::FieldMetadataOffset),
     ];
+
     let rows = brokers.iter().map(|broker| {
         let (role, epoch) = match &broker.role {
             Role::Leader(leader) => ("leader".to_owned(), leader.epoch.to_string()),
@@ -60,6 +61,7 @@ pub fn log_table(broker: &Broker, has_epochs: bool) -> InspectorTable {
         ("records", Key::MeansRecords),
         ("committed", Key::MeansCommitted),
     ];
+
     let batches = broker.log.batches();
     let skipped = batches.len().saturating_sub(MAX_BATCHES);
     let ellipsis = (skipped > 0).then(|| ["…"; 3].map(String::from));
@@ -79,6 +81,7 @@ pub fn log_table(broker: &Broker, has_epochs: bool) -> InspectorTable {
             position.to_owned(),
         ]
     });
+
     let epochs = broker.log.epochs().entries().iter();
     let epochs: Vec<_> = epochs
         .map(|(epoch, start)| format!("{epoch} {start}"))
@@ -88,6 +91,7 @@ pub fn log_table(broker: &Broker, has_epochs: bool) -> InspectorTable {
         epochs.join(", "),
         String::new(),
     ];
+
     let name = format!("broker {}: UnifiedLog", broker.id);
     InspectorTable::new(
         name,
@@ -116,6 +120,7 @@ pub fn followers_table(
         ("maximal ISR", Key::MeansMaximalIsr),
         ("isReplicaIsrEligible", Key::MeansEligible),
     ];
+
     let maximal = leader.maximal_isr(context);
     let rows = leader.followers.iter().map(|(id, state)| {
         [
@@ -192,6 +197,7 @@ fn eligibility(
             leo => say!(text, EligibleLate, leo = or_minus_one(leo), end = hw),
         };
     }
+
     match broker.metadata.broker(follower) {
         None => say!(text, IneligibleUnregistered),
         Some(image) if image.fenced => say!(text, IneligibleFenced),

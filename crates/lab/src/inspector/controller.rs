@@ -9,8 +9,15 @@ use crate::message_fields::or_minus_one;
 
 pub fn partition_table(cluster: &Cluster) -> InspectorTable {
     let controller = &cluster.controller;
-    let (partition, config) = (&controller.partition, &controller.config);
-    let ids = |ids: &[BrokerId]| Vec::from_iter(ids.iter().map(ToString::to_string)).join(",");
+    let partition = &controller.partition;
+    let config = &controller.config;
+    let ids = |ids: &[BrokerId]| {
+        ids.iter()
+            .map(ToString::to_string)
+            .collect::<Vec<_>>()
+            .join(",")
+    };
+
     let fields = [
         (
             "controller running",
@@ -63,6 +70,7 @@ pub fn partition_table(cluster: &Cluster) -> InspectorTable {
             Key::MeansUnclean,
         ),
     ];
+
     InspectorTable::from_fields(
         "controller: PartitionRegistration",
         Key::AboutPartition,
@@ -81,6 +89,7 @@ pub fn broker_sessions_table(cluster: &Cluster) -> InspectorTable {
         ("lastContact ms", Key::MeansLastContact),
         ("session ends ms", Key::MeansSessionEnd),
     ];
+
     let rows = cluster.controller.brokers.iter().map(|(id, broker)| {
         let state = cluster.controller.broker_state(*id);
         let expiry = broker.last_contact.plus(cluster.settings.session_timeout);
@@ -99,6 +108,7 @@ pub fn broker_sessions_table(cluster: &Cluster) -> InspectorTable {
             },
         ]
     });
+
     let name = "controller: BrokerRegistration, BrokerHeartbeatManager";
     InspectorTable::new(name, Key::AboutSessions, columns, rows)
 }

@@ -57,19 +57,23 @@ pub fn index(traces: &[Trace]) -> Vec<IndexEntry> {
 /// Builds the table rows that compare recorded values with simulated ones. A value gets a row when it first appears,
 /// when its recorded or simulated value changes, and whenever the two differ. A step's `result` always gets a row.
 fn comparison_rows(report: &Report, last_steps: &[usize]) -> Vec<RecordedValue> {
+    // The report begins with the initial state, which belongs to no step.
     let steps = std::iter::once(None).chain(last_steps.iter().copied().map(Some));
     let mut latest = BTreeMap::new();
     let mut rows = Vec::new();
+
     for (report, step) in report.steps.iter().zip(steps) {
         let compared = report
             .values
             .iter()
             .map(|value| (&value.name, Some((&value.recorded, &value.model))));
-        let omitted = report
-            .omitted
-            .iter()
-            .filter(|_| report.observed)
-            .map(|(name, _)| (name, None));
+        // A step that was not observed gets one blank row instead of a row per omitted value.
+        let omitted = if report.observed {
+            &report.omitted[..]
+        } else {
+            &[]
+        };
+        let omitted = omitted.iter().map(|(name, _)| (name, None));
         for (name, values) in compared.chain(omitted) {
             let changed = latest.insert(name, values) != Some(values);
             let row = RecordedValue {
@@ -81,6 +85,7 @@ fn comparison_rows(report: &Report, last_steps: &[usize]) -> Vec<RecordedValue> 
                 rows.push(row);
             }
         }
+
         if !report.observed {
             rows.push(RecordedValue {
                 step,

@@ -23,9 +23,11 @@ impl TraceScript {
         let period = trace.settings.lag_check_period().0;
         let mut best = build_script(trace, Millis(0), false);
         let mut fewest = best.count_differences(trace);
+
         let timings = [false, true].into_iter().flat_map(|short_pauses| {
             (0..replay::TICK_PHASES).map(move |phase| (phase, short_pauses))
         });
+        // The first timing was tried above.
         for (phase, short_pauses) in timings.skip(1) {
             if fewest == 0 {
                 break;
@@ -37,9 +39,11 @@ impl TraceScript {
             );
             let count = candidate.count_differences(trace);
             if count < fewest {
-                (best, fewest) = (candidate, count);
+                best = candidate;
+                fewest = count;
             }
         }
+
         if fewest > 0
             && let Some(order) = replay::report(trace).expiry_order()
         {
@@ -60,6 +64,7 @@ impl TraceScript {
                 latency: latency.plus(Millis(place)),
             },
         });
+
         // A `then` step runs at 0 ms if it is first, but otherwise waits for the cluster to settle. Pin the first step to
         // 0 ms, because `delays` is about to be inserted above it.
         if let Some(Step {
@@ -69,10 +74,11 @@ impl TraceScript {
         {
             *when = When::At(Millis(0));
         }
+
         self.scenario.steps.splice(..0, delays);
-        self.last_steps
-            .iter_mut()
-            .for_each(|last| *last += order.len() - 1);
+        for last in &mut self.last_steps {
+            *last += order.len() - 1;
+        }
     }
 
     /// Counts the recorded values that differ from the run's state, sampled just before the next step begins.
@@ -80,6 +86,7 @@ impl TraceScript {
         let run = sim::run(&self.scenario);
         let mut known = Known::at_start(trace);
         let mut count = 0;
+
         for (step, last) in trace.steps.iter().zip(&self.last_steps) {
             known.after(trace, step);
             let next = run
@@ -107,14 +114,17 @@ fn build_script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> Tr
             last_steps: (0..trace.steps.len()).collect(),
         };
     }
+
     scenario.steps.clear();
     let mut last_steps = Vec::new();
     let mut previous = None;
     for step in &trace.steps {
-        let mut pause = previous
-            .replace(step)
-            .filter(|_| short_pauses)
-            .and_then(|previous| replay::short_pause(trace, previous, step));
+        let mut pause = match previous {
+            Some(previous) if short_pauses => replay::short_pause(trace, previous, step),
+            _ => None,
+        };
+        previous = Some(step);
+
         // If the trace reports a send as timed out after this step, add a script step that waits for the timeout.
         let timed_out = step
             .observed
@@ -128,6 +138,7 @@ fn build_script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> Tr
         }
         last_steps.push(scenario.steps.len().saturating_sub(1));
     }
+
     // End with a `check` step, so that the cluster also settles after the trace's last step.
     scenario.steps.push(Step {
         when: When::Settled,
