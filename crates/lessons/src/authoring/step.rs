@@ -2,7 +2,8 @@
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::Instant;
-use highwater_diagram::part::{FigurePart, PartView, Parts};
+use highwater_diagram::part::{FigurePart, Mask, PartView, Parts};
+use highwater_lab::session::RunResult;
 
 use super::claim::{self, Runs};
 use super::decision::placement::{self, PlacedDecision};
@@ -17,7 +18,9 @@ use crate::clip::{LessonClip, View};
 use crate::decision::Decisions;
 use crate::marks::LessonMarks;
 use crate::query::{Mismatch, Query, anchor, eval};
+use crate::walkthrough::Walkthrough;
 
+/// A step of a lesson, with its names resolved to runs, events and instants.
 pub struct Step {
     /// The names of the one or two runs shown.
     pub show: Vec<String>,
@@ -45,6 +48,82 @@ impl Step {
             None => vec![runs.keys().next()?.clone()],
         };
         let result = &runs[&show[0]];
+        let Bounds { from, until, press } = Bounds::resolve(spec, result, source)?;
+        let record = spec
+            .select
+            .as_ref()
+            .and_then(|name| source.take(name, anchor::record(result, name.get_ref())));
+        let because = claim::events(&spec.because, runs, &show[0], source);
+
+        let question = spec
+            .ask
+            .as_ref()
+            .and_then(|ask| question::resolve(ask, runs, &show[0], until, source));
+        if let Some(question) = &question {
+            show = vec![question.run.clone()];
+        }
+        let shown: Vec<_> = show.iter().map(|name| &*runs[name]).collect();
+        let step_runs = StepRuns {
+            names: &show,
+            results: &shown,
+        };
+
+        let until = until.or(shown.iter().map(|result| result.end()).max())?;
+        if from > Some(until)
+            && let Some(start) = spec.press.as_ref().or(spec.from.as_ref())
+        {
+            source.error_at(
+                start,
+                Mismatch::new(start.get_ref(), "an instant before `until`"),
+            );
+        }
+
+        let builder = ClipBuilder {
+            spec,
+            lesson,
+            runs: &step_runs,
+            question: question.as_ref(),
+            from,
+            until,
+        };
+        let metrics = resolve_metrics(&spec.metrics, result, until, source);
+        let clip = builder.build(record.map(|record| record.record), metrics, source);
+        walkthrough::check_subjects(spec, &clip, &shown, source);
+        let decisions = placement::resolve(spec, &clip, &step_runs, source);
+
+        let mut step = Step {
+            show,
+            clip,
+            because,
+            question,
+            optional: spec.ask.as_ref().is_some_and(|ask| ask.get_ref().optional),
+            press,
+            decisions,
+            setting: None,
+        };
+        step.setting = Setting::resolve(spec, &step, lesson, runs, source);
+        Some(step)
+    }
+
+    /// Whether the reader can play this step past the instant at which the step `later` takes the same run up again.
+    pub fn runs_into(&self, later: &Step) -> bool {
+        let [pause, end, opening] =
+            [self.clip.pause, self.clip.end, later.clip.pause].map(Instant::from);
+        let plays = later.clip.pause != later.clip.outcome;
+        plays && self.show.contains(&later.show[0]) && pause < opening && opening < end
+    }
+}
+
+/// The part of the run that a step's `from`, `until` and `press` select.
+struct Bounds {
+    from: Option<Instant>,
+    until: Option<Instant>,
+    press: Option<ActionButton>,
+}
+
+impl Bounds {
+    fn resolve(spec: &spec::Step, result: &RunResult, source: &mut Source) -> Option<Bounds> {
+        // The outer `None` is an error. It is returned only after all three keys are checked.
         let [from, until] = [&spec.from, &spec.until].map(|expression| match expression {
             Some(expression) => source
                 .take(expression, anchor::instant(result, expression.get_ref()))
@@ -61,140 +140,182 @@ impl Step {
             }
             None => None,
         };
-        let before_press = press.as_ref().map(|press| press.before);
-        let (from, until) = match spec.ask {
-            Some(_) => (from?, until?.or(before_press)),
-            None => (before_press.or(from?), until?),
-        };
-        let record = spec
-            .select
-            .as_ref()
-            .and_then(|name| source.take(name, anchor::record(result, name.get_ref())));
-        let because = claim::events(&spec.because, runs, &show[0], source);
-        let question = spec
+        let (mut from, mut until) = (from?, until?);
+
+        // The step waits just before the button's action: for an answer, or else to start playing.
+        match &press {
+            Some(press) if spec.ask.is_some() => until = Some(press.before),
+            Some(press) => from = Some(press.before),
+            None => {}
+        }
+        Some(Bounds { from, until, press })
+    }
+}
+
+/// The instants of a step's playback. See the fields of the same names in [`LessonClip`].
+struct Playback {
+    pause: Instant,
+    outcome: Instant,
+    end: Instant,
+}
+
+/// Builds the clip of a step whose runs, bounds and question are resolved.
+struct ClipBuilder<'a> {
+    spec: &'a spec::Step,
+    lesson: &'a spec::Lesson,
+    /// With a question, this is only the question's run.
+    runs: &'a StepRuns<'a>,
+    question: Option<&'a AnswerKey>,
+    from: Option<Instant>,
+    /// The instant at which the step asks its question, or else the one that it plays to.
+    until: Instant,
+}
+
+impl ClipBuilder<'_> {
+    fn build(&self, record: Option<u64>, metrics: Vec<Query>, source: &mut Source) -> LessonClip {
+        let spec = self.spec;
+        let results = self.runs.results;
+        let views = resolve_views(spec, results.len() == 2, source);
+        let is_animated = views.first() == Some(&View::Cluster);
+
+        let hide = spec
             .ask
             .as_ref()
-            .and_then(|ask| question::resolve(ask, runs, &show[0], until, source));
-        if let Some(question) = &question {
-            show = vec![question.run.clone()];
-        }
-
-        let moment = until.or(show.iter().map(|name| runs[name].end()).max())?;
-        let start = spec.press.as_ref().or(spec.from.as_ref());
-        if let Some(late_start) = start.filter(|_| from > Some(moment)) {
-            source.error_at(
-                late_start,
-                Mismatch::new(late_start.get_ref(), "an instant before `until`"),
-            );
-        }
-        let metrics = Vec::from_iter(spec.metrics.iter().filter_map(|metric| {
-            let query: Query =
-                source.take(metric, format!("metric {}", metric.get_ref()).parse())?;
-            source.take(metric, eval::value(result, moment, &query))?;
-            Some(query)
-        }));
-        let mut shown_parts = visible_parts(spec.parts.as_ref().or(lesson.parts.as_ref()), source);
-        let panels = parse_figure_parts(spec.panel.as_ref(), &[PartView::Timelines], source);
-        if !panels.is_empty() {
-            shown_parts = shown_parts.only(&[PartView::Timelines], &panels);
-        }
-        let ask = spec.ask.as_ref().map(|ask| ask.get_ref());
-        let hide = ask.and_then(|ask| ask.hide.as_ref());
+            .and_then(|ask| ask.get_ref().hide.as_ref());
         let hidden = parse_figure_parts(hide, PartView::IN_CLUSTER_VIEW, source);
-        let asked = question.as_ref().and_then(|key| key.kind.query());
-        let answer_masks = (asked.zip(question.as_ref()))
-            .map(|(query, key)| masks::of_question(query, &runs[&key.run], moment, key.at));
         let (_, lead_up_masks) = masks::resolve(hidden.clone(), &[]);
-        let (spoilers, masks) = masks::resolve(hidden, answer_masks.unwrap_or_default());
-        let views = resolve_views(spec, show.len() == 2, source);
-        let shown: Vec<_> = show.iter().map(|name| &*runs[name]).collect();
-        let step_runs = StepRuns {
-            names: &show,
-            results: &shown,
-        };
-        let (opening, asked_at) = (from.unwrap_or_default(), ask.map(|_| moment));
-        let walkthrough = walkthrough::resolve(spec, &step_runs, opening, asked_at, source);
-        let last_moment = (walkthrough.as_ref())
+        let (spoilers, masks) = masks::resolve(hidden, self.answer_masks());
+
+        let opening = self.from.unwrap_or_default();
+        let asked_at = spec.ask.is_some().then_some(self.until);
+        let walkthrough = walkthrough::resolve(spec, self.runs, opening, asked_at, source);
+        let narrated_outcome = walkthrough
+            .as_ref()
             .filter(|own| own.tells_outcome())
             .and_then(|own| Some(own.moments.last()?.instant()));
-        let (pause, outcome, end) = match (&question, last_moment) {
-            (Some(key), Some(last)) => (moment, last, key.reveal.max(last)),
-            (None, Some(last)) => (opening, last, last),
-            (Some(key), None) => (
-                moment,
-                key.at.min(key.reveal).min(runs[&key.run].end()),
-                key.reveal,
-            ),
-            (None, None) => {
-                let start = from.filter(|_| views.first() == Some(&View::Cluster));
-                (start.unwrap_or(moment), moment, moment)
-            }
-        };
+        let Playback {
+            pause,
+            outcome,
+            mut end,
+        } = self.playback(narrated_outcome, is_animated);
+
         let lanes = spec.lanes.as_ref().and_then(|lanes| {
-            if views.first() != Some(&View::Cluster) {
+            if !is_animated {
                 source.error_at(&lanes.show, "`lanes` needs \"cluster\" as the first view");
             }
-            lanes::resolve(lanes, &shown, (pause, outcome), source)
+            lanes::resolve(lanes, results, (pause, outcome), source)
         });
-        let end = lanes
-            .as_ref()
-            .map_or(end, |lanes| end.max(lanes.end.into()));
-        let marks = LessonMarks {
-            request: (spec.request.as_ref())
-                .and_then(|request| {
-                    marks::exchange_row(request, asked, &shown, pause, walkthrough.as_ref(), source)
-                })
-                .map(Box::new),
-            ..marks::named(spec.marks.as_ref(), source)
-        };
-        let clip = LessonClip {
-            scripts: show
-                .iter()
-                .map(|name| runs[name].script.to_string())
-                .collect(),
-            from: from.map(Into::into),
+        if let Some(lanes) = &lanes {
+            end = end.max(lanes.end.into());
+        }
+
+        LessonClip {
+            scripts: results.iter().map(|run| run.script.to_string()).collect(),
+            from: self.from.map(Into::into),
             pause: pause.into(),
             outcome: outcome.into(),
             end: end.into(),
             lanes,
-            record: record.map(|record| record.record),
+            record,
             views,
-            parts: shown_parts,
-            marks,
+            parts: self.parts(source),
+            marks: self.marks(pause, walkthrough.as_ref(), source),
             spoilers,
             masks,
             lead_up_masks,
             narrate: spec.narrate.unwrap_or(true),
-            hops: spec.hops && last_moment.is_none(),
+            hops: spec.hops && narrated_outcome.is_none(),
             metrics,
             group: spec.group,
             walkthrough,
             decisions: Decisions::default(),
-        };
-        walkthrough::check_subjects(spec, &clip, &shown, source);
-        let decisions = placement::resolve(spec, &clip, &step_runs, source);
-
-        let mut step = Step {
-            show,
-            clip,
-            because,
-            question,
-            optional: ask.is_some_and(|ask| ask.optional),
-            press,
-            decisions,
-            setting: None,
-        };
-        step.setting = Setting::resolve(spec, &step, lesson, runs, source);
-        Some(step)
+        }
     }
 
-    /// Whether the reader can play this step past the instant at which the step `later` takes the same run up again.
-    pub fn runs_into(&self, later: &Step) -> bool {
-        let [pause, end, opening] =
-            [self.clip.pause, self.clip.end, later.clip.pause].map(Instant::from);
-        let plays = later.clip.pause != later.clip.outcome;
-        plays && self.show.contains(&later.show[0]) && pause < opening && opening < end
+    /// `narrated_outcome` is the moment of the last sentence, if a walkthrough tells the outcome.
+    fn playback(&self, narrated_outcome: Option<Instant>, is_animated: bool) -> Playback {
+        match (self.question, narrated_outcome) {
+            (Some(key), Some(outcome)) => Playback {
+                pause: self.until,
+                outcome,
+                end: key.reveal.max(outcome),
+            },
+            (Some(key), None) => Playback {
+                pause: self.until,
+                outcome: key.at.min(key.reveal).min(self.first_run().end()),
+                end: key.reveal,
+            },
+            (None, Some(outcome)) => Playback {
+                pause: self.from.unwrap_or_default(),
+                outcome,
+                end: outcome,
+            },
+            (None, None) => Playback {
+                pause: match self.from {
+                    Some(from) if is_animated => from,
+                    _ => self.until,
+                },
+                outcome: self.until,
+                end: self.until,
+            },
+        }
     }
+
+    fn first_run(&self) -> &RunResult {
+        self.runs.results[0]
+    }
+
+    fn answer_masks(&self) -> &'static [Mask] {
+        if let Some(key) = self.question
+            && let Some(query) = key.kind.query()
+        {
+            masks::of_question(query, self.first_run(), self.until, key.at)
+        } else {
+            &[]
+        }
+    }
+
+    fn parts(&self, source: &mut Source) -> Parts {
+        let names = self.spec.parts.as_ref().or(self.lesson.parts.as_ref());
+        let parts = visible_parts(names, source);
+        let panels = parse_figure_parts(self.spec.panel.as_ref(), &[PartView::Timelines], source);
+        if panels.is_empty() {
+            parts
+        } else {
+            parts.only(&[PartView::Timelines], &panels)
+        }
+    }
+
+    fn marks(
+        &self,
+        pause: Instant,
+        walkthrough: Option<&Walkthrough>,
+        source: &mut Source,
+    ) -> LessonMarks {
+        let mut marks = marks::named(self.spec.marks.as_ref(), source);
+        if let Some(request) = &self.spec.request {
+            let asked = self.question.and_then(|key| key.kind.query());
+            let results = self.runs.results;
+            let row = marks::exchange_row(request, asked, results, pause, walkthrough, source);
+            marks.request = row.map(Box::new);
+        }
+        marks
+    }
+}
+
+/// Parses the names of metrics. Reports and omits any that the run lacks at the instant `at`.
+fn resolve_metrics(
+    names: &[Expression],
+    result: &RunResult,
+    at: Instant,
+    source: &mut Source,
+) -> Vec<Query> {
+    let queries = names.iter().filter_map(|name| {
+        let query: Query = source.take(name, format!("metric {}", name.get_ref()).parse())?;
+        source.take(name, eval::value(result, at, &query))?;
+        Some(query)
+    });
+    queries.collect()
 }
 
 fn shown_runs(names: &str, runs: &Runs) -> Result<Vec<String>, Mismatch> {
@@ -225,6 +346,7 @@ fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<
         None if whole_run && spec.panel.is_some() => vec![View::Timelines, View::Cluster],
         None => vec![View::Cluster, View::Timelines],
     };
+
     // Drop the timelines view from a comparison, because it interleaves the two runs and a newcomer would read them as one.
     if compares {
         views.retain(|view| !matches!(view, View::Cluster | View::Timelines));
@@ -262,6 +384,8 @@ pub fn visible_parts(names: Option<&Expression>, source: &mut Source) -> Parts {
     } else {
         Parts::leader_log_only()
     };
-    listed.into_iter().for_each(|part| parts.set(part, true));
+    for part in listed {
+        parts.set(part, true);
+    }
     parts
 }
