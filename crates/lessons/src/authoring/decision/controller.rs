@@ -17,7 +17,22 @@ fn of_controller(line: String) -> Decision {
     }
 }
 
-impl LineWriter<'_> {
+impl<'a> LineWriter<'a> {
+    /// The partition's state before and after the event, and the reason, if the event changes it.
+    fn partition_change(
+        self,
+    ) -> Option<(&'a PartitionState, &'a PartitionState, &'a ChangeReason)> {
+        match &self.event.kind {
+            EventKind::PartitionChanged {
+                before,
+                after,
+                reason,
+                ..
+            } => Some((before, after, reason)),
+            _ => None,
+        }
+    }
+
     pub(super) fn session_expiry(self, broker: BrokerId) -> Option<Decision> {
         let [time, limit] = time_and_limit(
             self.millis(Quantity::Waited)?,
@@ -119,15 +134,7 @@ impl LineWriter<'_> {
 
     /// A removal that the controller makes by itself. One that the leader proposes is the leader's decision.
     pub(super) fn isr_removal(self) -> Option<Decision> {
-        let EventKind::PartitionChanged {
-            before,
-            after,
-            reason,
-            ..
-        } = &self.event.kind
-        else {
-            return None;
-        };
+        let (before, after, reason) = self.partition_change()?;
 
         let (broker, line) = match *reason {
             ChangeReason::SessionExpired(broker) => {
@@ -143,15 +150,7 @@ impl LineWriter<'_> {
     }
 
     pub(super) fn elr_change(self) -> Option<Decision> {
-        let EventKind::PartitionChanged {
-            before,
-            after,
-            reason,
-            ..
-        } = &self.event.kind
-        else {
-            return None;
-        };
+        let (before, after, reason) = self.partition_change()?;
         if let ChangeReason::Registered {
             broker,
             clean: false,

@@ -188,7 +188,11 @@ impl Entry<'_> {
         let parts = clip.cluster_parts_at(self.stage == Stage::BeforeAnswer, self.moment);
         let snapshot = result.cluster_snapshot(self.moment, is_comparison);
         if !snapshot.rows(parts).contains(&place.node()) {
-            let part = decision.broker.map_or("controller", |_| "followers");
+            let part = if decision.broker.is_some() {
+                "followers"
+            } else {
+                "controller"
+            };
             let expected = format!("a decision of a node that is drawn: add `{part}` to `parts`");
             return Err(Mismatch::new(name, expected));
         }

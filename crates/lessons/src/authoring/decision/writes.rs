@@ -79,7 +79,7 @@ impl LineWriter<'_> {
         Some(Decision::of_broker(leader, reveals, line))
     }
 
-    /// Whether the leader takes a batch for a retry.
+    /// Whether the leader treats a batch as a retry of one that it already has.
     pub(super) fn sequence_check(self) -> Option<Decision> {
         let (leader, line) = match self.event.kind {
             EventKind::DuplicateRecognised { broker, .. } => {
