@@ -1,13 +1,13 @@
-//! Lines of the prose that word one element of the page, such as `@label lost: m3 is gone`.
+//! Parses prose lines that give the text of one page element, such as `@label lost: m3 is gone`.
 
 use std::fmt;
 
 use super::diagnostic::Source;
 use crate::query::Mismatch;
 
-/// The name under which `@label` words a step's main button.
+/// The `@label` name of a step's main button.
 pub const BUTTON: &str = "button";
-/// The name under which `@label` words the control of a step's setting.
+/// The `@label` name of the control for a step's setting.
 pub const SETTING: &str = "setting";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,18 +100,21 @@ impl Annotations {
         source: &mut Source,
     ) {
         for annotation in self.iter() {
-            let (names, keyword) = (offered(annotation.kind), annotation.kind.keyword());
+            let names = offered(annotation.kind);
             if names.contains(&annotation.name) {
                 continue;
             }
+
             let subject = match annotation.kind {
                 AnnotationKind::Choice => "a choice that can be wrong",
                 AnnotationKind::Label => "something to label",
                 AnnotationKind::Result => "a run of a comparison",
             };
-            let expected = match names.is_empty() {
-                true => format!("no `{keyword}` in a section without {subject}"),
-                false => format!("{subject}: `{}`", names.join("`, `")),
+            let keyword = annotation.kind.keyword();
+            let expected = if names.is_empty() {
+                format!("no `{keyword}` in a section without {subject}")
+            } else {
+                format!("{subject}: `{}`", names.join("`, `"))
             };
             source.error_on_line(
                 annotation.line,

@@ -52,6 +52,7 @@ pub fn check(
         if belief.prediction.is_empty() {
             source.error_at(&belief.says, "no prediction contradicts this belief");
         }
+
         let mut related = Vec::new();
         for number in &belief.rows {
             match rows.iter().find(|row| row.number == *number) {
@@ -63,6 +64,7 @@ pub fn check(
                 None => source.error_at(&belief.says, format!("path.toml has no row {number}")),
             }
         }
+
         for Lesson { slug, .. } in &related {
             if !belief
                 .prediction
@@ -75,6 +77,7 @@ pub fn check(
                 );
             }
         }
+
         for prediction in &belief.prediction {
             if only.is_none_or(|slug| prediction.lesson.get_ref() == slug) {
                 source.take(&prediction.lesson, check_prediction(prediction, &related));
@@ -84,8 +87,10 @@ pub fn check(
     source.check()
 }
 
+/// Checks that the believed answer is a complete but wrong answer to its step's question.
 fn check_prediction(prediction: &Prediction, lessons: &[&Lesson]) -> Result<(), Mismatch> {
-    let (slug, step) = (prediction.lesson.get_ref(), prediction.step);
+    let slug = prediction.lesson.get_ref();
+    let step = prediction.step;
     let lesson = lessons
         .iter()
         .find(|lesson| lesson.slug == *slug)
@@ -95,6 +100,7 @@ fn check_prediction(prediction: &Prediction, lessons: &[&Lesson]) -> Result<(), 
         .and_then(|index| lesson.steps.get(index)?.question.as_ref());
     let key =
         key.ok_or_else(|| Mismatch::new(format!("step = {step}"), "a step with a question"))?;
+
     let result = &lesson.runs[&key.run];
     let position = |name: &String| {
         let position = key
@@ -108,6 +114,7 @@ fn check_prediction(prediction: &Prediction, lessons: &[&Lesson]) -> Result<(), 
         .iter()
         .map(position)
         .collect::<Result<Vec<_>, _>>()?;
+
     let question = narration::question(&Text::english(), result, key, &Annotations::default());
     if !question.accepts(&picks) || question.is_correct(&picks) {
         return Err(Mismatch::new(

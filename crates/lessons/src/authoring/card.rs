@@ -31,6 +31,7 @@ impl SettingsCard {
         let spec: CardFile = source.toml()?;
         let runs = lesson::load_runs(context.root, SLUG, &spec.runs, source);
         source.check()?;
+
         let facts = Facts {
             claims: claim::check_all(&spec.claims, &runs, source),
             allowed: Allowed::new(&[], &runs),

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use highwater_core::scenario::Script;
 use highwater_diagram::part::Parts;
 use highwater_i18n::Locale;
 use highwater_lab::session::RunResult;
@@ -92,58 +93,17 @@ impl Challenge {
         let source = &mut Source::open(context.root, &Challenge::file(slug))?;
         let spec: Spec = source.toml()?;
         let setup = lesson::load_script(context.root, slug, "scenario.hw")?;
-        let plain = |list: &[Expression]| list.iter().map(|item| item.get_ref().clone()).collect();
-        let rules = Rules {
-            script: setup.to_string(),
-            settings: spec
-                .settings
-                .iter()
-                .map(|(name, values)| (name.clone(), plain(values)))
-                .collect(),
-            actions: plain(&spec.actions),
-            max_moves: spec.max_moves.unwrap_or(DEFAULT_MAX_MOVES),
-            after_move: spec
-                .after_move
-                .clone()
-                .unwrap_or_else(|| vec![DEFAULT_AFTER_MOVE.to_owned()]),
-            goals: spec
-                .goal
-                .iter()
-                .filter_map(|goal| {
-                    source.take(
-                        &goal.check,
-                        Condition::try_from(goal.check.get_ref().clone()),
-                    )
-                })
-                .collect(),
-        };
-        for action in &spec.actions {
-            source.take(
-                action,
-                rules.scenario(&Attempt {
-                    moves: vec![action.get_ref().clone()],
-                    ..Attempt::default()
-                }),
-            );
-        }
-        for (name, values) in &spec.settings {
-            for value in values {
-                let changed = SettingsChange::of(name, value.get_ref()).try_apply(&setup);
-                source.take(
-                    value,
-                    changed.map_err(|mut invalid| invalid.swap_remove(0).error),
-                );
-            }
-        }
+        let rules = read_rules(&spec, &setup, source);
+        check_controls(&spec, &rules, &setup, source);
         source.check()?;
 
         let mut runs = Runs::from([("setup".to_owned(), RunResult::of_script(setup))]);
         if !rules.grade(&runs["setup"]).contains(&false) {
             source.error("doing nothing meets every goal");
         }
-        runs.extend(
-            check_examples(&spec, &rules, source).map(|result| ("solution".to_owned(), result)),
-        );
+        if let Some(solution) = check_examples(&spec, &rules, source) {
+            runs.insert("solution".to_owned(), solution);
+        }
         source.check()?;
 
         let mut facts = Facts {
@@ -156,11 +116,13 @@ impl Challenge {
             facts.allowed.settings.extend(assignments.clone());
             setting_names.extend([name.clone()].into_iter().chain(assignments));
         }
+
         let prose = prose::load(context, slug, &facts, source, |sections, source| {
             if sections.len() < 3 || sections.iter().any(|section| section.prompt.is_some()) {
                 source.error("expected `## ` sections for the task, one or more hints and the explanation, and no `### `");
             }
             for (index, section) in sections.iter().enumerate() {
+                // Only the first section, the task, may label the settings.
                 let offered = |kind| match (index, kind) {
                     (0, AnnotationKind::Label) => setting_names.clone(),
                     _ => Vec::new(),
@@ -169,9 +131,11 @@ impl Challenge {
                 section.annotations.check_names(offered, source);
             }
         });
+
         let parts = step::visible_parts(spec.parts.as_ref(), source);
         let marks = marks::named(spec.marks.as_ref(), source);
         source.check()?;
+
         Ok(Challenge {
             slug: slug.to_owned(),
             rules,
@@ -185,11 +149,55 @@ impl Challenge {
     }
 }
 
+fn read_rules(spec: &Spec, setup: &Script, source: &mut Source) -> Rules {
+    let mut goals = Vec::new();
+    for Goal { check, .. } in &spec.goal {
+        goals.extend(source.take(check, Condition::try_from(check.get_ref().clone())));
+    }
+
+    let plain = |list: &[Expression]| list.iter().map(|item| item.get_ref().clone()).collect();
+    Rules {
+        script: setup.to_string(),
+        settings: spec
+            .settings
+            .iter()
+            .map(|(name, values)| (name.clone(), plain(values)))
+            .collect(),
+        actions: plain(&spec.actions),
+        max_moves: spec.max_moves.unwrap_or(DEFAULT_MAX_MOVES),
+        after_move: spec
+            .after_move
+            .clone()
+            .unwrap_or_else(|| vec![DEFAULT_AFTER_MOVE.to_owned()]),
+        goals,
+    }
+}
+
+/// Checks that each action and each value of a setting is valid on its own.
+fn check_controls(spec: &Spec, rules: &Rules, setup: &Script, source: &mut Source) {
+    for action in &spec.actions {
+        let attempt = Attempt {
+            moves: vec![action.get_ref().clone()],
+            ..Attempt::default()
+        };
+        source.take(action, rules.scenario(&attempt));
+    }
+
+    for (name, values) in &spec.settings {
+        for value in values {
+            if let Err(invalid) = SettingsChange::of(name, value.get_ref()).try_apply(setup) {
+                source.error_at(value, &invalid[0].error);
+            }
+        }
+    }
+}
+
 /// Runs the solutions and near misses. Returns the run of the first solution.
 fn check_examples(spec: &Spec, rules: &Rules, source: &mut Source) -> Option<Arc<RunResult>> {
     if spec.solution.is_empty() || spec.near_miss.is_empty() {
         source.error("expected at least one `[[solution]]` and one `[[near_miss]]`");
     }
+
     let run = |example| -> Result<_, Mismatch> {
         let attempt = attempt(example);
         let result = RunResult::of_script(rules.script_for_attempt(&attempt)?);
@@ -201,6 +209,7 @@ fn check_examples(spec: &Spec, rules: &Rules, source: &mut Source) -> Option<Arc
         }
         Ok(result)
     };
+
     for example in &spec.near_miss {
         if source
             .take(example, run(example))
@@ -209,6 +218,7 @@ fn check_examples(spec: &Spec, rules: &Rules, source: &mut Source) -> Option<Arc
             source.error_at(example, "this near miss meets every goal");
         }
     }
+
     let mut first = None;
     for example in &spec.solution {
         let result = source.take(example, run(example))?;

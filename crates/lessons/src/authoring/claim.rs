@@ -36,6 +36,7 @@ fn check(runs: &Runs, claim: &str) -> Result<Value, Mismatch> {
         .ok_or_else(|| Mismatch::new(claim, "`RUN, INSTANT: QUERY = VALUE`"))?;
     let (scope, query) = left.split_once(':').unwrap_or(("", left));
     let (name, when) = scope.split_once(',').unwrap_or((scope, "end"));
+
     let result = run(runs, name.trim())?;
     let actual = eval::value(
         result,

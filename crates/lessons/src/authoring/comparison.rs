@@ -35,28 +35,35 @@ fn changed_settings(runs: [&RunResult; 2]) -> Vec<(&'static str, [String; 2])> {
         // The version of a valid scenario is a valid value.
         let _ = names::set(&mut upgraded, VERSION, &version);
     }
-    let settings = names::ALL
+
+    let mut changed = Vec::new();
+    // `replication.factor` would only repeat a difference in `replicas`.
+    for setting in names::ALL
         .iter()
-        .filter(|setting| setting.alias != Some("rf"));
-    settings
-        .filter_map(|setting| {
-            let get = |settings| names::get(settings, setting.name);
-            let baseline = if setting.name == VERSION {
-                a
-            } else {
-                &upgraded
-            };
-            (get(baseline) != get(b)).then_some((setting.name, [get(a)?, get(b)?]))
-        })
-        .collect()
+        .filter(|setting| setting.alias != Some("rf"))
+    {
+        let get = |settings| names::get(settings, setting.name);
+        let baseline = if setting.name == VERSION {
+            a
+        } else {
+            &upgraded
+        };
+        if get(baseline) != get(b)
+            && let (Some(in_a), Some(in_b)) = (get(a), get(b))
+        {
+            changed.push((setting.name, [in_a, in_b]));
+        }
+    }
+    changed
 }
 
 /// Formats `acks=1` as inline code, but a label in words, such as "ELR on", as plain text.
 pub fn format_setting_as_markdown(text: &Text, name: &str, value: &str) -> String {
     let words = highwater_i18n::prevention::setting_label(text, name, value);
-    match words.contains('=') && !words.contains(' ') {
-        true => format!("`{words}`"),
-        false => words,
+    if words.contains('=') && !words.contains(' ') {
+        format!("`{words}`")
+    } else {
+        words
     }
 }
 
@@ -91,6 +98,7 @@ pub fn check(spec: &spec::Lesson, runs: &Runs, allowed: &Allowed, source: &mut S
             }
         }
     }
+
     let mut compares = false;
     for show in spec.steps.iter().filter_map(|step| step.show.as_ref()) {
         let [a, b] = show.get_ref().split_whitespace().collect::<Vec<_>>()[..] else {
@@ -100,6 +108,7 @@ pub fn check(spec: &spec::Lesson, runs: &Runs, allowed: &Allowed, source: &mut S
         let (Some(left), Some(right)) = (runs.get(a), runs.get(b)) else {
             continue;
         };
+
         if same_script([left, right]) {
             if changed_settings([left, right]).is_empty() {
                 source.error_at(show, format!("the runs {a} and {b} are the same"));
@@ -111,6 +120,7 @@ pub fn check(spec: &spec::Lesson, runs: &Runs, allowed: &Allowed, source: &mut S
             );
         }
     }
+
     if !compares {
         source.error("no step shows two runs; expected one with `show = \"A B\"`");
     }
@@ -123,6 +133,7 @@ pub fn differences(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) ->
         text,
         ..TraceLine::default()
     };
+
     let comparison = compare((&a.run, &a.verdict), (&b.run, &b.verdict));
     let Some(first) = comparison.first() else {
         let records = selected
@@ -137,22 +148,21 @@ pub fn differences(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) ->
             .map(line)
             .collect();
     };
-    let events = [&first.a, &first.b]
-        .into_iter()
-        .enumerate()
-        .filter_map(|(side, moment)| {
-            let event = narration::event(text, runs[side], moment.as_ref()?.event?);
-            Some(TraceLine {
+
+    let mut lines = vec![line(say!(text, TraceDiffers, at = first.at()))];
+    for (side, moment) in [&first.a, &first.b].into_iter().enumerate() {
+        if let Some(id) = moment.as_ref().and_then(|moment| moment.event) {
+            let event = narration::event(text, runs[side], id);
+            lines.push(TraceLine {
                 label: format!("{} · {}", RUN_LETTERS[side], event.label),
                 ..event
-            })
-        });
-    [line(say!(text, TraceDiffers, at = first.at()))]
-        .into_iter()
-        .chain(events)
-        .collect()
+            });
+        }
+    }
+    lines
 }
 
+/// A sentence for each of a record's ack, commit and read whose delay differs between the runs.
 fn delays(runs: [&RunResult; 2], record: u64, text: &Text) -> Vec<String> {
     let record = format!("m{record}");
     let differing = |fact: &str| {
@@ -162,6 +172,7 @@ fn delays(runs: [&RunResult; 2], record: u64, text: &Text) -> Vec<String> {
         });
         a.zip(b).filter(|(a, b)| a != b)
     };
+
     let lines = [
         differing("acknowledged")
             .map(|(a, b)| say!(text, TraceAcknowledged, record = record, a, b)),

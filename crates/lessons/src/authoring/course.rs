@@ -28,6 +28,7 @@ impl Course {
         let mut source = Source::open(root, outline::FILE)?;
         let mut outline: Outline = source.toml()?;
         outline.arrange(&mut source);
+
         let has_card = root.join(card::FILE).exists();
         let mut folders = folders(root);
         folders.retain(|folder| !has_card || folder != card::SLUG);
@@ -46,12 +47,14 @@ impl Course {
                 format!("one of the lessons {}", folders.join(", ")),
             ));
         }
+
         let context = Context {
             root,
             texts: highwater_i18n::every_language(),
             terms: Terms::load(root)?,
         };
-        let (mut lessons, mut challenges) = (Vec::new(), Vec::new());
+        let mut lessons = Vec::new();
+        let mut challenges = Vec::new();
         // A row without a folder is a planned lesson.
         let slugs = outline.rows.iter().map(|row| row.slug.get_ref());
         for slug in
@@ -63,10 +66,13 @@ impl Course {
                 lessons.extend(source.include(Lesson::load(&context, slug)));
             }
         }
-        let card = checks_card
-            .then(|| source.include(SettingsCard::load(&context)))
-            .flatten();
+        let card = if checks_card {
+            source.include(SettingsCard::load(&context))
+        } else {
+            None
+        };
         source.check()?;
+
         belief::check(root, &outline.rows, &lessons, only)?;
         Ok(Course {
             outline,

@@ -1,4 +1,4 @@
-//! Resolves the `lanes` of a step.
+//! Resolves the `lanes` of a step: the charts under its cluster view.
 
 use highwater_core::sim::Instant;
 use highwater_diagram::charts::{IncidentKind, Lanes};
@@ -39,6 +39,7 @@ pub fn resolve(
         }
         None => Vec::new(),
     };
+
     let from = match &spec.from {
         Some(from) => instants(from, runs, source).into_iter().min()?,
         None if pause == outcome => Instant::default(),
@@ -56,6 +57,7 @@ pub fn resolve(
         let found = format!("{} ms to {} ms", from.at.0, end.at.0);
         source.error_at(&spec.show, Mismatch::new(found, "`from` before `to`"));
     }
+
     let lanes = Lanes {
         panels: Parts::ALL.only(&[PartView::Timelines], &panels),
         incidents,

@@ -51,13 +51,16 @@ impl Lesson {
         };
         comparison::check(&spec, &runs, &facts.allowed, source);
         setting::check_position(&spec, source);
-        let steps: Vec<Step> = (spec.steps.iter())
+        let steps: Vec<Step> = spec
+            .steps
+            .iter()
             .filter_map(|written| Step::resolve(written, &spec, &runs, source))
             .collect();
         let are_steps_valid = source.check().is_ok();
         if spec.steps.iter().all(|step| step.ask.is_none()) {
             source.error("there is no question; expected a step with `[step.ask]`");
         }
+
         let recordings = spec
             .recorded
             .iter()
@@ -67,16 +70,12 @@ impl Lesson {
             check_sections(&spec, sections, source);
             if are_steps_valid && sections.len() == steps.len() {
                 for (section, step) in sections.iter().zip(&steps) {
-                    let annotations = &section.annotations;
-                    annotations.check_names(|kind| annotated_names(step, kind), source);
-                    match &step.setting {
-                        Some(setting) => setting.check_results(section, source),
-                        None => results::check(annotations, source),
-                    }
+                    check_annotations(section, step, source);
                 }
             }
         });
         source.check()?;
+
         Ok(Lesson {
             slug: slug.to_owned(),
             warnings: overrun_warnings(&spec, &steps, source),
@@ -95,6 +94,7 @@ impl Lesson {
             ..Scenario::default()
         });
         let title = printed.lines().next().unwrap_or_default();
+
         let scripts = step.clip.scripts.iter().map(|script| {
             let body = match script.split_once('\n') {
                 Some((first, rest)) if first.starts_with("title ") => rest,
@@ -126,6 +126,15 @@ impl Lesson {
     }
 }
 
+fn check_annotations(section: &Section, step: &Step, source: &mut Source) {
+    let annotations = &section.annotations;
+    annotations.check_names(|kind| annotated_names(step, kind), source);
+    match &step.setting {
+        Some(setting) => setting.check_results(section, source),
+        None => results::check(annotations, source),
+    }
+}
+
 /// The names that an annotation of `kind` may have in a step's prose.
 fn annotated_names(step: &Step, kind: AnnotationKind) -> Vec<String> {
     if let Some(setting) = &step.setting {
@@ -145,10 +154,15 @@ fn annotated_names(step: &Step, kind: AnnotationKind) -> Vec<String> {
         choices.filter(move |choice| kind == AnnotationKind::Label || key.can_be_wrong(choice))
     });
     let choices = choices.map(|choice| choice.pick.to_string());
-    let runs = RUN_LETTERS.iter().filter(|_| step.show.len() == 2);
-    let runs = runs.map(ToString::to_string);
+    let letters = if step.show.len() == 2 {
+        &RUN_LETTERS[..]
+    } else {
+        &[]
+    };
+    let runs = letters.iter().map(ToString::to_string);
     let has_button = step.question.is_some() || step.clip.pause != step.clip.outcome;
     let button = has_button.then(|| annotation::BUTTON.to_owned());
+
     match kind {
         AnnotationKind::Choice => choices.collect(),
         AnnotationKind::Label => choices.chain(runs).chain(button).collect(),
@@ -206,6 +220,7 @@ fn script_for_run(
 ) -> Option<Script> {
     let mut words = run.get_ref().split_whitespace();
     let script = source.include(load_script(root, slug, words.next().unwrap_or_default()))?;
+
     let mut change = SettingsChange::default();
     for setting in words {
         let (name, value) = source.take(
@@ -216,6 +231,7 @@ fn script_for_run(
         )?;
         change.set(name, value);
     }
+
     let (script, invalid) = change.apply_valid(&script);
     for InvalidSetting { name, value, error } in invalid {
         source.error_at(run, format!("{name}={value}: {error}"));
@@ -236,6 +252,7 @@ fn recording(root: &Path, id: &str) -> Result<(String, String), Mismatch> {
         .ok_or_else(|| Mismatch::new(id, format!("a recording in {FOLDER}")))
 }
 
+/// Checks that the prose has a section for each step, with any required question and quotation.
 fn check_sections(spec: &spec::Lesson, sections: &[Section], source: &mut Source) {
     if sections.len() != spec.steps.len() {
         return source.error(format!(
@@ -244,9 +261,11 @@ fn check_sections(spec: &spec::Lesson, sections: &[Section], source: &mut Source
             spec.steps.len()
         ));
     }
+
     // A quotation in the last step is the takeaway.
     let mut earlier = sections.iter().rev().skip(1);
     let refutes = earlier.any(|section| !section.quote.is_empty() && section.prompt.is_some());
+
     for (index, (section, step)) in sections.iter().zip(&spec.steps).enumerate() {
         section.check_sentence_counts(
             [step.walkthrough.len(), step.answer_sentences().len()],

@@ -34,6 +34,7 @@ impl Terms {
         if !root.join(TERMS_FILE).exists() {
             return Ok(Terms::default());
         }
+
         let mut source = Source::open(root, TERMS_FILE)?;
         let terms = Terms(source.toml()?);
         for (id, wordings) in &terms.0 {
@@ -81,6 +82,7 @@ fn push_term(wording: &str, id: &str, marked: &mut Marked, events: &mut Vec<Even
     if id == NO_TERM {
         return events.push(words);
     }
+
     // Use a <span>, because browsers may break the line next to a <button>, even before a comma or inside `acks=all`.
     let open = format!(r#"<span role="button" tabindex="0" class="term" data-term="{id}">"#);
     events.extend([
@@ -113,6 +115,15 @@ fn bind_broker_numbers(markdown: &str) -> String {
     })
 }
 
+fn code_start_tag(code: &str) -> &'static str {
+    let is_name = !code.contains(' ') && code.len() <= MAX_NOWRAP_CODE_LEN;
+    if is_name {
+        r#"<code class="name">"#
+    } else {
+        "<code>"
+    }
+}
+
 /// Renders a block. `quote` is the class and the label of its quotations. Raw HTML is an error.
 pub fn render(
     markdown: &str,
@@ -141,11 +152,13 @@ pub fn render(
             push_term(&wording, id, marked, &mut events);
             continue;
         }
+
         match event {
             Event::Start(Tag::Link { .. } | Tag::CodeBlock(_)) => verbatim = true,
             Event::End(TagEnd::Link | TagEnd::CodeBlock) => verbatim = false,
             _ => {}
         }
+
         match (event, quote) {
             (Event::Html(raw) | Event::InlineHtml(raw), _) => {
                 return Err(Mismatch::new(raw.trim(), "Markdown without HTML"));
@@ -158,14 +171,9 @@ pub fn render(
             ]),
             (Event::Text(text), _) if !verbatim => terms.mark(&text, marked, &mut events),
             (Event::Code(code), _) => {
-                let is_name = !code.contains(' ') && code.len() <= MAX_NOWRAP_CODE_LEN;
-                let tag = if is_name {
-                    r#"<code class="name">"#
-                } else {
-                    "<code>"
-                };
-                events.push(Event::InlineHtml(tag.into()));
+                events.push(Event::InlineHtml(code_start_tag(&code).into()));
                 match terms.find(&code) {
+                    // Only code that starts with a term is marked.
                     Some((0, ..)) if !verbatim => terms.mark(&code, marked, &mut events),
                     _ => events.push(Event::Text(code)),
                 }
@@ -174,6 +182,7 @@ pub fn render(
             (event, _) => events.push(event),
         }
     }
+
     let mut output = String::new();
     html::push_html(&mut output, events.into_iter());
     Ok(output)

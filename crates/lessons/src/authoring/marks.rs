@@ -48,6 +48,7 @@ pub fn exchange_row(
         source.error_at(&spec.from, requests.not_found());
         return None;
     }
+
     let mut names = |names: &Option<Expression>, message: fn(Exchange) -> Option<usize>| {
         let Some(names) = names else {
             return Some(Vec::new());
@@ -64,6 +65,7 @@ pub fn exchange_row(
         names(&spec.fields, |exchange| Some(exchange.request))?,
         names(&spec.response, |exchange| exchange.response)?,
     ];
+
     Some(ExchangeRow {
         later: walkthrough.map_or_else(Vec::new, |own| later_exchanges(own, runs, &exchanges)),
         runs: exchanges,
@@ -122,15 +124,16 @@ fn field_names<'a>(
             known.push(name);
         }
     }
-    let check = |name: &str| match known.contains(&name) {
-        true => Ok(name.to_owned()),
-        false if known.is_empty() => {
+
+    let check = |name: &str| {
+        if known.contains(&name) {
+            Ok(name.to_owned())
+        } else if known.is_empty() {
             Err(Mismatch::new(name, "no field, because no response arrives"))
+        } else {
+            let expected = format!("a field of this message: {}", known.join(", "));
+            Err(Mismatch::new(name, expected))
         }
-        false => Err(Mismatch::new(
-            name,
-            format!("a field of this message: {}", known.join(", ")),
-        )),
     };
     names.split_whitespace().map(check).collect()
 }

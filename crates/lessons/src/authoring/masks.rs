@@ -11,13 +11,12 @@ use crate::query::{ClusterValue, Direction, Fact, Quantity, Query, ReplicaValue,
 /// Returns the parts to leave out and the values to mask, for a question that lists `hidden` in `hide` and asks for the values
 /// in `asked`.
 pub fn resolve(mut hidden: Vec<FigurePart>, asked: &[Mask]) -> (Vec<FigurePart>, Vec<Mask>) {
-    let mut masks = Vec::from_iter(
-        hidden
-            .iter()
-            .flat_map(|part| of_part(*part))
-            .chain(asked)
-            .copied(),
-    );
+    let mut masks: Vec<_> = hidden
+        .iter()
+        .flat_map(|part| of_part(*part))
+        .chain(asked)
+        .copied()
+        .collect();
     hidden.retain(|part| of_part(*part).is_empty());
     masks.extend(implied(&masks));
     (hidden, masks)
@@ -39,11 +38,11 @@ fn implied(masks: &[Mask]) -> Vec<Mask> {
         // The reads end at the LSO.
         (Mask::Consumer, any(&[Mask::Lso])),
     ];
-    Vec::from_iter(
-        rules
-            .into_iter()
-            .filter_map(|(mask, applies)| applies.then_some(mask)),
-    )
+
+    rules
+        .into_iter()
+        .filter_map(|(mask, applies)| applies.then_some(mask))
+        .collect()
 }
 
 /// The masks for a part that `hide` names. Empty if the part has no value to mask, and is left out instead.
@@ -71,19 +70,26 @@ pub fn of_question(
 ) -> &'static [Mask] {
     let set = query.counted().unwrap_or(query.quantity());
     if matches!(set, Quantity::Records(facts) if facts.contains(&Fact::Duplicated)) {
-        return match ClusterSnapshot::new(&result.run, asked, COLUMNS).has_duplicates() {
-            true => &[Mask::Duplicates],
-            false => &[],
+        let snapshot = ClusterSnapshot::new(&result.run, asked, COLUMNS);
+        return if snapshot.has_duplicates() {
+            &[Mask::Duplicates]
+        } else {
+            &[]
         };
     }
     if eval::value(result, asked, query) != eval::value(result, outcome, query) {
         return &[];
     }
+
     // The followers usually share their offsets, so they are masked together. The leader's are the premise of such a question.
     let is_follower = |id: &BrokerId| {
         let state = result.run.at(asked);
-        (state.cluster().broker(*id)).is_some_and(|broker| broker.leader().is_none())
+        state
+            .cluster()
+            .broker(*id)
+            .is_some_and(|broker| broker.leader().is_none())
     };
+
     // No arm is a wildcard, so that a new query does not compile until it has its masks.
     match query.quantity() {
         Quantity::Replica(value, id) => match value {

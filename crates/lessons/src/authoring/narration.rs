@@ -1,4 +1,4 @@
-//! Puts events and choices into words.
+//! Writes the translated text of a lesson's trace lines and answer choices.
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::kafka::message::Node;

@@ -34,6 +34,7 @@ impl Allowed {
             allowed.records = allowed.records.max(result.verdict.records.len() as u64);
             let ids = scenario.settings.brokers.iter().map(|b| b.0);
             allowed.brokers.extend(ids);
+
             for setting in names::ALL {
                 if let Some(value) = names::get(&scenario.settings, setting.name) {
                     allowed.settings.push(format!("{}={value}", setting.name));
@@ -67,26 +68,29 @@ const BETWEEN: [&str; 9] = [
     " or ",
 ];
 
-/// The words of a line that are bare numbers.
+/// The words of a line that have a digit, and are neither a placeholder nor [`Allowed`].
 pub fn bare(line: &str, allowed: &Allowed) -> Vec<String> {
     let line = without_slots(line);
     let mut found = Vec::new();
+    // The end of the last broker id, from which a list such as "brokers 1 and 2" may continue.
     let mut broker_until: Option<usize> = None;
     for (start, word) in words(&line) {
         if !word.contains(char::is_numeric) {
             continue;
         }
+
         let before = line.get(..start).unwrap_or("");
         let after_broker = BROKER
             .iter()
             .any(|b| before.trim_end().to_lowercase().ends_with(b) && before.ends_with(' '));
-        let goes_on = broker_until
+        let continues_list = broker_until
             .and_then(|end| line.get(end..start))
             .is_some_and(|between| BETWEEN.contains(&between));
-        if (after_broker || goes_on) && is_broker(word, allowed) {
+        if (after_broker || continues_list) && is_broker(word, allowed) {
             broker_until = Some(start + word.len());
             continue;
         }
+
         let after = line.get(start + word.len()..).unwrap_or("");
         if !is_item(before, word, after) && !is_name(before, word, allowed) {
             found.push(word.to_owned());

@@ -23,6 +23,7 @@ pub fn offset_choices(run: &Run) -> BTreeSet<u64> {
         }
         offsets.insert(replica.hw.clamp(replica.log_start, end).0);
     }
+
     for event in &run.events {
         match &event.kind {
             EventKind::Appended { batch, .. }
@@ -42,6 +43,7 @@ pub fn offset_choices(run: &Run) -> BTreeSet<u64> {
             _ => {}
         }
     }
+
     let gaps = offsets.iter().zip(offsets.iter().skip(1));
     let small = gaps.filter(|(from, to)| *to - *from <= SMALL_GAP);
     let between: Vec<u64> = small.flat_map(|(from, to)| *from..*to).collect();

@@ -65,8 +65,10 @@ impl Outline {
             .iter()
             .map(|chapter| chapter.id.as_str())
             .collect();
+
         for (index, row) in self.rows.iter().enumerate() {
-            let (earlier, slug) = (&self.rows[..index], row.slug.get_ref());
+            let earlier = &self.rows[..index];
+            let slug = row.slug.get_ref();
             if earlier
                 .iter()
                 .any(|other| other.number == row.number || other.slug == row.slug)
@@ -80,6 +82,7 @@ impl Outline {
                     ),
                 );
             }
+
             for needed in &row.needs {
                 if !earlier.iter().any(|other| other.number == *needed) {
                     source.error_at(
@@ -88,6 +91,7 @@ impl Outline {
                     );
                 }
             }
+
             if slug.is_empty()
                 || !slug
                     .chars()
@@ -98,6 +102,7 @@ impl Outline {
                     Mismatch::new(slug, "lowercase letters, digits and `-`"),
                 );
             }
+
             if let Some(id) = &row.chapter
                 && !ids.contains(&id.get_ref().as_str())
             {

@@ -26,6 +26,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         None => step.clip.outcome,
     };
     let until = Some(Instant::from(shown)).filter(|shown| *shown < result.end());
+
     let timeline = result.timeline(until);
     let source = Source {
         run: &result.run,
@@ -38,6 +39,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         playhead: until.map(|until| until.at),
         record: step.clip.record,
     };
+
     let description: Vec<String> = steps
         .rows()
         .map(|row| format!("{}: {}.", millis(row.at), row.sides[0].describe(text)))
@@ -49,6 +51,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         language: Some(text.locale().folder().to_owned()),
         ..link::View::default()
     });
+
     SvgFile {
         figure: picture::draw_steps(text, &steps, highlight, WIDTH),
         title: &lesson.prose[&text.locale()].sections[index]

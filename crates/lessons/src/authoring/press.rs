@@ -1,7 +1,7 @@
 //! The button that starts a lesson step's playback. Its label names an action of the script, such as "Send m2".
 
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
 use highwater_i18n::step::describe_action;
@@ -37,7 +37,9 @@ impl ActionButton {
                 "an event of a produce, kill, stop, start, power-loss, blackhole, pause-fetch or resume-fetch step",
             )
         };
-        let (id, run) = (anchor::event(result, name)?, &result.run);
+
+        let id = anchor::event(result, name)?;
+        let run = &result.run;
         let mut earlier = run.events.iter().rev().skip_while(|event| event.id > id);
         let (event, index) = earlier
             .find_map(|event| match event.kind {
@@ -45,20 +47,13 @@ impl ActionButton {
                 _ => None,
             })
             .ok_or_else(wrong)?;
-        let together = run.scenario.steps.iter().zip(&result.times);
-        let outages = together.filter(|(step, at)| {
-            **at == event.at && matches!(step.action, Action::PowerLoss { .. })
-        });
-        let all_lose_power = outages.count() >= run.scenario.settings.replicas.len().max(2);
-        let mut statements = result.script.statements().iter();
-        let statement = statements.find(|statement| statement.steps.contains(&index));
-        let failed_zone = statement.and_then(|statement| match statement.zone_action()? {
-            ("kill", zone) => Some((zone, run.steps[statement.steps.start].event?)),
-            _ => None,
-        });
+
+        let failed_zone = failed_zone(result, index);
+        let all_lose_power = all_lose_power(result, event.at);
         let event = failed_zone
             .and_then(|(_, first)| result.event(first))
             .unwrap_or(event);
+
         let action = match run.scenario.steps[index].action {
             Action::Kill(_) if let Some((zone, _)) = failed_zone => {
                 ButtonAction::FailZone(zone.to_owned())
@@ -78,6 +73,7 @@ impl ActionButton {
             | Action::ResumeFetch(_)) => ButtonAction::Other(action.clone()),
             _ => return Err(wrong()),
         };
+
         let before = Instant {
             at: event.at,
             position: event.sequence,
@@ -103,4 +99,23 @@ impl ActionButton {
             }
         }
     }
+}
+
+/// If the step at `index` is part of a `kill zone:NAME`, returns the zone and the first event.
+fn failed_zone(result: &RunResult, index: usize) -> Option<(&str, EventId)> {
+    let mut statements = result.script.statements().iter();
+    let statement = statements.find(|statement| statement.steps.contains(&index))?;
+    match statement.zone_action()? {
+        ("kill", zone) => Some((zone, result.run.steps[statement.steps.start].event?)),
+        _ => None,
+    }
+}
+
+/// Whether the script has a power loss for each replica at `time`, and at least two.
+fn all_lose_power(result: &RunResult, time: Millis) -> bool {
+    let scenario = &result.run.scenario;
+    let steps = scenario.steps.iter().zip(&result.times);
+    let losses =
+        steps.filter(|(step, at)| **at == time && matches!(step.action, Action::PowerLoss { .. }));
+    losses.count() >= scenario.settings.replicas.len().max(2)
 }

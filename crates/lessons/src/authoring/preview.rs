@@ -24,6 +24,7 @@ pub fn card(lesson: &Lesson, text: &Text) -> Option<String> {
     let prose = lesson.prose.get(&locale)?;
     let picture = step_picture(lesson, 0, text, "");
     let (width, height) = SIZE;
+
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" xml:lang=\"{}\">\
          <rect width=\"100%\" height=\"100%\" fill=\"#fff\"/><g fill=\"#1a1d21\" font-family=\"{}\">",
@@ -36,6 +37,7 @@ pub fn card(lesson: &Lesson, text: &Text) -> Option<String> {
         "<text x=\"{MARGIN}\" y=\"62\" font-size=\"24\" fill=\"#5a6068\">{}</text>",
         escaped(&small)
     );
+
     let lines = title_lines(&prose.title.replace('`', ""));
     let mut y = 122;
     for line in &lines {
@@ -46,21 +48,24 @@ pub fn card(lesson: &Lesson, text: &Text) -> Option<String> {
         );
         y += 58;
     }
+
     out.push_str("</g>");
-    out.push_str(&below(&picture, y - 24)?);
+    out.push_str(&cropped_picture(&picture, y - 24)?);
     out.push_str("</svg>");
     Some(out)
 }
 
-/// The picture as wide as the card, from `top` on; what does not fit is cut off.
-fn below(picture: &str, top: u32) -> Option<String> {
+/// Scales the SVG `picture` to the card's width, places it at `top`, and crops it at the bottom.
+fn cropped_picture(picture: &str, top: u32) -> Option<String> {
     let (width, height) = (SIZE.0 - 2 * MARGIN, SIZE.1 - top);
-    let view = picture.split("viewBox=\"0 0 ").nth(1)?.split('"').next()?;
-    let own: f64 = view.split(' ').next()?.parse().ok()?;
-    let inside = picture.split_once('>')?.1.rsplit_once("</svg>")?.0;
-    let seen = own * f64::from(height) / f64::from(width);
+    let view_box = picture.split("viewBox=\"0 0 ").nth(1)?.split('"').next()?;
+    let view_width: f64 = view_box.split(' ').next()?.parse().ok()?;
+    let view_height = view_width * f64::from(height) / f64::from(width);
+
+    let (_, after_start_tag) = picture.split_once('>')?;
+    let (inside, _) = after_start_tag.rsplit_once("</svg>")?;
     Some(format!(
-        "<svg class=\"pic\" x=\"{MARGIN}\" y=\"{top}\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {own} {seen:.1}\" \
+        "<svg class=\"pic\" x=\"{MARGIN}\" y=\"{top}\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {view_width} {view_height:.1}\" \
          preserveAspectRatio=\"xMinYMin slice\">{inside}</svg>"
     ))
 }

@@ -94,9 +94,11 @@ pub fn load(
         check(&prose.sections, &mut source);
         source.check().map(|()| ((text.locale(), prose), source))
     };
+
     let texts = context.texts.iter();
     let loaded = texts.filter_map(|text| toml.include(load_one(text)));
     let (languages, sources): (Vec<_>, Vec<_>) = loaded.unzip();
+
     for ((_, prose), mut source) in languages.iter().zip(sources) {
         check_translated(prose, &languages, &mut source);
         toml.include(source.check());
@@ -117,8 +119,9 @@ fn check_translated(prose: &Prose, languages: &[(Locale, Prose)], source: &mut S
                         .is_none()
                 })
             });
-            let files =
-                Vec::from_iter(lacking.map(|(locale, _)| format!("{}.md", locale.folder())));
+            let files: Vec<_> = lacking
+                .map(|(locale, _)| format!("{}.md", locale.folder()))
+                .collect();
             if !files.is_empty() {
                 let message = format!("`{annotation}` is missing from {}", files.join(" and "));
                 source.error_on_line(annotation.line, message);
@@ -139,6 +142,7 @@ fn parse(source: &mut Source, facts: &Facts, text: &Text) -> Prose {
                 format!("the number `{bare}` is unchecked; add a claim and write {{its_name}}"),
             );
         }
+
         let line = fill(line, facts, text).unwrap_or_else(|error| {
             source.error_on_line(number, error);
             line.to_owned()
@@ -147,49 +151,11 @@ fn parse(source: &mut Source, facts: &Facts, text: &Text) -> Prose {
             && let Some(section) = prose.sections.last_mut()
         {
             section.annotations.add(annotation, source);
-            continue;
-        }
-        let (marker, rest) = line.split_once(' ').unwrap_or_default();
-        let rest = rest.trim().to_owned();
-        match (marker, prose.sections.last_mut()) {
-            ("#", _) => prose.title = rest,
-            ("##", _) => prose.sections.push(Section {
-                line: number,
-                heading: rest,
-                ..Section::default()
-            }),
-            ("###", Some(section)) => {
-                if section.prompt.replace(rest).is_some() {
-                    source.error_on_line(number, "a step has at most one question (`### `)");
-                }
-            }
-            (SENTENCE_MARKER, Some(section)) => {
-                if rest.is_empty() {
-                    source.error_on_line(number, Mismatch::new(marker, "`@then SENTENCE`"));
-                }
-                match section.prompt {
-                    Some(_) => section.answer_sentences.push(rest),
-                    None => section.sentences.push(rest),
-                }
-            }
-            (_, Some(section)) => {
-                if let Some(quoted) = line.trim_start().strip_prefix('>') {
-                    section.quote += quoted;
-                }
-                let block = if section.prompt.is_some() {
-                    &mut section.feedback
-                } else if section.sentences.is_empty() {
-                    &mut section.body
-                } else {
-                    &mut section.after_sentences
-                };
-                block.extend([&line, "\n"]);
-            }
-            (">", None) => prose.description += &rest,
-            _ if line.trim().is_empty() => {}
-            _ => source.error_on_line(number, "text before the first step (`## `)"),
+        } else {
+            add_line(&mut prose, number, &line, source);
         }
     }
+
     if prose.title.is_empty() {
         source.error("the title is missing; expected `# Title`");
     }
@@ -199,20 +165,71 @@ fn parse(source: &mut Source, facts: &Facts, text: &Text) -> Prose {
     prose
 }
 
+/// Adds a line to the part of `prose` that its first word and its position select.
+fn add_line(prose: &mut Prose, number: usize, line: &str, source: &mut Source) {
+    let (marker, rest) = line.split_once(' ').unwrap_or_default();
+    let rest = rest.trim().to_owned();
+    match (marker, prose.sections.last_mut()) {
+        ("#", _) => prose.title = rest,
+        ("##", _) => prose.sections.push(Section {
+            line: number,
+            heading: rest,
+            ..Section::default()
+        }),
+        ("###", Some(section)) => {
+            if section.prompt.replace(rest).is_some() {
+                source.error_on_line(number, "a step has at most one question (`### `)");
+            }
+        }
+        (SENTENCE_MARKER, Some(section)) => {
+            if rest.is_empty() {
+                source.error_on_line(number, Mismatch::new(marker, "`@then SENTENCE`"));
+            }
+            match section.prompt {
+                Some(_) => section.answer_sentences.push(rest),
+                None => section.sentences.push(rest),
+            }
+        }
+        (_, Some(section)) => {
+            if let Some(quoted) = line.trim_start().strip_prefix('>') {
+                section.quote += quoted;
+            }
+            let block = if section.prompt.is_some() {
+                &mut section.feedback
+            } else if section.sentences.is_empty() {
+                &mut section.body
+            } else {
+                &mut section.after_sentences
+            };
+            block.extend([line, "\n"]);
+        }
+        (">", None) => prose.description += &rest,
+        _ if line.trim().is_empty() => {}
+        _ => source.error_on_line(number, "text before the first step (`## `)"),
+    }
+}
+
 /// Replaces the Markdown of each section with HTML.
 fn render(prose: &mut Prose, terms: &Terms, text: &Text, source: &mut Source) {
-    let (misconception, takeaway) = (say!(text, LessonMisconception), say!(text, LessonTakeaway));
+    let misconception = say!(text, LessonMisconception);
+    let takeaway = say!(text, LessonTakeaway);
     let last = prose.sections.len().saturating_sub(1);
+
     for (index, section) in prose.sections.iter_mut().enumerate() {
+        // A quotation is the takeaway in the last section, and a misconception in the first
+        // section or under a question.
         let closing = (index == last).then_some(("takeaway", takeaway.as_str()));
         let refuted = Some(("misconception", misconception.as_str()));
-        let opening = refuted.filter(|_| index == 0);
+        let opening = if index == 0 { refuted } else { None };
+
         let mut marked = Marked::new();
         let above = once(&mut section.body)
             .chain(&mut section.sentences)
             .chain([&mut section.after_sentences])
             .map(|block| (block, opening.or(closing)));
-        let below = (section.answer_sentences.iter_mut())
+        let below = section
+            .answer_sentences
+            .iter_mut()
             .chain([&mut section.feedback])
             .map(|block| (block, closing.or(refuted)));
         for (block, quote) in above.chain(below) {
@@ -227,7 +244,8 @@ fn render(prose: &mut Prose, terms: &Terms, text: &Text, source: &mut Source) {
 
 /// Replaces each `{claim}` with its value.
 fn fill(line: &str, facts: &Facts, text: &Text) -> Result<String, Mismatch> {
-    let (mut output, mut rest) = (String::new(), line);
+    let mut output = String::new();
+    let mut rest = line;
     while let Some((piece, mut after)) = template::next(rest) {
         match piece {
             Piece::Literal(literal) => output += literal,
@@ -238,9 +256,12 @@ fn fill(line: &str, facts: &Facts, text: &Text) -> Result<String, Mismatch> {
                     .ok_or_else(|| Mismatch::new(name, "the name of a claim"))?;
                 let starts_line = output.trim_start_matches(['>', ' ']).is_empty();
                 output += &inflect(value, form, text);
+
                 // Chinese sets a space after "16 ms", but none between 秒 and the next character.
-                let word = after.strip_prefix(' ').filter(|_| output.ends_with('秒'));
-                if let Some(word) = word.filter(|word| word.starts_with(|c: char| !c.is_ascii())) {
+                if output.ends_with('秒')
+                    && let Some(word) = after.strip_prefix(' ')
+                    && word.starts_with(|c: char| !c.is_ascii())
+                {
                     after = word;
                 }
                 // "2. It has m2" would start a list.
@@ -261,6 +282,7 @@ fn inflect(value: &Value, form: Form<'_>, text: &Text) -> String {
         (Value::Millis(_), Locale::Zh) => value.localized(text).replace("\u{a0}s", "\u{a0}秒"),
         _ => value.localized(text),
     };
+
     match form {
         Form::Plain | Form::Capital => word,
         Form::Count(one, many) => if value.count() == 1 { one } else { many }.to_owned(),

@@ -54,6 +54,7 @@ impl Course {
             .filter_map(|row| Some((row, self.index_entry(row, text)?)))
             .collect();
         let listed: Vec<Entry> = entries.iter().map(|(_, entry)| entry.clone()).collect();
+
         let mut chapters: Vec<Chapter> = Vec::new();
         let mut pages = Vec::new();
         for (index, (row, entry)) in entries.iter().enumerate() {
@@ -65,6 +66,7 @@ impl Course {
                     entries: vec![entry.clone()],
                 }),
             }
+
             let next = next_page_link(entry, &listed[index + 1..], text);
             if let Some(lesson) = self.lesson(&entry.slug) {
                 let prose = &lesson.prose[&text.locale()];
@@ -74,12 +76,14 @@ impl Course {
                 let needed = needed.map(|(_, entry)| {
                     link_to(entry, say!(text, LessonBuildsOn, name = entry.title))
                 });
-                let next_in_chapter = (entries.get(index + 1))
+                let next_in_chapter = entries
+                    .get(index + 1)
                     .filter(|(following, _)| self.chapter_title(following, text) == chapter)
                     .map(|(_, entry)| {
                         link_to(entry, say!(text, LessonNextInChapter, name = entry.title))
                     })
                     .filter(|link| link.href != next.href);
+
                 pages.push(Page::Lesson(content::Lesson {
                     entry: entry.clone(),
                     chapter,
@@ -95,31 +99,11 @@ impl Course {
                     terms: prose.terms.clone().into_iter().collect(),
                 }));
             } else if let Some(challenge) = self.challenge(&entry.slug) {
-                let sections = challenge.prose[&text.locale()].sections.iter();
-                let labels = sections
-                    .clone()
-                    .flat_map(|section| section.annotations.iter());
-                let labels = labels.map(|label| (label.name.clone(), label.text.clone()));
-                pages.push(Page::Challenge(content::Challenge {
-                    entry: entry.clone(),
-                    chapter,
-                    sections: sections
-                        .map(|section| (section.heading.clone(), section.body.clone()))
-                        .collect(),
-                    rules: challenge.rules.clone(),
-                    labels: labels.collect(),
-                    goals: challenge
-                        .goals
-                        .iter()
-                        .map(|label| label.get(text.locale()).get_ref().clone())
-                        .collect(),
-                    parts: challenge.parts,
-                    marks: challenge.marks.clone(),
-                    solution: challenge.solutions[0].to_query(),
-                    next,
-                }));
+                let content = challenge_content(challenge, entry, chapter, next, text);
+                pages.push(Page::Challenge(content));
             }
         }
+
         let recaps = RecapScope::ALL
             .into_iter()
             .filter_map(|scope| recap::build(self, scope, &listed, text));
@@ -145,19 +129,22 @@ impl Course {
             None => (&self.challenge(slug)?.prose, &[][..]),
         };
         let prose = &prose[&text.locale()];
-        let questions =
-            (1..)
-                .zip(steps.iter().zip(&prose.sections))
-                .filter_map(|(number, (step, section))| {
-                    let key = step.question.as_ref().filter(|_| !step.optional)?;
-                    Some(QuestionSolution {
-                        step: number,
-                        heading: section.heading.clone(),
-                        prompt: section.prompt.clone()?,
-                        picks: key.solution(),
-                        ordered: key.mode() == Mode::Order,
-                    })
+
+        let mut questions = Vec::new();
+        for (index, (step, section)) in steps.iter().zip(&prose.sections).enumerate() {
+            if !step.optional
+                && let (Some(key), Some(prompt)) = (&step.question, &section.prompt)
+            {
+                questions.push(QuestionSolution {
+                    step: index + 1,
+                    heading: section.heading.clone(),
+                    prompt: prompt.clone(),
+                    picks: key.solution(),
+                    ordered: key.mode() == Mode::Order,
                 });
+            }
+        }
+
         Some(Entry {
             slug: slug.clone(),
             title: prose.title.clone(),
@@ -165,7 +152,7 @@ impl Course {
             minutes: row.minutes,
             steps: steps.len(),
             core: row.core,
-            questions: questions.collect(),
+            questions,
         })
     }
 
@@ -183,6 +170,40 @@ impl Course {
     }
 }
 
+fn challenge_content(
+    challenge: &Challenge,
+    entry: &Entry,
+    chapter: String,
+    next: Link,
+    text: &Text,
+) -> content::Challenge {
+    let sections = &challenge.prose[&text.locale()].sections;
+    let labels = sections
+        .iter()
+        .flat_map(|section| section.annotations.iter())
+        .map(|label| (label.name.clone(), label.text.clone()));
+
+    content::Challenge {
+        entry: entry.clone(),
+        chapter,
+        sections: sections
+            .iter()
+            .map(|section| (section.heading.clone(), section.body.clone()))
+            .collect(),
+        rules: challenge.rules.clone(),
+        labels: labels.collect(),
+        goals: challenge
+            .goals
+            .iter()
+            .map(|label| label.get(text.locale()).get_ref().clone())
+            .collect(),
+        parts: challenge.parts,
+        marks: challenge.marks.clone(),
+        solution: challenge.solutions[0].to_query(),
+        next,
+    }
+}
+
 fn link_to(entry: &Entry, label: String) -> Link {
     Link {
         label,
@@ -196,11 +217,17 @@ pub fn up_next_link(entry: &Entry, text: &Text) -> Link {
 
 /// A core lesson skips ahead to the next core lesson, or to the core recap if it is the last.
 fn next_page_link(current: &Entry, later: &[Entry], text: &Text) -> Link {
-    let core = later.iter().find(|entry| current.core && entry.core);
-    core.map(|entry| link_to(entry, say!(text, LessonNextCore, name = entry.title)))
-        .or_else(|| current.core.then(|| recap::link_to(RecapScope::Core, text)))
-        .or_else(|| Some(up_next_link(later.first()?, text)))
-        .unwrap_or_else(|| recap::link_to(RecapScope::Course, text))
+    if current.core {
+        match later.iter().find(|entry| entry.core) {
+            Some(entry) => link_to(entry, say!(text, LessonNextCore, name = entry.title)),
+            None => recap::link_to(RecapScope::Core, text),
+        }
+    } else {
+        match later.first() {
+            Some(entry) => up_next_link(entry, text),
+            None => recap::link_to(RecapScope::Course, text),
+        }
+    }
 }
 
 fn recording_links(lesson: &Lesson, text: &Text) -> impl Iterator<Item = Link> {
@@ -221,6 +248,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
     let result: &RunResult = &lesson.runs[&step.show[0]];
     let mut trace = events(lesson, step, &step.because, text);
     let written = &section.annotations;
+
     let runs = step.show.get(1).map(|other| [result, &*lesson.runs[other]]);
     let comparison = runs.map(|runs| {
         trace.extend(comparison::differences(runs, step.clip.record, text));
@@ -230,6 +258,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
             label.unwrap_or_else(|| labels[side].clone())
         })
     });
+
     let prediction = step.question.as_ref().map(|key| Prediction {
         prompt: section.prompt.clone().unwrap_or_default(),
         question: narration::question(text, result, key, written),
@@ -244,17 +273,23 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         ]
         .concat(),
     });
+
     let plays = prediction.is_none() && step.clip.pause != step.clip.outcome;
-    let (body, after) = (section.body.split_once("<hr />"))
-        .filter(|_| plays && section.sentences.is_empty())
-        .unwrap_or((&section.body, &section.after_sentences));
-    let press = step
-        .press
-        .as_ref()
-        .filter(|_| plays || prediction.is_some());
+    let (body, after) = match section.body.split_once("<hr />") {
+        // The text below a horizontal rule appears after the playback.
+        Some(halves) if plays && section.sentences.is_empty() => halves,
+        _ => (section.body.as_str(), section.after_sentences.as_str()),
+    };
+    let default_action = match &step.press {
+        Some(press) if plays || prediction.is_some() => Some(press.label(text)),
+        None if plays => Some(say!(text, LessonWatch)),
+        _ => None,
+    };
 
     let setting = step.setting.as_ref();
+    let lists_settings = step.clip.narrate && comparison.is_none() && setting.is_none();
     let opening = setting.map_or(step, |setting| &setting.values[setting.initial].step);
+
     content::Step {
         heading: section.heading.clone(),
         body_html: body.to_owned(),
@@ -262,11 +297,13 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         after_html: after.to_owned(),
         action: written
             .get(AnnotationKind::Label, annotation::BUTTON)
-            .or_else(|| press.map(|press| press.label(text)))
-            .or_else(|| plays.then(|| say!(text, LessonWatch))),
+            .or(default_action),
         clip: localized_clip(lesson, opening, text),
-        settings: settings_caption(result, text)
-            .filter(|_| step.clip.narrate && comparison.is_none() && setting.is_none()),
+        settings: if lists_settings {
+            settings_caption(result, text)
+        } else {
+            None
+        },
         comparison,
         results: runs.and_then(|runs| results::lines(written, runs, &step.clip, text)),
         trace,
@@ -321,12 +358,12 @@ fn events(
     let lines = events.iter().map(|(run, id)| {
         let line = narration::event(text, &lesson.runs[run], *id);
         let side = step.show.iter().position(|shown| shown == run);
-        match side.filter(|_| step.show.len() == 2) {
-            Some(side) => TraceLine {
+        match side {
+            Some(side) if step.show.len() == 2 => TraceLine {
                 label: format!("{} · {}", RUN_LETTERS[side], line.label),
                 ..line
             },
-            None => line,
+            _ => line,
         }
     });
     lines.collect()
@@ -343,6 +380,7 @@ fn settings_caption(result: &RunResult, text: &Text) -> Option<String> {
     (!list.is_empty()).then(|| say!(text, LessonSettings, list = list.join(", ")))
 }
 
+/// The offsets to which the reader can drag the leader's HW marker. Empty for any other question.
 fn hw_choices(step: &Step, key: &AnswerKey, result: &RunResult) -> Vec<u64> {
     let leader = result
         .run
@@ -354,8 +392,12 @@ fn hw_choices(step: &Step, key: &AnswerKey, result: &RunResult) -> Vec<u64> {
     let draggable = !step.clip.has_spoilers()
         && matches!((&key.kind, leader), (QuestionKind::Offset(query), Some(id))
             if *query.quantity() == Quantity::Replica(ReplicaValue::Hw, id));
+    if !draggable {
+        return Vec::new();
+    }
+
     let offsets = key.choices.iter().filter_map(|choice| match choice.pick {
-        ChoiceValue::Offset(offset) if draggable => Some(offset),
+        ChoiceValue::Offset(offset) => Some(offset),
         _ => None,
     });
     offsets.collect()

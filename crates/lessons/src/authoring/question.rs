@@ -145,6 +145,7 @@ pub fn resolve(
         .filter(|name| !name.is_empty())
         .unwrap_or(default_run);
     let result = source.take(table, claim::run(runs, run))?;
+
     let [at, reveal] = [&ask.at, &ask.reveal].map(|expression| match expression {
         Some(expression) => source.take(expression, anchor::instant(result, expression.get_ref())),
         None => Some(result.run.end()),
@@ -154,6 +155,7 @@ pub fn resolve(
         table,
         until.ok_or("a step with a question needs `until` or `press`"),
     )?;
+
     let (kind, choices, decided) = Builder {
         result,
         at,
@@ -169,6 +171,7 @@ pub fn resolve(
     if reveal < decided {
         source.error_at(table, "`reveal` ends before the answer happens");
     }
+
     let because = claim::events(&ask.because, runs, run, source);
     let key = AnswerKey {
         kind,
@@ -227,6 +230,7 @@ impl Builder<'_> {
                 .as_ref()
                 .map(|events| source.take(table, self.order_question(events))),
         ];
+
         let mut given: Vec<_> = kinds.into_iter().flatten().collect();
         if given.len() != 1 {
             source.error_at(table, "a question has exactly one of offset, record, fate, answer, order, broker, brokers, duration and value");
@@ -245,7 +249,7 @@ impl Builder<'_> {
         Ok((QuestionKind::Offset(query), choices.collect(), self.at))
     }
 
-    fn which_record_question(&self, fact: &str) -> Result<BuiltQuestion, Mismatch> {
+    fn which_record_question(&self, text: &str) -> Result<BuiltQuestion, Mismatch> {
         let records: Vec<&RecordVerdict> = match self.among {
             [] => self.result.verdict.records.iter().collect(),
             names => names
@@ -253,10 +257,13 @@ impl Builder<'_> {
                 .map(|name| anchor::record(self.result, name.get_ref()))
                 .collect::<Result<_, _>>()?,
         };
-        let (fact, query): (Fact, Query) = (fact.parse()?, fact.parse()?);
+
+        let fact: Fact = text.parse()?;
+        let query: Query = text.parse()?;
         let holds = |record: &RecordVerdict| fact.holds(record, self.at.at);
         let actual = records.iter().find(|record| holds(record));
         let event = actual.and_then(|record| Some(fact.since(record)?.event));
+
         let choices = records
             .iter()
             .map(|record| candidate(ChoiceValue::Record(Some(record.record)), holds(record)));
@@ -276,6 +283,7 @@ impl Builder<'_> {
             None if record.in_final_log => self.result.run.end(),
             None => return Err(Mismatch::new(name, "a record that is either kept or lost")),
         };
+
         let lost = record.lost.is_some();
         let choices = vec![
             candidate(ChoiceValue::Kept, !lost),
@@ -288,6 +296,7 @@ impl Builder<'_> {
         if name.starts_with("step ") {
             return self.fetch_response_question(name);
         }
+
         let record = anchor::record(self.result, name)?;
         let (outcome, since) = record
             .last_outcome
@@ -344,6 +353,7 @@ impl Builder<'_> {
             .iter()
             .map(|word| read(word.get_ref()))
             .collect::<Result<Vec<_>, _>>()?;
+
         let distance = |guess: &Millis| guess.0.abs_diff(actual.0);
         let nearest = guesses.iter().map(distance).min();
         let choices = guesses.iter().map(|guess| {
@@ -372,6 +382,7 @@ impl Builder<'_> {
                 format!("`among` to include the answer, `{actual}`"),
             ));
         }
+
         words
             .into_iter()
             .map(|word| {
@@ -393,6 +404,7 @@ impl Builder<'_> {
             .iter()
             .map(|name| anchor::event(self.result, name))
             .collect::<Result<Vec<_>, _>>()?;
+
         let mut sorted = ids.clone();
         sorted.sort();
         sorted.dedup();
@@ -402,7 +414,10 @@ impl Builder<'_> {
                 "three or more different events, shuffled",
             ));
         }
-        let choices = (ids.iter().zip(&names))
+
+        let choices = ids
+            .iter()
+            .zip(&names)
             .map(|(id, name)| candidate(ChoiceValue::Event(*id, (*name).to_owned()), true));
         // The second event reveals which one came first.
         Ok((
@@ -417,6 +432,7 @@ impl Builder<'_> {
         let Value::Broker(actual) = eval::value(self.result, self.at, &query)? else {
             return Err(Mismatch::new(text, "`leader`"));
         };
+
         let settings = &self.result.run.scenario.settings;
         let read = |word: &String| {
             let known = settings
@@ -433,6 +449,7 @@ impl Builder<'_> {
                 .map(|word| read(word.get_ref()))
                 .collect::<Result<_, _>>()?,
         };
+
         let picks = offered.into_iter().map(Some).chain([None]);
         let choices = picks.map(|pick| candidate(ChoiceValue::Broker(pick), pick == actual));
         Ok((QuestionKind::Broker, choices.collect(), self.at))

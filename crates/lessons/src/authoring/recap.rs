@@ -18,6 +18,10 @@ pub fn build(course: &Course, scope: RecapScope, entries: &[Entry], text: &Text)
     let (covered, rest): (Vec<_>, Vec<_>) = entries
         .iter()
         .partition(|entry| scope == RecapScope::Course || entry.core);
+    if covered.is_empty() {
+        return None;
+    }
+
     let lessons = covered.iter().filter_map(|entry| {
         let last = course.lesson(&entry.slug)?.prose[&text.locale()]
             .sections
@@ -28,7 +32,7 @@ pub fn build(course: &Course, scope: RecapScope, entries: &[Entry], text: &Text)
         label: say!(text, LessonAll),
         href: "../".to_owned(),
     };
-    (!covered.is_empty()).then(|| Recap {
+    Some(Recap {
         scope,
         lessons: lessons.collect(),
         card: course.card.as_ref().map(|card| card.content(text.locale())),

@@ -10,12 +10,17 @@ use super::spec::Expression;
 use crate::marks::Exchange;
 use crate::query::Mismatch;
 
+const FETCH: &str = "fetch";
+const PRODUCE: &str = "produce";
+const OFFSETS_FOR_LEADER_EPOCH: &str = "offsets-for-leader-epoch";
+const ALTER_PARTITION: &str = "alter-partition";
+const HEARTBEAT: &str = "heartbeat";
 const APIS: [&str; 5] = [
-    "fetch",
-    "produce",
-    "offsets-for-leader-epoch",
-    "alter-partition",
-    "heartbeat",
+    FETCH,
+    PRODUCE,
+    OFFSETS_FOR_LEADER_EPOCH,
+    ALTER_PARTITION,
+    HEARTBEAT,
 ];
 
 /// The requests of one API from one sender.
@@ -49,15 +54,18 @@ impl<'a> Requests<'a> {
                 responses.insert(request, record);
             }
         }
+
         let is_wanted = |record: &&MessageRecord| {
             record.message.from == self.sender && api_of(&record.message.body) == Some(self.api)
         };
-        let requests = Vec::from_iter(run.messages.iter().filter(is_wanted));
+        let requests: Vec<_> = run.messages.iter().filter(is_wanted).collect();
         requests.iter().enumerate().find_map(|(index, request)| {
             let response = responses.get(&request.id);
             let is_current = match response {
                 Some(response) => response.arrived_at >= Some(at.at),
-                None => (requests.get(index + 1)).is_none_or(|next| next.sent_at > at.at),
+                None => requests
+                    .get(index + 1)
+                    .is_none_or(|next| next.sent_at > at.at),
             };
             is_current.then(|| Exchange {
                 request: request.id.0 as usize,
@@ -92,11 +100,11 @@ fn sender(name: &str) -> Result<Node, Mismatch> {
 
 fn api_of(body: &Body) -> Option<&'static str> {
     match body {
-        Body::FetchRequest(_) => Some(APIS[0]),
-        Body::ProduceRequest(_) => Some(APIS[1]),
-        Body::OffsetsForLeaderEpochRequest(_) => Some(APIS[2]),
-        Body::AlterPartitionRequest(_) => Some(APIS[3]),
-        Body::HeartbeatRequest(_) => Some(APIS[4]),
+        Body::FetchRequest(_) => Some(FETCH),
+        Body::ProduceRequest(_) => Some(PRODUCE),
+        Body::OffsetsForLeaderEpochRequest(_) => Some(OFFSETS_FOR_LEADER_EPOCH),
+        Body::AlterPartitionRequest(_) => Some(ALTER_PARTITION),
+        Body::HeartbeatRequest(_) => Some(HEARTBEAT),
         _ => None,
     }
 }

@@ -26,6 +26,7 @@ pub fn check(annotations: &Annotations, source: &mut Source) {
         [None, Some(_)] => "`@result B` needs `@result A` in the same step",
         _ => return,
     };
+
     if let Some(result) = annotations
         .iter()
         .find(|one| one.kind == AnnotationKind::Result)
@@ -44,20 +45,27 @@ pub fn lines(
     if let [Some(a), Some(b)] = written(annotations) {
         return Some([a, b]);
     }
+
     let data = [losses, duplicates].map(|line| runs.map(|run| line(run, text)));
     // Lanes already show the waits.
-    let waits = [Part::Writes, Part::Reads]
-        .into_iter()
-        .filter(|_| clip.lanes.is_none());
-    let waits = waits.map(|part| runs.map(|run| availability(run, part, text)));
+    let waits: &[Part] = if clip.lanes.is_none() {
+        &[Part::Writes, Part::Reads]
+    } else {
+        &[]
+    };
+    let waits = waits
+        .iter()
+        .map(|part| runs.map(|run| availability(run, *part, text)));
     let lines = data.into_iter().chain(waits).find(|[a, b]| a != b)?;
+
     let has_ended = runs
         .iter()
         .all(|run| run.end() <= Instant::from(clip.outcome));
-    Some(lines.map(|line| match has_ended {
-        true => line,
-        false => say!(text, ResultLater, what = line),
-    }))
+    if has_ended {
+        Some(lines)
+    } else {
+        Some(lines.map(|line| say!(text, ResultLater, what = line)))
+    }
 }
 
 fn losses(run: &RunResult, text: &Text) -> String {
@@ -88,6 +96,6 @@ fn availability(run: &RunResult, part: Part, text: &Text) -> String {
 /// Lists the records that match, or returns `None` if there are none.
 fn names(run: &RunResult, matches: fn(&RecordVerdict) -> bool, text: &Text) -> Option<String> {
     let records = run.verdict.records.iter().filter(|record| matches(record));
-    let numbers = Vec::from_iter(records.map(|record| record.record));
+    let numbers: Vec<_> = records.map(|record| record.record).collect();
     (!numbers.is_empty()).then(|| Value::Records(numbers).localized(text))
 }

@@ -32,6 +32,7 @@ pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> I
         body: String::new(),
     });
     let lessons = pages.iter().filter_map(lesson_document);
+
     IndexFile {
         documents: scenarios.chain(lessons).chain(recordings).collect(),
         synonyms: non_comment_lines(SYNONYMS).map(str::to_owned).collect(),
@@ -45,25 +46,23 @@ fn lesson_document(page: &Page) -> Option<Document> {
     let (entry, parts): (&Entry, Vec<&String>) = match page {
         Page::Index(_) | Page::Recap(_) => return None,
         Page::Lesson(lesson) => {
-            let parts = lesson.steps.iter().flat_map(|step| {
-                let question = step.prediction.iter();
-                let question = question.flat_map(|one| {
-                    [&one.prompt, &one.feedback_html]
-                        .into_iter()
-                        .chain(&one.sentences_html)
-                });
-                [&step.heading, &step.body_html, &step.after_html]
-                    .into_iter()
-                    .chain(&step.sentences_html)
-                    .chain(question)
-            });
-            (&lesson.entry, parts.collect())
+            let mut parts = Vec::new();
+            for step in &lesson.steps {
+                parts.extend([&step.heading, &step.body_html, &step.after_html]);
+                parts.extend(&step.sentences_html);
+                if let Some(question) = &step.prediction {
+                    parts.extend([&question.prompt, &question.feedback_html]);
+                    parts.extend(&question.sentences_html);
+                }
+            }
+            (&lesson.entry, parts)
         }
         Page::Challenge(challenge) => {
             let parts = challenge.sections.iter().map(|(_, body)| body);
             (&challenge.entry, parts.collect())
         }
     };
+
     let parts: Vec<String> = parts
         .into_iter()
         .map(|part| without_html_tags(part))

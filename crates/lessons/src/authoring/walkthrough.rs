@@ -35,34 +35,55 @@ pub fn resolve(
     if let (Some(until), None) = (&spec.until, &spec.ask) {
         source.error_at(until, "the last sentence of `walkthrough` replaces `until`");
     }
-    let lead_up = question.map_or(0, |_| spec.walkthrough.len());
-    let opening = question.filter(|_| lead_up == 0).unwrap_or(opening);
-    let mut earliest = (opening, "the step's opening");
+
+    let (lead_up, opening) = match question {
+        Some(question) if spec.walkthrough.is_empty() => (0, question),
+        Some(_) => (spec.walkthrough.len(), opening),
+        None => (0, opening),
+    };
+    let question_limit = question.map(|instant| Limit {
+        instant,
+        name: "the question",
+    });
+    let mut earliest = Limit {
+        instant: opening,
+        name: "the step's opening",
+    };
+
     let mut moments = Vec::new();
     for (index, sentence) in spec.sentences().enumerate() {
-        if let Some(question) = question.filter(|_| index == lead_up) {
-            earliest = (question, "the question");
+        if index == lead_up
+            && let Some(question) = question_limit
+        {
+            earliest = question;
         }
-        let mut moment = runs.moment(sentence, earliest.0, source)?;
-        let at = moment.instant();
-        if runs.settle(at) < earliest.0 {
-            source.error_at(sentence, misplaced(at, "earlier", earliest));
+
+        let mut moment = runs.moment(sentence, earliest.instant, source)?;
+        let mut at = runs.settle(moment.instant());
+        if at < earliest.instant {
+            source.error_at(sentence, misplaced(moment.instant(), "earlier", earliest));
             return None;
         }
-        let mut at = runs.settle(at);
-        if let Some(question) = question.filter(|_| index < lead_up) {
-            if at > runs.settle(question) {
-                source.error_at(sentence, misplaced(at, "later", (question, "the question")));
+        if index < lead_up
+            && let Some(question) = question_limit
+        {
+            if at > runs.settle(question.instant) {
+                source.error_at(sentence, misplaced(at, "later", question));
                 return None;
             }
-            at = at.min(question);
+            at = at.min(question.instant);
         }
+
         moment.at = at.into();
-        earliest = (at, "the previous sentence");
+        earliest = Limit {
+            instant: at,
+            name: "the previous sentence",
+        };
         moments.push(moment);
     }
-    if lead_up < moments.len() && earliest.0 == question.unwrap_or(opening) {
-        let found = format!("{}ms", earliest.0.at.0);
+
+    if lead_up < moments.len() && earliest.instant == question.unwrap_or(opening) {
+        let found = format!("{}ms", earliest.instant.at.0);
         let expected = "a last moment after the one at which the step waits";
         source.error_at(last, Mismatch::new(found, expected));
     }
@@ -73,11 +94,23 @@ pub fn resolve(
     })
 }
 
-fn misplaced(found: Instant, side: &str, (limit, name): (Instant, &str)) -> Mismatch {
-    let [found, limit] = [found, limit].map(|instant| match found.at == limit.at {
-        true if instant == Instant::end_of(instant.at) => format!("the end of {}ms", instant.at.0),
-        true => format!("event {} of {}ms", instant.position, instant.at.0),
-        false => format!("{}ms", instant.at.0),
+/// The earliest or latest instant that a sentence may have, and its name in an error message.
+#[derive(Clone, Copy)]
+struct Limit {
+    instant: Instant,
+    name: &'static str,
+}
+
+fn misplaced(found: Instant, side: &str, limit: Limit) -> Mismatch {
+    let name = limit.name;
+    let [found, limit] = [found, limit.instant].map(|instant| {
+        if found.at != limit.instant.at {
+            format!("{}ms", instant.at.0)
+        } else if instant == Instant::end_of(instant.at) {
+            format!("the end of {}ms", instant.at.0)
+        } else {
+            format!("event {} of {}ms", instant.position, instant.at.0)
+        }
     });
     Mismatch::new(found, format!("a moment no {side} than {name}, at {limit}"))
 }
@@ -92,6 +125,7 @@ pub fn check_subjects(
     let Some(walkthrough) = &clip.walkthrough else {
         return;
     };
+
     for (index, (sentence, moment)) in spec.sentences().zip(&walkthrough.moments).enumerate() {
         if !clip.is_animated() {
             return source.error_at(
@@ -99,8 +133,12 @@ pub fn check_subjects(
                 "`walkthrough` needs \"cluster\" as the first view",
             );
         }
+
         let parts = clip.cluster_parts_at(index < walkthrough.lead_up, moment.instant());
-        let mut own = (runs.iter().enumerate()).filter(|(side, _)| moment.is_in(*side));
+        let mut own = runs
+            .iter()
+            .enumerate()
+            .filter(|(side, _)| moment.is_in(*side));
         let is_drawn = own.all(|(_, result)| {
             let snapshot = result.cluster_snapshot(moment.instant(), runs.len() > 1);
             moment.is_drawn(&result.run, &snapshot, parts)
@@ -177,16 +215,19 @@ impl StepRuns<'_> {
         let run = &self.results[side].run;
         let exchange = requests.find(run, at).ok_or_else(|| requests.not_found());
         let request = &run.messages[source.take(&name.from, exchange)?.request];
-        let (record, expected) = match is_response {
-            true => (
+
+        let (record, expected) = if is_response {
+            (
                 response_to(run, request),
                 "one whose response arrives or is lost",
-            ),
-            false => (Some(request), "one that arrives or is lost"),
+            )
+        } else {
+            (Some(request), "one that arrives or is lost")
         };
         let end = record.and_then(|record| Some((record.id, record.end_event?)));
         let found = format!("the request sent at {}ms", request.sent_at.0);
         let (id, end) = source.take(&name.api, end.ok_or(Mismatch::new(found, expected)))?;
+
         Some(Moment {
             at: run.after(end).into(),
             side: Some(side),
@@ -210,6 +251,7 @@ impl StepRuns<'_> {
         let text = expression.get_ref().as_str();
         let (side, name) = self.split_run(text)?;
         let instant = anchor::instant(self.results[side.unwrap_or(0)], name)?;
+
         let ends = self.results.iter().map(|result| result.run.end);
         let end = ends.max().unwrap_or_default();
         if instant.at > end {
@@ -241,7 +283,8 @@ fn item(name: &str) -> Result<Item, Mismatch> {
         ("producer", _) => Some(Item::Producer),
         ("consumer", _) => Some(Item::Consumer),
         ("controller", _) => Some(Item::Controller),
-        (_, Some((record, broker))) => (anchor::record_number(record).zip(broker.parse().ok()))
+        (_, Some((record, broker))) => anchor::record_number(record)
+            .zip(broker.parse().ok())
             .map(|(number, broker)| Item::Record(number, Some(broker))),
         (_, None) => match anchor::record_number(name) {
             Some(number) => Some(Item::Record(number, None)),
