@@ -63,6 +63,7 @@ impl Address {
                 .ok()
                 .filter(|n| (1..=steps.len()).contains(n))
         };
+
         let mut error = None;
         if let Some(only) = get("only") {
             let (kind, number) = only.split_once('-').unwrap_or_default();
@@ -80,6 +81,7 @@ impl Address {
             }
             error = Some(say!(text, LessonNoSuchPart, found = only));
         }
+
         let requested = get("step");
         let step = hash
             .strip_prefix("#step-")
@@ -89,6 +91,7 @@ impl Address {
         if let (None, Some(found)) = (step, requested) {
             error = Some(say!(text, LessonNoSuchStep, found = found, n = steps.len()));
         }
+
         Address {
             step: step.unwrap_or(1),
             only: false,
@@ -102,7 +105,9 @@ impl Address {
 /// Builds the query string that opens `step`. Only `embed` and `theme` are carried over from `search`, the current query.
 pub fn query_for_step(search: &str, step: usize, retry: Option<ReturnPage>) -> String {
     let mut query = format!("?step={step}");
-    query.extend(retry.map(|retry| format!("&retry={}", retry.parameter_value())));
+    if let Some(retry) = retry {
+        query.extend(["&retry=", retry.parameter_value()]);
+    }
     for parameter in parameters(search) {
         if ["embed", "theme"].contains(&parameter.name.as_str()) {
             query += &format!("&{}=", parameter.name);

@@ -66,7 +66,8 @@ impl Attempt {
 impl Rules {
     /// Reads a link's attempt. Parts that break the rules are left out and reported.
     pub fn read_attempt(&self, query: &str) -> (Attempt, Vec<Mismatch>) {
-        let (mut attempt, mut errors) = (Attempt::default(), Vec::new());
+        let mut attempt = Attempt::default();
+        let mut errors = Vec::new();
         for parameter in parameters(query) {
             let mut next = attempt.clone();
             match parameter.name.as_str() {
@@ -99,6 +100,7 @@ impl Rules {
                 return Err(Mismatch::new(format!("{name}={value}"), values.join(", ")));
             }
         }
+
         if attempt.moves.len() > self.max_moves {
             return Err(Mismatch::new(
                 format!("{} × do", attempt.moves.len()),
@@ -123,6 +125,7 @@ impl Rules {
     /// forbid the attempt, or if a move or setting is invalid.
     pub fn script_for_attempt(&self, attempt: &Attempt) -> Result<Script, Mismatch> {
         self.allow(attempt)?;
+
         let mut script = self.script.clone();
         for action in &attempt.moves {
             script += &format!("\nafter 10ms {action}\n{}", self.after_move.join("\n"));
@@ -134,6 +137,7 @@ impl Rules {
                 format!("valid steps ({})", errors.join("; ")),
             )
         })?;
+
         let change: SettingsChange = attempt.settings.iter().cloned().collect();
         change.try_apply(&script).map_err(|mut invalid| {
             let InvalidSetting { name, value, error } = invalid.swap_remove(0);

@@ -110,6 +110,7 @@ impl LessonClip {
         if self.walkthrough.is_some() {
             return None;
         }
+
         let is_still_comparison = self.scripts.len() == 2 && self.pause == self.outcome;
         let start = if is_still_comparison {
             Instant::default()
@@ -142,12 +143,15 @@ impl LessonClip {
         if let Some(Ok(other)) = self.scripts.get(1).map(|script| Script::parse(script)) {
             session.run_script_as_b(other);
         }
-        if let Some(from) = self.from.filter(|_| !self.is_animated()) {
+        if !self.is_animated()
+            && let Some(from) = self.from
+        {
             session.set_window(Window {
                 from: Instant::from(from).at,
                 to: None,
             });
         }
+
         let (limit, playhead) = if answered {
             (self.end, self.outcome)
         } else {
@@ -161,9 +165,12 @@ impl LessonClip {
 
     /// The parts of the cluster view, before or after the reader has answered.
     pub fn cluster_parts(&self, is_asking: bool) -> Parts {
-        match is_asking {
-            true => (self.parts.without(self.spoilers.iter().copied())).with_masks(&self.masks),
-            false => self.parts,
+        if is_asking {
+            self.parts
+                .without(self.spoilers.iter().copied())
+                .with_masks(&self.masks)
+        } else {
+            self.parts
         }
     }
 

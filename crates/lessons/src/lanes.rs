@@ -1,4 +1,4 @@
-//! The lanes under a step's cluster, at each stage of the step.
+//! Builds a step's lanes (the charts under its cluster view) for each stage of its playback.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;

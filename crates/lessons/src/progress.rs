@@ -63,6 +63,7 @@ impl Progress {
             Some(Response::Revealed) => return Grade::Missed,
             None => return Grade::Unanswered,
         };
+
         if !solution.ordered {
             picks.sort_unstable();
         }
@@ -83,7 +84,8 @@ impl Progress {
 
     /// Returns the questions that the reader missed or skipped. A question that the reader has not reached yet is not skipped.
     pub fn questions_to_retry(&self, entry: &Entry) -> Vec<QuestionSolution> {
-        let (slug, seen) = (&entry.slug, self.seen(&entry.slug));
+        let slug = &entry.slug;
+        let seen = self.seen(slug);
         let due = |solution: &&QuestionSolution| match self.grade(slug, solution) {
             Grade::Right => false,
             Grade::Missed => true,
@@ -107,6 +109,7 @@ impl Progress {
         let mut seen = self.seen(slug);
         seen.retain(|other| *other != step);
         seen.push(step);
+
         for lesson in object(&mut self.0).values_mut() {
             object(lesson).remove("current");
         }
@@ -121,7 +124,8 @@ impl Progress {
 
     /// Saves a response, or forgets it for `None`.
     pub fn respond(&mut self, slug: &str, step: usize, response: Option<&Response>) {
-        let (saved, step) = (object(self.field(slug, "picks")), step.to_string());
+        let saved = object(self.field(slug, "picks"));
+        let step = step.to_string();
         match response {
             Some(Response::Picked(picks)) => {
                 saved.insert(step, picks.iter().map(usize::to_string).collect())

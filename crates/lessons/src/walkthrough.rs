@@ -93,9 +93,10 @@ impl Item {
     fn is_drawn(self, snapshot: &ClusterSnapshot, parts: Parts) -> bool {
         snapshot.rows(parts).into_iter().any(|node| {
             match (self.record_on(node), snapshot.replica(node)) {
-                (Some(number), Some(replica)) => {
-                    (replica.cells.iter()).any(|cell| cell.record() == Some(number))
-                }
+                (Some(number), Some(replica)) => replica
+                    .cells
+                    .iter()
+                    .any(|cell| cell.record() == Some(number)),
                 _ => self.node() == Some(node),
             }
         })
@@ -132,7 +133,10 @@ impl Moment {
 
     /// The records in the log of `node` that the sentence is about.
     pub fn records_on(&self, node: Node) -> Vec<u64> {
-        Vec::from_iter(self.items().iter().filter_map(|item| item.record_on(node)))
+        self.items()
+            .iter()
+            .filter_map(|item| item.record_on(node))
+            .collect()
     }
 
     /// Whether a cluster view of `run` with these `parts` shows the whole subject.

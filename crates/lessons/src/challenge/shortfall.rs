@@ -55,6 +55,7 @@ impl Rules {
         };
         let move_steps = self.move_steps(attempt);
         let can_move = !self.actions.is_empty() && attempt.moves.len() < self.max_moves;
+
         let shortfall = |goal: &Condition| {
             let Explanation {
                 reason,
@@ -68,23 +69,32 @@ impl Rules {
                     .iter()
                     .rposition(|step| result.times.get(*step).is_some_and(|time| *time <= at))
             });
-            let advice = culprit.map(|index| {
-                if self.settings.is_empty() {
-                    say!(text, GoalUndo, n = index + 1)
-                } else {
-                    say!(text, GoalUndoOrChange, n = index + 1)
-                }
-            });
+            let advice = culprit.map(|index| self.undo_advice(index + 1, text));
+
             Shortfall {
                 reason: text.sentences([reason].into_iter().chain(advice)),
                 failed: failed_at.is_some() || !can_move,
-                decided: decided.filter(|_| explainer.can_look_back),
+                decided: if explainer.can_look_back {
+                    decided
+                } else {
+                    None
+                },
             }
         };
+
         let goals = self.goals.iter().zip(self.grade(result));
         goals
             .map(|(goal, met)| (!met).then(|| shortfall(goal)))
             .collect()
+    }
+
+    /// Advises the learner to undo move number `n`, counted from 1.
+    fn undo_advice(&self, n: usize, text: &Text) -> String {
+        if self.settings.is_empty() {
+            say!(text, GoalUndo, n)
+        } else {
+            say!(text, GoalUndoOrChange, n)
+        }
     }
 }
 
@@ -120,10 +130,13 @@ impl Explainer<'_> {
         if result.run.cut_off {
             return None;
         }
-        let (query, target) = (&condition.query, condition.target.as_str());
+
+        let query = &condition.query;
+        let target = condition.target.as_str();
         let actual = eval::value(result, now, query).ok()?;
         let target_quantity = condition.target_query.as_ref().map(Query::quantity);
         let mut records = result.verdict.records.iter();
+
         match (query.quantity(), &actual) {
             (Quantity::Records(facts), Value::Records(lost))
                 if is_loss(facts) && target == "none" =>
@@ -144,20 +157,7 @@ impl Explainer<'_> {
             (Quantity::Run(RunValue::Downtime), _) if condition.ordering == Ordering::Less => {
                 self.downtime(&actual, time::read(target))
             }
-            (Quantity::Cluster(ClusterValue::Leader), _) => {
-                let election = self.past().iter().rfind(|event| {
-                    matches!(&event.kind, EventKind::PartitionChanged { before, after, .. } if before.leader != after.leader)
-                });
-                let narrator = Narrator::new(self.text, &result.run);
-                Some(match election {
-                    Some(event) => Explanation {
-                        reason: narrator.short_caption(event),
-                        failed_at: None,
-                        decided: Some(result.run.after(event.id)),
-                    },
-                    None => Explanation::of_present(self.state(condition, &actual), None),
-                })
-            }
+            (Quantity::Cluster(ClusterValue::Leader), _) => Some(self.leader(condition, &actual)),
             _ => Some(Explanation::of_present(
                 self.state(condition, &actual),
                 self.overshoot(condition, &actual),
@@ -169,12 +169,32 @@ impl Explainer<'_> {
         &self.result.run.events[..self.result.run.events_before(self.now)]
     }
 
+    /// Explains a wrong leader by the last election, if there was one.
+    fn leader(&self, condition: &Condition, actual: &Value) -> Explanation {
+        let election = self.past().iter().rfind(|event| match &event.kind {
+            EventKind::PartitionChanged { before, after, .. } => before.leader != after.leader,
+            _ => false,
+        });
+
+        let run = &self.result.run;
+        match election {
+            Some(event) => Explanation {
+                reason: Narrator::new(self.text, run).short_caption(event),
+                failed_at: None,
+                decided: Some(run.after(event.id)),
+            },
+            None => Explanation::of_present(self.state(condition, actual), None),
+        }
+    }
+
     /// Explains the loss of the records in `lost`, of which `record` is the first.
     fn loss(&self, record: &RecordVerdict, lost: &Value) -> Option<Explanation> {
         let Explainer { result, text, .. } = *self;
-        let (since, list) = (record.lost?, lost.localized(text));
+        let since = record.lost?;
+        let list = lost.localized(text);
         let after = result.run.after(since.event);
         let leader = result.run.at(after).cluster().controller.partition.leader;
+
         // The loss was decided when the record was acknowledged with too few copies.
         let ack = record.acknowledged.map(|ack| result.run.after(ack.event));
         let (reason, decided) = match (leader, ack.filter(|ack| self.can_look_back && *ack < after))
@@ -189,6 +209,7 @@ impl Explainer<'_> {
             ),
             (None, _) => (say!(text, GoalLost, list = list), after),
         };
+
         Some(Explanation {
             reason,
             failed_at: Some(since.at),
@@ -206,7 +227,8 @@ impl Explainer<'_> {
                 .any(|entry| entry.record == Some(record.record))
                 .then_some(broker)
         });
-        let brokers = Vec::from_iter(holders);
+
+        let brokers: Vec<_> = holders.collect();
         let isr =
             Value::Brokers(state.cluster().controller.partition.isr.clone()).localized(self.text);
         let record = format!("m{}", record.record);
@@ -228,12 +250,14 @@ impl Explainer<'_> {
             record = format!("m{}", record.record),
             why = response_label(text, outcome_word(outcome))
         );
+
         let sent = record.sent.at;
         let outage = eval::outages(result, self.now)
             .map(|(outage, _)| &outage.wait)
             .find(|wait| wait.start <= sent && wait.end.is_none_or(|end| sent < end));
         let wait = outage.or_else(|| result.impact.record(record.record)?.ack.as_ref());
         let hold = wait.and_then(|wait| wait.main_hold());
+
         // Stop before the cause ends, so that the picture still shows it.
         let cause_end = hold
             .and_then(|hold| hold.end)
@@ -242,6 +266,7 @@ impl Explainer<'_> {
             Some(end) => result.settle(Millis(end.0.saturating_sub(1))),
             None => result.run.after(answered.event),
         };
+
         let cause = hold.map(|hold| self.cause(&hold.by));
         Some(Explanation {
             reason: text.sentences([what].into_iter().chain(cause)),
@@ -252,13 +277,14 @@ impl Explainer<'_> {
 
     /// Explains the outage during which the total downtime reaches `limit`.
     fn downtime(&self, total: &Value, limit: Option<Millis>) -> Option<Explanation> {
-        let (text, limit) = (self.text, limit?);
-        let mut left = limit;
+        let text = self.text;
+        let mut left = limit?;
         for (outage, length) in eval::outages(self.result, self.now) {
             if length < left {
                 left = left.since(length);
                 continue;
             }
+
             let at = outage.wait.start.plus(left);
             let hold = outage.wait.holds.iter().rfind(|hold| hold.start <= at)?;
             let total = say!(text, GoalDowntime, time = total.localized(text));
@@ -279,7 +305,7 @@ impl Explainer<'_> {
             Blocker::Followers(brokers) => say!(
                 text,
                 GoalFollowers,
-                brokers = Vec::from_iter(brokers.iter())
+                brokers = brokers.iter().collect::<Vec<_>>()
             ),
             _ => say!(text, GoalCause, why = blocker(text, by)),
         }
@@ -291,6 +317,7 @@ impl Explainer<'_> {
             return None;
         };
         let target: u64 = condition.target.parse().ok()?;
+
         let passed = self
             .past()
             .iter()
@@ -311,7 +338,8 @@ impl Explainer<'_> {
 
     /// The present value of a goal's query. A query without a sentence of its own gets "It is 3 now."
     fn state(&self, condition: &Condition, actual: &Value) -> String {
-        let (text, value, query) = (self.text, actual.localized(self.text), &condition.query);
+        let text = self.text;
+        let query = &condition.query;
         let target = condition.target_query.as_ref();
         if counts(query, Fact::Acknowledged)
             && target.is_ok_and(|target| counts(target, Fact::Visible))
@@ -320,8 +348,11 @@ impl Explainer<'_> {
                 .map(|fact| eval::records_with(self.result, self.now, &[fact]).localized(text));
             return say!(text, GoalReadable, a, b);
         }
+
         let is_empty = actual.count() == 0;
-        match (query.quantity(), query.counted().filter(|_| is_empty)) {
+        let empty_set = if is_empty { query.counted() } else { None };
+        let value = actual.localized(text);
+        match (query.quantity(), empty_set) {
             (Quantity::Cluster(ClusterValue::Isr), _) => say!(text, GoalIsr, isr = value),
             (Quantity::Run(RunValue::Restarted), _) if is_empty => say!(text, GoalNoRestart),
             (Quantity::Run(RunValue::Restarted), _) => say!(text, GoalRestarted, list = value),

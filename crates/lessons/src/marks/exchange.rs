@@ -78,67 +78,78 @@ impl ExchangeRow {
         let request = run.messages.get(exchange.request)?;
         let response = exchange.response.and_then(|index| run.messages.get(index));
         let has_happened = |event: EventId| (event.0 as usize) < run.events_before(now);
-        let asked = self.asked.as_ref().filter(|_| is_asking);
-        let content =
-            |direction: Direction, names: &[String], body: Option<&Body>, missing: String| {
-                let asked = match asked.map(Query::quantity) {
-                    Some(Quantity::FetchField(own, name, _)) if *own == direction => {
-                        Some(name.as_str())
-                    }
-                    _ => None,
-                };
-                let mut values = body.map(field_values).unwrap_or_default();
-                // The model fills in this field in every release, but it is sent only since KIP-279.
-                if matches!(body, Some(Body::OffsetsForLeaderEpochResponse(_)))
-                    && run.scenario.settings.rules.truncation == Truncation::LeaderEpoch
-                {
-                    values.retain(|(name, _)| *name != "leaderEpoch");
-                }
-                let field = |name: &String| {
-                    let value = match values.iter().find(|(own, _)| own == name) {
-                        _ if asked == Some(name.as_str()) => MASKED.to_owned(),
-                        Some((_, value)) if value.is_empty() => say!(text, ClusterEmptyField),
-                        known => known?.1.clone(),
-                    };
-                    Some((name.clone(), value))
-                };
-                let fields = Vec::from_iter(names.iter().filter_map(field));
-                if body.is_none() && fields.is_empty() {
-                    Err(missing)
-                } else {
-                    Ok(fields)
-                }
-            };
+
+        let asked = if is_asking { self.asked.as_ref() } else { None };
+        let content = |direction, body: Option<&Body>, missing: String| {
+            let fields = self.shown_fields(text, run, direction, body, asked);
+            if body.is_none() && fields.is_empty() {
+                Err(missing)
+            } else {
+                Ok(fields)
+            }
+        };
         let route = |from: Node, to: Node| {
             format!("{} → {}", labels::name(text, from), labels::name(text, to))
         };
+
         let message = &request.message;
         let sent = has_happened(request.sent_event).then_some(&message.body);
         let arrived = response.filter(|response| response.end_event.is_some_and(has_happened));
         let arrived = arrived.map(|response| &response.message.body);
         let name = message_fields::name(&message.body).trim_end_matches("Request");
+
         Some([
             ExchangeLine {
                 route: route(message.from, message.to),
                 kind: say!(text, ClusterRequest, name),
-                content: content(
-                    Direction::Request,
-                    &self.fields[0],
-                    sent,
-                    say!(text, ClusterNotSent),
-                ),
+                content: content(Direction::Request, sent, say!(text, ClusterNotSent)),
             },
             ExchangeLine {
                 route: route(message.to, message.from),
                 kind: say!(text, ClusterResponse),
-                content: content(
-                    Direction::Response,
-                    &self.fields[1],
-                    arrived,
-                    say!(text, ClusterNotArrived),
-                ),
+                content: content(Direction::Response, arrived, say!(text, ClusterNotArrived)),
             },
         ])
+    }
+
+    /// The names and values of one line's fields. The field that `asked` reads is masked, and is
+    /// the only one while there is no `body` yet.
+    fn shown_fields(
+        &self,
+        text: &Text,
+        run: &Run,
+        direction: Direction,
+        body: Option<&Body>,
+        asked: Option<&Query>,
+    ) -> Vec<(String, String)> {
+        let [request_names, response_names] = &self.fields;
+        let names = match direction {
+            Direction::Request => request_names,
+            Direction::Response => response_names,
+        };
+        let masked = match asked.map(Query::quantity) {
+            Some(Quantity::FetchField(own, name, _)) if *own == direction => Some(name),
+            _ => None,
+        };
+
+        let mut values = body.map(field_values).unwrap_or_default();
+        // The model fills in this field in every release, but it is sent only since KIP-279.
+        if matches!(body, Some(Body::OffsetsForLeaderEpochResponse(_)))
+            && run.scenario.settings.rules.truncation == Truncation::LeaderEpoch
+        {
+            values.retain(|(name, _)| *name != "leaderEpoch");
+        }
+
+        let field = |name: &String| {
+            let value = match values.iter().find(|(own, _)| own == name) {
+                _ if masked == Some(name) => MASKED.to_owned(),
+                Some((_, value)) if value.is_empty() => say!(text, ClusterEmptyField),
+                Some((_, value)) => value.clone(),
+                None => return None,
+            };
+            Some((name.clone(), value))
+        };
+        names.iter().filter_map(field).collect()
     }
 }
 
@@ -148,7 +159,8 @@ pub fn field_values(body: &Body) -> Vec<(&'static str, String)> {
     let value = |field: message_fields::Field| match (field.name, body) {
         ("records", Body::ProduceRequest(request)) => describe_payload(&request.batch),
         ("records", Body::FetchResponse(response)) => {
-            Vec::from_iter(response.batches.iter().map(describe_payload)).join(", ")
+            let batches: Vec<_> = response.batches.iter().map(describe_payload).collect();
+            batches.join(", ")
         }
         ("newIsrWithEpochs", Body::AlterPartitionRequest(request)) => {
             highwater_i18n::arg::broker_set(request.isr.iter().map(|(id, _)| *id))
@@ -156,7 +168,8 @@ pub fn field_values(body: &Body) -> Vec<(&'static str, String)> {
         _ => field.value,
     };
     let fields = message_fields::fields(body).into_iter();
-    let mut values = Vec::from_iter(fields.map(|field| (field.name, value(field))));
+    let mut values: Vec<_> = fields.map(|field| (field.name, value(field))).collect();
+
     if let Body::ProduceRequest(request) = body {
         let stamp = request.batch.producer;
         values.extend([

@@ -25,15 +25,25 @@ pub struct WaitingFetch {
 impl WaitingFetch {
     /// For example, "Fetches of brokers 2 and 3 wait here: 100 of 5000 bytes".
     pub fn label(&self, text: &Text) -> String {
-        let mut brokers = Vec::from_iter(self.senders.iter().filter_map(|node| match node {
-            Node::Broker(id) => Some(*id),
-            _ => None,
-        }));
+        let mut brokers: Vec<_> = self
+            .senders
+            .iter()
+            .filter_map(|node| match node {
+                Node::Broker(id) => Some(*id),
+                _ => None,
+            })
+            .collect();
         brokers.sort();
-        let followers = (!brokers.is_empty()).then(|| say!(text, ClusterFollowerList, brokers));
-        let consumer =
-            (self.senders.contains(&Node::Consumer)).then(|| Arg::Node(Node::Consumer).write(text));
-        let nodes = list(text, followers.into_iter().chain(consumer).collect());
+
+        let mut names = Vec::new();
+        if !brokers.is_empty() {
+            names.push(say!(text, ClusterFollowerList, brokers));
+        }
+        if self.senders.contains(&Node::Consumer) {
+            names.push(Arg::Node(Node::Consumer).write(text));
+        }
+        let nodes = list(text, names);
+
         let n = self.senders.len();
         match self.min_bytes {
             ..=1 => say!(text, ClusterFetchWaits, n, nodes),
@@ -60,12 +70,14 @@ pub fn waiting_fetches(run: &Run, now: Instant, senders: &[Node]) -> Vec<Waiting
     if now.at > run.end {
         return Vec::new();
     }
+
     let state = run.at(now);
     let settings = &state.cluster().settings;
     let context = Context {
         settings,
         now: now.at,
     };
+
     let mut groups: Vec<WaitingFetch> = Vec::new();
     for broker in &state.cluster().brokers {
         let parked = broker.parked_fetches.iter();
@@ -80,6 +92,7 @@ pub fn waiting_fetches(run: &Run, now: Instant, senders: &[Node]) -> Vec<Waiting
                 since: parked.since,
                 until: parked.until,
             };
+
             let wait =
                 |fetch: &WaitingFetch| (fetch.broker, fetch.bytes, fetch.min_bytes, fetch.until);
             match groups.iter_mut().find(|group| wait(group) == wait(&own)) {

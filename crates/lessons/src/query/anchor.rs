@@ -22,15 +22,13 @@ pub fn instant(result: &RunResult, text: &str) -> Result<Instant, Mismatch> {
         let at = instant(result, front)?.at.plus(more);
         return Ok(Instant::end_of(at));
     }
+
     match text {
-        "start" => return Ok(Instant::default()),
-        "end" => return Ok(result.run.end()),
-        _ => {}
+        "start" => Ok(Instant::default()),
+        "end" => Ok(result.run.end()),
+        _ if let Some(at) = time::read(text) => Ok(Instant::end_of(at)),
+        _ => event(result, text).map(|id| result.run.after(id)),
     }
-    if let Some(at) = time::read(text) {
-        return Ok(Instant::end_of(at));
-    }
-    event(result, text).map(|id| result.run.after(id))
 }
 
 fn unknown(text: &str) -> Mismatch {
@@ -49,12 +47,14 @@ pub fn event(result: &RunResult, text: &str) -> Result<EventId, Mismatch> {
     };
     let never =
         |hint: &str| Mismatch::new(text, format!("an event that happens in this run{hint}"));
+
     if let Some((record, fact)) = what.split_once('.') {
         let number = record_number(record).ok_or_else(|| unknown(text))?;
         return of_record(result, number, fact, nth)
             .ok_or_else(|| unknown(text))?
             .ok_or_else(|| never(""));
     }
+
     let (word, of) = what.split_once(' ').unwrap_or((what, ""));
     let matches = predicate(result, word, of.trim()).ok_or_else(|| unknown(text))?;
     let found: Vec<&Event> = result
@@ -63,6 +63,7 @@ pub fn event(result: &RunResult, text: &str) -> Result<EventId, Mismatch> {
         .iter()
         .filter(|event| matches(event))
         .collect();
+
     let event = found.get(nth.saturating_sub(1));
     event.map(|event| event.id).ok_or_else(|| {
         let times: Vec<String> = found.iter().map(|e| time::print(e.at)).collect();
@@ -108,6 +109,7 @@ fn of_record(result: &RunResult, number: u64, fact: &str, nth: usize) -> Option<
         Some((fact, broker)) => (fact, Some(BrokerId(broker.parse().ok()?))),
         None => (fact, None),
     };
+
     Some(match (fact, broker) {
         ("sent", None) => Some(record.sent.event),
         ("acknowledged", None) => record.acknowledged.map(|s| s.event),
@@ -124,7 +126,7 @@ fn of_record(result: &RunResult, number: u64, fact: &str, nth: usize) -> Option<
         }
         ("known", Some(broker)) => {
             let offset = record.appended.last().map(|a| a.offset)?;
-            nth_event(result, nth, |event| learns(event, broker, offset))
+            nth_event(result, nth, |event| hw_passes(event, broker, offset))
         }
         ("noted", Some(broker)) => {
             let offset = record.appended.last().map(|a| a.offset)?;
@@ -158,13 +160,14 @@ fn appends(event: &Event, of: BrokerId, number: u64) -> bool {
 }
 
 /// Whether the HW of a broker passes an offset.
-fn learns(event: &Event, of: BrokerId, offset: Offset) -> bool {
+fn hw_passes(event: &Event, of: BrokerId, offset: Offset) -> bool {
     matches!(&event.kind, EventKind::HwChanged { broker, from, to, .. }
         if *broker == of && *from <= offset && offset < *to)
 }
 
 type Predicate = Box<dyn Fn(&Event) -> bool>;
 
+/// Builds the test for the events named `word of`, such as `leader 2`. `None` for an invalid name.
 fn predicate(result: &RunResult, word: &str, of: &str) -> Option<Predicate> {
     let broker = of.parse().ok().map(BrokerId);
     let set = brokers(of);
@@ -212,8 +215,8 @@ fn predicate(result: &RunResult, word: &str, of: &str) -> Option<Predicate> {
         }
         _ => {
             let wanted = broker?;
-            let is = of_broker(word)?;
-            Box::new(move |e| is(&e.kind) == Some(wanted))
+            let broker_of = of_broker(word)?;
+            Box::new(move |e| broker_of(&e.kind) == Some(wanted))
         }
     })
 }

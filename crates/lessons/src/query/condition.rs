@@ -37,7 +37,8 @@ impl TryFrom<String> for Condition {
     type Error = Mismatch;
 
     fn try_from(text: String) -> Result<Condition, Mismatch> {
-        let ((query, target), ordering) = (OPERATORS.into_iter())
+        let ((query, target), ordering) = OPERATORS
+            .into_iter()
             .find_map(|(operator, ordering)| Some((text.split_once(operator)?, ordering)))
             .ok_or_else(|| Mismatch::new(&text, "a comparison with `=`, `<` or `>`"))?;
         Ok(Condition {
@@ -65,6 +66,7 @@ impl Condition {
             _ => self.target.parse().ok().map(Value::Number),
         };
         let wanted = literal.map_or_else(|| value(result, at, &self.target_query.clone()?), Ok);
+
         if self.ordering.is_eq() {
             return Ok(actual.matches(&self.target) || wanted == Ok(actual));
         }

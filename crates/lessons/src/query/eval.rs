@@ -56,10 +56,8 @@ fn of_run(
             .ok_or_else(|| Mismatch::new(name, "the name of a setting")),
         RunValue::Time(instant) => Ok(Value::Millis(anchor::instant(result, instant)?.at)),
         RunValue::TimeBetween(first, second) => {
-            let (from, to) = (
-                anchor::instant(result, first)?,
-                anchor::instant(result, second)?,
-            );
+            let from = anchor::instant(result, first)?;
+            let to = anchor::instant(result, second)?;
             if to < from {
                 return Err(Mismatch::new(
                     format!("{first} to {second}"),
@@ -72,7 +70,9 @@ fn of_run(
             .and_then(fetch::reply)
             .map(|word| Value::Word(word.to_owned()))
             .ok_or_else(|| Mismatch::new(step, "a `consume` step")),
-        RunValue::Offset(name) => (anchor::record(result, name)?.appended.last())
+        RunValue::Offset(name) => anchor::record(result, name)?
+            .appended
+            .last()
             .map(|append| Value::Number(append.offset.0))
             .ok_or_else(|| Mismatch::new(name, "a record that is appended")),
         RunValue::Describe(field) => {
@@ -96,11 +96,16 @@ fn of_run(
             let total = outages(result, when).map(|(_, length)| length.0).sum();
             Ok(Value::Millis(Millis(total)))
         }
-        RunValue::WritesStopped => (result.answer().writes.longest_outage)
+        RunValue::WritesStopped => result
+            .answer()
+            .writes
+            .longest_outage
             .map_or(Some(Millis(0)), |outage| outage.duration())
             .map(Value::Millis)
             .ok_or_else(|| Mismatch::new(text, "a run in which writes resume")),
-        RunValue::LongestAck => (result.impact.longest_ack())
+        RunValue::LongestAck => result
+            .impact
+            .longest_ack()
             .and_then(|(_, wait)| wait.duration())
             .map(Value::Millis)
             .ok_or_else(|| Mismatch::new(text, "a run in which every write gets a result")),

@@ -33,6 +33,7 @@ pub fn field(
             _ => None,
         }
     })?;
+
     let field = fields(body).into_iter().find(|field| field.name == name)?;
     Some(match field.value.parse() {
         Ok(number) => Value::Number(number),

@@ -1,6 +1,6 @@
 //! The error of an invalid expression.
 
-/// An input that is not what its place requires.
+/// An invalid input, and a description of what was expected instead.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("found `{found}`, expected {expected}")]
 pub struct Mismatch {

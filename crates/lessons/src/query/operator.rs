@@ -12,6 +12,7 @@ pub fn described(result: &RunResult, when: Instant, field: &str) -> Option<Value
     let Described::Lines(lines) = view(&result.run, when, &Topic::default()).described else {
         return None;
     };
+
     let line = lines.last()?;
     let mut fields = line.split('\t').map(str::trim).filter(|f| !f.is_empty());
     if field.is_empty() {
@@ -30,6 +31,7 @@ pub fn metric(result: &RunResult, when: Instant, name: &str, of: Node) -> Option
     let events = result.run.events.get(..happened)?;
     let topic = Topic::default();
     let all = metrics(&state.simulation, events, &result.run.messages, &topic);
+
     let named = |bean: &str| {
         let rest = bean.split(",name=").nth(1).unwrap_or("");
         rest.split([',', ':']).next() == Some(name)

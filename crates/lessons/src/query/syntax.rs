@@ -184,6 +184,7 @@ fn quantity(name: &str, of: &str) -> Option<Quantity> {
         Some(Quantity::FetchField(direction, field.to_owned(), node))
     };
     let process = broker_or("controller", Node::Controller);
+
     match name {
         "hw" => replica(ReplicaValue::Hw),
         "leo" => replica(ReplicaValue::Leo),

@@ -65,6 +65,7 @@ impl Cursor {
             Some(departure) => (departure, BEFORE_MESSAGE_MS),
             None => (moment.instant(), SENTENCE_MS),
         };
+
         if session.playhead() < target {
             self.phase = Phase::Playing(session.play_within(target, duration));
         } else {
@@ -102,12 +103,16 @@ impl Cursor {
 
     /// The sentence to mark. If the reader has moved the playhead, that is the last one whose moment has passed.
     pub fn marked(self, walkthrough: &Walkthrough, playhead: Instant) -> Option<usize> {
-        let (index, moments) = (self.sentence?, &walkthrough.moments[..self.shown]);
+        let index = self.sentence?;
+        let moments = &walkthrough.moments[..self.shown];
         if self.phase != Phase::Resting || moments[index].instant() == playhead {
             return Some(index);
         }
+
         // The lanes move the playhead by whole ms.
-        (moments.iter()).rposition(|moment| moment.instant().at <= playhead.at)
+        moments
+            .iter()
+            .rposition(|moment| moment.instant().at <= playhead.at)
     }
 }
 

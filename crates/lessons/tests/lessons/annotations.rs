@@ -25,7 +25,7 @@ fn append(repository: &Path, languages: &[&str], number: usize, lines: &str) {
     for language in languages {
         let path = file(repository, &format!("{language}.md"));
         let prose = fs::read_to_string(&path).unwrap();
-        let mut sections = Vec::from_iter(prose.split("\n## ").map(str::to_owned));
+        let mut sections: Vec<_> = prose.split("\n## ").map(str::to_owned).collect();
         sections[number] += &format!("\n{lines}\n");
         fs::write(path, sections.join("\n## ")).unwrap();
     }

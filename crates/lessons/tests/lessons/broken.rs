@@ -208,7 +208,7 @@ fn a_folder_of_2f23872f_loads_with_its_lanes() {
     assert!(course.lessons[0].warnings.is_empty());
     let pages = course.pages(&Text::english());
     let steps = &lessons(&pages).next().unwrap().steps;
-    let has_lanes = Vec::from_iter(steps.iter().map(|step| step.clip.lanes.is_some()));
+    let has_lanes: Vec<_> = steps.iter().map(|step| step.clip.lanes.is_some()).collect();
     assert_eq!(has_lanes, [false, true, true, true, true]);
     assert!(
         steps

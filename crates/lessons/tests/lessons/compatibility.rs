@@ -26,7 +26,7 @@ fn resume(progress: &Progress) -> (String, usize) {
 #[test]
 fn released_steps_and_choices_have_not_moved() {
     let released = include_str!("released/questions.txt");
-    let entries = Vec::from_iter(released.split("\n\n").skip(1));
+    let entries: Vec<_> = released.split("\n\n").skip(1).collect();
     assert_eq!(entries.len(), 31);
     for entry in entries {
         let slug = entry.split(':').next().unwrap();

@@ -20,12 +20,16 @@ fn the_opening_lesson_names_each_timeline_as_it_arrives_and_ends_with_all_three(
         let pages = super::COURSE.pages(&text);
         let steps = &lessons(&pages).next().unwrap().steps;
         let has = |step: &Step, panel: Panel| {
-            (step.clip.lanes.as_ref()).is_some_and(|lanes| lanes.lanes.panels.has(panel))
+            step.clip
+                .lanes
+                .as_ref()
+                .is_some_and(|lanes| lanes.lanes.panels.has(panel))
         };
         let arrivals = Panel::ALL.map(|panel| {
             let index = steps.iter().position(|step| has(step, panel)).unwrap();
             let html = prose(&steps[index]);
-            let words: String = (html.split('<'))
+            let words: String = html
+                .split('<')
                 .filter_map(|tag| Some(tag.split_once('>')?.1))
                 .collect();
             assert!(words.contains(&panel.title(&text)), "{words}");

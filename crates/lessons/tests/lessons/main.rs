@@ -48,7 +48,9 @@ fn lesson(slug: &str) -> &'static Lesson {
 
 /// All of a step's rendered prose.
 fn prose(step: &Step) -> String {
-    let answer = (step.prediction.iter())
+    let answer = step
+        .prediction
+        .iter()
         .flat_map(|asked| asked.sentences_html.iter().chain([&asked.feedback_html]));
     let blocks = [&step.body_html, &step.after_html].into_iter();
     blocks

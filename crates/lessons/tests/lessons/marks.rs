@@ -30,7 +30,7 @@ fn a_waiting_fetch_is_one_that_its_broker_holds() {
             .brokers
             .iter()
             .map(|id| Node::Broker(*id));
-        let senders = Vec::from_iter(brokers.chain([Node::Consumer]));
+        let senders: Vec<_> = brokers.chain([Node::Consumer]).collect();
         let events = run.events.iter().filter(|event| event.at <= run.end);
         for event in events.step_by(run.events.len() / 10 + 1) {
             let (now, mut shown, mut held) = (Instant::end_of(event.at), Vec::new(), Vec::new());
@@ -71,7 +71,10 @@ fn a_waiting_fetch_counts_its_bytes() {
     let now = Instant::end_of(Millis(200));
     let nodes = ClusterSnapshot::new(&run, now, COLUMNS).rows(Parts::ALL);
     let fetches = waiting_fetches(&run, now, &nodes);
-    let mut words = Vec::from_iter(fetches.iter().map(|fetch| fetch.label(&Text::english())));
+    let mut words: Vec<_> = fetches
+        .iter()
+        .map(|fetch| fetch.label(&Text::english()))
+        .collect();
     words.sort();
     assert_eq!(
         words,
@@ -147,7 +150,10 @@ fn a_failed_send_has_the_name_of_its_error() {
         error_name(&text, sent)
     });
     assert_eq!(
-        Vec::from_iter(labels.into_iter().map(|label| label.text)),
+        labels
+            .into_iter()
+            .map(|label| label.text)
+            .collect::<Vec<_>>(),
         [
             "✓ m1",
             "? m2 unknown: REQUEST_TIMED_OUT",
@@ -171,10 +177,11 @@ fn a_request_stays_with_its_response_and_the_asked_field_is_masked() {
         lines
             .unwrap()
             .map(|ExchangeLine { content, .. }| match content {
-                Ok(fields) => {
-                    Vec::from_iter(fields.iter().map(|(name, value)| format!("{name}={value}")))
-                        .join(" ")
-                }
+                Ok(fields) => fields
+                    .iter()
+                    .map(|(name, value)| format!("{name}={value}"))
+                    .collect::<Vec<_>>()
+                    .join(" "),
                 Err(missing) => missing,
             })
     };
@@ -213,7 +220,7 @@ fn a_produce_request_has_a_sequence_number_only_with_idempotence() {
         request.content.unwrap().pop().unwrap()
     });
     let expected = ["-1", "1"].map(|value| ("baseSequence".to_owned(), value.to_owned()));
-    assert_eq!(Vec::from_iter(sequences), expected);
+    assert_eq!(sequences.collect::<Vec<_>>(), expected);
 }
 
 #[test]
@@ -223,10 +230,16 @@ fn an_epoch_response_names_its_epoch_only_since_kip_279() {
     let names = session.runs().enumerate().map(|(side, result)| {
         let lines = row.lines(&Text::english(), &result.run, side, result.run.end(), false);
         let [_, response] = lines.unwrap();
-        Vec::from_iter(response.content.unwrap().into_iter().map(|(name, _)| name)).join(" ")
+        response
+            .content
+            .unwrap()
+            .into_iter()
+            .map(|(name, _)| name)
+            .collect::<Vec<_>>()
+            .join(" ")
     });
     assert_eq!(
-        Vec::from_iter(names),
+        names.collect::<Vec<_>>(),
         ["endOffset", "leaderEpoch endOffset"]
     );
 }

@@ -61,7 +61,7 @@ fn a_caption_never_merges_the_responses_to_several_fetches() {
     let script = "at 0 produce\nat 1s consume 1\nafter 20ms consume 4\nafter 20ms consume 0";
     let result = RunResult::of(&highwater_core::scenario::parse(script).unwrap());
     let steps = result.scenes.all().iter().map(|scene| scene.steps.len());
-    assert_eq!(Vec::from_iter(steps), [1, 1, 1, 1]);
+    assert_eq!(steps.collect::<Vec<_>>(), [1, 1, 1, 1]);
 }
 
 #[test]

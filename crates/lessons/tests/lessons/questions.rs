@@ -42,7 +42,7 @@ fn the_picture_does_not_print_the_answer() {
             .solution
             .iter()
             .map(|index| question.choices[*index].label.as_str());
-        let (picture, answer) = (pending_picture(step), Vec::from_iter(labels).join(", "));
+        let (picture, answer) = (pending_picture(step), labels.collect::<Vec<_>>().join(", "));
         // Another broker may have the offset that is asked for.
         let subject = match prompt.split_once("'s ") {
             Some((owner, _)) if owner.ends_with(char::is_numeric) => {

@@ -104,8 +104,10 @@ fn sentences_before_a_question_stay_before_it_and_keep_its_masks() {
                 (Mask::Isr, "ISR {"),
                 (Mask::Elr, "ELR {"),
             ] {
-                let has_value =
-                    (picture.split(name).skip(1)).any(|rest| rest.starts_with(char::is_numeric));
+                let has_value = picture
+                    .split(name)
+                    .skip(1)
+                    .any(|rest| rest.starts_with(char::is_numeric));
                 assert!(!(parts.masks(mask) && has_value), "{picture}");
                 masked += usize::from(parts.masks(mask));
             }
@@ -133,9 +135,11 @@ fn a_lost_response_and_a_lost_request_are_told_apart() {
     );
     let labels = moments.iter().filter_map(|moment| {
         let message = SubjectMessage::new(&session.result().run, moment.message()?);
-        (message.is_lost()).then(|| message.label(&Text::english(), clip.parts))
+        message
+            .is_lost()
+            .then(|| message.label(&Text::english(), clip.parts))
     });
-    assert_eq!(Vec::from_iter(labels), ["ack of m2", "m3"]);
+    assert_eq!(labels.collect::<Vec<_>>(), ["ack of m2", "m3"]);
 }
 
 const SPEC: &str = r#"introduction = true
