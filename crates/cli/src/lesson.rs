@@ -21,15 +21,16 @@ impl Command {
         let Command::Check { slug } = self;
         let course = Course::load(Path::new("."), slug.as_deref())
             .map_err(|errors| Error::lines(errors.0.iter().map(ToString::to_string)))?;
+
         for lesson in &course.lessons {
             for warning in &lesson.warnings {
                 terminal::warn(&warning.to_string());
             }
             terminal::print(&format!(
-                "{}: {} steps, {} questions\n",
+                "{}: {}, {}\n",
                 lesson.slug,
-                lesson.step_count(),
-                lesson.question_count()
+                format_count(lesson.step_count(), "step"),
+                format_count(lesson.question_count(), "question")
             ))?;
         }
         for challenge in &course.challenges {
@@ -38,13 +39,20 @@ impl Command {
                 challenge.slug
             ))?;
         }
+
         if slug.is_none() {
             terminal::print(&format!(
-                "{} lessons and {} challenges are valid\n",
-                course.lessons.len(),
-                course.challenges.len()
+                "{} and {} are valid\n",
+                format_count(course.lessons.len(), "lesson"),
+                format_count(course.challenges.len(), "challenge")
             ))?;
         }
         Ok(())
     }
+}
+
+/// Formats a count with a regular English noun, such as "1 step" or "2 steps".
+fn format_count(count: usize, noun: &str) -> String {
+    let ending = if count == 1 { "" } else { "s" };
+    format!("{count} {noun}{ending}")
 }

@@ -38,5 +38,7 @@ fn the_minimal_lesson_passes_the_check() {
 
     let checked = highwater_in(&root, "lesson", &["check", SLUG], "");
     assert_eq!(String::from_utf8_lossy(&checked.stderr), "");
-    assert_eq!(success(checked), output);
+    let summary = success(checked);
+    assert_eq!(summary, "my-lesson: 2 steps, 1 question\n");
+    assert_eq!(summary, output);
 }
