@@ -11,7 +11,11 @@ fn query(text: &str) -> Query {
 }
 
 fn printed(query: &Query) -> String {
-    Vec::from_iter(query.pairs().map(|(name, value)| format!("{name}={value}"))).join(", ")
+    let pairs: Vec<_> = query
+        .pairs()
+        .map(|(name, value)| format!("{name}={value}"))
+        .collect();
+    pairs.join(", ")
 }
 
 fn climb(settings: &str) -> LadderReport {

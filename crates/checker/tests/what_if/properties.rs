@@ -9,7 +9,7 @@ use highwater_i18n::{Text, every_language};
 use highwater_summary::trial::RelativeOutcome;
 use proptest::prelude::*;
 use proptest::sample::select;
-use proptest::test_runner::{Config, RngSeed};
+use proptest::test_runner::Config;
 
 use crate::advice::assert_advice_is_honest;
 use crate::query;
@@ -17,7 +17,7 @@ use crate::query;
 /// Ends a search of four or more replicas after its first slice.
 const MAX_STATES: u64 = 1;
 
-fn seeded(cases: u32) -> Config {
+fn with_cases(cases: u32) -> Config {
     let mut config = Config {
         failure_persistence: None,
         max_shrink_iters: 0,
@@ -25,9 +25,6 @@ fn seeded(cases: u32) -> Config {
     };
     if std::env::var_os("PROPTEST_CASES").is_none() {
         config.cases = cases;
-    }
-    if config.rng_seed == RngSeed::Random {
-        config.rng_seed = RngSeed::Fixed(1);
     }
     config
 }
@@ -37,7 +34,9 @@ fn placements() -> impl Strategy<Value = String> {
     let zones = prop::collection::vec(select(&["a", "b", "east"][..]), 6);
     (1..=4_usize, 0..=2_usize, 0..=1_usize, zones, 0..5, 0..6).prop_map(
         |(factor, spare, first, zones, racks, voters)| {
-            let ids = Vec::from_iter((first..first + factor + spare).map(|id| id.to_string()));
+            let ids: Vec<_> = (first..first + factor + spare)
+                .map(|id| id.to_string())
+                .collect();
             let mut words = match (first, spare) {
                 (1, 0) => format!("rf={factor}"),
                 _ => format!(
@@ -51,7 +50,7 @@ fn placements() -> impl Strategy<Value = String> {
                     .iter()
                     .zip(zones)
                     .map(|(id, zone)| format!("{id}:{zone}"));
-                words += &format!(" broker.rack={}", Vec::from_iter(racks).join(","));
+                words += &format!(" broker.rack={}", racks.collect::<Vec<_>>().join(","));
             }
             words
                 + &match voters {
@@ -156,7 +155,7 @@ const ZONE_AND_BROKER: [(Incident, Incident); 2] = [
 ];
 
 proptest! {
-    #![proptest_config(seeded(6))]
+    #![proptest_config(with_cases(6))]
 
     #[test]
     fn advice_works_as_printed_and_a_zone_loses_what_its_brokers_do(settings in settings()) {
@@ -185,7 +184,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(seeded(8))]
+    #![proptest_config(with_cases(8))]
 
     #[test]
     fn a_zone_stops_writes_and_reads_as_long_as_its_brokers_do(settings in settings()) {
