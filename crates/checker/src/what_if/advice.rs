@@ -80,13 +80,16 @@ impl AdviceSearch {
             .filter(|incident| table.row(*incident).is_some())
             .filter(|incident| knows_zones || !incident.is_zone_failure())
             .map(|incident| Stage::Prevent(AdviceGoal::Outage, incident));
+
         // The outage comes first, because it decides where any new replicas go.
         let loss = table.ladder.first_loss();
         let loss = loss.map(|failure| Stage::Prevent(AdviceGoal::Loss, failure.into()));
-        let stages: Vec<_> = (outages.chain([Stage::AvoidDuplicates(AdviceGoal::Outage)]))
+        let stages: Vec<_> = outages
+            .chain([Stage::AvoidDuplicates(AdviceGoal::Outage)])
             .chain(loss)
             .chain([Stage::AvoidDuplicates(AdviceGoal::Loss), Stage::Combine])
             .collect();
+
         AdviceSearch {
             query: query.clone(),
             cluster: cluster.clone(),
@@ -128,7 +131,7 @@ impl AdviceSearch {
 
     /// Returns `None` if the stage has nothing to do.
     fn start(&self, stage: Stage) -> Option<Choice> {
-        let (query, cluster) = (&self.query, &self.cluster);
+        let AdviceSearch { query, cluster, .. } = self;
         Some(match stage {
             Stage::Prevent(AdviceGoal::Outage, incident) => {
                 if self.outage.is_some() || trial::withstands_failure(cluster, incident) {
@@ -193,9 +196,8 @@ impl AdviceSearch {
     /// Adds the costs of following both pieces. If they are the same change, or do not work together, only the one against
     /// the loss is kept.
     fn record_combination(&mut self, choice: Choice) {
-        let sorted = |advice: &Advice| Query::from_iter(BTreeSet::from_iter(advice.change.pairs()));
         match (choice.best, &mut self.loss, &mut self.outage) {
-            (Some(_), Some(loss), Some(outage)) if sorted(loss) == sorted(outage) => {
+            (Some(_), Some(loss), Some(outage)) if is_same_change(&loss.change, &outage.change) => {
                 loss.also_prevents_outage = Some(outage.incident);
                 self.outage = None;
             }
@@ -206,6 +208,11 @@ impl AdviceSearch {
             _ => self.outage = None,
         }
     }
+}
+
+/// Whether both set the same values, in any order.
+fn is_same_change(a: &Query, b: &Query) -> bool {
+    a.pairs().collect::<BTreeSet<_>>() == b.pairs().collect()
 }
 
 fn count_duplicates(costs: &[(RowChange, Incident)]) -> usize {

@@ -34,7 +34,8 @@ pub(super) fn against_loss(query: &Query, cluster: &Script, other: &Query) -> Ve
     } else {
         reassignment(cluster, 3, None).into()
     };
-    let agree = |mut change: Query| {
+
+    let align_with_other = |mut change: Query| {
         if change.has(REPLICATION_FACTOR) {
             change.remove(REPLICATION_FACTOR);
             change = change.with(&placement);
@@ -42,77 +43,137 @@ pub(super) fn against_loss(query: &Query, cluster: &Script, other: &Query) -> Ve
         let shared = other.pairs().filter(|(name, _)| change.has(name)).collect();
         normalize_change(query, cluster, change.with(&shared))
     };
+
     let candidates = against_any_loss(cluster).into_iter().map(Query::from);
-    candidates.filter_map(agree).collect()
+    candidates.filter_map(align_with_other).collect()
 }
 
-/// The changes of settings to try against an outage, best first.
+/// The changes of settings to try against an outage, smallest first. They are all combinations of
+/// the safeguards, a min ISR, a placement of the replicas and a placement of the voters.
 pub(super) fn against_outage(
     query: &Query,
     cluster: &Script,
     incident: Incident,
 ) -> Vec<Candidate> {
-    let (settings, is_zone) = (cluster.settings(), incident == Incident::Zone);
-    let single_change = |name: &str, value: &str| Query::from_iter([(name, value)]);
-    let mut all = vec![(Query::default(), cluster.clone())];
-    // Adds to `all` each existing candidate combined with each option. `options` receives that candidate's cluster.
-    let mut combine = |options: &dyn Fn(&Script) -> Vec<Query>| {
-        for (change, new) in all.clone() {
-            for option in options(&new) {
-                let found = normalize_change(query, cluster, change.with(&option));
-                let is_new = |(_, new): &Candidate| all.iter().all(|(_, old)| old != new);
-                if let Some(found) = found.filter(is_new) {
-                    all.push(found);
-                }
-            }
-        }
-    };
+    let mut combinations = Combinations::new(query, cluster);
+
     // These two end no outage, but keep added replicas from allowing a loss.
     for safeguard in [Safeguard::AcksAll, Safeguard::NoUncleanElection] {
-        combine(&|_| Vec::from_iter(safeguard.change(cluster).map(Query::from)));
-    }
-    combine(&|_| ["2", "3"].map(|n| single_change(MIN_ISR, n)).into());
-    combine(&|_| {
-        let factor = settings.replicas.len();
-        let mut options = vec![reassignment(cluster, factor.max(3), None)];
-        if is_zone {
-            let zones = at_least_three_zones(cluster);
-            options.extend([factor, factor.max(3)].map(|n| reassignment(cluster, n, Some(&zones))));
+        if let Some(change) = safeguard.change(cluster) {
+            combinations.combine_each(&[change.into()]);
         }
-        options.into_iter().map(Query::from).collect()
-    });
-    let voters = cluster.placement().voters();
-    if !voters.is_empty() {
-        // Kafka's documentation advises against combined nodes in critical clusters, so dedicated voters stay dedicated.
-        let is_combined = voters.iter().all(|voter| matches!(voter, Voter::Broker(_)));
-        combine(&|new| {
-            let on_brokers = is_combined.then(|| layout::voters_on_brokers(new));
-            let places = on_brokers.into_iter().chain([spread_dedicated_voters(new)]);
-            places
-                .map(|voters| single_change(VOTERS, &voters))
-                .collect()
-        });
     }
-    all.sort_by_key(|(change, _)| change.pairs().count());
-    all.split_off(1)
+    combinations.combine_each(&[single_change(MIN_ISR, "2"), single_change(MIN_ISR, "3")]);
+    combinations.combine_each(&replica_placements(cluster, incident));
+
+    // The voters come last, because their options depend on each candidate's brokers and zones.
+    for (change, changed) in combinations.candidates.clone() {
+        combinations.combine(&change, &voter_placements(cluster, &changed));
+    }
+
+    combinations.into_smallest_first()
+}
+
+/// A growing list of valid changes to `cluster`, no two of which result in the same cluster.
+struct Combinations<'a> {
+    query: &'a Query,
+    cluster: &'a Script,
+    /// Starts with the empty change, so that each option is also tried alone.
+    candidates: Vec<Candidate>,
+}
+
+impl<'a> Combinations<'a> {
+    fn new(query: &'a Query, cluster: &'a Script) -> Self {
+        Combinations {
+            query,
+            cluster,
+            candidates: vec![(Query::default(), cluster.clone())],
+        }
+    }
+
+    /// Adds every candidate so far, combined with each of `options`.
+    fn combine_each(&mut self, options: &[Query]) {
+        for (change, _) in self.candidates.clone() {
+            self.combine(&change, options);
+        }
+    }
+
+    /// Adds `change`, combined with each of `options`.
+    fn combine(&mut self, change: &Query, options: &[Query]) {
+        for option in options {
+            if let Some((combined, changed)) =
+                normalize_change(self.query, self.cluster, change.with(option))
+                && self.candidates.iter().all(|(_, known)| *known != changed)
+            {
+                self.candidates.push((combined, changed));
+            }
+        }
+    }
+
+    /// The candidates without the empty change, ordered by their number of settings.
+    fn into_smallest_first(mut self) -> Vec<Candidate> {
+        self.candidates.remove(0);
+        self.candidates
+            .sort_by_key(|(change, _)| change.pairs().count());
+        self.candidates
+    }
+}
+
+fn single_change(name: &str, value: &str) -> Query {
+    Query::from_iter([(name, value)])
+}
+
+/// The options for the replicas: at least three of them and, against the loss of a zone, a spread
+/// over at least three zones.
+fn replica_placements(cluster: &Script, incident: Incident) -> Vec<Query> {
+    let factor = cluster.settings().replicas.len();
+    let mut options = vec![reassignment(cluster, factor.max(3), None).into()];
+    if incident == Incident::Zone {
+        let zones = at_least_three_zones(cluster);
+        for replicas in [factor, factor.max(3)] {
+            options.push(reassignment(cluster, replicas, Some(&zones)).into());
+        }
+    }
+    options
+}
+
+/// The options for the voters of `changed`. Empty if the `original` cluster lists no voters.
+fn voter_placements(original: &Script, changed: &Script) -> Vec<Query> {
+    let voters = original.placement().voters();
+    if voters.is_empty() {
+        return Vec::new();
+    }
+
+    let mut options = Vec::new();
+    // Kafka's documentation advises against combined nodes in critical clusters, so dedicated
+    // voters stay dedicated.
+    if voters.iter().all(|voter| matches!(voter, Voter::Broker(_))) {
+        options.push(single_change(VOTERS, &layout::voters_on_brokers(changed)));
+    }
+    options.push(single_change(VOTERS, &spread_dedicated_voters(changed)));
+    options
 }
 
 /// A `voters` value with an odd number of dedicated controllers, at least three, of which no zone holds half. The current
 /// voters keep their zones where possible.
 fn spread_dedicated_voters(cluster: &Script) -> String {
     let placement = cluster.placement();
+    // Setting the lowest bit rounds up to an odd number.
     let count = placement.voters().len().max(3) | 1;
     let load = |placed: &[&str], zone: &str| placed.iter().filter(|other| **other == zone).count();
+
     let mut placed = Vec::new();
     for voter in placement.voters() {
         let zone = placement.zone_of_voter(voter);
         placed.extend(zone.filter(|zone| load(&placed, zone) < count.div_ceil(3)));
     }
+
     let zones = at_least_three_zones(cluster);
     for _ in placed.len()..count {
         let emptiest = zones.iter().min_by_key(|zone| load(&placed, zone));
         placed.extend(emptiest);
     }
+
     let voters: Vec<_> = placed.iter().map(|zone| format!("zone:{zone}")).collect();
     voters.join(",")
 }
@@ -146,8 +207,10 @@ pub(super) fn normalize_change(
     mut change: Query,
 ) -> Option<Candidate> {
     let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
-    change = change.with(&required_for_startup(before, &apply(&change)?)?.into());
+    let required = required_for_startup(before, &apply(&change)?)?;
+    change = change.with(&required.into());
     let after = apply(&change)?;
+
     if change.has(BROKERS) {
         let mut shorter = change.clone();
         shorter.remove(BROKERS);
@@ -155,6 +218,7 @@ pub(super) fn normalize_change(
             change = shorter;
         }
     }
+
     // List changed values explicitly, because a new `kafka.version` can bring new defaults under `defaults=kafka` or a `client`.
     for name in PRESET_DURABILITY_SETTINGS {
         let value = after.get(name)?;

@@ -35,6 +35,7 @@ impl Weight {
     }
 }
 
+/// The comparison of several candidates, one [`Trial`] at a time.
 pub(super) struct Choice {
     goals: Vec<Goal>,
     candidates: std::vec::IntoIter<Candidate>,
@@ -64,6 +65,7 @@ impl Choice {
         else {
             return false;
         };
+
         match trial.advance(baseline) {
             Progress::Missed => {}
             Progress::Unproved => self.has_unfinished_search = true,
@@ -85,6 +87,7 @@ impl Choice {
         best.is_none_or(|(_, best)| Weight::of(costs) < Weight::of(best))
     }
 
+    /// Starts the next candidate's trial. `None` if no other candidate is worth trying.
     fn next_trial(&mut self, baseline: &Baseline) -> Option<(Query, Trial)> {
         let (change, cluster) = self.candidates.next()?;
         if let Some((best, costs)) = &self.best {

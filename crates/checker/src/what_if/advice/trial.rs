@@ -54,6 +54,7 @@ pub(super) enum Progress {
     Unproved,
 }
 
+/// One piece of a trial's work.
 #[derive(Clone, Copy)]
 enum Check {
     Withstands(Incident),
@@ -62,6 +63,7 @@ enum Check {
     Row(Incident),
 }
 
+/// The test of one candidate, which ends as soon as a goal is missed.
 pub(super) struct Trial {
     cluster: Script,
     /// The failures that must not lose a record.
@@ -75,7 +77,8 @@ pub(super) struct Trial {
 
 impl Trial {
     pub fn new(cluster: Script, goals: &[Goal], baseline: &Baseline) -> Trial {
-        let (mut checks, mut lossless) = (VecDeque::new(), Vec::new());
+        let mut checks = VecDeque::new();
+        let mut lossless = Vec::new();
         let ladder = baseline.table.ladder.clone();
         for &(problem, incident) in goals {
             if problem == AdviceGoal::Outage {
@@ -85,20 +88,21 @@ impl Trial {
                 lossless.push(incident);
             }
         }
-        checks.extend(
-            baseline
-                .table
-                .rows
-                .iter()
-                .map(|row| Check::Row(row.incident)),
-        );
+
+        for row in &baseline.table.rows {
+            checks.push_back(Check::Row(row.incident));
+        }
+
         // A failure that already loses a record cannot get worse.
         let others = Failure::ALL
             .into_iter()
             .filter(|failure| !ladder.search_report(*failure).is_violated());
         checks.extend(others.map(Check::Search));
         let restart = baseline.table.restart.clone();
-        checks.extend((!restart.is_violated()).then_some(Check::RestartSearch));
+        if !restart.is_violated() {
+            checks.push_back(Check::RestartSearch);
+        }
+
         Trial {
             cluster,
             lossless,
@@ -142,19 +146,23 @@ impl Trial {
                     search_for_loss(failure, settings.clone(), max_states)
                 };
                 let report = self.advance_search(failure.budget(), baseline, start);
-                match (&report.outcome, self.lossless.contains(&failure.into())) {
-                    (None, _) => self.checks.push_front(check),
-                    (Some(Outcome::Safe), _) | (_, false) => {
+
+                let is_goal = self.lossless.contains(&failure.into());
+                match &report.outcome {
+                    None => self.checks.push_front(check),
+                    Some(outcome) if !is_goal || *outcome == Outcome::Safe => {
                         self.table.ladder.rungs[failure as usize] = report;
                     }
-                    (Some(Outcome::Unknown(_)), true) => return Progress::Unproved,
-                    (Some(_), true) => return Progress::Missed,
+                    Some(Outcome::Unknown(_)) => return Progress::Unproved,
+                    Some(_) => return Progress::Missed,
                 }
             }
         }
+
         Progress::Running(self.costs(baseline))
     }
 
+    /// Returns the shared result of the search, or else runs its next slice. `start` creates it.
     fn advance_search(
         &mut self,
         faults: Budget,
@@ -166,6 +174,7 @@ impl Trial {
         if let Some(known) = slot.get() {
             return known.clone();
         }
+
         let mut search = self
             .search
             .take()
@@ -192,6 +201,7 @@ pub(super) fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
     if incident == Incident::Zone && !zones_that_can_ack_alone(cluster).is_empty() {
         return false;
     }
+
     let mut all = scripts::variant_scripts(incident, cluster);
     all.extend(scripts::partial_scripts(incident, cluster));
     all.iter()
