@@ -36,6 +36,7 @@ pub fn incident_name(text: &Text, incident: Incident) -> String {
     }
 }
 
+/// The translated explanation of what happens in a failure.
 pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> String {
     match incident {
         Incident::Restart => say!(text, WhatIfRestartHelp, time = duration(RESTART_DOWNTIME)),
@@ -62,13 +63,19 @@ pub fn describe_settings_change<'a>(
     [before, after]: [&Script; 2],
     effects: &[(RowChange, Incident)],
 ) -> Option<String> {
-    let changed = Vec::from_iter(names.filter_map(|name| {
+    let mut changed = Vec::new();
+    for name in names {
         let value = after.get(name);
-        // `client` is the only setting that can lack a value, which means the Java client.
-        (before.get(name) != value)
-            .then(|| format_setting(text, name, value.as_deref().unwrap_or("java")))
-    }));
-    (!changed.is_empty()).then_some(())?;
+        if before.get(name) != value {
+            // `client` is the only setting that can lack a value, which means the Java client.
+            let value = value.as_deref().unwrap_or("java");
+            changed.push(format_setting(text, name, value));
+        }
+    }
+    if changed.is_empty() {
+        return None;
+    }
+
     let mut sentences = describe_row_changes(text, effects);
     if sentences.is_empty() {
         sentences.push(say!(text, WhatIfNoEffect));
@@ -89,31 +96,38 @@ fn format_setting(text: &Text, name: &str, value: &str) -> String {
 
 /// One sentence for each kind of [`RowChange`], listing the affected rows. `effects` must be sorted by kind.
 fn describe_row_changes(text: &Text, effects: &[(RowChange, Incident)]) -> Vec<String> {
-    let sentence = |rows: &[(RowChange, Incident)]| {
-        let quoted = |(_, row): &(RowChange, Incident)| {
-            say!(text, WhatIfQuoted, name = incident_name(text, *row))
-        };
-        let list = list(text, rows.iter().map(quoted).collect());
-        match rows[0].0 {
-            RowChange::PreventsLoss => say!(text, WhatIfPreventsLoss, list),
-            RowChange::AllowsLoss => say!(text, WhatIfAllowsLoss, list),
-            RowChange::Unfinished => say!(text, WhatIfBecomesUnfinished, list),
-            RowChange::AllowsDuplicate => say!(text, WhatIfAllowsDuplicate, list),
-            RowChange::AllowsDisorder => say!(text, WhatIfAllowsDisorder, list),
-            RowChange::AllowsOfflineRecord => say!(text, WhatIfAllowsOffline, list),
-            RowChange::WritesKeepBeingLost => say!(text, WhatIfWritesLost, list),
-            RowChange::WritesStopInstead => say!(text, WhatIfWritesStopInstead, list),
-            RowChange::SendsFail => say!(text, WhatIfAllowsFailedSends, list),
-            RowChange::ReadsResume => say!(text, WhatIfReadsResume, list),
-            RowChange::ReadsStayStopped => say!(text, WhatIfReadsStayStopped, list),
-            RowChange::RecordsStayHidden => say!(text, WhatIfRecordsStayHidden, list),
-            RowChange::WritesResume => say!(text, WhatIfWritesResume, list),
-            RowChange::WritesStayStopped => say!(text, WhatIfCostStops, list),
-            RowChange::WritesFaster => say!(text, WhatIfWritesFaster, list),
-            RowChange::WritesSlower => say!(text, WhatIfCostSlows, list),
-            RowChange::ReadsFaster => say!(text, WhatIfReadsFaster, list),
-            RowChange::ReadsSlower => say!(text, WhatIfReadsSlower, list),
-        }
-    };
-    effects.chunk_by(|a, b| a.0 == b.0).map(sentence).collect()
+    let mut sentences = Vec::new();
+    for rows in effects.chunk_by(|(a, _), (b, _)| a == b) {
+        let (change, _) = rows[0];
+        let names = rows
+            .iter()
+            .map(|(_, row)| say!(text, WhatIfQuoted, name = incident_name(text, *row)))
+            .collect();
+        sentences.push(describe_row_change(text, change, names));
+    }
+    sentences
+}
+
+fn describe_row_change(text: &Text, change: RowChange, row_names: Vec<String>) -> String {
+    let list = list(text, row_names);
+    match change {
+        RowChange::PreventsLoss => say!(text, WhatIfPreventsLoss, list),
+        RowChange::AllowsLoss => say!(text, WhatIfAllowsLoss, list),
+        RowChange::Unfinished => say!(text, WhatIfBecomesUnfinished, list),
+        RowChange::AllowsDuplicate => say!(text, WhatIfAllowsDuplicate, list),
+        RowChange::AllowsDisorder => say!(text, WhatIfAllowsDisorder, list),
+        RowChange::AllowsOfflineRecord => say!(text, WhatIfAllowsOffline, list),
+        RowChange::WritesKeepBeingLost => say!(text, WhatIfWritesLost, list),
+        RowChange::WritesStopInstead => say!(text, WhatIfWritesStopInstead, list),
+        RowChange::SendsFail => say!(text, WhatIfAllowsFailedSends, list),
+        RowChange::ReadsResume => say!(text, WhatIfReadsResume, list),
+        RowChange::ReadsStayStopped => say!(text, WhatIfReadsStayStopped, list),
+        RowChange::RecordsStayHidden => say!(text, WhatIfRecordsStayHidden, list),
+        RowChange::WritesResume => say!(text, WhatIfWritesResume, list),
+        RowChange::WritesStayStopped => say!(text, WhatIfCostStops, list),
+        RowChange::WritesFaster => say!(text, WhatIfWritesFaster, list),
+        RowChange::WritesSlower => say!(text, WhatIfCostSlows, list),
+        RowChange::ReadsFaster => say!(text, WhatIfReadsFaster, list),
+        RowChange::ReadsSlower => say!(text, WhatIfReadsSlower, list),
+    }
 }

@@ -36,14 +36,10 @@ pub struct AdviceText {
 
 impl AdviceText {
     pub fn paragraph(self, text: &Text) -> String {
-        text.sentences(
-            [
-                vec![self.goal],
-                self.states,
-                vec![self.costs, self.guidance],
-            ]
-            .concat(),
-        )
+        let mut sentences = vec![self.goal];
+        sentences.extend(self.states);
+        sentences.extend([self.costs, self.guidance]);
+        text.sentences(sentences)
     }
 }
 
@@ -51,8 +47,16 @@ impl AdviceText {
 pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText> {
     let before = cluster(query).ok()?;
     let after = cluster(&query.with(&advice.change)).ok()?;
-    let failure = incident_name(text, advice.incident);
-    let mut costs = describe_unlisted_drawbacks(text, &advice.change, &before, &after);
+    Some(AdviceText {
+        goal: describe_goals(text, advice),
+        states: describe_states(text, &advice.change, &before, &after),
+        costs: describe_costs(text, advice, &before, &after),
+        guidance: text.sentences(guidance(text, &advice.change, &before, &after).sentences(text)),
+    })
+}
+
+fn describe_costs(text: &Text, advice: &Advice, before: &Script, after: &Script) -> String {
+    let mut costs = describe_unlisted_drawbacks(text, &advice.change, before, after);
     costs.extend(describe_row_changes(text, &advice.costs));
     if advice.costs.is_empty() {
         costs.push(say!(text, WhatIfCostNothing));
@@ -61,12 +65,18 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
         let joint = text.sentences(describe_row_changes(text, &advice.joint_costs));
         costs.push(say!(text, WhatIfCostJoint, costs = joint));
     }
+
     let mut all_costs = advice.costs.iter().chain(&advice.joint_costs);
-    if let Some(client) = client_without_idempotence(&after)
+    if let Some(client) = client_without_idempotence(after)
         && all_costs.any(|(cost, _)| *cost == RowChange::AllowsDuplicate)
     {
         costs.push(say!(text, WhatIfNeedsOtherClient, name = client.name()));
     }
+    text.sentences(costs)
+}
+
+fn describe_goals(text: &Text, advice: &Advice) -> String {
+    let failure = incident_name(text, advice.incident);
     let goal = match (advice.problem, advice.incident) {
         (AdviceGoal::Loss, _) => say!(text, WhatIfFixLoss, failure),
         (AdviceGoal::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
@@ -80,20 +90,21 @@ pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<Ad
             failure = incident_name(text, incident)
         ),
     });
-    Some(AdviceText {
-        goal: text.sentences([goal].into_iter().chain(second_goal)),
-        states: describe_states(text, &advice.change, &before, &after),
-        costs: text.sentences(costs),
-        guidance: text.sentences(guidance(text, &advice.change, &before, &after).sentences(text)),
-    })
+    text.sentences([goal].into_iter().chain(second_goal))
 }
 
 /// Returns "None of the usual changes makes ... safe" for the mildest failure that loses a record. Returns `None` unless the
 /// searches have finished and ruled out every candidate fix.
 pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
-    let has_fix = (report.advice.iter()).any(|advice| advice.problem == AdviceGoal::Loss);
-    let is_ruled_out = report.done && !has_fix && !report.ladder.fix_unfinished;
-    let failure = report.ladder.first_loss().filter(|_| is_ruled_out)?;
+    let has_fix = report
+        .advice
+        .iter()
+        .any(|advice| advice.problem == AdviceGoal::Loss);
+    if !report.done || has_fix || report.ladder.fix_unfinished {
+        return None;
+    }
+
+    let failure = report.ladder.first_loss()?;
     let failure = incident_name(text, failure.into());
     Some(say!(text, LadderNoFix, failure))
 }
@@ -107,6 +118,7 @@ fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script)
     let (old, new) = (before.settings(), after.settings());
     let setting = |name: &str| format_setting(text, name, &after.get(name).unwrap_or_default());
     let mut states = Vec::new();
+
     if change.has(VERSION) {
         let version = new.release_name();
         let clients = match other_library(after) {
@@ -125,6 +137,7 @@ fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script)
     if change.has(ELR) {
         states.push(say!(text, WhatIfStateCluster, setting = setting(ELR)));
     }
+
     for &broker in &new.brokers {
         let zone = after.placement().zone_of(broker);
         states.extend(match (old.brokers.contains(&broker), zone) {
@@ -143,6 +156,7 @@ fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script)
     if change.has(VOTERS) {
         states.push(describe_voters(text, after));
     }
+
     for name in [MIN_ISR, UNCLEAN] {
         if change.has(name) {
             states.push(say!(text, WhatIfStateTopic, setting = setting(name)));
@@ -179,7 +193,8 @@ fn describe_producer_states(text: &Text, change: &Query, after: &Script) -> Vec<
 
 fn describe_voters(text: &Text, cluster: &Script) -> String {
     let voters = cluster.placement().voters();
-    let (mut brokers, mut zones) = (Vec::new(), BTreeMap::<String, usize>::new());
+    let mut brokers = Vec::new();
+    let mut zones = BTreeMap::<String, usize>::new();
     for voter in voters {
         match voter {
             Voter::Broker(broker) => brokers.push(*broker),
@@ -187,6 +202,7 @@ fn describe_voters(text: &Text, cluster: &Script) -> String {
             _ => {}
         }
     }
+
     let places = match zones.values().copied().max() {
         None => say!(text, WhatIfOnBrokers, list = brokers),
         Some(n) => say!(
@@ -206,6 +222,7 @@ fn describe_voters(text: &Text, cluster: &Script) -> String {
 fn guidance(text: &Text, change: &Query, before: &Script, after: &Script) -> Guidance {
     let (old, new) = (before.settings(), after.settings());
     let mut guidance = Guidance::for_upgrade(text, change);
+
     // A voter that moves to another zone with its broker is a new machine for the quorum.
     let has_moved =
         |voter| before.placement().zone_of_voter(voter) != after.placement().zone_of_voter(voter);
@@ -214,28 +231,30 @@ fn guidance(text: &Text, change: &Query, before: &Script, after: &Script) -> Gui
     if changes_voters && is_kraft {
         guidance.warn(say!(text, GuidanceDynamicQuorum));
     }
+
     let adds_replicas = new.replicas.len() > old.replicas.len();
     let reassigns = new.replicas != old.replicas && !adds_replicas;
-    let sections = [
-        (
-            new.brokers.len() > old.brokers.len() || reassigns,
-            "Expanding your cluster",
-        ),
-        (adds_replicas, "Increasing replication factor"),
-        (change.has(RACK), "Balancing Replicas Across Racks"),
-        (changes_voters && is_kraft, "Controller membership changes"),
-        (changes_voters && !is_kraft, "Operationalizing ZooKeeper"),
-        (
-            change.has(MIN_ISR) || change.has(UNCLEAN),
-            "Modifying topics",
-        ),
-        (
-            PRODUCER_SETTINGS.iter().any(|name| change.has(name)),
-            "Producer Configs",
-        ),
-    ];
-    for (_, section) in sections.into_iter().filter(|(applies, _)| *applies) {
-        guidance.cite(text, section);
+    if new.brokers.len() > old.brokers.len() || reassigns {
+        guidance.cite(text, "Expanding your cluster");
+    }
+    if adds_replicas {
+        guidance.cite(text, "Increasing replication factor");
+    }
+    if change.has(RACK) {
+        guidance.cite(text, "Balancing Replicas Across Racks");
+    }
+
+    if changes_voters && is_kraft {
+        guidance.cite(text, "Controller membership changes");
+    } else if changes_voters {
+        guidance.cite(text, "Operationalizing ZooKeeper");
+    }
+
+    if change.has(MIN_ISR) || change.has(UNCLEAN) {
+        guidance.cite(text, "Modifying topics");
+    }
+    if PRODUCER_SETTINGS.iter().any(|name| change.has(name)) {
+        guidance.cite(text, "Producer Configs");
     }
     guidance
 }
@@ -248,9 +267,10 @@ fn describe_unlisted_drawbacks(
     after: &Script,
 ) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
-    let (factor, old_factor) = (new.replicas.len(), old.replicas.len());
+    let adds_replicas = new.replicas.len() > old.replicas.len();
     let lowers_min_isr = new.min_insync_replicas < old.min_insync_replicas;
     let adds_zone = broker_zones(after).len() > broker_zones(before).len();
+
     let costs = [
         (change.has(ACKS), Key::WhatIfCostAcks),
         (
@@ -258,7 +278,7 @@ fn describe_unlisted_drawbacks(
             Key::WhatIfCostUnclean,
         ),
         (change.has(ELR), Key::WhatIfCostElr),
-        (factor > old_factor, Key::WhatIfCostReplica),
+        (adds_replicas, Key::WhatIfCostReplica),
         (lowers_min_isr, Key::WhatIfCostFewerCopies),
         (adds_zone, Key::WhatIfCostZone),
     ];

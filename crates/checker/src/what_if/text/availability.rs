@@ -28,18 +28,20 @@ pub(super) fn availability_cell(
     part: Part,
     interruption: Interruption,
 ) -> (CellText, Option<String>) {
+    if let Some(cell) = lasting_harm_cell(text, run, part, interruption) {
+        return (cell, None);
+    }
+
     let is_writes = part == Part::Writes;
-    let of: Availability = if is_writes {
+    let availability: Availability = if is_writes {
         run.answer.writes
     } else {
         run.answer.reads
     };
-    if let Some(cell) = lasting_harm_cell(text, run, part, interruption) {
-        return (cell, None);
-    }
-    let limit = of.limit;
+    let limit = availability.limit;
     let is_client_timeout =
         limit.is_some_and(|limit| JAVA_CLIENT_TIMEOUTS.contains(&limit.setting));
+
     let mut answer = run.answer.clone();
     if run.has_ongoing_write_outage() && run.has_unreadable_record() {
         // The cell gives the outage. A note under the row says that the latest record may stay hidden.
@@ -51,13 +53,17 @@ pub(super) fn availability_cell(
         // Omit the number of failed sends, because it reflects the table's script and not an application's traffic.
         cell.note = say!(text, WhatIfSendsFail);
     }
+
     if let Some(client) = client.filter(|client| *client != Client::Java)
         && (is_client_timeout || is_writes && other_clients::would_use_up_retries(client, &run.run))
     {
         cell.value = say!(text, WhatIfDependsOnClient, name = client.name());
-        (cell.severity, cell.depends_on_client) = (Some(Severity::Warning), true);
+        cell.severity = Some(Severity::Warning);
+        cell.depends_on_client = true;
+        if is_client_timeout {
+            return (cell, None);
+        }
     }
-    let limit = limit.filter(|_| !(is_client_timeout && cell.depends_on_client));
     (cell, limit.map(|limit| describe_timeout(text, run, limit)))
 }
 
@@ -80,6 +86,7 @@ fn lasting_harm_cell(
         }
         Interruption::Endless => say!(text, WhatIfStopped),
     };
+
     let note = if interruption == Interruption::Lost && run.answer.new_leader.is_some() {
         say!(text, WhatIfUntilNewLeader)
     } else if run.is_below_min_isr() {
@@ -96,13 +103,10 @@ fn describe_timeout(text: &Text, run: &SimulatedRun, limit: Limit) -> String {
     let words = headline::describe_limit(text, &limit);
     let mut steps = run.run.scenario.steps.iter();
     let has_election = steps.any(|step| step.action == Action::CONTROLLER_FAILOVER);
-    match has_election && limit.setting == "broker.session.timeout.ms" {
-        true => say!(
-            text,
-            WhatIfAfterElection,
-            time = duration(QUORUM_FETCH_TIMEOUT),
-            limit = words
-        ),
-        false => words,
+    if has_election && limit.setting == "broker.session.timeout.ms" {
+        let time = duration(QUORUM_FETCH_TIMEOUT);
+        say!(text, WhatIfAfterElection, time, limit = words)
+    } else {
+        words
     }
 }

@@ -30,6 +30,7 @@ fn describe_critical_broker(
     if !accepts_writes || report.row(Incident::Crash)?.harm.writes != Interruption::Endless {
         return None;
     }
+
     let settings = cluster.settings();
     let needed = match settings.acks {
         Acks::All => settings.min_insync_replicas as usize,
@@ -52,12 +53,14 @@ pub fn describe_critical_zones(
     if zones.is_empty() {
         return None;
     }
+
     let mut sentences = vec![say!(
         text,
         WhatIfZoneStops,
         zones = either(text, zones.clone())
     )];
-    let advice = (report.advice.iter()).find(|advice| {
+
+    let advice = report.advice.iter().find(|advice| {
         advice.incident == Incident::Zone || advice.also_prevents_outage == Some(Incident::Zone)
     });
     if let Some(advice) = advice {
@@ -81,8 +84,12 @@ fn describe_crowded_voters(text: &Text, cluster: &Script) -> Option<String> {
     for voter in placement.voters() {
         *counts.entry(placement.zone_of_voter(voter)?).or_default() += 1;
     }
+
     let is_crowded = 2 * counts.values().max()? >= placement.voters().len();
-    is_crowded.then(|| match counts.len() {
+    if !is_crowded {
+        return None;
+    }
+    Some(match counts.len() {
         2 => say!(text, WhatIfVotersNeedThirdZone),
         _ => say!(text, WhatIfVotersNeedSpread),
     })

@@ -16,6 +16,7 @@ use crate::what_if::{
     DataHarm, Incident, Interruption, LaggingOutcome, SimulatedRun, WhatIfReport, WhatIfRow,
 };
 
+/// The translated content of one Data, Writes or Reads cell.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellText {
     /// The cell's main text, such as "stopped for 9.6 s".
@@ -71,22 +72,16 @@ pub struct RowText {
 impl RowText {
     /// Runs a row's scripts and formats the results. Returns `None` if the row's script is invalid.
     pub fn new(text: &Text, cluster: &Script, row: &WhatIfRow) -> Option<RowText> {
-        let (run, client) = (SimulatedRun::of(&row.script)?, cluster.client());
-        let worse = [Part::Writes, Part::Reads]
-            .map(|part| (part, row.worst_script_for(part).and_then(SimulatedRun::of)));
-        let [(mut writes, write_timeout), (reads, read_timeout)] =
-            worse.each_ref().map(|(part, other)| {
-                let harm = if *part == Part::Writes { row.harm.writes } else { row.harm.reads };
-                let (mut cell, timeout) =
-                    availability_cell(text, client, other.as_ref().unwrap_or(&run), *part, harm);
-                cell.script = other.as_ref().map(|run| run.script.clone());
-                let awaits_broker = row.incident == Incident::Restart
-                    && matches!(run.interruption(*part), Interruption::For(time) if time >= LONG_WAIT.0);
-                (
-                    cell,
-                    timeout.or(awaits_broker.then(|| say!(text, WhatIfBrokerReturn))),
-                )
-            });
+        let run = SimulatedRun::of(&row.script)?;
+        let client = cluster.client();
+        let worst_writes = row.worst_writes.as_deref().and_then(SimulatedRun::of);
+        let worst_reads = row.worst_reads.as_deref().and_then(SimulatedRun::of);
+
+        let (mut writes, write_timeout) =
+            worst_case_cell(text, client, row, Part::Writes, &run, worst_writes.as_ref());
+        let (reads, read_timeout) =
+            worst_case_cell(text, client, row, Part::Reads, &run, worst_reads.as_ref());
+
         // The model moves a leader within milliseconds, but recorded clusters take longer.
         if row.incident == Incident::Restart
             && row.harm.writes == Interruption::For(0)
@@ -95,22 +90,16 @@ impl RowText {
             writes.value = say!(text, WhatIfBriefPauses);
             writes.note = say!(text, WhatIfBriefPausesNote);
         }
-        let others = worse.iter().filter_map(|(_, other)| other.as_ref());
-        let shown: Vec<_> = [&run].into_iter().chain(others).collect();
-        let line = |name, value| say!(text, WhatIfTimeout, name, value);
-        let timeouts = match (write_timeout, read_timeout) {
-            (Some(a), Some(b)) if a == b => line(say!(text, WhatIfWritesAndReads), a),
-            (a, b) => text.sentences(
-                (a.map(|a| line(say!(text, AnswerWrites), a)).into_iter())
-                    .chain(b.map(|b| line(say!(text, AnswerReads), b))),
-            ),
-        };
+
+        let mut shown = vec![&run];
+        shown.extend(&worst_writes);
+        shown.extend(&worst_reads);
         let differences = |client| other_clients::describe_differences(text, client, &run.run);
         Some(RowText {
             incident: row.incident,
             writes,
             reads,
-            timeouts,
+            timeouts: describe_timeouts(text, write_timeout, read_timeout),
             client: client.map(differences).unwrap_or_default(),
             data: simulated_data_cell(text, row, &run),
             data_harm: row.harm.data,
@@ -122,13 +111,13 @@ impl RowText {
     /// Returns the Data cell, which says whether this row's failure can lose a record. The model checker's search decides if one
     /// applies (see [`WhatIfReport::search_deciding_loss`]), unless a simulated run shows a loss or is worse than its result.
     pub fn data(&self, text: &Text, table: &WhatIfReport) -> CellText {
-        let shows_loss = self.data.severity == Some(Severity::Loss);
-        let Some(search) = table
-            .search_deciding_loss(self.incident)
-            .filter(|_| !shows_loss)
-        else {
+        if self.data.severity == Some(Severity::Loss) {
+            return self.data.clone();
+        }
+        let Some(search) = table.search_deciding_loss(self.incident) else {
             return self.data.clone();
         };
+
         let plain = |value, severity| CellText::new(value, String::new(), severity);
         match search.outcome.as_ref() {
             None => CellText {
@@ -153,14 +142,58 @@ impl RowText {
         let has_copies_in_two_zones =
             self.has_copies_in_two_zones && table.search_deciding_loss(self.incident).is_none();
         let spread = has_copies_in_two_zones.then(|| say!(text, WhatIfSpread));
+
         let data = self.data(text, table);
         let omits_duplicate = self.data_harm == DataHarm::Duplicated
             && data.severity.is_some()
             && data.value != say!(text, WhatIfCanDuplicate);
         let duplicate = omits_duplicate.then(|| say!(text, WhatIfAlsoDuplicates));
+
         let added = spread.into_iter().chain(duplicate);
         let added = added.map(|text| NoteText { text, script: None });
         self.notes.iter().cloned().chain(added).collect()
+    }
+}
+
+/// Builds the Writes or Reads cell from the `worse` run if there is one, or else from the row's
+/// `main` run. Also describes the wait that explains the cell's duration, if it is known.
+fn worst_case_cell(
+    text: &Text,
+    client: Option<Client>,
+    row: &WhatIfRow,
+    part: Part,
+    main: &SimulatedRun,
+    worse: Option<&SimulatedRun>,
+) -> (CellText, Option<String>) {
+    let interruption = if part == Part::Writes {
+        row.harm.writes
+    } else {
+        row.harm.reads
+    };
+    let (mut cell, mut timeout) =
+        availability_cell(text, client, worse.unwrap_or(main), part, interruption);
+    cell.script = worse.map(|run| run.script.clone());
+
+    let awaits_broker = row.incident == Incident::Restart
+        && matches!(main.interruption(part), Interruption::For(time) if time >= LONG_WAIT.0);
+    if timeout.is_none() && awaits_broker {
+        timeout = Some(say!(text, WhatIfBrokerReturn));
+    }
+    (cell, timeout)
+}
+
+/// Names the timeouts behind the Writes and Reads cells, in one sentence if they are the same.
+fn describe_timeouts(text: &Text, writes: Option<String>, reads: Option<String>) -> String {
+    let sentence = |name, value| say!(text, WhatIfTimeout, name, value);
+    match (writes, reads) {
+        (Some(writes), Some(reads)) if writes == reads => {
+            sentence(say!(text, WhatIfWritesAndReads), writes)
+        }
+        (writes, reads) => {
+            let writes = writes.map(|timeout| sentence(say!(text, AnswerWrites), timeout));
+            let reads = reads.map(|timeout| sentence(say!(text, AnswerReads), timeout));
+            text.sentences(writes.into_iter().chain(reads))
+        }
     }
 }
 
@@ -184,6 +217,7 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &SimulatedRun) -> Cell
         (DataHarm::Skipped, _) => (say!(text, WhatIfCanSkip), Severity::Warning),
         (DataHarm::None, _) => (say!(text, AnswerNothingLost), Severity::Good),
     };
+
     match row.lagging {
         Some(LaggingOutcome::Offline(_)) => {
             CellText::new(value, say!(text, WhatIfInSync), Severity::Warning)
@@ -205,6 +239,36 @@ fn describe_continuing_loss(text: &Text, cluster: &Script, run: &SimulatedRun) -
     Some(text.sentences([harm].into_iter().chain(extent)))
 }
 
+/// Describes the run in which a zone stops responding, if that is worse than the zone's `crash`.
+fn describe_unreachable_zone(
+    text: &Text,
+    cluster: &Script,
+    crash: &SimulatedRun,
+    unreachable: &SimulatedRun,
+) -> Option<String> {
+    let parts = [Part::Writes, Part::Reads];
+    let is_worse = |part| {
+        crash
+            .interruption(part)
+            .compare(unreachable.interruption(part))
+            == RelativeOutcome::Worse
+    };
+    if !parts.into_iter().any(is_worse) {
+        return None;
+    }
+
+    let [writes, reads] = parts.map(|part| {
+        let interruption = unreachable.interruption(part);
+        let (cell, timeout) =
+            availability_cell(text, cluster.client(), unreachable, part, interruption);
+        match timeout {
+            Some(note) => say!(text, AnswerWithNote, value = cell.value, note),
+            None => cell.value,
+        }
+    });
+    Some(say!(text, WhatIfIfSilent, writes, reads))
+}
+
 /// The notes for the runs behind the row's cells. `shown` starts with the row's main run.
 fn simulated_notes(
     text: &Text,
@@ -219,7 +283,10 @@ fn simulated_notes(
             script: script.map(str::to_owned),
         });
     };
-    if let Some(loss) = (shown.iter()).find_map(|run| describe_continuing_loss(text, cluster, run))
+
+    if let Some(loss) = shown
+        .iter()
+        .find_map(|run| describe_continuing_loss(text, cluster, run))
     {
         add(loss, None);
     }
@@ -235,32 +302,14 @@ fn simulated_notes(
     {
         add(say!(text, WhatIfLatestHidden), None);
     }
-    if let Some(silent) = row.silent.as_deref().and_then(SimulatedRun::of) {
-        let parts = [Part::Writes, Part::Reads];
-        let is_worse = |part| {
-            shown[0]
-                .interruption(part)
-                .compare(silent.interruption(part))
-                == RelativeOutcome::Worse
-        };
-        if parts.into_iter().any(is_worse) {
-            let [writes, reads] = parts.map(|part| {
-                let (cell, timeout) = availability_cell(
-                    text,
-                    cluster.client(),
-                    &silent,
-                    part,
-                    silent.interruption(part),
-                );
-                match timeout {
-                    Some(note) => say!(text, AnswerWithNote, value = cell.value, note),
-                    None => cell.value,
-                }
-            });
-            let sentence = say!(text, WhatIfIfSilent, writes, reads);
-            add(sentence, Some(&silent.script));
-        }
+
+    let main = shown[0];
+    if let Some(silent) = row.silent.as_deref().and_then(SimulatedRun::of)
+        && let Some(sentence) = describe_unreachable_zone(text, cluster, main, &silent)
+    {
+        add(sentence, Some(&silent.script));
     }
+
     match &row.lagging {
         Some(LaggingOutcome::Offline(script)) => {
             add(say!(text, WhatIfLaggingOffline), Some(script))

@@ -17,16 +17,17 @@ use crate::zones::brokers_without_rack;
 
 /// Lists the release, the controller type, the [`PRESET_DURABILITY_SETTINGS`] and every other setting that the user gave.
 pub fn describe_settings(text: &Text, query: &Query, cluster: &Script) -> String {
-    let names = ([VERSION, CONTROLLER].into_iter())
+    let names = [VERSION, CONTROLLER]
+        .into_iter()
         .chain(PRESET_DURABILITY_SETTINGS)
         .chain(query.setting_pairs().map(|(name, _)| name));
+
     let mut all = Vec::new();
     for name in names.filter(|name| *name != "defaults") {
-        let words = match cluster.get(name) {
-            _ if name == ELR && !cluster.settings().rules.elr_available => {
-                say!(text, WhatIfElrAbsent)
-            }
-            value => format_setting(text, name, &value.unwrap_or_default()),
+        let words = if name == ELR && !cluster.settings().rules.elr_available {
+            say!(text, WhatIfElrAbsent)
+        } else {
+            format_setting(text, name, &cluster.get(name).unwrap_or_default())
         };
         if !all.contains(&words) {
             all.push(words);
@@ -43,21 +44,17 @@ pub fn describe_defaults(text: &Text, query: &Query, cluster: &Script) -> String
         (_, None) => say!(text, WhatIfJavaDefaults, version),
         (_, Some(client)) => say!(text, WhatIfClientDefaults, version, name = client.name()),
     };
-    let overridden = overridden_defaults(query, cluster);
-    let overridden = Vec::from_iter(
-        overridden
-            .pairs()
-            .map(|(name, value)| format_setting(text, name, value)),
-    );
-    let overridden = (!overridden.is_empty()).then(|| {
-        say!(
-            text,
-            WhatIfOwnDefaults,
-            version,
-            list = list(text, overridden)
-        )
-    });
-    text.sentences([others].into_iter().chain(overridden))
+    let mut sentences = vec![others];
+
+    let overridden: Vec<_> = overridden_defaults(query, cluster)
+        .pairs()
+        .map(|(name, value)| format_setting(text, name, value))
+        .collect();
+    if !overridden.is_empty() {
+        let list = list(text, overridden);
+        sentences.push(say!(text, WhatIfOwnDefaults, version, list));
+    }
+    text.sentences(sentences)
 }
 
 /// Warns about an unknown release, settings that the release would reject or lacks, and racks on only some of the brokers.
@@ -67,6 +64,7 @@ pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
     scenario.settings.auto_leader_rebalance = false;
     let mut all = warnings::warnings(text, &sim::run(&scenario));
     all.retain(|warning| warning.severity == WarningSeverity::Warning);
+
     let brokers = brokers_without_rack(cluster);
     let no_rack = (!brokers.is_empty()).then(|| say!(text, WhatIfNoRack, brokers));
     let all = all.into_iter().map(|warning| warning.text);
@@ -86,6 +84,7 @@ pub fn caveats(
             all.push(difference.clone());
         }
     }
+
     let has_voters = !cluster.placement().voters().is_empty();
     let controllers = match (cluster.settings().rules.controller, has_voters) {
         (ControllerKind::KRaft, false) => say!(text, WhatIfControllersElsewhere),
@@ -93,12 +92,16 @@ pub fn caveats(
         (ControllerKind::ZooKeeper, false) => say!(text, WhatIfZooKeeperElsewhere),
         (ControllerKind::ZooKeeper, true) => say!(text, WhatIfZooKeeperController),
     };
-    let client = (cluster.client()).and_then(|client| other_clients::java_logic_note(text, client));
+    let client = cluster
+        .client()
+        .and_then(|client| other_clients::java_logic_note(text, client));
     let durations = [say!(text, WhatIfDurations), controllers];
     all.push(text.sentences(durations.into_iter().chain(client)));
-    let searches = match ladder.unacknowledged {
-        true => say!(text, LadderSentRecords),
-        false => say!(text, WhatIfSearches),
+
+    let searches = if ladder.unacknowledged {
+        say!(text, LadderSentRecords)
+    } else {
+        say!(text, WhatIfSearches)
     };
     let approximate = ladder.approximate.then(|| say!(text, LadderZooKeeper));
     all.push(text.sentences([searches].into_iter().chain(approximate)));
