@@ -20,6 +20,7 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
     if query.has("defaults") {
         return Ok(given);
     }
+
     let mut defaults = Query::from_iter([("defaults", "kafka")]);
     let of_release = defaults.with(query).cluster()?;
     for name in PRESET_DURABILITY_SETTINGS {
@@ -44,6 +45,7 @@ pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     let mut names = Vec::from(PRESET_DURABILITY_SETTINGS);
     // Topics usually state their replication factor, so the release's default is not worth mentioning.
     names.retain(|name| *name != REPLICATION_FACTOR && !is_chosen(name));
+
     let differing = names.into_iter().filter_map(|name| {
         let default = names::get(&release_defaults, name)?;
         (cluster.get(name)? != default).then_some((name, default))

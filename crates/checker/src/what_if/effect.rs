@@ -72,10 +72,9 @@ impl LossRisk {
         if row.shows_loss() {
             return LossRisk::Found;
         }
-        match table
-            .search_deciding_loss(row.incident)
-            .map(|search| &search.outcome)
-        {
+
+        let search = table.search_deciding_loss(row.incident);
+        match search.map(|search| &search.outcome) {
             Some(Some(Outcome::Violated { .. })) => LossRisk::Found,
             _ if row.harm.data == DataHarm::Incomplete => LossRisk::Undecided,
             None | Some(Some(Outcome::Safe | Outcome::NothingAcknowledged)) => LossRisk::NoneFound,
@@ -99,13 +98,11 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
             failed_send_change(old.harm, new.harm),
             read_change(old.harm.reads, new.harm.reads),
         ];
-        effects.extend(
-            changes
-                .into_iter()
-                .flatten()
-                .map(|change| (change, new.incident)),
-        );
+        for change in changes.into_iter().flatten() {
+            effects.push((change, new.incident));
+        }
     }
+
     effects.sort_by_key(|(effect, _)| *effect);
     effects
 }

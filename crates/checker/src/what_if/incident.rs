@@ -81,6 +81,8 @@ impl Incident {
             Incident::CrashesAndPowerLoss => &[Failure::CrashesAndPowerLoss],
             Incident::Restart | Incident::Hang => &[],
         };
+
+        // From worst to best: a loss, a running search, any other result, a proof.
         let outcome = |rung: &Failure| ladder.search_report(*rung).outcome.as_ref();
         let worst = rungs
             .iter()

@@ -33,6 +33,7 @@ impl LaggingOutcome {
             Incident::Split => "isolate",
             _ => return None,
         };
+
         let zones = zones_that_can_ack_alone(cluster);
         if zones.is_empty() {
             // Claim `Spread` only if every broker has a rack, because a broker without one may be in any zone.
@@ -40,6 +41,7 @@ impl LaggingOutcome {
                 .is_empty()
                 .then_some(LaggingOutcome::Spread);
         }
+
         let mut offline = None;
         for (zone, inside) in zones {
             let run = SimulatedRun::of(&lagging_zone_failure_script(cluster, verb, zone, &inside))?;
@@ -85,10 +87,9 @@ fn lagging_zone_failure_script(
 ) -> String {
     let mut outside = cluster.settings().replicas.clone();
     outside.retain(|broker| !inside.contains(broker));
-    let (cluster, pause) = (
-        with_preferred_leader(cluster, inside[0]),
-        time::print(recovery_wait(cluster.settings())),
-    );
+    let pause = time::print(recovery_wait(cluster.settings()));
+    let cluster = with_preferred_leader(cluster, inside[0]);
+
     let fault = format!("then {verb} zone:{zone}\n");
     let steps = if outside.is_empty() {
         fault

@@ -1,4 +1,7 @@
-//! The search of the rolling restart's row. It is no part of the ladder, and the row reports only a loss that it finds.
+//! Searches for a record that one controlled shutdown loses, for the rolling restart's row.
+//!
+//! A rolling restart stops every broker in turn, and this search stops only one. A loss that it
+//! finds therefore applies to the row, but finding none does not prove the whole restart safe.
 
 use highwater_core::check::{Budget, Fault};
 use highwater_core::kafka::settings::{Acks, Settings};
@@ -6,19 +9,23 @@ use highwater_core::kafka::settings::{Acks, Settings};
 use crate::ladder::search_for_acknowledged_loss;
 use crate::search::Search;
 
-/// Limits the search with four or more replicas. A loss takes few events, and the row makes no use of a proof.
+/// The state limit with four or more replicas. It can be low, because a loss takes few events and
+/// so is found early, and the row gains nothing from an exhaustive search that finds none.
 const MAX_STATES: u64 = 50_000;
 
-/// One controlled shutdown.
+/// The faults that the search may inject: one controlled shutdown.
 pub fn faults() -> Budget {
     Budget::NONE.with(Fault::CleanShutdown, 1)
 }
 
+/// Prepares the search. The state limits apply only with four or more replicas.
 pub fn search(settings: &Settings, max_states: u64) -> Search {
     let mut settings = settings.clone();
-    // The search needs acks. A record that acks=1 loses is lost with acks=0 too.
+    // The search looks for a lost acknowledged record, and acks=0 acknowledges none. Use acks=1
+    // instead: a record that it loses is lost with acks=0 too.
     if settings.acks == Acks::None {
         settings.acks = Acks::Leader;
     }
+
     search_for_acknowledged_loss(faults(), settings, max_states.min(MAX_STATES))
 }

@@ -37,17 +37,21 @@ impl WhatIfRow {
             Incident::Zone => simulate(scripts::silent_zone_scripts(cluster)),
             _ => Vec::new(),
         };
+
         let main = worst(variants.iter(), Variant::rank)?;
         let worse_than_main = |part: fn(&RowHarm) -> Interruption| {
-            worst(variants.iter().chain(&partial), |run| {
+            let run = worst(variants.iter().chain(&partial), |run| {
                 part(&run.harm).rounded()
-            })
-            .filter(|run| part(&main.harm).compare(part(&run.harm)) == RelativeOutcome::Worse)
+            })?;
+            let is_worse = part(&main.harm).compare(part(&run.harm)) == RelativeOutcome::Worse;
+            is_worse.then_some(run)
         };
         let writes = worse_than_main(|harm| harm.writes);
         let reads = worse_than_main(|harm| harm.reads);
+
         let mut zones = cluster.placement().zones();
         zones.retain(|zone| variants.iter().any(|run| run.stops_writes_by_losing(zone)));
+
         Some(WhatIfRow {
             incident,
             script: main.script.clone(),

@@ -51,38 +51,42 @@ pub fn loses_zone(script: &str, zone: &str) -> bool {
 }
 
 fn with_worst_active_controller(scripts: Vec<String>) -> Vec<String> {
-    let scripts = scripts.into_iter();
     scripts
-        .map(with_failed_voter_as_active_controller)
+        .into_iter()
+        .map(|script| with_failed_voter_as_active_controller(&script).unwrap_or(script))
         .collect()
 }
 
-/// Makes the first KRaft voter that fails in the script the active controller, because that case takes longest to recover from.
-fn with_failed_voter_as_active_controller(text: String) -> String {
-    let changed = Script::parse(&text).ok().and_then(|script| {
-        (script.settings().rules.controller == ControllerKind::KRaft).then_some(())?;
-        let voters = 0..script.placement().voters().len();
-        let failed = (script.statements().iter())
-            .find_map(|step| voters.clone().find(|at| step.leaves_voter_failed(*at)))?;
-        let voters = script.placement().voters_with_active(Some(failed));
-        let changed = SettingsChange::of(VOTERS, voters).try_apply(&script).ok()?;
-        Some(changed.to_string())
-    });
-    changed.unwrap_or(text)
+/// Makes the first KRaft voter that fails in the script the active controller, because that case
+/// takes longest to recover from. `None` if there is no such voter.
+fn with_failed_voter_as_active_controller(text: &str) -> Option<String> {
+    let script = Script::parse(text).ok()?;
+    if script.settings().rules.controller != ControllerKind::KRaft {
+        return None;
+    }
+
+    let voter_count = script.placement().voters().len();
+    let failed = script
+        .statements()
+        .iter()
+        .find_map(|step| (0..voter_count).find(|voter| step.leaves_voter_failed(*voter)))?;
+
+    let voters = script.placement().voters_with_active(Some(failed));
+    let changed = SettingsChange::of(VOTERS, voters).try_apply(&script).ok()?;
+    Some(changed.to_string())
 }
 
 fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
-    let of_each = |brokers: &[BrokerId], verb: &str| {
-        let script = |broker| script_with_sends(cluster, "", &[format!("{verb} {broker}")]);
-        Vec::from_iter(brokers.iter().map(script))
-    };
-    let fail_each_broker = |verb| of_each(&representative_brokers(cluster), verb);
+    let fail_each_broker =
+        |verb| single_broker_scripts(cluster, &representative_brokers(cluster), verb);
     let replicas = &cluster.settings().replicas;
+
     match incident {
         Incident::Restart => vec![rolling_restart_script(cluster)],
         Incident::Crash => fail_each_broker("kill"),
         Incident::Silent => fail_each_broker("blackhole"),
-        Incident::PowerLoss => (fail_each_broker("blackhole").iter())
+        Incident::PowerLoss => fail_each_broker("blackhole")
+            .iter()
             .zip(representative_brokers(cluster))
             .map(|(script, broker)| with_power_loss(script, broker))
             .collect(),
@@ -90,10 +94,11 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
             let mut followers = representative_brokers(cluster);
             followers.retain(|broker| replicas[1..].contains(broker));
             ["pause-fetch", "freeze"]
-                .map(|verb| of_each(&followers, verb))
+                .map(|verb| single_broker_scripts(cluster, &followers, verb))
                 .concat()
         }
-        Incident::Two => (representative_pairs(cluster).iter())
+        Incident::Two => representative_pairs(cluster)
+            .iter()
             .flat_map(|pair| {
                 scripts_for_both_expiry_orders(cluster, pair, &format!("kill {}", format_ids(pair)))
             })
@@ -102,14 +107,24 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
         Incident::Split => extend_past_metadata_refresh(zone_failure_scripts(cluster, "isolate")),
         Incident::NetworkPartition => extend_past_metadata_refresh(fail_each_broker("isolate")),
         Incident::CrashesAndPowerLoss => {
+            let leader = replicas[0];
             vec![with_power_loss(
                 &crashes_and_silence_script(cluster),
-                replicas[0],
+                leader,
             )]
         }
     }
 }
 
+/// One script for each of `brokers`, which fails that broker with the action `verb`.
+fn single_broker_scripts(cluster: &Script, brokers: &[BrokerId], verb: &str) -> Vec<String> {
+    brokers
+        .iter()
+        .map(|broker| script_with_sends(cluster, "", &[format!("{verb} {broker}")]))
+        .collect()
+}
+
+/// Returns a script that crashes up to two followers and blackholes the leader.
 fn crashes_and_silence_script(cluster: &Script) -> String {
     let replicas = &cluster.settings().replicas;
     let crashed = replicas[1..].iter().take(2);
@@ -149,10 +164,8 @@ fn zone_failure_scripts(cluster: &Script, verb: &str) -> Vec<String> {
 fn zone_member_scripts(cluster: &Script, verb: &str) -> Vec<String> {
     let mut in_zones = brokers_with_roles(cluster);
     in_zones.retain(|broker| cluster.placement().zone_of(*broker).is_some());
-    unique_by_key(in_zones, |broker| role_flags(cluster, *broker))
-        .iter()
-        .map(|broker| script_with_sends(cluster, "", &[format!("{verb} {broker}")]))
-        .collect()
+    let brokers = unique_by_key(in_zones, |broker| Roles::of(cluster, *broker));
+    single_broker_scripts(cluster, &brokers, verb)
 }
 
 pub fn with_preferred_leader(cluster: &Script, leader: BrokerId) -> Script {
@@ -172,6 +185,8 @@ pub fn recovery_wait(settings: &Settings) -> Millis {
         .max(settings.consumer_request_timeout)
         .0;
     let session = settings.session_timeout.0 + settings.session_check_period().0;
+
+    // Round up to a multiple of five seconds, and add five more as a margin.
     let longest = shrink.max(clients).max(session);
     Millis((longest.div_ceil(5_000) + 1) * 5_000).min(Millis(3_600_000))
 }
@@ -197,10 +212,13 @@ fn scripts_for_both_expiry_orders(
     fault: &str,
 ) -> Vec<String> {
     let mut preludes = vec![String::new()];
-    if let (Some(lowest), 2..) = (brokers.iter().min(), brokers.len()) {
+    if brokers.len() > 1
+        && let Some(lowest) = brokers.iter().min()
+    {
         let latency = time::print(cluster.settings().link_latency.plus(Millis(1)));
         preludes.push(format!("at 0ms slow {lowest} controller {latency}\n"));
     }
+
     let script = |prelude: &String| script_with_sends(cluster, prelude, &[fault.to_owned()]);
     preludes.iter().map(script).collect()
 }
@@ -220,29 +238,40 @@ fn extend_past_metadata_refresh(scripts: Vec<String>) -> Vec<String> {
 
 fn rolling_restart_script(cluster: &Script) -> String {
     let replicas = &cluster.settings().replicas;
-    let (down, all) = (time::print(RESTART_DOWNTIME), format_ids(replicas));
+    let down = time::print(RESTART_DOWNTIME);
+    let all = format_ids(replicas);
     let restart = |broker| {
         format!(
             "then stop {broker}\nafter 0ms produce\nafter {down} start {broker}\nafter 0ms await-isr {all}\n"
         )
     };
-    let restarts = String::from_iter(replicas.iter().map(restart));
+
+    let restarts: String = replicas.iter().map(restart).collect();
     format!("{cluster}at 0ms produce\n{restarts}then produce\n")
 }
 
-/// Four flags for a broker's roles: preferred leader, replica, voter, and the consumer's read replica. Brokers with the same
-/// roles are interchangeable in a failure.
-fn role_flags(cluster: &Script, broker: BrokerId) -> [bool; 4] {
-    let settings = cluster.settings();
-    [
-        settings.replicas[0] == broker,
-        settings.replicas.contains(&broker),
-        cluster
-            .placement()
-            .voters()
-            .contains(&Voter::Broker(broker)),
-        settings.consumer_reads_from == Some(broker),
-    ]
+/// A broker's roles. Brokers with the same roles are interchangeable in a failure.
+#[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Roles {
+    is_preferred_leader: bool,
+    is_replica: bool,
+    is_voter: bool,
+    serves_consumer: bool,
+}
+
+impl Roles {
+    fn of(cluster: &Script, broker: BrokerId) -> Roles {
+        let settings = cluster.settings();
+        Roles {
+            is_preferred_leader: settings.replicas[0] == broker,
+            is_replica: settings.replicas.contains(&broker),
+            is_voter: cluster
+                .placement()
+                .voters()
+                .contains(&Voter::Broker(broker)),
+            serves_consumer: settings.consumer_reads_from == Some(broker),
+        }
+    }
 }
 
 /// The brokers whose failure matters: the replicas first, then any other broker that is a voter or serves the consumer.
@@ -251,31 +280,34 @@ fn brokers_with_roles(cluster: &Script) -> Vec<BrokerId> {
     let spare = settings
         .brokers
         .iter()
-        .filter(|id| !settings.replicas.contains(id));
-    let spare = spare.filter(|id| role_flags(cluster, **id).contains(&true));
+        .filter(|id| !settings.replicas.contains(id))
+        .filter(|id| Roles::of(cluster, **id) != Roles::default());
     settings.replicas.iter().chain(spare).copied().collect()
 }
 
-/// One broker for each combination of roles ([`role_flags`]) in the cluster. Brokers without a role are left out.
+/// One broker for each combination of [`Roles`]. Brokers without a role are left out.
 fn representative_brokers(cluster: &Script) -> Vec<BrokerId> {
     unique_by_key(brokers_with_roles(cluster), |broker| {
-        role_flags(cluster, *broker)
+        Roles::of(cluster, *broker)
     })
 }
 
-/// One pair of brokers for each distinct pair of [`role_flags`]. If only one broker has a role, returns that broker alone.
+/// One pair of brokers for each distinct pair of [`Roles`]. If only one broker has a role, returns
+/// that broker alone.
 fn representative_pairs(cluster: &Script) -> Vec<Vec<BrokerId>> {
     let brokers = brokers_with_roles(cluster);
     if brokers.len() == 1 {
         return vec![brokers];
     }
-    let with_later = |place: usize| {
-        let later = brokers[place + 1..].iter();
-        Vec::from_iter(later.map(|other| vec![brokers[place], *other]))
-    };
-    let all = (0..brokers.len()).flat_map(with_later).collect();
-    unique_by_key(all, |pair: &Vec<BrokerId>| {
-        [role_flags(cluster, pair[0]), role_flags(cluster, pair[1])]
+
+    let mut pairs = Vec::new();
+    for (index, &first) in brokers.iter().enumerate() {
+        for &second in &brokers[index + 1..] {
+            pairs.push(vec![first, second]);
+        }
+    }
+    unique_by_key(pairs, |pair| {
+        [Roles::of(cluster, pair[0]), Roles::of(cluster, pair[1])]
     })
 }
 

@@ -24,11 +24,8 @@ impl SimulatedRun {
     /// Simulates one fault, such as `kill 1`, with a send before it, one just after it, and one after the time needed to
     /// recover. Returns `None` if `step` is invalid.
     pub fn of_fault(cluster: &Script, step: &str) -> Option<SimulatedRun> {
-        SimulatedRun::of(&super::scripts::script_with_sends(
-            cluster,
-            "",
-            &[step.to_owned()],
-        ))
+        let script = super::scripts::script_with_sends(cluster, "", &[step.to_owned()]);
+        SimulatedRun::of(&script)
     }
 
     /// Runs a script. Returns `None` if it is invalid.
@@ -53,18 +50,35 @@ impl SimulatedRun {
 
     /// What happened to writes (for [`Part::Writes`]) or reads (otherwise).
     pub fn interruption(&self, part: Part) -> Interruption {
-        let (writes, reads) = (self.answer.writes, self.answer.reads);
-        match part {
-            Part::Writes if writes.needs_repair() => Interruption::Endless,
-            Part::Writes if self.keeps_losing_for.is_some() => Interruption::Lost,
-            Part::Writes => Interruption::For(writes.delay().0),
-            _ if reads.needs_repair() => Interruption::Endless,
-            _ if self.leaves_records_hidden() => Interruption::Hidden,
-            // A record that is never acknowledged must not outrank the outages of the records that were.
-            _ if self.has_ongoing_write_outage() && self.has_unreadable_record() => {
-                Interruption::For(reads.longest_outage.map_or(0, |outage| outage.length().0))
-            }
-            _ => Interruption::For(reads.delay().0),
+        if part == Part::Writes {
+            self.write_interruption()
+        } else {
+            self.read_interruption()
+        }
+    }
+
+    fn write_interruption(&self) -> Interruption {
+        let writes = self.answer.writes;
+        if writes.needs_repair() {
+            Interruption::Endless
+        } else if self.keeps_losing_for.is_some() {
+            Interruption::Lost
+        } else {
+            Interruption::For(writes.delay().0)
+        }
+    }
+
+    fn read_interruption(&self) -> Interruption {
+        let reads = self.answer.reads;
+        if reads.needs_repair() {
+            Interruption::Endless
+        } else if self.leaves_records_hidden() {
+            Interruption::Hidden
+        } else if self.has_ongoing_write_outage() && self.has_unreadable_record() {
+            // A record that is never acknowledged must not outrank the outages of those that were.
+            Interruption::For(reads.longest_outage.map_or(0, |outage| outage.length().0))
+        } else {
+            Interruption::For(reads.delay().0)
         }
     }
 
@@ -98,6 +112,6 @@ impl SimulatedRun {
 fn time_between_last_lost_sends(verdict: &Verdict, answer: &Answer) -> Option<Millis> {
     let [first, last] = verdict.records.last_chunk()?;
     let lost = answer.data.lost_records();
-    (lost.contains(&first.record) && lost.contains(&last.record))
-        .then(|| Millis(last.sent.at.0 - first.sent.at.0))
+    let both_lost = lost.contains(&first.record) && lost.contains(&last.record);
+    both_lost.then(|| Millis(last.sent.at.0 - first.sent.at.0))
 }
