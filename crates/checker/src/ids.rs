@@ -4,5 +4,6 @@ use highwater_core::kafka::ids::BrokerId;
 
 /// Joins the ids with commas, in the given order.
 pub fn format_ids(brokers: &[BrokerId]) -> String {
-    Vec::from_iter(brokers.iter().map(ToString::to_string)).join(",")
+    let ids: Vec<_> = brokers.iter().map(ToString::to_string).collect();
+    ids.join(",")
 }

@@ -200,12 +200,14 @@ impl Ladder {
                     search()
                 })
                 .clone();
+
             // Search again, because a counterexample from another ladder may name brokers that this cluster does not have.
             if !searched_here && task.purpose == TaskPurpose::UserSettings && result.is_violated() {
                 result = search();
             }
             self.record_result(task, result);
         }
+
         LadderReport {
             done: true,
             ..self.report
@@ -213,31 +215,20 @@ impl Ladder {
     }
 
     fn next_task(&mut self) -> Option<Task> {
-        let open = Failure::ALL
+        let unconfirmed = self.unconfirmed.take();
+        let undecided = Failure::ALL
             .into_iter()
             .find(|failure| self.report.search_report(*failure).outcome.is_none());
-        let (purpose, failure, settings) = match (open, self.unconfirmed.take()) {
-            (Some(failure), None) => (
-                TaskPurpose::UserSettings,
-                failure,
-                self.cluster.settings().clone(),
-            ),
-            (Some(failure), Some(loss)) => {
-                let most_durable = settings_with_change(
-                    &self.cluster,
-                    &self.most_durable_changes.settings_change(),
-                )?;
-                (TaskPurpose::Confirm(loss), failure, most_durable)
-            }
-            (None, _) => {
-                let failure = self
-                    .report
-                    .first_loss()
-                    .filter(|_| self.report.fix.is_none())?;
-                self.candidates.find_map(|change| {
-                    let settings = settings_with_change(&self.cluster, &change)?;
-                    Some((TaskPurpose::Fix(change.into()), failure, settings))
-                })?
+        let Some(failure) = undecided else {
+            return self.next_fix_task();
+        };
+
+        let (purpose, settings) = match unconfirmed {
+            None => (TaskPurpose::UserSettings, self.cluster.settings().clone()),
+            Some(loss) => {
+                let change = self.most_durable_changes.settings_change();
+                let most_durable = settings_with_change(&self.cluster, &change)?;
+                (TaskPurpose::Confirm(loss), most_durable)
             }
         };
         Some(Task {
@@ -247,13 +238,31 @@ impl Ladder {
         })
     }
 
+    /// The search for the next valid candidate fix. `None` without a loss, or once a fix is proved.
+    fn next_fix_task(&mut self) -> Option<Task> {
+        if self.report.fix.is_some() {
+            return None;
+        }
+
+        let failure = self.report.first_loss()?;
+        self.candidates.find_map(|change| {
+            let settings = settings_with_change(&self.cluster, &change)?;
+            Some(Task {
+                purpose: TaskPurpose::Fix(change.into()),
+                failure,
+                settings,
+            })
+        })
+    }
+
     fn record_result(&mut self, task: Task, result: SearchReport) {
         let rung = &mut self.report.rungs[task.failure as usize];
-        let unknown = Vec::from_iter(
-            self.most_durable_changes
-                .pairs()
-                .map(|(name, _)| name.to_owned()),
-        );
+        let unknown: Vec<_> = self
+            .most_durable_changes
+            .pairs()
+            .map(|(name, _)| name.to_owned())
+            .collect();
+
         match task.purpose {
             TaskPurpose::UserSettings if result.is_violated() && !unknown.is_empty() => {
                 self.unconfirmed = Some(result)
@@ -314,6 +323,7 @@ pub(crate) fn search_for_acknowledged_loss(
     }
     // Before 3.6 each ISR shrink would use up an epoch of the bounds and multiply the states.
     settings.rules.leader_epoch_bump_on_isr_shrink = false;
+
     let is_large = settings.replicas.len() > 3;
     let question = Question {
         faults,
@@ -336,6 +346,7 @@ impl Iterator for Ladder {
         if self.report.done {
             return None;
         }
+
         let current = self.current.take().or_else(|| {
             let task = self.next_task()?;
             let search = self.search(&task);
@@ -345,6 +356,7 @@ impl Iterator for Ladder {
             self.report.done = true;
             return Some(self.report.clone());
         };
+
         let progress = search.next()?;
         if progress.outcome.is_some() {
             self.record_result(task, progress);

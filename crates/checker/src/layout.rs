@@ -20,42 +20,69 @@ fn evenly_spread_racks(cluster: &Script, zones: usize) -> String {
         .brokers
         .iter()
         .filter(|id| !settings.replicas.contains(id));
-    let of_replicas = (settings.replicas.iter().enumerate())
-        .map(|(place, id)| (id, place * zones / settings.replicas.len()));
-    let all = of_replicas.chain(spare.zip((0..zones).cycle()));
-    let racks: BTreeMap<_, _> = all.map(|(id, zone)| (*id, ZONE_NAMES[zone])).collect();
-    Vec::from_iter(racks.iter().map(|(id, zone)| format!("{id}:{zone}"))).join(",")
+    let replica_zones = settings
+        .replicas
+        .iter()
+        .enumerate()
+        .map(|(index, id)| (id, index * zones / settings.replicas.len()));
+    let spare_zones = spare.zip((0..zones).cycle());
+
+    let racks: BTreeMap<_, _> = replica_zones
+        .chain(spare_zones)
+        .map(|(id, zone)| (*id, ZONE_NAMES[zone]))
+        .collect();
+    let entries: Vec<_> = racks
+        .iter()
+        .map(|(id, zone)| format!("{id}:{zone}"))
+        .collect();
+    entries.join(",")
 }
 
 /// The settings form's choices for `broker.rack`, as `(value, replicas per zone)`, such as `("1:a,2:a,3:b", "2 + 1")`.
 /// If every broker has a rack, the current value replaces the generated one with the same replica counts.
 pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
-    let choice = |placed: &Script| {
-        let mut counts = Vec::from_iter(replicas_by_zone(placed).iter().map(|(_, ids)| ids.len()));
-        counts.sort_by(|a, b| b.cmp(a));
-        let label = Vec::from_iter(counts.iter().map(usize::to_string)).join(" + ");
-        Some((placed.get(RACK)?, label)).filter(|_| !counts.is_empty())
+    let current = if brokers_without_rack(cluster).is_empty() {
+        zone_choice(cluster)
+    } else {
+        None
     };
-    let own = choice(cluster).filter(|_| brokers_without_rack(cluster).is_empty());
     let evenly_spread = |zones| {
         let change = SettingsChange::of(RACK, evenly_spread_racks(cluster, zones));
-        let generated = choice(&change.try_apply(cluster).ok()?)?;
-        Some(
-            own.clone()
-                .filter(|own| own.1 == generated.1)
-                .unwrap_or(generated),
-        )
+        let (racks, label) = zone_choice(&change.try_apply(cluster).ok()?)?;
+        match &current {
+            Some((_, current_label)) if *current_label == label => current.clone(),
+            _ => Some((racks, label)),
+        }
     };
-    let most = cluster.settings().replicas.len().min(ZONE_NAMES.len());
-    (1..=most).rev().filter_map(evenly_spread).collect()
+
+    let max_zones = cluster.settings().replicas.len().min(ZONE_NAMES.len());
+    (1..=max_zones).rev().filter_map(evenly_spread).collect()
+}
+
+/// The entry of [`zone_choices`] that describes `cluster`. `None` if no replica has a zone.
+fn zone_choice(cluster: &Script) -> Option<(String, String)> {
+    let mut counts: Vec<_> = replicas_by_zone(cluster)
+        .iter()
+        .map(|(_, replicas)| replicas.len())
+        .collect();
+    if counts.is_empty() {
+        return None;
+    }
+
+    counts.sort_by(|a, b| b.cmp(a));
+    let counts: Vec<_> = counts.iter().map(usize::to_string).collect();
+    Some((cluster.get(RACK)?, counts.join(" + ")))
 }
 
 /// Returns a `voters` value that lists up to three brokers, from different zones where possible.
 pub fn voters_on_brokers(cluster: &Script) -> String {
     let placement = cluster.placement();
     let is_first_in_zone = |broker: BrokerId| {
-        (placement.zone_of(broker)).is_some_and(|zone| placement.brokers_in(zone)[0] == broker)
+        placement
+            .zone_of(broker)
+            .is_some_and(|zone| placement.brokers_in(zone)[0] == broker)
     };
+
     let mut brokers = cluster.settings().brokers.clone();
     brokers.sort_by_key(|broker| !is_first_in_zone(*broker));
     brokers.truncate(3);
@@ -66,7 +93,10 @@ pub fn voters_on_brokers(cluster: &Script) -> String {
 /// A `voters` value with three dedicated controllers, spread over `sites` zones (1 to 3). The brokers' zones are used first.
 pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
     let zones = at_least_three_zones(cluster);
-    Vec::from_iter((0..3).map(|place| format!("zone:{}", zones[place * sites / 3]))).join(",")
+    let voters: Vec<_> = (0..3)
+        .map(|index| format!("zone:{}", zones[index * sites / 3]))
+        .collect();
+    voters.join(",")
 }
 
 /// Sets the replication factor and rebuilds the settings that name brokers: `brokers` is reset, the replicas are spread over
@@ -74,16 +104,19 @@ pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
 pub fn set_replication_factor(query: &mut Query, factor: &str) {
     let (before, _) = query.resolve();
     let zones = replicas_by_zone(&before).len();
+
     query.remove(BROKERS);
     query.remove(RACK);
     query.set(REPLICATION_FACTOR, factor);
     let (after, _) = query.resolve();
+
     if zones > 0 {
         query.set(
             RACK,
             &evenly_spread_racks(&after, zones.min(ZONE_NAMES.len())),
         );
     }
+
     let is_broker = |voter: &Voter| matches!(voter, Voter::Broker(_));
     if before.placement().voters().iter().any(is_broker) {
         query.set(VOTERS, &voters_on_brokers(&after));

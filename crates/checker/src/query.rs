@@ -1,4 +1,4 @@
-//! The parameters of the checker page's URL.
+//! The settings and search parameters that a user gives, in the checker page's URL or with `--set`.
 
 mod cluster;
 mod custom_search;
@@ -69,17 +69,20 @@ impl Query {
         self.setting_pairs().count() < self.0.len()
     }
 
+    /// Sets a parameter under its canonical name, replacing any earlier value.
     pub fn set(&mut self, name: &str, value: &str) {
         // Store the longest duration instead, because 0 means "no timeout" only under this librdkafka alias.
         if (name, value) == ("message.timeout.ms", "0") {
             return self.set(name, &time::LONGEST.to_string());
         }
+
         let name = names::find(name).map_or(name, |setting| setting.name);
         match name {
             REPLICATION_FACTOR => self.remove(REPLICAS),
             REPLICAS => self.remove(REPLICATION_FACTOR),
             _ => {}
         }
+
         match self.0.iter_mut().find(|(other, _)| other == name) {
             Some((_, old)) => *old = value.to_owned(),
             None => self.0.push((name.to_owned(), value.to_owned())),
@@ -103,8 +106,8 @@ impl Query {
 
     /// The value of a parameter or its default, as a form shows it.
     pub fn value(&self, name: &str) -> String {
-        self.resolve()
-            .0
+        let (cluster, _) = self.resolve();
+        cluster
             .get(name)
             .unwrap_or_else(|| self.raw_value(name).to_owned())
     }

@@ -8,31 +8,43 @@ use highwater_core::kafka::settings::{Acks, FetchMode, Settings};
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, parse, print};
 use highwater_core::sim;
 
+/// The fault behind a replay's `kill` step, which can also represent a controlled shutdown.
+#[derive(Clone, Copy, PartialEq)]
+pub enum KillKind {
+    Crash,
+    /// The simplified script has `stop` instead.
+    ControlledShutdown,
+}
+
 /// Turns `replay`, a counterexample's script with a step for every fetch, into a script of sends and faults that runs with
 /// `settings`. Returns `None` if `replay` is not such a script, or if the result no longer loses an acknowledged record
 /// (with `acks=0`, an appended one).
 ///
-/// A replay writes a leader's controlled shutdown as `kill`. With `stops_cleanly`, the result has `stop` instead.
-pub fn simplify_replay(replay: &str, settings: &Settings, stops_cleanly: bool) -> Option<String> {
+/// `kills` says what the replay's `kill` steps represent.
+pub fn simplify_replay(replay: &str, settings: &Settings, kills: KillKind) -> Option<String> {
     let replay = parse(replay).ok()?;
     if replay.settings.fetch_mode != FetchMode::Manual {
         return None;
     }
-    let loses = |scenario: &Scenario| {
-        let verdict = sim::verdict(&sim::run(scenario));
-        if settings.acks == Acks::None {
-            let mut records = verdict.records.iter();
-            return records.any(|record| !record.appended.is_empty() && !record.in_final_log);
-        }
-        verdict.acknowledged_lost().next().is_some()
-    };
+
     let mut candidates = [
         RestartStrategy::AfterLastFault,
         RestartStrategy::WithFetchPaused,
     ]
     .into_iter()
-    .map(|restarts| build_simplified_scenario(&replay, settings, restarts, stops_cleanly));
-    candidates.find(loses).as_ref().map(print)
+    .map(|restarts| build_simplified_scenario(&replay, settings, restarts, kills));
+    candidates.find(loses_record).as_ref().map(print)
+}
+
+fn loses_record(scenario: &Scenario) -> bool {
+    let verdict = sim::verdict(&sim::run(scenario));
+    if scenario.settings.acks == Acks::None {
+        return verdict
+            .records
+            .iter()
+            .any(|record| !record.appended.is_empty() && !record.in_final_log);
+    }
+    verdict.acknowledged_lost().next().is_some()
 }
 
 /// How to keep a restarted broker from catching up before the next fault.
@@ -47,7 +59,7 @@ fn build_simplified_scenario(
     replay: &Scenario,
     settings: &Settings,
     restarts: RestartStrategy,
-    stops_cleanly: bool,
+    kills: KillKind,
 ) -> Scenario {
     let mut postponed = Vec::new();
     let mut simplified = SimplifiedScript {
@@ -60,6 +72,7 @@ fn build_simplified_scenario(
         },
         ..SimplifiedScript::default()
     };
+
     let run = sim::run(replay);
     for (index, step) in replay.steps.iter().enumerate() {
         let Some(event) = run.steps[index].event else {
@@ -67,6 +80,7 @@ fn build_simplified_scenario(
         };
         let state = run.at(run.after(event));
         let partition = &state.cluster().controller.partition;
+
         match step.action.clone() {
             Action::Produce(call) => {
                 let leader = call.to.or(partition.leader);
@@ -75,7 +89,9 @@ fn build_simplified_scenario(
                 simplified.send_record(&behind);
             }
             Action::ProposeIsr(isr) => simplified.change_isr(&partition.isr, isr),
-            Action::Stop(broker) | Action::Kill(broker) if stops_cleanly => {
+            Action::Stop(broker) | Action::Kill(broker)
+                if kills == KillKind::ControlledShutdown =>
+            {
                 simplified.down.insert(broker);
                 simplified.add_when_settled(Action::Stop(broker));
             }
@@ -97,6 +113,7 @@ fn build_simplified_scenario(
                     postponed.push(start);
                     continue;
                 }
+
                 simplified.down.remove(broker);
                 if non_fetching_replicas(replay, index).contains(&broker) {
                     simplified.pause_fetching(&[broker]);
@@ -106,9 +123,10 @@ fn build_simplified_scenario(
             _ => {}
         }
     }
-    postponed
-        .into_iter()
-        .for_each(|start| simplified.add_when_settled(start));
+
+    for start in postponed {
+        simplified.add_when_settled(start);
+    }
     simplified.scenario
 }
 
@@ -151,12 +169,10 @@ impl SimplifiedScript {
         for &broker in brokers {
             if !self.down.contains(broker) && self.paused.insert(broker) {
                 // A pause that begins the script is delayed, so that each follower's first fetch reaches the leader.
-                let start = self
-                    .scenario
-                    .steps
-                    .is_empty()
-                    .then_some(When::At(Millis(100)));
-                self.add_step(start.unwrap_or(when), Action::PauseFetch(broker));
+                if self.scenario.steps.is_empty() {
+                    when = When::At(Millis(100));
+                }
+                self.add_step(when, Action::PauseFetch(broker));
                 when = When::After(Millis(0));
             }
         }
@@ -172,17 +188,20 @@ impl SimplifiedScript {
         self.has_sent_record = true;
     }
 
+    /// Pauses and resumes followers so that the leader changes the ISR from `before` to `isr`.
     fn change_isr(&mut self, before: &BrokerSet, isr: BrokerSet) {
-        let leaving = Vec::from_iter(before.minus(&isr).iter());
+        let leaving: Vec<_> = before.minus(&isr).iter().collect();
         let will_leave = |broker: &BrokerId| self.has_sent_record && self.paused.contains(*broker);
         if !leaving.iter().all(will_leave) {
             self.send_record(&leaving);
         }
+
         for broker in isr.minus(before).iter() {
             if self.paused.remove(broker) {
                 self.add_when_settled(Action::ResumeFetch(broker));
             }
         }
+
         // Paused followers leave the ISR together, even if the replay removes them one by one, so wait for all to leave.
         self.add_step(
             When::After(Millis(0)),

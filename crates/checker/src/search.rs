@@ -57,7 +57,9 @@ impl LossCondition {
                 }
             }
         }
-        let (count, followers) = (left.len(), settings.replicas.len() - 1);
+
+        let count = left.len();
+        let followers = settings.replicas.len() - 1;
         if count > 0 {
             return Some(LossCondition::LeftIsr { count, followers });
         }
@@ -65,6 +67,7 @@ impl LossCondition {
     }
 }
 
+/// The progress of a search and, once it has ended, its result.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchReport {
     /// Distinct states found.
@@ -91,15 +94,66 @@ impl SearchReport {
 pub struct Search(SearchState);
 
 enum SearchState {
-    Running {
-        checker: Box<Checker>,
-        property: Property,
-        max_states: u64,
-        with_script: bool,
-        max_depth: Option<u32>,
-    },
+    Running(RunningSearch),
+    /// The outcome is known without searching, and has yet to be reported.
     Decided(Outcome),
     Finished,
+}
+
+struct RunningSearch {
+    checker: Box<Checker>,
+    property: Property,
+    max_states: u64,
+    with_script: bool,
+    max_depth: Option<u32>,
+}
+
+impl RunningSearch {
+    /// Expands one slice of states.
+    fn advance(&mut self) -> SearchReport {
+        // Use smaller slices under a depth limit, because the depth is checked only between slices.
+        let slice = if self.max_depth.is_some() {
+            STATES_PER_SLICE / 20
+        } else {
+            STATES_PER_SLICE
+        };
+        let progress = self.checker.advance(slice);
+        let mut report = SearchReport {
+            states: progress.states,
+            depth: progress.depth,
+            queued: progress.queue,
+            bytes: progress.bytes,
+            outcome: None,
+            condition: None,
+        };
+
+        let reached_max_depth = self.max_depth.is_some_and(|depth| progress.depth >= depth);
+        if progress.done || reached_max_depth || progress.states >= self.max_states {
+            let example = self.counterexample();
+            let settings = &self.checker.question().settings;
+            report.outcome = Some(final_outcome(
+                &self.checker,
+                self.property,
+                example.as_ref(),
+            ));
+            report.condition =
+                example.and_then(|loss| LossCondition::from_counterexample(&loss, settings));
+        }
+        report
+    }
+
+    /// The property's counterexample, if one was found and its script is wanted.
+    fn counterexample(&self) -> Option<Counterexample> {
+        if !self.with_script {
+            return None;
+        }
+        let found = self
+            .checker
+            .found()
+            .iter()
+            .find(|found| found.property == self.property)?;
+        Some(self.checker.counterexample(found))
+    }
 }
 
 impl Search {
@@ -112,30 +166,31 @@ impl Search {
         {
             return Search::decided(Outcome::NothingAcknowledged);
         }
+
         match Checker::new(question) {
-            Ok(checker) => Search(SearchState::Running {
+            Ok(checker) => Search(SearchState::Running(RunningSearch {
                 checker: Box::new(checker),
                 property,
                 max_states,
                 with_script: true,
                 max_depth: None,
-            }),
+            })),
             Err(error) => Search::decided(Outcome::Unsupported(error.to_string())),
         }
     }
 
     /// Skips the replay script, which often takes longer than finding the violation.
     pub(crate) fn without_script(mut self) -> Search {
-        if let SearchState::Running { with_script, .. } = &mut self.0 {
-            *with_script = false;
+        if let SearchState::Running(search) = &mut self.0 {
+            search.with_script = false;
         }
         self
     }
 
     /// Makes the search give up once it has ruled out every counterexample of up to `events` events.
     pub(crate) fn with_max_events(mut self, events: Option<u32>) -> Search {
-        if let SearchState::Running { max_depth, .. } = &mut self.0 {
-            *max_depth = events;
+        if let SearchState::Running(search) = &mut self.0 {
+            search.max_depth = events;
         }
         self
     }
@@ -155,34 +210,9 @@ impl Iterator for Search {
                 outcome: Some(outcome.clone()),
                 ..SearchReport::default()
             },
-            SearchState::Running {
-                checker,
-                property,
-                max_states,
-                with_script,
-                max_depth,
-            } => {
-                // Use smaller slices under a depth limit, because the depth is checked only between slices.
-                let progress =
-                    checker.advance(max_depth.map_or(STATES_PER_SLICE, |_| STATES_PER_SLICE / 20));
-                let reached_max_depth = max_depth.is_some_and(|depth| progress.depth >= depth);
-                let has_ended =
-                    progress.done || reached_max_depth || progress.states >= *max_states;
-                let found = (checker.found().iter())
-                    .find(|found| has_ended && *with_script && found.property == *property);
-                let example = found.map(|found| checker.counterexample(found));
-                let settings = &checker.question().settings;
-                SearchReport {
-                    states: progress.states,
-                    depth: progress.depth,
-                    queued: progress.queue,
-                    bytes: progress.bytes,
-                    outcome: has_ended.then(|| final_outcome(checker, *property, example.as_ref())),
-                    condition: example
-                        .and_then(|loss| LossCondition::from_counterexample(&loss, settings)),
-                }
-            }
+            SearchState::Running(search) => search.advance(),
         };
+
         if report.outcome.is_some() {
             self.0 = SearchState::Finished;
         }

@@ -36,6 +36,7 @@ impl SharedSearches {
             elr: settings.elr_enabled(),
             ..settings.clone()
         };
+
         let mut slots = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         Arc::clone(slots.entry((faults, max_events, canonical)).or_default())
     }

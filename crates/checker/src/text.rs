@@ -8,6 +8,7 @@ use crate::guidance::Guidance;
 use crate::ladder::{BOUNDS, LadderReport};
 use crate::search::{LossCondition, Outcome, SearchReport};
 
+/// The translated name of a failure.
 pub fn failure(text: &Text, failure: Failure) -> String {
     match failure {
         Failure::OneCrash => say!(text, RungOneCrash),
@@ -27,7 +28,10 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
         Some(Outcome::Unknown(events)) => say!(text, RungUnknown, n = events),
         Some(Outcome::NothingAcknowledged) => say!(text, RungNoWrites),
         Some(Outcome::DependsOn(names)) => {
-            let names = Vec::from_iter(names.iter().map(|name| kafka_names::name(text, name)));
+            let names: Vec<_> = names
+                .iter()
+                .map(|name| kafka_names::name(text, name))
+                .collect();
             say!(text, RungDependsOn, names = names.join(", "))
         }
         Some(Outcome::Unsupported(reason)) => say!(text, CheckerUnsupported, reason),
@@ -52,7 +56,11 @@ pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> O
 
 /// Like [`loss_condition`], for any search.
 pub fn describe_condition(text: &Text, search: &SearchReport) -> Option<String> {
-    Some(match search.condition.filter(|_| search.is_violated())? {
+    if !search.is_violated() {
+        return None;
+    }
+
+    Some(match search.condition? {
         LossCondition::NotFetched => say!(text, LossIfNotFetched),
         LossCondition::LeftIsr { count, followers } => match (count, followers) {
             (1, _) => say!(text, LossIfOneLeft),
@@ -88,7 +96,9 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
             }
         }
     };
-    let condition = (report.first_loss())
+
+    let condition = report
+        .first_loss()
         .and_then(|failure| loss_condition(text, report, failure))
         .map(|condition| say!(text, LadderCondition, condition));
     text.sentences([answer].into_iter().chain(condition))

@@ -15,6 +15,7 @@ pub fn send_during(failure: Failure, settings: &Settings) -> Outcome {
     let Some(&broker) = settings.replicas.first() else {
         return Outcome::Unknown(0);
     };
+
     let restart = Action::Start {
         broker,
         clean: None,
@@ -31,6 +32,7 @@ pub fn send_during(failure: Failure, settings: &Settings) -> Outcome {
             restart,
         ),
     };
+
     // A single replica is never replaced, so only a partition that also cuts off the producer loses its records.
     let cuts_producer = failure == Failure::NetworkPartition && settings.replicas.len() == 1;
     let produce = |lose_request| {
@@ -52,12 +54,13 @@ pub fn send_during(failure: Failure, settings: &Settings) -> Outcome {
         steps: steps.map(|(when, action)| Step { when, action }).into(),
         ..Scenario::default()
     };
+
     let verdict = sim::verdict(&sim::run(&scenario));
-    if verdict
+    let has_silent_loss = verdict
         .records
         .iter()
-        .any(|record| !record.in_final_log && record.refused.is_none())
-    {
+        .any(|record| !record.in_final_log && record.refused.is_none());
+    if has_silent_loss {
         Outcome::Violated {
             events: scenario.steps.len() as u32,
             script: Some(print(&scenario)),

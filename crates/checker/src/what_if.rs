@@ -30,7 +30,7 @@ use advice::AdviceSearch;
 
 use crate::ladder::{Ladder, LadderReport};
 use crate::query::{InvalidParameter, Query};
-use crate::retell::simplify_replay;
+use crate::retell::{KillKind, simplify_replay};
 use crate::search::{Outcome, Search, SearchReport};
 
 /// A snapshot of the What if table, which is incomplete until `done` is set.
@@ -60,7 +60,8 @@ impl WhatIfReport {
     /// A rolling restart stops every broker and its search only one, so a finished search decides only if it finds a loss.
     pub fn search_deciding_loss(&self, incident: Incident) -> Option<&SearchReport> {
         if incident == Incident::Restart {
-            return Some(&self.restart).filter(|it| it.outcome.is_none() || it.is_violated());
+            let decides = self.restart.outcome.is_none() || self.restart.is_violated();
+            return decides.then_some(&self.restart);
         }
         let failure = incident.failure_deciding_loss(&self.ladder)?;
         Some(self.ladder.search_report(failure))
@@ -103,19 +104,18 @@ impl WhatIf {
             if old.outcome.is_some() {
                 *new = old.clone();
             } else {
-                self.simplify_counterexample(new, false);
+                self.simplify_counterexample(new, KillKind::Crash);
             }
         }
         self.report.ladder = ladder;
     }
 
-    fn simplify_counterexample(&self, search: &mut SearchReport, stops_cleanly: bool) {
+    fn simplify_counterexample(&self, search: &mut SearchReport, kills: KillKind) {
         if let Some(Outcome::Violated {
             script: Some(script),
             ..
         }) = &mut search.outcome
-            && let Some(simplified) =
-                simplify_replay(script, self.cluster.settings(), stops_cleanly)
+            && let Some(simplified) = simplify_replay(script, self.cluster.settings(), kills)
         {
             *script = simplified;
         }
@@ -129,12 +129,13 @@ impl Iterator for WhatIf {
         if self.report.done {
             return None;
         }
+
         if let Some(incident) = self.incidents.next() {
             self.report
                 .rows
                 .extend(WhatIfRow::new(incident, &self.cluster));
         } else if let Some(mut restart) = self.restart.next() {
-            self.simplify_counterexample(&mut restart, true);
+            self.simplify_counterexample(&mut restart, KillKind::ControlledShutdown);
             self.report.restart = restart;
         } else if let Some(ladder) = self.ladder.next() {
             self.store_ladder_report(ladder);
@@ -148,6 +149,7 @@ impl Iterator for WhatIf {
                 self.report.done = true;
             }
         }
+
         Some(self.report.clone())
     }
 }

@@ -16,7 +16,10 @@ pub fn broker_zones(cluster: &Script) -> Vec<&str> {
 /// Returns every zone that holds a broker, padded to at least three with the voters' zones and then with new ones.
 pub fn at_least_three_zones(cluster: &Script) -> Vec<&str> {
     let mut zones = cluster.placement().zones();
-    let mut unused = Vec::from_iter(ZONE_NAMES.into_iter().filter(|zone| !zones.contains(zone)));
+    let mut unused: Vec<_> = ZONE_NAMES
+        .into_iter()
+        .filter(|zone| !zones.contains(zone))
+        .collect();
     let missing = ZONE_NAMES.len().saturating_sub(zones.len());
     zones.extend(unused.split_off(unused.len() - missing));
     zones.truncate(broker_zones(cluster).len().max(ZONE_NAMES.len()));
@@ -29,9 +32,15 @@ pub fn brokers_without_rack(cluster: &Script) -> Vec<BrokerId> {
     let lacks_rack = |broker: &BrokerId| {
         !settings.broker_racks.is_empty() && cluster.placement().zone_of(*broker).is_none()
     };
-    Vec::from_iter(settings.brokers.iter().copied().filter(lacks_rack))
+    settings
+        .brokers
+        .iter()
+        .copied()
+        .filter(lacks_rack)
+        .collect()
 }
 
+/// The zones that hold a replica, each with its replicas.
 pub fn replicas_by_zone(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
     let with_replicas = |zone| {
         let mut brokers = cluster.placement().brokers_in(zone);

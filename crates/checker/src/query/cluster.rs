@@ -24,32 +24,34 @@ impl Query {
     /// Like [`Query::cluster`], but skips invalid settings and returns the first one's error along with the cluster.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
         let (cluster, error) = self.cluster_from_valid_settings();
-        match error
-            .as_ref()
-            .and_then(|_| self.cluster_with_implied_brokers())
+        if error.is_some()
+            && let Some(extended) = self.cluster_with_implied_brokers()
         {
-            Some(cluster) => (cluster, None),
-            None => (cluster, error),
+            return (extended, None);
         }
+        (cluster, error)
     }
 
     /// Builds the cluster after adding any broker that appears only in `voters` or `broker.rack`, such as broker 3 in
     /// `rf=2 voters=1,2,3`. An explicit `brokers` is never extended. Returns `None` if the cluster is still invalid, or if
     /// the ids have a gap, which is probably a mistake.
     fn cluster_with_implied_brokers(&self) -> Option<Script> {
-        let with_count = |count| {
-            let brokers = Vec::from_iter((1..).map(BrokerId).take(count));
-            let pair = Query::from_iter([(BROKERS, format_ids(&brokers))]);
-            let (cluster, error) = pair.with(self).cluster_from_valid_settings();
-            let is_named = |broker: &BrokerId| {
-                let placement = cluster.placement();
-                cluster.settings().replicas.contains(broker)
-                    || placement.voters().contains(&Voter::Broker(*broker))
-                    || placement.zone_of(*broker).is_some()
-            };
-            (error.is_none() && brokers.iter().all(is_named)).then_some(cluster)
+        (2..=names::MAX_BROKERS).find_map(|count| self.cluster_with_broker_count(count))
+    }
+
+    /// The cluster with brokers 1 to `count`, if it is valid and a setting names each of them.
+    fn cluster_with_broker_count(&self, count: usize) -> Option<Script> {
+        let brokers: Vec<_> = (1..).map(BrokerId).take(count).collect();
+        let implied = Query::from_iter([(BROKERS, format_ids(&brokers))]);
+        let (cluster, error) = implied.with(self).cluster_from_valid_settings();
+
+        let is_named = |broker: &BrokerId| {
+            let placement = cluster.placement();
+            cluster.settings().replicas.contains(broker)
+                || placement.voters().contains(&Voter::Broker(*broker))
+                || placement.zone_of(*broker).is_some()
         };
-        (2..=names::MAX_BROKERS).find_map(with_count)
+        (error.is_none() && brokers.iter().all(is_named)).then_some(cluster)
     }
 
     fn cluster_from_valid_settings(&self) -> (Script, Option<InvalidParameter>) {

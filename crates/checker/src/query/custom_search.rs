@@ -22,7 +22,8 @@ impl Query {
             };
             (times != "0").then(|| format!("{}={times}", kind.name()))
         });
-        self.set("faults", &Vec::from_iter(items).join(","));
+        let faults = items.collect::<Vec<_>>().join(",");
+        self.set("faults", &faults);
     }
 
     /// The checker's input for a custom search: the settings, faults, bounds and property.
@@ -31,6 +32,7 @@ impl Query {
         let known = || Expected::Words(Property::ALL.map(Property::name).into());
         let property =
             Property::from_name(name).ok_or_else(|| invalid("property", name, known()))?;
+
         Ok(Question {
             faults: self.faults()?,
             bounds: Bounds {
