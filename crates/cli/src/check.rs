@@ -63,6 +63,7 @@ impl Args {
             violations: self.reported_violations(&checker),
             checker,
         };
+
         if self.json {
             terminal::print_json(&report.json(&self.overrides.pairs))
         } else {
@@ -110,6 +111,7 @@ impl Args {
 fn search(question: Question, max_states: Option<u64>) -> Result<Checker> {
     let mut checker =
         Checker::new(question).map_err(|error| Error::Input(format!("cannot check {error}")))?;
+
     let mut line = ProgressLine::start();
     let mut progress = checker.progress();
     while !progress.done && max_states.is_none_or(|max| progress.states < max) {

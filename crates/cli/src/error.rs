@@ -30,7 +30,8 @@ pub enum Error {
 impl Error {
     /// Invalid input, with one line per problem.
     pub fn lines(problems: impl IntoIterator<Item = String>) -> Error {
-        Error::Input(Vec::from_iter(problems).join("\n"))
+        let lines: Vec<_> = problems.into_iter().collect();
+        Error::Input(lines.join("\n"))
     }
 
     /// An invalid option value. clap adds the option and the value.

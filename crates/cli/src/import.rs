@@ -69,35 +69,32 @@ impl Args {
                 .map_err(input_error)?;
         let stop = stop::simulate(&self.stop, &report)?;
         let results = ImportResults::new(report, stop, !self.no_ladders);
+
         if self.json {
             terminal::print_json(&json::to_json(&results))?;
         } else {
-            let (text, site) = (Text::english(), self.links.then(|| self.site.address()));
-            let mut writer = ReportWriter::new(&results.report, &text, site);
-            let print = if self.all {
-                lists::print
-            } else {
-                summary::print
-            };
-            print(&mut writer, &results);
-            writer.finish()?;
+            self.print_text(&results)?;
         }
-        let Some(reason) = results
-            .assessment()
-            .reasons
-            .first()
-            .filter(|_| self.fail_on_risk)
-        else {
-            return Ok(());
-        };
-        let message = summary::describe_reason(&results.report, reason);
-        Err(if reason.answer() == ImportAnswer::Risk {
-            Error::Risk(message)
-        } else {
-            Error::Unknown(message)
-        })
+
+        if self.fail_on_risk {
+            ensure_no_risk(&results)?;
+        }
+        Ok(())
     }
 
+    fn print_text(&self, results: &ImportResults) -> Result {
+        let text = Text::english();
+        let site = self.links.then(|| self.site.address());
+        let mut writer = ReportWriter::new(&results.report, &text, site);
+        if self.all {
+            lists::print(&mut writer, results);
+        } else {
+            summary::print(&mut writer, results);
+        }
+        writer.finish()
+    }
+
+    /// Reads the files. The size limit applies to each of them and to their total.
     fn sources(&self) -> Result<Vec<Source>> {
         let mut total = 0;
         let read = |input: &Input| {
@@ -133,6 +130,20 @@ impl Args {
         }
         Ok(edits)
     }
+}
+
+/// Fails with the first reason for an "at risk" or "unknown" result, if there is one.
+fn ensure_no_risk(results: &ImportResults) -> Result {
+    let Some(reason) = results.assessment().reasons.first() else {
+        return Ok(());
+    };
+
+    let message = summary::describe_reason(&results.report, reason);
+    Err(if reason.answer() == ImportAnswer::Risk {
+        Error::Risk(message)
+    } else {
+        Error::Unknown(message)
+    })
 }
 
 fn input_error(error: ImportError) -> Error {

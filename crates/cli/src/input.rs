@@ -46,6 +46,7 @@ impl Input {
                 "{self}: line 1, column 1: found {size} bytes, expected a file of at most {limit} bytes"
             ))
         };
+
         let reader: Box<dyn Read> = match self {
             Input::Stdin => Box::new(io::stdin()),
             Input::Path(path) => {
@@ -61,6 +62,8 @@ impl Input {
                 Box::new(fs::File::open(path).map_err(unreadable)?)
             }
         };
+
+        // A pipe has no size in advance, so read one extra byte to detect an oversized input.
         let mut bytes = Vec::new();
         reader
             .take(limit as u64 + 1)

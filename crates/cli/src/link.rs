@@ -61,6 +61,7 @@ impl BaseUrlOption {
             .as_deref()
             .filter(|base| !base.is_empty())
             .unwrap_or(LOCAL_ADDRESS);
+
         let page = base.split(['?', '#']).next().unwrap_or(base);
         if page.ends_with('/') || page.ends_with(".html") {
             page.to_owned()
@@ -76,6 +77,7 @@ pub fn view_of(input: &Input, overrides: &Overrides) -> Result<View> {
     input.parse(&bytes)?;
     let mut parsed = input.parse_script(&bytes)?;
     overrides.apply_to_script(&mut parsed, input)?;
+
     let printed = parsed.to_string();
     let script = String::from_utf8(bytes)
         .ok()

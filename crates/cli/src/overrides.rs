@@ -23,10 +23,13 @@ impl Overrides {
             settings: settings.clone(),
             ..Scenario::default()
         }))?;
+
+        // Only a script has voters, so bare settings would drop them without notice.
         if let Some(value) = self.change().get(names::VOTERS) {
             let error = SettingError::new(names::VOTERS, Expected::SettingName);
             return reject([describe_invalid_pair(names::VOTERS, value, &error)]);
         }
+
         *settings = script.settings().clone();
         Ok(())
     }

@@ -53,6 +53,7 @@ impl Args {
         } else {
             export.svg.into_bytes()
         };
+
         std::fs::write(&self.out, bytes).map_err(|source| Error::Write {
             target: self.out.display().to_string(),
             source,
@@ -131,6 +132,7 @@ fn parse_theme(name: &str) -> Result<Theme> {
 fn split_widget_options(link: &str) -> Result<(String, Widget)> {
     let options = widget::read(link);
     check_widget_options(&options, link)?;
+
     let parameters = query::parameters(link);
     let mut rest: Vec<char> = link.chars().collect();
     for parameter in parameters {
@@ -138,9 +140,10 @@ fn split_widget_options(link: &str) -> Result<(String, Widget)> {
             .iter()
             .any(|name| parameter.name.eq_ignore_ascii_case(name))
         {
-            let own = rest.iter_mut().skip(parameter.place - 1);
-            own.take_while(|c| !['&', '#'].contains(c))
-                .for_each(|c| *c = '&');
+            let characters = rest.iter_mut().skip(parameter.place - 1);
+            for character in characters.take_while(|c| !['&', '#'].contains(c)) {
+                *character = '&';
+            }
         }
     }
     Ok((rest.into_iter().collect(), options))
@@ -151,14 +154,11 @@ fn check_widget_options(options: &Widget, link: &str) -> Result {
     let errors = options.mistakes.iter().map(|error| {
         // Take the position from the matching link parameter, because widget errors have none: widget options usually
         // come from HTML attributes.
-        let own = parameters.iter().find(|p| {
-            error
-                .part
-                .split('[')
-                .next()
-                .is_some_and(|name| p.name.eq_ignore_ascii_case(name))
-        });
-        let place = own.map_or(error.place, |parameter| parameter.place);
+        let name = error.part.split('[').next().unwrap_or_default();
+        let place = parameters
+            .iter()
+            .find(|parameter| parameter.name.eq_ignore_ascii_case(name))
+            .map_or(error.place, |parameter| parameter.place);
         describe_link_error(&LinkError {
             place,
             ..error.clone()
@@ -177,6 +177,7 @@ fn describe_link_error(error: &LinkError) -> String {
     if error.part == "v" && error.found.is_empty() {
         return "`v`: found no `v=1` at the end, expected it in a link with a script: the link was cut off".to_owned();
     }
+
     let instead = error.instead.as_ref();
     let instead = instead.map_or_else(String::new, |word| format!("; perhaps `{word}`"));
     format!(
@@ -195,6 +196,7 @@ fn open(link: &str) -> Result<Session> {
         let file = recording(&id).ok_or_else(|| unknown_recording(link, &id))?;
         session.apply(Command::LoadTrace { id, file });
     }
+
     let text = Text::english();
     let link_errors = session
         .opened()
@@ -237,6 +239,7 @@ fn unknown_recording(link: &str, id: &str) -> Error {
         Some(similar) => format!("the id of a recording; perhaps `{similar}`"),
         None => format!("one of {}", ids.join(", ")),
     };
+
     Error::Input(format!(
         "`recording` at character {}: found `{id}`, expected {expected}",
         parameter.map_or(0, |parameter| parameter.place)

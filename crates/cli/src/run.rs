@@ -53,8 +53,10 @@ pub struct Args {
 impl Args {
     pub fn execute(self) -> Result {
         let bytes = self.file.read(file::MAX_BYTES)?;
-        let (parsed, mut script) = (self.file.parse(&bytes)?, self.file.parse_script(&bytes)?);
+        let parsed = self.file.parse(&bytes)?;
+        let mut script = self.file.parse_script(&bytes)?;
         self.overrides.apply_to_script(&mut script, &self.file)?;
+
         match parsed {
             File::Scenario(_) => self.run_script(&script),
             File::Trace(mut trace) => {
@@ -78,13 +80,7 @@ impl Args {
             return terminal::print(&self.operator_view(&run));
         }
         if self.json {
-            if let Some(client) = script.client() {
-                let text = Text::english();
-                let notes = other_clients::java_logic_note(&text, client).into_iter();
-                for note in notes.chain(other_clients::describe_differences(&text, client, &run)) {
-                    terminal::warn(&format!("note: {note}"));
-                }
-            }
+            print_client_notes(script, &run);
             return print_json(run_json::script_run_document(script, &run), script, &run);
         }
         terminal::print(&self.format_run(script, &run))
@@ -96,6 +92,7 @@ impl Args {
         scenario.settings.isr_tick_phase = report.isr_tick_phase;
         let run = sim::run(&scenario);
         let script = &Script::from(scenario);
+
         if self.operator {
             return terminal::print(&self.operator_view(&run));
         }
@@ -119,6 +116,7 @@ impl Args {
         if !title.is_empty() {
             out.push_str(&format!("{title}\n\n"));
         }
+
         let analysis = Analysis::of(run);
         let Analysis {
             verdict,
@@ -141,6 +139,7 @@ impl Args {
                 verdict_text(&text, run)
             ));
         }
+
         out.push_str(&format!(
             "\n{}\n",
             answer::format_lines(&text, &summary.answer).join("\n")
@@ -153,6 +152,7 @@ impl Args {
                 prevention::format_remedy_lines(&text, &found).join("\n")
             ));
         }
+
         for warning in script_warnings(&text, script, run) {
             let label = match warning.severity {
                 WarningSeverity::Warning => say!(text, RunWarning, text = warning.text),
@@ -170,9 +170,11 @@ impl Args {
                 terminal::warn(&format!("warning: {}", warning.text));
             }
         }
+
         let topic = Topic::default();
         let instant = self.at.map_or(run.end(), sim::Instant::end_of);
         let sections = operator::sections(&operator::view(run, instant, &topic), &topic);
+
         if self.json {
             let origin_name = |section: &Section| section.origin.map(|origin| origin.to_string());
             let parts: Vec<Value> = sections
@@ -183,12 +185,26 @@ impl Args {
                 json!({ "form": "highwater-operator/1", "at": instant.at.0, "sections": parts });
             return format!("{view}\n");
         }
+
         let parts = sections.iter().map(|section| {
             let origin_name = section.origin.map(|origin| format!("{origin}: "));
             let heading = format!("# {}{}\n", origin_name.unwrap_or_default(), section.name);
             heading + &section.text
         });
         parts.collect::<Vec<_>>().join("\n")
+    }
+}
+
+/// Says on standard error how the script's client library differs from the simulated Java client.
+fn print_client_notes(script: &Script, run: &sim::Run) {
+    let Some(client) = script.client() else {
+        return;
+    };
+
+    let text = Text::english();
+    let notes = other_clients::java_logic_note(&text, client).into_iter();
+    for note in notes.chain(other_clients::describe_differences(&text, client, run)) {
+        terminal::warn(&format!("note: {note}"));
     }
 }
 

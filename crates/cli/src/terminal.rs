@@ -109,6 +109,7 @@ impl ProgressLine {
         if now < self.due {
             return;
         }
+
         if io::stderr().is_terminal() {
             self.width = self.width.max(message.len());
             write_stderr(&format!("\r{message:0$}", self.width));

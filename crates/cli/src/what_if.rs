@@ -4,7 +4,7 @@ use highwater_checker::what_if::text::{self as words, CellText, RowText};
 use highwater_checker::what_if::{
     self, Advice, AdviceGoal, LaggingOutcome, SimulatedRun, WhatIf, WhatIfReport, WhatIfRow,
 };
-use highwater_checker::{InvalidParameter, Outcome, Query, text as ladder_words};
+use highwater_checker::{InvalidParameter, Outcome, Query, SearchReport, text as ladder_words};
 use highwater_core::scenario::Script;
 use highwater_i18n::{Text, say};
 use highwater_summary::{AnswerJson, Part};
@@ -38,16 +38,20 @@ struct FinishedTable {
 impl Args {
     pub fn execute(self) -> Result {
         // A later `--set` replaces an earlier one, so that the user can append a suggested setting to the same command.
-        let query = Query::from_iter(self.overrides.pairs.iter().cloned());
+        let query: Query = self.overrides.pairs.iter().cloned().collect();
         if query.is_custom() || query.cluster().is_err() {
             // Apply the pairs to a throwaway script, because that reports every invalid pair as the user typed it.
-            (self.overrides).apply_to_script(&mut Script::default(), &"what-if")?;
+            self.overrides
+                .apply_to_script(&mut Script::default(), &"what-if")?;
         }
+
         let invalid = |error: InvalidParameter| Error::Input(format!("--set {error}"));
-        let (text, cluster) = (Text::english(), what_if::cluster(&query).map_err(invalid)?);
+        let cluster = what_if::cluster(&query).map_err(invalid)?;
+        let text = Text::english();
         for warning in words::warnings(&text, &cluster) {
             terminal::warn(&format!("warning: {warning}"));
         }
+
         let mut progress = ProgressLine::start();
         let reports = WhatIf::new(query.clone(), self.states).map_err(invalid)?;
         let reports = reports.inspect(move |report| {
@@ -55,7 +59,11 @@ impl Args {
             progress.update(&format!("Searching: {states} states"));
         });
         let report = reports.last().unwrap_or_default();
-        let rows = (report.rows.iter()).filter_map(|row| RowText::new(&text, &cluster, row));
+
+        let rows = report
+            .rows
+            .iter()
+            .filter_map(|row| RowText::new(&text, &cluster, row));
         let table = FinishedTable {
             rows: rows.collect(),
             text,
@@ -89,22 +97,12 @@ impl FinishedTable {
             words::describe_defaults(text, &self.query, &self.cluster),
             String::new(),
         ]);
+
         for row in &self.rows {
-            let help = words::incident_help(text, &self.cluster, row.incident);
-            lines.push(format!(
-                "{}. {help}",
-                words::incident_name(text, row.incident)
-            ));
-            for (name, cell) in [
-                (say!(text, AnswerData), &row.data(text, &self.report)),
-                (say!(text, AnswerWrites), &row.writes),
-                (say!(text, AnswerReads), &row.reads),
-            ] {
-                lines.push(format!("  {name:<7} {}", format_cell(cell)));
-            }
-            lines.extend(self.row_notes(row).iter().map(|note| format!("  {note}")));
+            lines.extend(self.row_lines(row));
             lines.push(String::new());
         }
+
         let advice = self.report.advice.iter();
         for advice in advice.filter_map(|advice| words::describe_advice(text, &self.query, advice))
         {
@@ -117,22 +115,53 @@ impl FinishedTable {
         lines
     }
 
+    fn row_lines(&self, row: &RowText) -> Vec<String> {
+        let text = &self.text;
+        let incident = words::incident_name(text, row.incident);
+        let help = words::incident_help(text, &self.cluster, row.incident);
+        let mut lines = vec![format!("{incident}. {help}")];
+
+        for (name, cell) in [
+            (say!(text, AnswerData), &row.data(text, &self.report)),
+            (say!(text, AnswerWrites), &row.writes),
+            (say!(text, AnswerReads), &row.reads),
+        ] {
+            lines.push(format!("  {name:<7} {}", format_cell(cell)));
+        }
+        lines.extend(self.row_notes(row).iter().map(|note| format!("  {note}")));
+        lines
+    }
+
     fn row_notes(&self, row: &RowText) -> Vec<String> {
         let timeouts = Some(row.timeouts.clone()).filter(|words| !words.is_empty());
         let notes = row.notes(&self.text, &self.report).into_iter();
-        Vec::from_iter(timeouts.into_iter().chain(notes.map(|note| note.text)))
+        timeouts
+            .into_iter()
+            .chain(notes.map(|note| note.text))
+            .collect()
     }
 
     fn caveats(&self) -> Vec<String> {
         let ladder = &self.report.ladder;
         let mut caveats = words::caveats(&self.text, &self.cluster, &self.rows, ladder);
-        caveats.extend((!ladder.unacknowledged).then(|| ladder_words::describe_bounds(&self.text)));
+        if !ladder.unacknowledged {
+            caveats.push(ladder_words::describe_bounds(&self.text));
+        }
         caveats
     }
 
     fn to_json(&self) -> Value {
-        let (text, query, cluster) = (&self.text, &self.query, &self.cluster);
-        let failures = self.report.rows.iter().zip(&self.rows);
+        let FinishedTable {
+            text,
+            query,
+            cluster,
+            ..
+        } = self;
+        let rows = self.report.rows.iter().zip(&self.rows);
+        let failures: Vec<_> = rows
+            .map(|(row, words)| self.failure_json(row, words))
+            .collect();
+
         json!({
             "headline": words::headline(text, cluster, &self.report),
             "settings": text.sentences([
@@ -140,7 +169,7 @@ impl FinishedTable {
                 words::describe_defaults(text, query, cluster),
             ]),
             "warnings": words::warnings(text, cluster),
-            "failures": Vec::from_iter(failures.map(|(row, words)| self.failure_json(row, words))),
+            "failures": failures,
             "advice": self.advice_json(),
             "notes": self.caveats(),
         })
@@ -150,17 +179,17 @@ impl FinishedTable {
     fn advice_json(&self) -> Vec<Value> {
         let text = &self.text;
         let entry = |advice: &Advice, failure, problem| {
-            let pairs = advice.change.pairs();
-            let change = pairs.map(|(name, value)| (name.into(), value.into()));
+            let change: Value = advice.change.pairs().collect();
             let words = words::describe_advice(text, &self.query, advice);
             json!({
                 "failure": failure,
                 "problem": problem,
                 "also_prevents_outage": advice.also_prevents_outage,
-                "change": serde_json::Map::from_iter(change),
+                "change": change,
                 "text": words.map(|words| words.paragraph(text)),
             })
         };
+
         let mut entries = Vec::new();
         for advice in &self.report.advice {
             entries.push(entry(advice, advice.incident, advice.problem));
@@ -175,42 +204,48 @@ impl FinishedTable {
         let search = self
             .report
             .search_deciding_loss(row.incident)
-            .map(|search| {
-                let (result, scenario) = match &search.outcome {
-                    Some(Outcome::Safe) => ("holds", None),
-                    Some(Outcome::Violated { script, .. }) => ("violated", script.as_ref()),
-                    Some(Outcome::NothingAcknowledged) => ("nothing_acknowledged", None),
-                    _ => ("unknown", None),
-                };
-                let condition = ladder_words::describe_condition(&self.text, search);
-                json!({ "result": result, "scenario": scenario, "condition": condition })
-            });
-        let lagging = row.lagging.as_ref().map(|lagging| {
-            let result = match lagging {
-                LaggingOutcome::Spread => "two_zones",
-                LaggingOutcome::Offline(_) => "offline",
-                LaggingOutcome::Lost(_) => "lost",
-            };
-            json!({ "result": result, "scenario": lagging.script() })
-        });
+            .map(|search| search_json(&self.text, search));
+        let lagging = row.lagging.as_ref().map(lagging_json);
         let answer = |script: &str| Some(AnswerJson::from(&SimulatedRun::of(script)?.answer));
         let run = |script: &str| json!({ "answer": answer(script), "scenario": script });
-        let of_client = [("writes", &words.writes), ("reads", &words.reads)]
+        let depends_on_client: Vec<_> = [("writes", &words.writes), ("reads", &words.reads)]
             .into_iter()
-            .filter_map(|(name, cell)| cell.depends_on_client.then_some(name));
+            .filter_map(|(name, cell)| cell.depends_on_client.then_some(name))
+            .collect();
+
         json!({
             "failure": row.incident,
             "answer": answer(&row.script),
             "scenario": row.script,
             "worst_writes": row.worst_script_for(Part::Writes).map(run),
             "worst_reads": row.worst_script_for(Part::Reads).map(run),
-            "depends_on_client": Vec::from_iter(of_client),
+            "depends_on_client": depends_on_client,
             "search": search,
             "lagging": lagging,
             "silent": row.silent.as_deref().map(run),
             "notes": self.row_notes(words),
         })
     }
+}
+
+fn search_json(text: &Text, search: &SearchReport) -> Value {
+    let (result, scenario) = match &search.outcome {
+        Some(Outcome::Safe) => ("holds", None),
+        Some(Outcome::Violated { script, .. }) => ("violated", script.as_ref()),
+        Some(Outcome::NothingAcknowledged) => ("nothing_acknowledged", None),
+        _ => ("unknown", None),
+    };
+    let condition = ladder_words::describe_condition(text, search);
+    json!({ "result": result, "scenario": scenario, "condition": condition })
+}
+
+fn lagging_json(lagging: &LaggingOutcome) -> Value {
+    let result = match lagging {
+        LaggingOutcome::Spread => "two_zones",
+        LaggingOutcome::Offline(_) => "offline",
+        LaggingOutcome::Lost(_) => "lost",
+    };
+    json!({ "result": result, "scenario": lagging.script() })
 }
 
 fn format_cell(cell: &CellText) -> String {

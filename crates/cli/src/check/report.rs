@@ -23,6 +23,33 @@ pub struct ReportedViolation {
     pub script: Result<String, Difference>,
 }
 
+impl ReportedViolation {
+    /// Lists the counterexample's events, and says whether the lab can replay them.
+    fn text(&self, with_script: bool) -> String {
+        let found = &self.counterexample;
+        let mut out = format!(
+            "\n{}: {} Events in the counterexample: {}. Fewest faults needed: {}.\n",
+            found.property.name(),
+            found.property.meaning(),
+            found.events.len(),
+            self.fewest_faults
+        );
+        for (index, event) in found.events.iter().enumerate() {
+            out += &format!("{:>4}. {event}\n", index + 1);
+        }
+
+        match &self.script {
+            Ok(text) if with_script => out += &format!("\n{text}"),
+            Ok(_) => out += "      The lab replays it to the same state after every event.\n",
+            Err(difference) => {
+                let reason = describe_difference(difference);
+                out += &format!("      No scenario replays it in the lab: {reason}\n");
+            }
+        }
+        out
+    }
+}
+
 impl CheckReport {
     /// Formats the report as plain text. `with_script` adds the script that replays each counterexample.
     pub fn text(&self, with_script: bool) -> String {
@@ -34,32 +61,14 @@ impl CheckReport {
             question.bounds.epochs,
             describe_faults(question.faults)
         );
+
         for property in question.properties.iter() {
             out += &format!("{:<20}{}\n", property.name(), self.verdict(property));
         }
         for violation in &self.violations {
-            let found = &violation.counterexample;
-            out.push_str(&format!(
-                "\n{}: {} Events in the counterexample: {}. Fewest faults needed: {}.\n",
-                found.property.name(),
-                found.property.meaning(),
-                found.events.len(),
-                violation.fewest_faults
-            ));
-            for (place, event) in found.events.iter().enumerate() {
-                out.push_str(&format!("{:>4}. {event}\n", place + 1));
-            }
-            match &violation.script {
-                Ok(text) if with_script => out.push_str(&format!("\n{text}")),
-                Ok(_) => {
-                    out.push_str("      The lab replays it to the same state after every event.\n")
-                }
-                Err(why) => out.push_str(&format!(
-                    "      No scenario replays it in the lab: {}\n",
-                    describe_difference(why)
-                )),
-            }
+            out += &violation.text(with_script);
         }
+
         let progress = self.checker.progress();
         out.push_str(&format!(
             "\n{} distinct states, {} generated, depth {}, widest level {}\n",
@@ -86,9 +95,10 @@ impl CheckReport {
                 if hit.epochs {
                     bounds.push("epochs");
                 }
-                let bounds = match bounds.is_empty() {
-                    true => "no bound was hit".to_owned(),
-                    false => format!("bounded by {}", bounds.join(" and ")),
+                let bounds = if bounds.is_empty() {
+                    "no bound was hit".to_owned()
+                } else {
+                    format!("bounded by {}", bounds.join(" and "))
                 };
                 format!("holds: every state was looked at, diameter {diameter}, {bounds}")
             }
@@ -113,11 +123,15 @@ impl CheckReport {
             Some(0) => None,
             times => Some((fault.name(), times.map_or(json!("unbounded"), Value::from))),
         };
-        let faults = Value::from_iter(Fault::ALL.into_iter().filter_map(budget));
-        let properties =
-            Value::from_iter(question.properties.iter().map(|it| self.property_json(it)));
-        let set = Value::from_iter(overrides.iter().cloned());
+        let faults: Value = Fault::ALL.into_iter().filter_map(budget).collect();
+        let properties: Value = question
+            .properties
+            .iter()
+            .map(|property| self.property_json(property))
+            .collect();
+        let set: Value = overrides.iter().cloned().collect();
         let progress = self.checker.progress();
+
         json!({
             "set": set,
             "faults": faults,
@@ -150,6 +164,7 @@ impl CheckReport {
                 json!({"name": name, "verdict": "unknown", "none_up_to": none_up_to})
             }
         };
+
         let mut violations = self.violations.iter();
         if let Some(violation) = violations.find(|it| it.counterexample.property == property) {
             let events = violation.counterexample.events.iter();
@@ -173,9 +188,10 @@ fn describe_faults(faults: Budget) -> String {
             None => Some(format!("{} unbounded", fault.name())),
         })
         .collect();
-    match parts.is_empty() {
-        true => "none".to_owned(),
-        false => parts.join(", "),
+    if parts.is_empty() {
+        "none".to_owned()
+    } else {
+        parts.join(", ")
     }
 }
 

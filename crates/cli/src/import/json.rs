@@ -31,7 +31,8 @@ struct PlannedShutdownJson<'a> {
 }
 
 pub fn to_json(results: &ImportResults) -> ImportJson<'_> {
-    let (report, assessment) = (&results.report, results.assessment());
+    let report = &results.report;
+    let assessment = results.assessment();
     let reason = |reason: &Reason| {
         let setting = match reason {
             Reason::UnknownSetting(name) => Some(name),
@@ -39,6 +40,7 @@ pub fn to_json(results: &ImportResults) -> ImportJson<'_> {
         };
         json!({"answer": reason.answer(), "message": summary::describe_reason(report, reason), "setting": setting})
     };
+
     ImportJson {
         report: ReportJson::new(report),
         durability: results
@@ -58,24 +60,28 @@ pub fn to_json(results: &ImportResults) -> ImportJson<'_> {
     }
 }
 
+fn failure_json(failure: Failure, ladder: Option<&LadderReport>) -> Value {
+    let outcome = ladder.and_then(|ladder| ladder.search_report(failure).outcome.as_ref());
+    let (verdict, script) = match outcome {
+        Some(Outcome::Safe) => ("safe", None),
+        Some(Outcome::Violated { script, .. }) => ("loses_record", script.as_ref()),
+        Some(Outcome::NothingAcknowledged) => ("rejects_writes", None),
+        _ => ("unknown", None),
+    };
+
+    let assumes_elr = ladder.is_some_and(|ladder| ladder.needs_assumed_elr.contains(&failure));
+    json!({"failure": failure, "verdict": verdict, "scenario": script, "assumes_elr": assumes_elr})
+}
+
+/// The results of the data-loss checks for the topics that share one profile of settings.
 fn durability((profile, ladder): (&Profile, Option<&LadderReport>)) -> Value {
-    let object = |query: &Query| json!(BTreeMap::from_iter(query.pairs()));
-    let failures = Failure::ALL.map(|failure| {
-        let (verdict, script) =
-            match ladder.and_then(|ladder| ladder.search_report(failure).outcome.as_ref()) {
-                Some(Outcome::Safe) => ("safe", None),
-                Some(Outcome::Violated { script, .. }) => ("loses_record", script.as_ref()),
-                Some(Outcome::NothingAcknowledged) => ("rejects_writes", None),
-                _ => ("unknown", None),
-            };
-        let assumes_elr = ladder.is_some_and(|ladder| ladder.needs_assumed_elr.contains(&failure));
-        json!({"failure": failure, "verdict": verdict, "scenario": script, "assumes_elr": assumes_elr})
-    });
+    let object = |query: &Query| json!(query.pairs().collect::<BTreeMap<_, _>>());
+    let failures = Failure::ALL.map(|failure| failure_json(failure, ladder));
     let settings = profile.ladder().map(|(weakest, _)| weakest);
     json!({
         "topics": profile.topics,
         "settings": object(settings.as_ref().unwrap_or(&profile.query)),
-        "unknown": BTreeMap::from_iter(profile.unknown.iter().cloned()),
+        "unknown": profile.unknown.iter().cloned().collect::<BTreeMap<_, _>>(),
         "failures": failures,
         "approximate": ladder.is_some_and(|ladder| ladder.approximate),
         "fix": ladder.and_then(|ladder| ladder.fix.as_ref()).map(object),

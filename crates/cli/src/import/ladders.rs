@@ -20,9 +20,11 @@ const BYTES_PER_THREAD: usize = 400_000_000;
 pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
     let reports = vec![OnceLock::new(); profiles.len()];
     // The profiles with the most replicas take longest, so starting with them lets the threads finish together.
-    let mut jobs = Vec::from_iter(profiles.iter().zip(&reports));
+    let mut jobs: Vec<_> = profiles.iter().zip(&reports).collect();
     jobs.sort_by_key(|(profile, _)| Reverse(profile.replicas));
-    let (next, shared) = (AtomicUsize::new(0), SharedSearches::default());
+
+    let next = AtomicUsize::new(0);
+    let shared = SharedSearches::default();
     let progress = Mutex::new(ProgressLine::start());
     let work = || loop {
         let index = next.fetch_add(1, Ordering::Relaxed);
@@ -40,6 +42,7 @@ pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
             report.get_or_init(|| checked);
         }
     };
+
     thread::scope(|scope| {
         for _ in 1..thread_count().min(jobs.len()) {
             // If a thread cannot start, the others do its share.
@@ -71,11 +74,6 @@ fn thread_count() -> usize {
 /// The `ulimit -v` of this process, on Linux.
 fn address_space_limit() -> Option<usize> {
     let limits = fs::read_to_string("/proc/self/limits").ok()?;
-    limits
-        .split_once("Max address space")?
-        .1
-        .split_whitespace()
-        .next()?
-        .parse()
-        .ok()
+    let (_, values) = limits.split_once("Max address space")?;
+    values.split_whitespace().next()?.parse().ok()
 }

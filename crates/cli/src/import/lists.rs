@@ -10,7 +10,7 @@ use super::writer::ReportWriter;
 
 pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     let (report, text) = (writer.report, writer.text);
-    summary::print_assessment(writer, results, true);
+    summary::print_assessment(writer, results, summary::Length::Full);
     if let Some(stop) = &results.stop {
         writer.print_heading(summary::stopped_brokers_heading(text, stop));
         writer.print_outage_impacts(Outage::Stop, &stop.brokers, &stop.impacts);
@@ -19,6 +19,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
             summary::describe_stopped_voters(results).unwrap_or_default(),
         );
     }
+
     writer.print_heading(words::describe_answer_basis(
         text,
         report,
@@ -33,10 +34,12 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     if !report.ignored.is_empty() {
         writer.print_line(0, format!("Ignored topics: {}", report.ignored.join(", ")));
     }
+
     writer.print_partitions();
     if results.stop.is_none() {
         writer.print_broker_outages();
     }
+
     let durability = results.profiles_most_fragile_first();
     if !durability.is_empty() {
         writer.print_heading(summary::record_loss_question(text, results));
@@ -44,6 +47,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     for (profile, ladder) in durability {
         writer.print_loss_searches(profile, ladder);
     }
+
     writer.print_settings();
 }
 
@@ -98,6 +102,7 @@ impl ReportWriter<'_> {
         let Some(ladder) = ladder else {
             return self.print_line(2, words::no_ladder(text, profile));
         };
+
         self.print_line(2, ladder_words::headline(text, ladder));
         for failure in Failure::ALL {
             let outcome = ladder.search_report(failure).outcome.as_ref();
@@ -108,6 +113,7 @@ impl ReportWriter<'_> {
                 self.print_link(|| script.clone());
             }
         }
+
         let advice = ladder_words::advice(text, ladder, self.report.cluster.known_brokers);
         self.print_line(2, advice.unwrap_or_default());
         self.print_line(2, ladder_words::caveats(text, ladder));
@@ -122,6 +128,7 @@ impl ReportWriter<'_> {
             let origin = words::describe_origin(text, report, &row.name, row.origin);
             self.print_line(1, format!("{setting:<42} {origin}  {topics}"));
         }
+
         for (name, source) in &report.software {
             self.print_line(1, format!("Read as {name} ({source})"));
         }

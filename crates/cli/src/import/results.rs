@@ -23,6 +23,7 @@ impl ImportResults {
         } else {
             Vec::new()
         };
+
         // The search tries every order of events, so it can find a loss that the simulated crashes miss.
         for ladder in ladders.iter().flatten() {
             for failure in [Failure::OneCrash, Failure::NetworkPartition] {
@@ -37,6 +38,7 @@ impl ImportResults {
                 }
             }
         }
+
         ImportResults {
             report,
             stop,
@@ -53,14 +55,14 @@ impl ImportResults {
 
     /// The stopped nodes that vote in the controller quorum, if the voters are known.
     pub fn stopped_voters(&self) -> Option<Vec<u32>> {
-        let (stop, voters) = (self.stop.as_ref()?, &self.report.cluster.quorum.voters);
-        (!voters.is_empty()).then(|| {
-            voters
-                .iter()
-                .copied()
-                .filter(|id| stop.brokers.contains(id))
-                .collect()
-        })
+        let stop = self.stop.as_ref()?;
+        let voters = &self.report.cluster.quorum.voters;
+        if voters.is_empty() {
+            return None;
+        }
+
+        let stopped = voters.iter().filter(|id| stop.brokers.contains(id));
+        Some(stopped.copied().collect())
     }
 
     /// The profile that loses a record most easily: to the mildest failure, and then with the fewest followers out of the ISR.
@@ -70,6 +72,7 @@ impl ImportResults {
             let ladder = ladder.as_ref()?;
             Some((profile, ladder, ladder.first_loss()?))
         });
+
         losses.min_by_key(|(profile, ladder, failure)| {
             let out_of_isr = match ladder.search_report(*failure).condition {
                 Some(LossCondition::LeftIsr { count, .. }) => count,
@@ -83,7 +86,7 @@ impl ImportResults {
     /// profile comes, and those without a known loss come last. Empty with `--no-ladders`.
     pub fn profiles_most_fragile_first(&self) -> Vec<(&Profile, Option<&LadderReport>)> {
         let ladders = self.ladders.iter().map(Option::as_ref);
-        let mut all = Vec::from_iter(self.report.profiles.iter().zip(ladders));
+        let mut all: Vec<_> = self.report.profiles.iter().zip(ladders).collect();
         all.sort_by_key(|(_, ladder)| {
             ladder
                 .and_then(LadderReport::first_loss)

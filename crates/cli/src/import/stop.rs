@@ -30,13 +30,15 @@ impl FromStr for StopTarget {
 
 /// Simulates `--stop`, if it was given. An unknown id or zone is an error, so that a typo cannot pass as safe to stop.
 pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<ShutdownReport>> {
-    let (mut brokers, mut zones) = (Vec::new(), Vec::new());
+    let mut brokers = Vec::new();
+    let mut zones = Vec::new();
     for target in targets {
         match target {
             StopTarget::Broker(id) => brokers.push(*id),
             StopTarget::Zone(name) => zones.push(name.clone()),
         }
     }
+
     let first = brokers.first().map(u32::to_string);
     let Some(first) = first.or(zones.first().map(|name| format!("zone:{name}"))) else {
         return Ok(None);
@@ -46,25 +48,26 @@ pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<
             "--stop {first}: found no partitions, expected the output of `kafka-topics.sh --describe`"
         )));
     }
+
     let known = &report.cluster.nodes;
-    let unknown = brokers.iter().filter(|id| !known.contains(id));
-    let unknown = unknown
+    let unknown_brokers = brokers
+        .iter()
+        .filter(|id| !known.contains(id))
         .map(|id| format!("--stop: found `{id}`, expected a broker in the input: {known:?}"));
-    reject(
-        unknown.chain(
-            zones
-                .iter()
-                .filter_map(|name| unknown_zone_message(name, report)),
-        ),
-    )?;
+    let unknown_zones = zones
+        .iter()
+        .filter_map(|name| unknown_zone_message(name, report));
+    reject(unknown_brokers.chain(unknown_zones))?;
+
     Ok(Some(highwater_import::assess_zone_shutdown(
         report, &zones, &brokers,
     )))
 }
 
 fn unknown_zone_message(name: &str, report: &ImportReport) -> Option<String> {
-    let mut known = Vec::from_iter(report.zones.iter().map(|zone| zone.name.as_str()));
+    let mut known: Vec<_> = report.zones.iter().map(|zone| zone.name.as_str()).collect();
     known.sort_unstable();
+
     if known.is_empty() {
         let step = words::how_to_find_racks(&Text::english());
         Some(format!(

@@ -1,6 +1,6 @@
 //! The default output of `highwater import`. Each section is shortened, so that the output has at most 30 lines.
 
-use highwater_checker::{Failure, Outcome, text as ladder_words};
+use highwater_checker::{Failure, LadderReport, Outcome, text as ladder_words};
 use highwater_i18n::{Text, say};
 use highwater_import::{
     ImportAnswer, ImportReport, ImportSummary, Outage, Reason, ShutdownReport, text as words,
@@ -13,6 +13,13 @@ const MAX_REASONS_AFTER_FIRST: usize = 2;
 const MAX_ADVICE_LINES: usize = 2;
 const MAX_WARNINGS: usize = 3;
 const MAX_ZONE_OUTAGES_SHOWN: usize = 2;
+
+/// Whether to print all reasons and next steps, or only the first few.
+#[derive(Clone, Copy)]
+pub enum Length {
+    Short,
+    Full,
+}
 
 /// Explains why the result is "at risk" or "unknown", and adds any advice, such as "Use --ignore-topic to leave it out."
 pub fn describe_reason(report: &ImportReport, reason: &Reason) -> String {
@@ -33,15 +40,11 @@ fn advice_for_reason(report: &ImportReport, reason: &Reason) -> Option<String> {
             words::how_to_find(text, name)
         )),
         Reason::UnknownRacks(nodes) => {
-            let racks = Vec::from_iter(nodes.iter().map(|id| format!("{id}:ZONE"))).join(",");
+            let racks: Vec<_> = nodes.iter().map(|id| format!("{id}:ZONE")).collect();
+            let racks = racks.join(",");
             let assume = format!("Give their zones with --assume broker.rack={racks}.");
-            Some(
-                text.sentences(
-                    [assume]
-                        .into_iter()
-                        .chain(words::advice_for_reason(text, report, reason)),
-                ),
-            )
+            let advice = words::advice_for_reason(text, report, reason);
+            Some(text.sentences([assume].into_iter().chain(advice)))
         }
         Reason::NotSimulated(..) => Some("Use --ignore-topic to leave it out.".to_owned()),
         _ => words::advice_for_reason(text, report, reason),
@@ -50,7 +53,7 @@ fn advice_for_reason(report: &ImportReport, reason: &Reason) -> Option<String> {
 
 pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     let (report, text) = (writer.report, writer.text);
-    let summary = print_assessment(writer, results, false);
+    let summary = print_assessment(writer, results, Length::Short);
     if let Some(stop) = &results.stop {
         let effects = stop.impacts.iter().map(|impact| {
             let effect = words::describe_effect(text, impact.effect, impact.partitions.len());
@@ -73,6 +76,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     ));
     print_mildest_loss(writer, results);
     print_zone_outages(writer, results, MAX_ZONE_OUTAGES_SHOWN);
+
     let warnings = words::warnings_by_kind(text, report, results.assessment());
     let hidden = warnings.len().saturating_sub(MAX_WARNINGS);
     for warning in warnings.into_iter().take(MAX_WARNINGS) {
@@ -82,6 +86,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     if !ignored.is_empty() {
         writer.print_line(0, format!("Ignored topics: {ignored}"));
     }
+
     let more = if hidden > 0 { "warning, " } else { "" };
     writer.print_line(
         0,
@@ -89,15 +94,20 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     );
 }
 
-/// Prints whether the cluster is safe, at risk or unknown, with the reasons, causes and next steps. `is_full` lifts the limits on
-/// how many are printed. Returns the summary so that the caller need not build it again.
+/// Prints whether the cluster is safe, at risk or unknown, with the reasons, causes and next steps.
+/// Returns the summary so that the caller need not build it again.
 pub fn print_assessment(
     writer: &mut ReportWriter,
     results: &ImportResults,
-    is_full: bool,
+    length: Length,
 ) -> ImportSummary {
-    let (report, text, assessment) = (writer.report, writer.text, results.assessment());
-    let limit = |max| if is_full { usize::MAX } else { max };
+    let (report, text) = (writer.report, writer.text);
+    let assessment = results.assessment();
+    let limit = |max| match length {
+        Length::Short => max,
+        Length::Full => usize::MAX,
+    };
+
     let label = words::answer_label(text, report, assessment.answer()).map(|label| label + ".");
     let reasons = assessment.reasons.iter();
     let mut reasons =
@@ -129,6 +139,7 @@ pub fn print_assessment(
         let label = words::cause_label(text, assessment.answer());
         writer.print_line(0, format!("{label} {causes}"));
     }
+
     let steps = words::collect_advice(text, report, &summary.causes, assessment, |reason| {
         advice_for_reason(report, reason)
     });
@@ -201,6 +212,7 @@ pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, li
     for zone in losses.take(limit) {
         writer.print_line(0, words::describe_zone_loss(text, report, zone));
     }
+
     let more = match hidden {
         0 => String::new(),
         n => format!("Other zones whose loss stops something: {n}. "),
@@ -216,6 +228,24 @@ pub fn record_loss_question(text: &Text, results: &ImportResults) -> String {
     }
 }
 
+/// Lists the failures milder than `loss` that are undecided, or safe only if ELR is on. Without
+/// them, the headline would suggest that every milder failure is harmless.
+fn describe_undecided_failures(text: &Text, ladder: &LadderReport, loss: Failure) -> String {
+    let mut undecided = Vec::new();
+    for milder in Failure::ALL.into_iter().take_while(|it| *it != loss) {
+        let outcome = ladder.search_report(milder).outcome.as_ref();
+        let is_decided = matches!(outcome, Some(Outcome::Safe | Outcome::NothingAcknowledged));
+        if is_decided && !ladder.needs_assumed_elr.contains(&milder) {
+            continue;
+        }
+
+        let name = ladder_words::failure(text, milder);
+        let result = ladder_words::outcome_of(text, ladder, milder);
+        undecided.push(format!("{name}: {result}"));
+    }
+    undecided.join("; ")
+}
+
 /// Prints the mildest failure that loses a record under any topic's settings, and its fix if one was found. Skipped if
 /// [`print_assessment`] already reports a loss as [`Reason::LosesRecord`].
 fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
@@ -226,35 +256,25 @@ fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     if results.assessment().reasons.contains(&Reason::LosesRecord) {
         return;
     }
-    let topics = (results.report.profiles.len() > 1).then(|| {
+
+    let mut sentences = vec![
+        record_loss_question(text, results),
+        ladder_words::headline(text, ladder),
+    ];
+    if results.report.profiles.len() > 1 {
         let names = words::format_topics(text, &profile.topics);
-        format!(
+        sentences.push(format!(
             "The worst case is {names} (replication factor {}).",
             profile.replicas
-        )
-    });
-    let sentences = [
-        Some(record_loss_question(text, results)),
-        Some(ladder_words::headline(text, ladder)),
-        topics,
-        ladder_words::advice(text, ladder, results.report.cluster.known_brokers)
-            .filter(|_| ladder.fix.is_some()),
-    ];
-    // Without these, the headline would suggest that every milder failure is harmless.
-    let milder = Failure::ALL.into_iter().take_while(|it| *it != failure);
-    let undecided = milder.filter_map(|milder| {
-        let outcome = ladder.search_report(milder).outcome.as_ref();
-        let is_decided = matches!(outcome, Some(Outcome::Safe | Outcome::NothingAcknowledged));
-        if is_decided && !ladder.needs_assumed_elr.contains(&milder) {
-            return None;
-        }
+        ));
+    }
+    if ladder.fix.is_some() {
+        let known_brokers = results.report.cluster.known_brokers;
+        sentences.extend(ladder_words::advice(text, ladder, known_brokers));
+    }
 
-        let name = ladder_words::failure(text, milder);
-        let result = ladder_words::outcome_of(text, ladder, milder);
-        Some(format!("{name}: {result}"))
-    });
-    writer.print_line(0, text.sentences(sentences.into_iter().flatten()));
-    writer.print_line(1, Vec::from_iter(undecided).join("; "));
+    writer.print_line(0, text.sentences(sentences));
+    writer.print_line(1, describe_undecided_failures(text, ladder, failure));
     if let Some(Outcome::Violated { script, .. }) = &ladder.search_report(failure).outcome {
         writer.print_link(|| script.clone());
     }

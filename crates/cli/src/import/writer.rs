@@ -61,17 +61,16 @@ impl<'a> ReportWriter<'a> {
             .at
             .map(|at| format!("({})", words::format_location(text, report, at)))
             .unwrap_or_default();
-        let (name, state) = (
-            finding.partition.name(),
-            words::format_partition_state(report, finding),
-        );
+        let name = finding.partition.name();
+        let state = words::format_partition_state(report, finding);
         self.print_line(1, format!("{name}  {state}  {place}"));
     }
 
     /// With `--links`, prints a link that crashes the ISR member whose crash harms the partition most. If `finding.weakest` names
     /// no such broker, the link shows the partition without a crash.
     pub fn print_worst_crash_link(&mut self, finding: &PartitionHealth) {
-        let (report, broker) = (self.report, finding.weakest.map(|(broker, _)| broker));
+        let report = self.report;
+        let broker = finding.weakest.map(|(broker, _)| broker);
         self.print_link(|| report.script(finding, Outage::Crash, broker.as_slice()));
     }
 }

@@ -5,7 +5,8 @@ use highwater_core::sim::replay::{Report, StepReport};
 
 /// One line per step, per value that differs, and per reason for not comparing values.
 pub fn text(trace: &Trace, report: &Report) -> String {
-    let (compared, different) = (report.compared(), report.differing());
+    let compared = report.compared();
+    let different = report.differing();
     let found = match different {
         0 => "all as recorded".to_owned(),
         1 => "1 differs".to_owned(),
@@ -15,6 +16,7 @@ pub fn text(trace: &Trace, report: &Report) -> String {
         "Recorded on Kafka {}: {compared} values compared, {found}.\n",
         trace.kafka
     );
+
     for comparison in &report.steps {
         out.push_str(&step_line(trace, comparison));
         for difference in comparison.differences() {
@@ -24,8 +26,10 @@ pub fn text(trace: &Trace, report: &Report) -> String {
             ));
         }
     }
+
     if let Some(order) = report.expiry_order() {
-        let order = Vec::from_iter(order.iter().map(ToString::to_string)).join(", ");
+        let order: Vec<_> = order.iter().map(ToString::to_string).collect();
+        let order = order.join(", ");
         out.push_str(&format!(
             "Sessions that expire together are a race. Kafka's order was {order}, and the comparison uses it; the run above has the lowest id first.\n"
         ));
@@ -48,6 +52,7 @@ fn step_line(trace: &Trace, comparison: &StepReport) -> String {
             format!("step {index}, {word}")
         }
     };
+
     let compared = comparison.values.len();
     let verdict = match comparison.differences().count() {
         0 if compared == 0 => "nothing to compare".to_owned(),

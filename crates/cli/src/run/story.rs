@@ -32,6 +32,7 @@ pub fn format_scenes(
         impact,
     };
     let story = Story::new(&[source], None, None, Parts::ALL, text);
+
     let mut out = String::new();
     for (index, row) in story.rows.iter().enumerate() {
         if let Some(fold) = story.describe_fold(text, index, |_| false, 0) {

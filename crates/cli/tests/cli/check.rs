@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::support::{highwater, rejection, success};
 
 fn check(line: &str) -> Output {
-    highwater("check", &Vec::from_iter(line.split(' ')), "")
+    highwater("check", &line.split(' ').collect::<Vec<_>>(), "")
 }
 
 #[test]

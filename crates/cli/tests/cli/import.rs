@@ -61,7 +61,7 @@ fn the_answer_comes_first_and_then_the_shared_cause() {
     let lines =
         (0..240).map(|n| format!("Topic: t Partition: {n} Leader: 1 Replicas: 1,2,3 Isr: 1,2\n"));
     let header = "Topic: t PartitionCount: 240 Configs: min.insync.replicas=2\n";
-    let input = header.to_owned() + &String::from_iter(lines);
+    let input = header.to_owned() + &lines.collect::<String>();
     let output = success(highwater(
         "import",
         &["-", "--stop", "2", "--no-ladders"],
@@ -119,7 +119,7 @@ fn files_pass_without_being_called_safe() {
     let file = "crates/import/tests/cases/spring-no-settings.yml";
     let arguments = [file, "--fail-on-risk", "--no-ladders"];
     let output = success(highwater("import", &arguments, ""));
-    let lines = Vec::from_iter(output.lines());
+    let lines: Vec<_> = output.lines().collect();
     assert!(
         lines[0].starts_with("No risk found in these files. The input has no topic")
             && lines[0].contains("does not set acks")

@@ -7,7 +7,7 @@ use crate::support::{highwater, rejection, success};
 const ONE_REPLICA: &str = "--set rf=1 --set min.isr=1 --set acks=1 --set broker.rack=1:a";
 
 fn json_of(command: &str, line: &str, input: &str) -> Value {
-    let arguments = Vec::from_iter(line.split(' ').chain(["--json"]));
+    let arguments: Vec<_> = line.split(' ').chain(["--json"]).collect();
     serde_json::from_str(&success(highwater(command, &arguments, input))).expect("JSON")
 }
 
@@ -19,7 +19,7 @@ fn each_scenario_gives_its_answer() {
         "",
     );
     let failures = table["failures"].as_array().expect("a list");
-    let names = Vec::from_iter(failures.iter().map(|row| &row["failure"]));
+    let names: Vec<_> = failures.iter().map(|row| &row["failure"]).collect();
     assert_eq!(
         json!(names[..7]),
         json!(["restart", "crash", "silent", "hang", "two", "zone", "split"])
@@ -58,7 +58,9 @@ fn assert_same_shape(old: &Value, new: &Value, path: &str) {
 fn the_released_json_keeps_its_keys_and_types() {
     let names = |table: &Value| {
         let rows = table["failures"].as_array().expect("a list");
-        Vec::from_iter(rows.iter().map(|row| row["failure"].clone()))
+        rows.iter()
+            .map(|row| row["failure"].clone())
+            .collect::<Vec<_>>()
     };
     let parse = |text| serde_json::from_str::<Value>(text).expect("JSON");
     let mut one_replica = parse(include_str!("what-if-653ca528.json"));
