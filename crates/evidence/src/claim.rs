@@ -87,15 +87,14 @@ fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<ConfirmedClaim<'_>>> {
             replay,
         });
     }
-    recordings.sort_by_key(|r| {
-        (
-            release_sort_key(&r.replay.trace.kafka),
-            r.replay.trace.id.clone(),
-        )
+    recordings.sort_by_key(|recording| {
+        let trace = &recording.replay.trace;
+        (release_sort_key(&trace.kafka), trace.id.clone())
     });
     if recordings.is_empty() {
         return Ok(None);
     }
+
     let slots = (claim.confirm)(&recordings)?;
     Ok(Some(ConfirmedClaim {
         claim,

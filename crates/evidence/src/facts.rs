@@ -88,6 +88,7 @@ impl RecordingFacts {
         let Some(last) = history.moments.last().map(|moment| &moment.state) else {
             return facts;
         };
+
         for (id, sent) in &history.sent {
             if !matches!(last.acks.get(id), Some(Ack::Success(_))) {
                 continue;
@@ -98,6 +99,7 @@ impl RecordingFacts {
                 facts.acks_all.extend(records);
             }
         }
+
         let kept = readable_records(last);
         facts.lost = facts.acknowledged.difference(&kept).copied().collect();
         facts.truncations = truncations(history);
@@ -128,6 +130,7 @@ fn readable_records(state: &Observation) -> BTreeSet<u64> {
             .map(|log| records(log))
             .unwrap_or_default();
     }
+
     let eligible = |broker: &BrokerId| {
         let listed = [&state.isr, &state.elr].into_iter().flatten();
         let mut listed = listed.peekable();
@@ -148,19 +151,17 @@ fn truncations(history: &History) -> Vec<Truncation> {
             if after.actions.iter().any(lost_power) {
                 continue;
             }
+
             let log = |state: &Observation| state.logs.get(broker).map(|log| records(log));
-            let (had, has) = (log(&before.state), log(&after.state));
+            let old_records = log(&before.state).unwrap_or_default();
+            let new_records = log(&after.state).unwrap_or_default();
             let mut later = history.moments.iter().skip(place + 1);
             truncations.push(Truncation {
                 broker: *broker,
                 from: *from,
                 to: *to,
                 hw: before.state.hw.get(broker).copied(),
-                records: had
-                    .unwrap_or_default()
-                    .difference(&has.unwrap_or_default())
-                    .copied()
-                    .collect(),
+                records: old_records.difference(&new_records).copied().collect(),
                 led_later: later.any(|moment| moment.state.leader == Some(Some(*broker))),
             });
         }
@@ -172,19 +173,21 @@ fn replaced_records(history: &History) -> Vec<ReplacedRecord> {
     let mut list = Vec::new();
     for [before, after] in history.moments.array_windows() {
         for (broker, log) in &after.state.logs {
-            let had = before.state.logs.get(broker).map(Vec::as_slice);
-            let places = had.unwrap_or_default().iter().zip(log).enumerate();
-            list.extend(places.filter_map(|(place, (was, is))| {
-                let (was, is) = (was.record?, is.record?);
-                let offset = Offset(place as u64);
-                let broker = *broker;
-                (was != is).then_some(ReplacedRecord {
-                    broker,
-                    offset,
-                    was,
-                    is,
-                })
-            }));
+            let Some(old_log) = before.state.logs.get(broker) else {
+                continue;
+            };
+            for (offset, (old, new)) in old_log.iter().zip(log).enumerate() {
+                if let (Some(was), Some(is)) = (old.record, new.record)
+                    && was != is
+                {
+                    list.push(ReplacedRecord {
+                        broker: *broker,
+                        offset: Offset(offset as u64),
+                        was,
+                        is,
+                    });
+                }
+            }
         }
     }
     list
@@ -198,6 +201,7 @@ fn first_divergence(state: &Observation) -> Option<(Offset, BTreeMap<BrokerId, u
         .iter()
         .filter(|(broker, _)| in_sync(broker))
         .collect();
+
     let longest = logs.iter().map(|(_, log)| log.len()).max()?;
     for place in 0..longest {
         let here = logs.iter().filter_map(|(broker, log)| {
@@ -218,6 +222,7 @@ fn refused_after_append(history: &History, min_isr: u32) -> Vec<RefusedAfterAppe
         return list;
     };
     let at_the_end = readable_records(last);
+
     for (id, sent) in history
         .sent
         .iter()
@@ -225,16 +230,14 @@ fn refused_after_append(history: &History, min_isr: u32) -> Vec<RefusedAfterAppe
     {
         let mut appended = false;
         let mut isr_fell = false;
-        let mut waited = false;
         for moment in &history.moments {
             let state = &moment.state;
             match state.acks.get(id) {
                 Some(Ack::Pending) => {
-                    waited = true;
                     appended |= readable_records(state).contains(&sent.first);
                     isr_fell |= is_below_min_isr(state, min_isr);
                 }
-                Some(Ack::Error(error)) if waited && appended => {
+                Some(Ack::Error(error)) if appended => {
                     isr_fell |= is_below_min_isr(state, min_isr);
                     list.push(RefusedAfterAppend {
                         first: sent.first,
@@ -267,31 +270,38 @@ fn find_emptied_elr(history: &History) -> Option<EmptiedElr> {
             .all(|moment| moment.state.leader == Some(None));
         let members: BTreeSet<BrokerId> =
             before.state.elr.iter().flat_map(|elr| elr.iter()).collect();
-        let is_emptied = (after.state.elr.as_ref()).is_some_and(|elr| elr.iter().next().is_none());
+        let is_emptied = after
+            .state
+            .elr
+            .as_ref()
+            .is_some_and(|elr| elr.iter().next().is_none());
         if !changed || !is_leaderless || members.is_empty() || !is_emptied {
             continue;
         }
-        let mut back = BTreeSet::new();
+
+        // Follow the states after the change until the partition has a leader again.
+        let mut returned_unelected = BTreeSet::new();
         let mut ended_uncleanly = false;
         for moment in history.moments.iter().skip(place + 2) {
-            let elected = moment
+            let has_unclean_election = moment
                 .actions
                 .iter()
                 .any(|action| matches!(action, Action::Elect(ElectionKind::Unclean)));
             if moment.state.leader != Some(None) {
-                ended_uncleanly = elected;
+                ended_uncleanly = has_unclean_election;
                 break;
             }
             let running = moment.state.running.as_ref();
-            back.extend(
+            returned_unelected.extend(
                 members
                     .iter()
                     .filter(|b| running.is_some_and(|up| up.contains(**b))),
             );
         }
+
         return Some(EmptiedElr {
             members,
-            returned_unelected: back,
+            returned_unelected,
             ended_uncleanly,
         });
     }

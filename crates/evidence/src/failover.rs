@@ -127,7 +127,7 @@ pub struct OutageDurations {
 
 impl OutageDurations {
     fn new(kafka: impl Iterator<Item = u64>, model: Millis) -> OutageDurations {
-        let mut kafka = Vec::from_iter(kafka.map(Millis));
+        let mut kafka: Vec<_> = kafka.map(Millis).collect();
         kafka.sort();
         OutageDurations { kafka, model }
     }
@@ -187,12 +187,14 @@ impl FailoverRecording {
             (false, true) => (2, "1,2:active,3"),
             (false, false) => (2, "1,2,3:active"),
         };
+
         let step = format!("{} {victim}", fault.script_keyword());
         let cluster = self.cluster_script(voters)?;
         let lag = cluster.settings().replica_lag_time_max;
         let model = SimulatedRun::of_fault(&cluster, &step)
             .with_context(|| format!("the model cannot run `{step}`"))?
             .answer;
+
         Ok(FailoverCase {
             fault,
             leader,

@@ -28,6 +28,13 @@ pub fn below(folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(paths)
 }
 
+fn read_recording(path: &Path) -> Result<Trace> {
+    trace::read(&read(path)?).map_err(|errors| {
+        let errors: Vec<_> = errors.iter().map(ToString::to_string).collect();
+        anyhow!("{}: {}", path.display(), errors.join("; "))
+    })
+}
+
 /// The recordings of real clusters, sorted by id.
 pub fn recordings(root: &Path) -> Result<Vec<Trace>> {
     let mut recordings = Vec::new();
@@ -36,10 +43,7 @@ pub fn recordings(root: &Path) -> Result<Vec<Trace>> {
             .extension()
             .is_some_and(|extension| extension == "json")
         {
-            recordings.push(trace::read(&read(&path)?).map_err(|errors| {
-                let errors: Vec<_> = errors.iter().map(ToString::to_string).collect();
-                anyhow!("{}: {}", path.display(), errors.join("; "))
-            })?);
+            recordings.push(read_recording(&path)?);
         }
     }
     recordings.sort_by(|a, b| a.id.cmp(&b.id));

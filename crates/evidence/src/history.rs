@@ -57,13 +57,17 @@ impl Replay {
             known.after(&trace, step);
             steps.push((step.actions.clone(), known.clone()));
         }
+
         let moment = |(actions, known): &(Vec<Action>, Known), state: &Observation| Moment {
             actions: actions.clone(),
             state: filter_to_recorded_fields(state, known),
         };
-        let recorded = steps.iter().map(|step| moment(step, &step.1.state));
+        let recorded = steps
+            .iter()
+            .map(|step @ (_, known)| moment(step, &known.state));
         let model = steps.iter().zip(&report.steps);
         let model = model.map(|(step, comparison)| moment(step, &comparison.model));
+
         let sent = sent_batches(&trace);
         Replay {
             model: History {
@@ -84,17 +88,30 @@ impl Replay {
 /// simulated states can be compared.
 fn filter_to_recorded_fields(state: &Observation, known: &Known) -> Observation {
     let seen = &known.state;
-    let has = |name: &str, is_seen: bool| is_seen && !known.unknown.contains(name);
     Observation {
-        leader: (state.leader).filter(|_| has("leader", seen.leader.is_some())),
-        isr: (state.isr.clone()).filter(|_| has("isr", seen.isr.is_some())),
-        elr: (state.elr.clone()).filter(|_| has("elr", seen.elr.is_some())),
-        running: (state.running.clone()).filter(|_| has("running", seen.running.is_some())),
+        leader: filter_to_recorded_value("leader", &state.leader, &seen.leader, known),
+        isr: filter_to_recorded_value("isr", &state.isr, &seen.isr, known),
+        elr: filter_to_recorded_value("elr", &state.elr, &seen.elr, known),
+        running: filter_to_recorded_value("running", &state.running, &seen.running, known),
         leo: filter_to_recorded_keys("leo", &state.leo, &seen.leo, known),
         hw: filter_to_recorded_keys("hw", &state.hw, &seen.hw, known),
         logs: filter_to_recorded_keys("logs", &state.logs, &seen.logs, known),
         acks: filter_to_recorded_keys("acks", &state.acks, &seen.acks, known),
         ..Observation::default()
+    }
+}
+
+/// Keeps `value` if the recording has the field `name` at this step.
+fn filter_to_recorded_value<T: Clone>(
+    name: &str,
+    value: &Option<T>,
+    seen: &Option<T>,
+    known: &Known,
+) -> Option<T> {
+    if seen.is_some() && !known.unknown.contains(name) {
+        value.clone()
+    } else {
+        None
     }
 }
 
@@ -128,13 +145,14 @@ fn sent_batches(trace: &Trace) -> BTreeMap<String, SentBatch> {
         else {
             continue;
         };
-        let again = retry_of.as_ref().and_then(|id| calls.get(id)).copied();
-        let call = again.unwrap_or(SentBatch {
+
+        let original = retry_of.as_ref().and_then(|id| calls.get(id)).copied();
+        let call = original.unwrap_or(SentBatch {
             first: next,
             records: *records,
             acks: acks.unwrap_or(trace.settings.acks),
         });
-        if again.is_none() {
+        if original.is_none() {
             next += records;
         }
         if let Some(id) = id {

@@ -20,10 +20,12 @@ fn main() -> Result<()> {
     for path in arguments {
         checked.extend(files::json::<TestReport>(Path::new(&path))?.checked);
     }
+
     let mut digest = fnv::FnvHasher::default();
     for path in files::below(Path::new(files::CASES))? {
         digest.write(&fs::read(path)?);
     }
+
     let measured = TestResults {
         commit,
         cases: format!("{:016x}", digest.finish()),

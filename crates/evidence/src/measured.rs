@@ -80,6 +80,7 @@ impl TestResults {
             !self.checked.is_empty(),
             "found no test results, expected at least one suite"
         );
+
         for SuiteResults {
             source,
             count,

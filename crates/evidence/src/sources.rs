@@ -96,6 +96,7 @@ impl std::fmt::Display for SearchSettings {
             "kip101" => "KIP-101",
             _ => "KIP-279",
         };
+
         write!(
             f,
             "acks={acks}, RF {rf}, min ISR {min_isr}{elr}{unclean}, {truncation}, records={records}"
@@ -126,6 +127,7 @@ pub fn address(source: &str) -> Option<String> {
     if first.starts_with("https://") {
         return Some(first.trim_end_matches([',', ';']).to_owned());
     }
+
     let (repository, number) = first.split_once('#')?;
     let number = number.trim_end_matches(|c: char| !c.is_ascii_digit());
     let (owner, name) = repository.split_once('/')?;

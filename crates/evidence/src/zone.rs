@@ -29,6 +29,7 @@ impl ZoneFailure {
         if !trace.id.starts_with(RECORDING_ID_PREFIX) {
             return None;
         }
+
         let scenario = trace.scenario();
         let position =
             |is: fn(&Action) -> bool| scenario.steps.iter().position(|step| is(&step.action));
@@ -37,6 +38,7 @@ impl ZoneFailure {
         let Action::AwaitAck(send) = &scenario.steps[wait].action else {
             return None;
         };
+
         // Measure up to the step after the wait, because that step begins as soon as the send has its result.
         let waited = trace.steps.get(wait + 1)?.at.since(trace.steps[fault].at);
         let ack = trace
@@ -44,10 +46,13 @@ impl ZoneFailure {
             .iter()
             .rev()
             .find_map(|step| step.observed.acks.get(send))?;
+
         let run = sim::run(&scenario);
         let acknowledged = sim::verdict(&run).records.last()?.acknowledged;
         let began = run.steps[fault].began?;
-        let mut zones = Vec::from_iter(trace.settings.broker_racks.iter().map(|(_, zone)| zone));
+
+        let racks = &trace.settings.broker_racks;
+        let mut zones: Vec<_> = racks.iter().map(|(_, zone)| zone).collect();
         zones.sort();
         Some(ZoneFailure {
             id: trace.id.clone(),

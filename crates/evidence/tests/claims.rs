@@ -130,11 +130,10 @@ fn the_rules_look_at_what_they_name() {
 #[test]
 fn the_model_and_kafka_resume_writes_within_a_heartbeat_of_each_other() {
     let traces = highwater_evidence::files::recordings("../..".as_ref()).unwrap();
-    let failures = Vec::from_iter(
-        traces
-            .iter()
-            .filter_map(highwater_evidence::zone::ZoneFailure::of),
-    );
+    let failures: Vec<_> = traces
+        .iter()
+        .filter_map(highwater_evidence::zone::ZoneFailure::of)
+        .collect();
     assert_eq!(failures.len(), 4);
     for failure in failures {
         println!("{failure:?}");

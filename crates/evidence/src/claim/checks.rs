@@ -74,6 +74,7 @@ fn split_into_old_and_new_releases<'r, 'a>(
     let (old, new): (Vec<_>, Vec<_>) = recordings.iter().partition(|r| has_old_behaviour(&r.facts));
     ensure!(!old.is_empty(), "no recording shows it");
     ensure!(!new.is_empty(), "every recording shows it");
+
     let newest = old.iter().map(|r| release_sort_key(r.release())).max();
     let oldest = new.iter().map(|r| release_sort_key(r.release())).min();
     ensure!(
@@ -84,7 +85,7 @@ fn split_into_old_and_new_releases<'r, 'a>(
 }
 
 fn join_releases(recordings: &[&SupportingRecording<'_>]) -> String {
-    let mut list = Vec::from_iter(recordings.iter().map(|r| r.release()));
+    let mut list: Vec<_> = recordings.iter().map(|r| r.release()).collect();
     list.dedup();
     list.join(", ")
 }
@@ -110,6 +111,7 @@ fn broker_names<'b>(brokers: impl IntoIterator<Item = &'b BrokerId>) -> String {
 /// Newer releases must lose no record.
 fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let (old, new) = split_into_old_and_new_releases(recordings, |facts| !facts.lost.is_empty())?;
+
     let mut slots = Vec::new();
     for SupportingRecording { replay, facts } in &old {
         let id = &replay.trace.id;
@@ -123,6 +125,7 @@ fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<Plac
             facts.lost,
             facts.acks_all
         );
+
         let to_hw = |cut: &&crate::facts::Truncation| {
             cut.hw == Some(cut.to) && cut.led_later && facts.lost.is_subset(&cut.records)
         };
@@ -139,6 +142,7 @@ fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<Plac
             ("hw", cut.to.to_string()),
         ];
     }
+
     for SupportingRecording { replay, facts } in &new {
         ensure!(
             facts.lost.is_empty() && !facts.acks_all.is_empty(),
@@ -147,6 +151,7 @@ fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<Plac
             facts.lost
         );
     }
+
     slots.push(("old", join_releases(&old)));
     slots.push(("new", first_release(&new)));
     Ok(slots)
@@ -166,6 +171,7 @@ fn confirm_divergence(recordings: &[SupportingRecording<'_>]) -> Result<Placehol
         let power = count_actions(replay, |action| matches!(action, Action::PowerLoss { .. }));
         ensure!(power > 0, "{}: no power loss", replay.trace.id);
     }
+
     for SupportingRecording { replay, facts } in &new {
         // Lost records show that the unclean election took place (the ZooKeeper controller and KRaft since 4.0 honour
         // the setting). The returning replica must then have replaced its divergent records with the leader's.
@@ -176,11 +182,15 @@ fn confirm_divergence(recordings: &[SupportingRecording<'_>]) -> Result<Placehol
             replay.trace.id
         );
     }
-    let cut = new.iter().filter(|r| !r.facts.replaced.is_empty());
-    ensure!(cut.count() > 0, "no log was made to agree with another");
+    let has_replacement = new.iter().any(|r| !r.facts.replaced.is_empty());
+    ensure!(has_replacement, "no log was made to agree with another");
+
     let last = old.last().and_then(|r| r.facts.divergence.clone());
     let (offset, records) = last.context("nothing is different")?;
-    let kept = Vec::from_iter(records.values().map(|record| format!("m{record}")));
+    let kept: Vec<_> = records
+        .values()
+        .map(|record| format!("m{record}"))
+        .collect();
     Ok(vec![
         ("old", join_releases(&old)),
         ("new", first_release(&new)),
@@ -208,8 +218,9 @@ fn final_leader(replay: &Replay) -> Option<BrokerId> {
 
 /// Confirms that `acks=all` records are lost, even with ELR, when two replicas crash and the third loses power.
 fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
-    let with_elr = Vec::from_iter(recordings.iter().filter(has_elr));
+    let with_elr: Vec<_> = recordings.iter().filter(has_elr).collect();
     ensure!(!with_elr.is_empty(), "no recording with ELR");
+
     for SupportingRecording { replay, facts } in recordings {
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);
         ensure_min_isr_2_and_clean_elections(replay)?;
@@ -219,7 +230,9 @@ fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<P
             facts.lost,
             facts.acks_all
         );
-        let (killed, power) = (killed_brokers(replay), brokers_that_lost_power(replay));
+
+        let killed = killed_brokers(replay);
+        let power = brokers_that_lost_power(replay);
         ensure!(
             killed.len() == 2 && power.len() == 1,
             "{id}: killed {killed:?}, lost power {power:?}"
@@ -228,18 +241,21 @@ fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<P
             !settings.elr_enabled() || unclean_restarts_leave_elr(replay),
             "{id}: a killed member was in the ELR after it had come back"
         );
+
         let led = final_leader(replay);
         ensure!(
             led.is_some_and(|leader| power.contains(&leader)),
             "{id}: at the end {led:?} leads, power was lost by {power:?}"
         );
     }
+
     let newest = with_elr.last().context("no recording with ELR")?;
     let lost = &newest.facts.lost;
     ensure!(
         recordings.iter().all(|r| r.facts.lost == *lost),
         "the recordings lost different records"
     );
+
     Ok(vec![
         ("elr", join_releases(&with_elr)),
         ("records", record_names(lost)),
@@ -276,6 +292,7 @@ fn confirm_elr_prevents_last_replica_loss(
                 "{id}: at the end {led:?} leads"
             );
         }
+
         let clean_departures = count_actions(replay, |a| {
             matches!(a, Action::Stop(_) | Action::Isolate(_))
         });
@@ -284,6 +301,7 @@ fn confirm_elr_prevents_last_replica_loss(
             "{id}: nobody was stopped cleanly or cut off before the power loss"
         );
     }
+
     let (elr, without): (Vec<_>, Vec<_>) = recordings.iter().partition(has_elr);
     let lost_without = without.iter().filter(|r| !r.facts.lost.is_empty());
     let kept = elr.last().context("no recording with ELR")?;
@@ -315,6 +333,7 @@ fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<
         ensure!(known, "{}: {refused:?}", replay.trace.id);
         first = refused.first;
     }
+
     let (old, new) = split_into_old_and_new_releases(recordings, |facts| {
         facts
             .refused_after_append
@@ -350,6 +369,7 @@ fn confirm_min_isr_change_empties_elr(
             ("back", broker_names(&emptied.returned_unelected)),
         ];
     }
+
     let all: Vec<&SupportingRecording<'_>> = recordings.iter().collect();
     slots.push(("versions", join_releases(&all)));
     Ok(slots)
@@ -384,6 +404,7 @@ fn unclean_restarts_leave_elr(replay: &Replay) -> bool {
                 .map(|broker| !in_elr(&after.state, broker)),
         );
     }
+
     !left.is_empty() && left.iter().all(|left| *left)
 }
 
