@@ -46,6 +46,7 @@ impl Runtime {
             "recording needs Java (JDK 17 or later) and Maven; not found on PATH: {}",
             missing.join(", ")
         );
+
         let cache = Path::new(CACHE).join(release);
         fs::create_dir_all(&cache)?;
         let cache = cache.canonicalize()?;
@@ -82,6 +83,7 @@ impl Runtime {
             println!("Waiting for another recording to finish");
             lock.lock()?;
         }
+
         let directory = self.cache.join("cluster");
         if directory.exists() {
             fs::remove_dir_all(&directory)?;
@@ -90,6 +92,7 @@ impl Runtime {
         if let Some(plan) = plan {
             fs::write(directory.join("plan.json"), serde_json::to_vec(plan)?)?;
         }
+
         let archive = self.cache.join(ARCHIVE);
         let share = format!("-XX:SharedArchiveFile={}", archive.display());
         let list = format!("-XX:DumpLoadedClassList={CLASS_LIST}");
@@ -107,21 +110,23 @@ impl Runtime {
             .stdin(Stdio::piped())
             .stderr(File::create(directory.join("driver.log"))?)
             .spawn()?;
+
         // The driver stops the cluster when this pipe closes, which also happens if we are killed.
-        let _lifeline = driver.stdin.take();
+        let _open_stdin = driver.stdin.take();
         ensure!(
             driver.wait()?.success(),
             "the recording failed; see the logs in {}",
             directory.display()
         );
+
         if !archive.exists()
             && let Err(error) = self.archive_classes(&directory, &share)
         {
             eprintln!("warning: class-data sharing is unavailable: {error:#}");
         }
-        Ok(serde_json::from_slice(&fs::read(
-            directory.join("observed.json"),
-        )?)?)
+
+        let observed = fs::read(directory.join("observed.json"))?;
+        Ok(serde_json::from_slice(&observed)?)
     }
 
     /// Archives the classes that the first run loaded, so that later JVMs start faster.
@@ -137,15 +142,13 @@ impl Runtime {
                 .rev()
                 .skip(1)
                 .filter_map(|line| line.split(" id: ").next());
+            // The flag sorts the `@` directives after the class names.
             classes.extend(lines.map(|line| (line.starts_with('@'), format!("{line}\n"))));
         }
-        fs::write(
-            self.cache.join(CLASS_LIST),
-            classes
-                .into_iter()
-                .map(|(_, line)| line)
-                .collect::<String>(),
-        )?;
+
+        let merged: String = classes.into_iter().map(|(_, line)| line).collect();
+        fs::write(self.cache.join(CLASS_LIST), merged)?;
+
         execute(
             Command::new("java")
                 .args(JVM_OPTIONS)
@@ -161,6 +164,7 @@ impl Runtime {
     }
 }
 
+/// Returns the release's classpath. Maven runs again only if `pom.xml` changed or a jar is missing.
 fn resolve_jars(release: &str, cache: &Path) -> Result<String> {
     let mut hasher = DefaultHasher::new();
     fs::read(Path::new(SOURCES).join("pom.xml"))?.hash(&mut hasher);
@@ -170,6 +174,7 @@ fn resolve_jars(release: &str, cache: &Path) -> Result<String> {
     {
         return Ok(jars);
     }
+
     // Delete the JVM's class data sharing archive, which is valid only for the jars that it was built from.
     let _ = fs::remove_file(cache.join(ARCHIVE));
     println!("Getting Kafka {release} through Maven");
@@ -188,6 +193,7 @@ fn resolve_jars(release: &str, cache: &Path) -> Result<String> {
     Ok(fs::read_to_string(file)?)
 }
 
+/// Compiles the driver, unless these sources are compiled already, and returns its class folder.
 fn compile(jars: &str, cache: &Path) -> Result<PathBuf> {
     let mut sources: BTreeSet<PathBuf> = fs::read_dir(SOURCES)?
         .flatten()
@@ -197,11 +203,13 @@ fn compile(jars: &str, cache: &Path) -> Result<PathBuf> {
         file.extension()
             .is_some_and(|extension| extension == "java")
     });
+
     let mut hasher = DefaultHasher::new();
     for source in &sources {
         fs::read(source)?.hash(&mut hasher);
     }
     let classes = cache.join(format!("driver-{:x}", hasher.finish()));
+
     let complete = classes.join("complete");
     if !complete.exists() {
         execute(

@@ -98,9 +98,22 @@ pub fn prepare(mut scenario: Scenario) -> Scenario {
     let settings = &mut scenario.settings;
     settings.settle = settings.settle.max(SETTLE);
     settings.hw_checkpoint_interval = settings.hw_checkpoint_interval.min(CHECKPOINT_INTERVAL);
-    let mut taken: BTreeSet<String> = calls(&scenario)
-        .filter_map(|call| call.id.clone())
-        .collect();
+    assign_send_ids(&mut scenario);
+
+    let run = sim::run(&scenario);
+    let last_step_done = run.steps.last().and_then(|step| step.done);
+    let tail = run.end.since(last_step_done.unwrap_or_default());
+    scenario.steps.push(Step {
+        when: When::After(tail.plus(scenario.settings.settle)),
+        action: Action::Check,
+    });
+    scenario
+}
+
+/// Names each send without an id after its first record: `m3`, or `m3_` if that is taken.
+fn assign_send_ids(scenario: &mut Scenario) {
+    let mut taken: BTreeSet<String> = calls(scenario).filter_map(|call| call.id.clone()).collect();
+
     let mut record = 1;
     for step in &mut scenario.steps {
         if let Action::Produce(call) = &mut step.action {
@@ -114,18 +127,6 @@ pub fn prepare(mut scenario: Scenario) -> Scenario {
             record += call.records;
         }
     }
-    let run = sim::run(&scenario);
-    let tail = run.end.since(
-        run.steps
-            .last()
-            .and_then(|step| step.done)
-            .unwrap_or_default(),
-    );
-    scenario.steps.push(Step {
-        when: When::After(tail.plus(scenario.settings.settle)),
-        action: Action::Check,
-    });
-    scenario
 }
 
 impl Plan {
@@ -138,6 +139,7 @@ impl Plan {
             !run.cut_off,
             "this scenario cannot be recorded: the model does not reach its end"
         );
+
         let json: Value = serde_json::from_str(&scenario::to_json(scenario))?;
         let transactional = is_transactional(scenario);
         let transaction = transactional.then(|| Produce {
@@ -145,23 +147,7 @@ impl Plan {
             acks: Some(Acks::All),
             ..Produce::default()
         });
-        let mut server = config(settings, SERVER);
-        if !settings.broker_racks.is_empty() {
-            server.insert(
-                "replica.selector.class",
-                "org.apache.kafka.common.replica.RackAwareReplicaSelector".to_owned(),
-            );
-        }
-        let mut consumer = config(settings, CONSUMER);
-        consumer.insert(
-            "request.timeout.ms",
-            settings.consumer_request_timeout.to_string(),
-        );
-        consumer.insert("client.rack", settings.client_rack.clone());
-        let elr = format!(
-            "eligible.leader.replicas.version={}",
-            u8::from(settings.elr)
-        );
+
         Ok(Plan {
             brokers: settings.brokers.iter().map(ToString::to_string).collect(),
             replicas: settings.replicas.iter().map(|id| id.0).collect(),
@@ -169,20 +155,15 @@ impl Plan {
                 .find(|id| settings.brokers.iter().all(|broker| broker.0 != *id))
                 .unwrap_or_default(),
             transactional,
-            features: settings
-                .rules
-                .elr_available
-                .then_some(elr)
-                .into_iter()
-                .collect(),
+            features: features(settings),
             racks: settings
                 .broker_racks
                 .iter()
                 .map(|(id, rack)| (id.0, rack.clone()))
                 .collect(),
-            server,
+            server: server_config(settings),
             topic: config(settings, TOPIC),
-            consumer,
+            consumer: consumer_config(settings),
             producers: calls(scenario)
                 .chain(&transaction)
                 .map(|call| {
@@ -215,6 +196,36 @@ fn config(settings: &Settings, keys: &[&'static str]) -> Config {
         .collect()
 }
 
+fn features(settings: &Settings) -> Vec<String> {
+    if !settings.rules.elr_available {
+        return Vec::new();
+    }
+    let level = u8::from(settings.elr);
+    vec![format!("eligible.leader.replicas.version={level}")]
+}
+
+fn server_config(settings: &Settings) -> Config {
+    let mut server = config(settings, SERVER);
+    if !settings.broker_racks.is_empty() {
+        server.insert(
+            "replica.selector.class",
+            "org.apache.kafka.common.replica.RackAwareReplicaSelector".to_owned(),
+        );
+    }
+    server
+}
+
+fn consumer_config(settings: &Settings) -> Config {
+    let mut consumer = config(settings, CONSUMER);
+    consumer.insert(
+        "request.timeout.ms",
+        settings.consumer_request_timeout.to_string(),
+    );
+    consumer.insert("client.rack", settings.client_rack.clone());
+    consumer
+}
+
+/// The key of the call's producer in [`Plan::producers`].
 fn producer_name(call: &Produce, settings: &Settings) -> String {
     if call.transactional {
         return "transactional".to_owned();
@@ -242,6 +253,7 @@ fn producer_config(call: &Produce, scenario: &Scenario) -> Config {
         delivery_timeout: base.delivery_timeout.plus(linger),
         ..base.clone()
     };
+
     let mut config = config(&settings, PRODUCER);
     config.insert("linger.ms", linger.to_string());
     if call.transactional {
@@ -252,16 +264,16 @@ fn producer_config(call: &Produce, scenario: &Scenario) -> Config {
 
 fn plan_step(run: &Run, index: usize, action: Value) -> PlannedStep {
     let scenario = &run.scenario;
-    let (step, record) = (&scenario.steps[index], &run.steps[index]);
-    let (began, done) = (
-        record.began.unwrap_or_default(),
-        record.done.unwrap_or_default(),
-    );
+    let step = &scenario.steps[index];
+    let record = &run.steps[index];
+    let began = record.began.unwrap_or_default();
+    let done = record.done.unwrap_or_default();
     let next = run
         .steps
         .get(index + 1)
         .and_then(|next| next.began)
         .unwrap_or(done);
+
     let completed = run
         .events
         .iter()
@@ -272,11 +284,13 @@ fn plan_step(run: &Run, index: usize, action: Value) -> PlannedStep {
             } => calls(scenario).nth(send.0 as usize)?.id.clone(),
             _ => None,
         });
-    let settles = index + 2 == scenario.steps.len()
+    let precedes_final_check = index + 2 == scenario.steps.len();
+    let settles = precedes_final_check
         || scenario
             .steps
             .get(index + 1)
             .is_some_and(|next| next.when == When::Settled);
+
     PlannedStep {
         text: scenario::print_step(step),
         action,

@@ -39,7 +39,12 @@ pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &DriverOu
 /// Formats failover times as JSON, with each measurement on its own line.
 pub fn failovers_to_json(release: &str, output: &FailoverOutput) -> String {
     let mut fields = vec![("kafka", Value::from(release).to_string())];
-    fields.extend((output.method.iter()).map(|(key, value)| (key.as_str(), value.to_string())));
+    fields.extend(
+        output
+            .method
+            .iter()
+            .map(|(key, value)| (key.as_str(), value.to_string())),
+    );
     fields.push(("takes", format_json_array(&output.takes)));
     format_json_object(fields)
 }
@@ -59,7 +64,9 @@ fn format_json_object<'a>(fields: impl IntoIterator<Item = (&'a str, String)>) -
 pub fn report(trace: &Trace) -> bool {
     let steps = trace.scenario().steps;
     let report = replay::report(trace);
-    let (compared, different) = (report.compared(), report.differing());
+    let compared = report.compared();
+    let different = report.differing();
+
     for comparison in report.comparisons() {
         if comparison.differences.is_empty() {
             continue;
@@ -79,16 +86,19 @@ pub fn report(trace: &Trace) -> bool {
             );
         }
     }
+
     println!(
         "{different} of {compared} values differ between Kafka {} and the model.",
         trace.kafka
     );
     if let Some(order) = report.expiry_order() {
-        let order = Vec::from_iter(order.iter().map(ToString::to_string)).join(", ");
+        let order: Vec<_> = order.iter().map(ToString::to_string).collect();
+        let order = order.join(", ");
         println!("Fitted: simultaneous sessions expired in the order {order}.");
     }
     for (reason, count) in report.omissions() {
         println!("Not compared ({count}): {}.", reason.description());
     }
+
     different == 0
 }

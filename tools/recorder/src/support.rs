@@ -51,17 +51,11 @@ pub fn is_transactional(scenario: &Scenario) -> bool {
 pub fn check(scenario: &Scenario) -> Result<()> {
     let settings = &scenario.settings;
     let transactional = is_transactional(scenario);
-    let named = scenario
-        .steps
-        .iter()
-        .any(|step| matches!(&step.action, Action::Produce(produce) if produce.producer.is_some()));
-    let idempotent = settings.idempotence_in_force() || transactional || named;
-    let mut problems: Vec<String> = [
-        (scenario.start.is_some(), "start section: a real cluster starts empty"),
-        (idempotent && (settings.retries == 0 || settings.max_in_flight > 5), "idempotent and transactional producers need retries above 0 and at most 5 requests in flight"),
-        (settings.delivery_timeout < settings.request_timeout, "Kafka rejects a delivery.timeout.ms below request.timeout.ms"),
-        (settings.replica_fetch_wait_max > settings.replica_lag_time_max, "Kafka rejects a replica.fetch.wait.max.ms above replica.lag.time.max.ms"),
-    ].into_iter().filter(|(applies, _)| *applies).map(|(_, problem)| problem.to_owned()).collect();
+
+    let mut problems: Vec<_> = startup_problems(scenario)
+        .into_iter()
+        .map(str::to_owned)
+        .collect();
     for (name, value) in names::entries(settings) {
         if name.starts_with("rule.") || MODEL_ONLY.contains(&name) {
             problems.push(format!(
@@ -78,12 +72,42 @@ pub fn check(scenario: &Scenario) -> Result<()> {
             ));
         }
     }
+
     ensure!(
         problems.is_empty(),
         "this scenario cannot be recorded:\n  {}",
         problems.join("\n  ")
     );
     Ok(())
+}
+
+/// The reasons why a real cluster or its producers could not start as the scenario describes.
+fn startup_problems(scenario: &Scenario) -> Vec<&'static str> {
+    let settings = &scenario.settings;
+    let has_named_producer = scenario
+        .steps
+        .iter()
+        .any(|step| matches!(&step.action, Action::Produce(produce) if produce.producer.is_some()));
+    let idempotent =
+        settings.idempotence_in_force() || is_transactional(scenario) || has_named_producer;
+
+    let mut problems = Vec::new();
+    if scenario.start.is_some() {
+        problems.push("start section: a real cluster starts empty");
+    }
+    if idempotent && (settings.retries == 0 || settings.max_in_flight > 5) {
+        problems.push(
+            "idempotent and transactional producers need retries above 0 \
+             and at most 5 requests in flight",
+        );
+    }
+    if settings.delivery_timeout < settings.request_timeout {
+        problems.push("Kafka rejects a delivery.timeout.ms below request.timeout.ms");
+    }
+    if settings.replica_fetch_wait_max > settings.replica_lag_time_max {
+        problems.push("Kafka rejects a replica.fetch.wait.max.ms above replica.lag.time.max.ms");
+    }
+    problems
 }
 
 fn unsupported_reason(action: &Action, acks: Acks, transactional: bool) -> Option<&'static str> {
