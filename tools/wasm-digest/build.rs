@@ -12,6 +12,7 @@ const FOLDERS: [(&str, &str, &str); 2] = [
 fn main() -> io::Result<()> {
     let package = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").unwrap_or_default());
     let root = package.join("../..");
+
     let mut cases = String::new();
     for (folder, ending, variant) in FOLDERS {
         println!("cargo::rerun-if-changed={}", root.join(folder).display());
@@ -21,6 +22,7 @@ fn main() -> io::Result<()> {
             ));
         }
     }
+
     let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default());
     fs::write(out.join("files.rs"), format!("&[\n{cases}]\n"))
 }

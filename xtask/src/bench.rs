@@ -66,6 +66,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     if options.import {
         return import(sh, &checkout);
     }
+
     let mut budgets = if options.check {
         vec![CHECKER_BUDGET]
     } else {
@@ -75,6 +76,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         model_benchmark_command(sh, &paths::root()),
         model_benchmark_command(sh, &checkout),
     )];
+
     if !options.model && !options.check {
         browser::prepare(sh)?;
         build::compressed(sh)?;
@@ -90,6 +92,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
             page_benchmark_command(sh, &checkout.join("dist"))?,
         ));
     }
+
     compare(&budgets, &pairs, |command| Ok(command.read()?))
 }
 
@@ -99,7 +102,8 @@ fn compare<T>(
     pairs: &[(T, T)],
     measure: impl Fn(&T) -> Result<String>,
 ) -> Result<()> {
-    let (mut current, mut baseline) = (Samples::default(), Samples::default());
+    let mut current = Samples::default();
+    let mut baseline = Samples::default();
     for round in 1..=ROUNDS {
         println!("Round {round} of {ROUNDS}");
         for (ours, theirs) in pairs {
@@ -120,6 +124,7 @@ fn import(sh: &Shell, baseline: &Path) -> Result<()> {
         .run()?;
         Ok(checkout.join("target/fuzz/highwater"))
     };
+
     let budgets = [
         ("CLI import, stop answer (ms)", NO_REGRESSION),
         ("CLI import, full report (ms)", NO_REGRESSION),
@@ -139,6 +144,8 @@ fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {
             .stdin(archive.stdout)
             .run()?;
     }
+
+    // The baseline runs the current benchmark, so that both sides measure the same work.
     for file in [MODEL_BENCHMARK, "core/examples/long-run.hw"] {
         sh.write_file(folder.join(file), sh.read_file(file)?)?;
     }
@@ -162,16 +169,15 @@ fn page_benchmark_command<'a>(sh: &'a Shell, site: &Path) -> Result<Cmd<'a>> {
 fn lighthouse(sh: &Shell) -> Result<()> {
     browser::prepare(sh)?;
     build::compressed(sh)?;
-    let (npm, packages) = (
-        tools::npm()?,
-        sh.create_dir(paths::target().join("lighthouse"))?,
-    );
+    let npm = tools::npm()?;
+    let packages = sh.create_dir(paths::target().join("lighthouse"))?;
     // The last version that runs on Node 20.
     cmd!(
         sh,
         "{npm} install --no-audit --no-fund --ignore-scripts --prefix {packages} lighthouse@12.8.2"
     )
     .run()?;
+
     let output = browser::node(sh, &paths::dist())?
         .arg("e2e/bench/lighthouse.mjs")
         .arg(packages)
@@ -188,6 +194,7 @@ fn lighthouse(sh: &Shell) -> Result<()> {
             samples.add(&format!("{page} {name}: {score}"))?;
         }
     }
+
     let perfect = [
         "lab accessibility",
         "lab best practices",

@@ -28,9 +28,10 @@ pub fn install(folder: &Path) -> Result<()> {
 /// The path of the real wasm-bindgen, if this process is the copy that [`install`] made.
 pub fn real_bindgen_path() -> Option<PathBuf> {
     let is_copy = env::current_exe().ok()?.file_stem()? == BINDGEN_NAME;
-    env::var_os(REAL_BINDGEN_VARIABLE)
-        .filter(|_| is_copy)
-        .map(PathBuf::from)
+    if !is_copy {
+        return None;
+    }
+    env::var_os(REAL_BINDGEN_VARIABLE).map(PathBuf::from)
 }
 
 /// Runs the real wasm-bindgen (`program`), unless its existing output was generated from an identical input module.
@@ -43,13 +44,16 @@ pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
     let Some((input, output)) = input_and_output_paths(arguments) else {
         return bind();
     };
+
     // Compare the module with a saved copy, because Cargo updates its timestamp even when the contents do not change.
     let module = fs::read(input).with_context(|| format!("cannot read {}", input.display()))?;
     let last_input = output.with_extension("input");
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
+
     // Distrust an output newer than the saved copy: a plain `trunk build` may have generated it from another module.
     let is_ours = modified(&output).is_some_and(|time| Some(time) <= modified(&last_input));
-    if !(is_ours && fs::read(&last_input)? == module) {
+    let is_up_to_date = is_ours && fs::read(&last_input)? == module;
+    if !is_up_to_date {
         bind()?;
         fs::write(last_input, module)?;
     }

@@ -55,6 +55,7 @@ pub fn prepare_full(sh: &Shell) -> Result<()> {
             tools::system_program(sh, variable, names, &[package])?,
         );
     }
+
     if cfg!(target_os = "linux") {
         let packages = ["webkit2gtk-driver", "xvfb", "xauth", "dbus-x11"];
         for (variable, name) in [
@@ -91,10 +92,12 @@ pub fn test(sh: &Shell, site: &Path, arguments: &[String]) -> Result<Counts> {
         .env("HIGHWATER_SITE", site)
         .env("PLAYWRIGHT_JSON_OUTPUT_FILE", &results)
         .run();
+
     let report: serde_json::Value = serde_json::from_str(&sh.read_file(results)?)?;
     let count = |name: &str| report["stats"][name].as_u64().unwrap_or(0);
     Ok(Counts {
         passed: count("expected"),
+        // A run that fails outside any test still counts as one failure.
         failed: (count("unexpected") + count("flaky")).max(outcome.is_err().into()),
     })
 }

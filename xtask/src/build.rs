@@ -52,6 +52,7 @@ pub fn release(sh: &Shell) -> Result<()> {
             let sh = shell_without_progress_bar(sh);
             scope.spawn(move || phases.run(number, name, || compile_wasm(&sh, selection, profile)))
         });
+
         let sh = &shell_without_progress_bar(sh);
         let trunk = phases.run(3, "Set up Trunk and wasm-bindgen", || {
             Trunk::find_or_install(sh)
@@ -59,11 +60,13 @@ pub fn release(sh: &Shell) -> Result<()> {
         phases.run(4, "Compile the page renderer", || {
             Ok(cmd!(sh, "cargo build --locked --bin highwater-site").run()?)
         })?;
+
         for build in wasm {
             build.join().unwrap_or_else(|panic| resume_unwind(panic))?;
         }
         anyhow::Ok(trunk)
     })?;
+
     phases.run(5, "Bundle and render the pages", || bundle(sh, &trunk))?;
     println!("{}", phases.summary());
     Ok(())
@@ -93,6 +96,7 @@ fn bundle(sh: &Shell, trunk: &Trunk) -> Result<()> {
             println!("{line}");
         }
     }
+
     let status = child.wait()?;
     ensure!(status.success(), "`trunk build` ended with {status}");
     Ok(())

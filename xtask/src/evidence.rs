@@ -8,8 +8,10 @@ use crate::report::{Counts, TestReport};
 use crate::tools::{self, WASM_TARGET};
 
 /// The reports that the suites write to the target folder.
-const REPORTS: [&str; 3] = ["checked.json", "checked-random.json", "checked-wasm.json"];
+const REPORTS: [&str; 3] = ["checked.json", "checked-random.json", WASM_REPORT];
+const WASM_REPORT: &str = "checked-wasm.json";
 
+/// Writes the evidence page's test results. `as_tested` reuses this commit's last full run.
 pub fn run(sh: &Shell, as_tested: bool) -> Result<()> {
     ensure!(
         sh.var_os("HIGHWATER_CASES").is_none(),
@@ -20,12 +22,14 @@ pub fn run(sh: &Shell, as_tested: bool) -> Result<()> {
         run_full_suites(sh, &mut report);
         report.finish()?;
     }
+
     let commit = commit(sh);
     let folder = target().join("evidence").join(&commit);
     ensure!(
         folder.is_dir(),
         "found no results for {commit}; run `cargo xtask test --full` first"
     );
+
     let reports = REPORTS.map(|name| folder.join(name));
     Ok(cmd!(
         sh,
@@ -54,12 +58,14 @@ pub fn run_full_suites(sh: &Shell, report: &mut TestReport) {
         }),
         report.tests("wasm against native", || wasm(sh, true)),
     ];
+
     if passed == [true; 3] && sh.var_os("HIGHWATER_CASES").is_none() {
         report.check("keep the results", || {
             sh.create_dir(&folder)?;
-            Ok(REPORTS
-                .iter()
-                .try_for_each(|name| sh.copy_file(target().join(name), &folder))?)
+            for name in REPORTS {
+                sh.copy_file(target().join(name), &folder)?;
+            }
+            Ok(())
         });
     }
 }
@@ -77,11 +83,12 @@ pub fn cases(sh: &Shell) -> Result<Counts> {
 pub fn wasm(sh: &Shell, full: bool) -> Result<Counts> {
     tools::ensure_wasm_target(sh)?;
     cmd!(sh, "cargo build --quiet --locked --profile wasm-release --target {WASM_TARGET} --package wasm-digest --lib").run()?;
+
     let module = target()
         .join(WASM_TARGET)
         .join("wasm-release/wasm_digest.wasm");
     let random_runs = if full { "10000" } else { "200" };
-    let report = target().join(REPORTS[2]);
+    let report = target().join(WASM_REPORT);
     let command = cmd!(
         sh,
         "cargo run --quiet --locked --bin compare-digests -- {module} {random_runs} {report}"

@@ -57,15 +57,17 @@ pub fn judge(budgets: &[(&str, Budget)], current: &Samples, baseline: &Samples) 
                 format!("at most {factor} ×"),
             ),
         };
-        let beside = baseline.median(name).map_or(String::new(), |base| {
+
+        let comparison = baseline.median(name).map_or(String::new(), |base| {
             format!("baseline {base:.2}, {:.2} ×", value / base)
         });
         let status = if met { "ok" } else { "MISSED" };
-        println!("{name:<40}{value:>10.2}  {status:<7} {limit:<15} {beside}");
+        println!("{name:<40}{value:>10.2}  {status:<7} {limit:<15} {comparison}");
         if !met {
             missed.push(name);
         }
     }
+
     ensure!(missed.is_empty(), "missed budgets: {}", missed.join("; "));
     Ok(())
 }

@@ -40,6 +40,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     {
         return fuzz_parser(sh, target, longest, &options.executions.to_string());
     }
+
     let numbers = [options.runs, Some(options.seed), options.threads]
         .into_iter()
         .flatten()
@@ -72,6 +73,7 @@ fn fuzz_parser(sh: &Shell, target: &str, longest: &str, executions: &str) -> Res
         .into_iter()
         .find(|name| cmd!(sh, "rustup run {name} cargo fuzz --version").ignore_stderr().read().is_ok())
         .with_context(|| format!("run `rustup toolchain install {pinned}` and `cargo install cargo-fuzz --locked` first"))?;
+
     sh.create_dir(format!("found/{target}"))?;
     // Safe Rust needs no sanitizer, and branch coverage alone runs twice as fast.
     cmd!(

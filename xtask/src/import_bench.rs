@@ -49,11 +49,14 @@ fn describe(topic: usize) -> String {
         "Topic: topic-{topic}\tPartitionCount: {PARTITIONS_PER_TOPIC}\tReplicationFactor: {factor}\t\
          Configs: min.insync.replicas={min_isr},unclean.leader.election.enable={unclean}\n"
     );
+
     for partition in 0..PARTITIONS_PER_TOPIC {
         let index = topic * PARTITIONS_PER_TOPIC + partition;
-        let replicas =
-            Vec::from_iter((0..factor).map(|step| (1 + (index + step * 7) % BROKERS).to_string()));
-        let in_sync = factor - usize::from(factor > 1 && index.is_multiple_of(13));
+        let replicas: Vec<_> = (0..factor)
+            .map(|step| (1 + (index + step * 7) % BROKERS).to_string())
+            .collect();
+        let has_lagging_replica = factor > 1 && index.is_multiple_of(13);
+        let in_sync = factor - usize::from(has_lagging_replica);
         text += &format!(
             "\tTopic: topic-{topic}\tPartition: {partition}\tLeader: {}\tReplicas: {}\tIsr: {}\tElr: \tLastKnownElr: \n",
             replicas[0],

@@ -30,14 +30,17 @@ impl Tool<'_> {
         if let Some(found) = find_on_path(sh, program).find(|path| self.is_installed_at(sh, path)) {
             return Ok(found);
         }
+
         let folder = tools_folder(sh)?;
         let suffix = if self.optimized { "-optimized" } else { "" };
         let name = format!("{package}-{version}{suffix}");
         // Use separate folders, because micromamba refuses to install into a folder that another installer has written to.
-        let (cargo_root, conda_root) = (folder.join(&name), folder.join("conda"));
+        let cargo_root = folder.join(&name);
+        let conda_root = folder.join("conda");
         let conda_prefix = conda_root.join("envs").join(&name);
         let [cargo_program, conda_program] =
             [&cargo_root, &conda_prefix].map(|root| root.join("bin").join(program));
+
         let installed = || {
             let mut programs = [&cargo_program, &conda_program].into_iter();
             programs
@@ -65,6 +68,7 @@ impl Tool<'_> {
             }
             println!("{manager} has no usable {package} {version}");
         }
+
         self.cargo_install_command(sh, &cargo_root).run()?;
         Ok(cargo_program)
     }

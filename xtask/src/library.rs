@@ -18,6 +18,7 @@ pub fn test_api(sh: &Shell) -> Result<Counts> {
     let output = command.ignore_status().output()?;
     let log = String::from_utf8_lossy(&output.stderr);
     print!("{log}{}", String::from_utf8_lossy(&output.stdout));
+
     ensure!(
         output.status.success(),
         "the API check ended with {}",
@@ -32,12 +33,9 @@ pub fn test_api(sh: &Shell) -> Result<Counts> {
 /// Reads the number of passed checks from a line such as `Checked [0.2s] 196 checks: 196 pass, 58 skip`.
 fn passed_api_checks(log: &str) -> Result<u64> {
     let count = |line: &str| {
-        line.split_once(" checks: ")?
-            .1
-            .split_once(" pass")?
-            .0
-            .parse()
-            .ok()
+        let (_, results) = line.split_once(" checks: ")?;
+        let (passed, _) = results.split_once(" pass")?;
+        passed.parse().ok()
     };
     let passed = log.lines().find_map(count).filter(|passed| *passed > 0);
     passed.context("cargo-semver-checks ran no check")
@@ -70,6 +68,7 @@ smallvec = "=1.13.2"
         paths::git_url()
     );
     let programs = sh.read_file("core/tests/released_programs.rs")?;
+
     let folder = sh.create_temp_dir()?;
     let _dir = sh.push_dir(folder.path());
     sh.write_file("Cargo.toml", manifest)?;

@@ -93,7 +93,10 @@ struct Forwarded {
 
 fn main() -> ExitCode {
     let result = match bindgen_cache::real_bindgen_path() {
-        Some(program) => bindgen_cache::run(&program, &Vec::from_iter(std::env::args_os().skip(1))),
+        Some(program) => {
+            let arguments: Vec<_> = std::env::args_os().skip(1).collect();
+            bindgen_cache::run(&program, &arguments)
+        }
         None => run(Command::parse()),
     };
     match result {
@@ -109,6 +112,7 @@ fn run(command: Command) -> Result<()> {
     let sh = &Shell::new()?;
     sh.change_dir(paths::root());
     build::add_erase_components_to_rustflags(sh);
+
     let cli = |name, rest: Forwarded| forward("highwater", &[name], &rest.arguments);
     match command {
         Command::Serve(options) => serve::run(sh, &options),

@@ -22,7 +22,8 @@ pub fn archive(sh: &Shell) -> Result<PathBuf> {
 
 /// Unpacks the archive in a temporary folder and opens every kind of page from there.
 pub fn test_archive(sh: &Shell) -> Result<Counts> {
-    let (archive, temporary) = (archive(sh)?, sh.create_temp_dir()?);
+    let archive = archive(sh)?;
+    let temporary = sh.create_temp_dir()?;
     let folder = temporary.path();
     cmd!(sh, "tar -xzf {archive} -C {folder}").run()?;
     browser::test(sh, folder, &["site.spec", "nginx.spec"].map(str::to_owned))
@@ -39,16 +40,17 @@ pub fn test_installs(sh: &Shell) -> Result<()> {
         let temporary = sh.create_temp_dir()?;
         let folder = temporary.path();
         cmd!(sh, "cargo install --quiet --locked --debug {source...} --root {folder} --target-dir {build}").run()?;
-        let (cli, script) = (
-            folder.join("bin/highwater"),
-            sh.read_file("scenarios/acknowledged-by-one.hw")?,
-        );
+
+        let cli = folder.join("bin/highwater");
+        let script = sh.read_file("scenarios/acknowledged-by-one.hw")?;
         let _dir = sh.push_dir(folder);
         let output = cmd!(sh, "{cli} run -").stdin(script).read()?;
         ensure!(
             output.contains("1 acknowledged record was lost"),
             "unexpected output:\n{output}"
         );
+
+        // This picture needs a recording and a translation, which the binary must embed.
         cmd!(
             sh,
             "{cli} picture ?recording=acks-1-lost-on-crash.elr&lang=ko&v=1 -o out.svg"

@@ -27,6 +27,7 @@ impl Phases {
         println!("{label} ...");
         let start = Instant::now();
         let value = work().with_context(|| format!("{label} failed"))?;
+
         let line = format!("{label}: {}", format_minutes_and_seconds(start.elapsed()));
         println!("{line}");
         let mut finished = self.finished.lock().unwrap_or_else(PoisonError::into_inner);

@@ -27,8 +27,11 @@ impl Counts {
                 counts.add(Counts::parse(&line));
             }
         }
+
         // A compile error or a crash leaves no total.
-        counts.failed = counts.failed.max((!child.wait()?.success()).into());
+        if !child.wait()?.success() {
+            counts.failed = counts.failed.max(1);
+        }
         Ok(counts)
     }
 

@@ -27,6 +27,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     if options.watch {
         return watch(sh, &options.port, "");
     }
+
     build::release(sh)?;
     let url = server::spawn(&paths::dist(), options.port.port, "")?;
     println!(

@@ -17,6 +17,7 @@ const PAGES: [(&str, &str); 3] = [
 
 pub fn run(sh: &Shell) -> Result<()> {
     build::compressed(sh)?;
+
     let mut samples = Samples::default();
     for (page, file) in PAGES {
         let html = sh.read_file(paths::dist().join(file))?;
@@ -25,6 +26,7 @@ pub fn run(sh: &Shell) -> Result<()> {
             assets.iter().any(|name| name.ends_with(".wasm")),
             "{file} names no wasm module"
         );
+
         for (encoding, extension) in [("brotli", "br"), ("gzip", "gz")] {
             let mut total = 0;
             for name in assets.iter().chain([&file]) {
@@ -39,6 +41,7 @@ pub fn run(sh: &Shell) -> Result<()> {
             ))?;
         }
     }
+
     let budgets = [
         ("lab, brotli (KB)", AtMost(1080.0)),
         ("lab, gzip (KB)", Unlimited),

@@ -43,6 +43,7 @@ impl Trunk {
         let (_, version) = id
             .rsplit_once('@')
             .context("Cargo.lock has no wasm-bindgen version")?;
+
         // Neither Trunk nor wasm-bindgen needs its default features, which are TLS and an update check.
         let tool = |package, program, version, optimized| Tool {
             package,
@@ -135,6 +136,7 @@ pub fn system_program(
         return which::which(&name)
             .with_context(|| format!("{variable}: found {name:?}, expected a program"));
     }
+
     let find = || names.iter().find_map(|name| which::which(name).ok());
     let is_root = || cmd!(sh, "id -u").read().is_ok_and(|id| id == "0");
     if find().is_none() && is_root() && which::which("apt-get").is_ok() {
@@ -146,6 +148,7 @@ pub fn system_program(
         .env("DEBIAN_FRONTEND", "noninteractive")
         .run()?;
     }
+
     match find() {
         Some(path) => Ok(path),
         None => bail!(

@@ -57,6 +57,7 @@ impl Rasterizer {
         if width.max(height) > MAX_SIDE {
             return Err(RasterError::TooLarge(width, height));
         }
+
         let tree = self.parse(svg)?;
         let mut pixmap = Pixmap::new(width, height).ok_or(resvg::usvg::Error::InvalidSize)?;
         let transform = Transform::from_scale(scale as f32, scale as f32);
@@ -83,6 +84,7 @@ impl Rasterizer {
             },
             ..Options::default()
         };
+
         // resvg treats weights between the hundreds as normal.
         let tree = Tree::from_str(&svg.replace("font-weight:650", "font-weight:600"), &options)?;
         let missing: BTreeSet<char> = missing.try_iter().collect();
@@ -101,6 +103,8 @@ fn without_serifs(fonts: &Database) -> Database {
     let others = fonts
         .faces()
         .filter(|face| !face.families.iter().any(|(name, _)| is_sans(name)));
-    others.for_each(|face| sans.remove_face(face.id));
+    for face in others {
+        sans.remove_face(face.id);
+    }
     sans
 }

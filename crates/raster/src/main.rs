@@ -16,6 +16,7 @@ fn main() -> ExitCode {
         eprintln!("usage: rasterize WIDTH HEIGHT FILE.svg...");
         return ExitCode::from(2);
     };
+
     // Warn but exit with success, so that a missing font does not fail the site build. The caller checks which PNGs exist.
     match Rasterizer::new() {
         Ok(rasterizer) => write_pngs(&rasterizer, &arguments[2..], size),

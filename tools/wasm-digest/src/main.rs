@@ -11,6 +11,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         return Err("usage: compare-digests MODULE RANDOM_RUNS REPORT".into());
     };
     let chunks = random_runs.parse::<u64>()? / random::CHUNK;
+
+    // Start Node first, so that it runs while the native digests are computed.
     let node = Command::new("node")
         .args(["tools/wasm-digest/run.mjs", module, &chunks.to_string()])
         .stdout(Stdio::piped())
@@ -27,7 +29,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let expected: Vec<_> = golden.chain(random).collect();
 
     let output = String::from_utf8(node.wait_with_output()?.stdout)?;
-    let (mut lines, mut failed) = (output.lines(), 0);
+    let mut lines = output.lines();
+    let mut failed = 0;
     for (name, native) in &expected {
         let wasm = lines.next().unwrap_or("nothing");
         if wasm != native {
@@ -42,6 +45,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     if failed > 0 {
         return Err("the wasm build differs from the native one".into());
     }
+
     let runs = cases().count() as u64 + chunks * random::CHUNK;
     let results = serde_json::json!({
         "checked": [{ "source": "wasm and native", "count": runs, "passed": runs, "failed": failed, "skipped": 0 }]
