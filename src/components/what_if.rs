@@ -3,7 +3,7 @@
 mod advice;
 mod row;
 
-use highwater_checker::Query;
+use highwater_checker::SettingOverrides;
 use highwater_checker::what_if::text::{self as words, RowText};
 use highwater_checker::what_if::{self, Incident, WhatIfReport};
 use highwater_core::scenario::Script;
@@ -24,9 +24,9 @@ pub fn WhatIfTable(
     /// The cluster's settings, which must be valid. They may include `broker.rack`, `voters` and `client` (the client
     /// library).
     #[prop(into)]
-    settings: Signal<Query>,
+    settings: Signal<SettingOverrides>,
     /// Receives the settings to change when the user applies a suggestion or adds zones.
-    on_apply: Callback<Query>,
+    on_apply: Callback<SettingOverrides>,
 ) -> impl IntoView {
     let text = use_text();
     let cluster = Memo::new(move |_| what_if::cluster(&settings.read()).unwrap_or_default());
@@ -151,11 +151,11 @@ struct Simulation {
 }
 
 /// Simulates the failures, and starts over whenever `settings` change.
-fn use_simulation(settings: Signal<Query>, cluster: Memo<Script>) -> Simulation {
+fn use_simulation(settings: Signal<SettingOverrides>, cluster: Memo<Script>) -> Simulation {
     let text = use_text();
     let report = RwSignal::new(WhatIfReport::default());
     let row_texts = RwSignal::new(Vec::<RowText>::new());
-    let last_finished = StoredValue::new(None::<(Query, WhatIfReport)>);
+    let last_finished = StoredValue::new(None::<(SettingOverrides, WhatIfReport)>);
     let change = RwSignal::new(None::<String>);
 
     let request = move || {
@@ -196,8 +196,8 @@ fn use_simulation(settings: Signal<Query>, cluster: Memo<Script>) -> Simulation 
 /// or either query is invalid.
 fn describe_change_effects(
     text: &Text,
-    (old_query, old_report): &(Query, WhatIfReport),
-    (new_query, new_report): &(Query, WhatIfReport),
+    (old_query, old_report): &(SettingOverrides, WhatIfReport),
+    (new_query, new_report): &(SettingOverrides, WhatIfReport),
 ) -> Option<String> {
     let [before, after] = [old_query, new_query].map(|query| what_if::cluster(query).ok());
     let either = old_query.with(new_query);

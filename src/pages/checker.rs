@@ -4,7 +4,7 @@ mod custom;
 mod form;
 mod placement;
 
-use highwater_checker::{InvalidParameter, Query};
+use highwater_checker::{InvalidParameter, SettingOverrides};
 use highwater_i18n::mistake::{expected, with_suggestion};
 use highwater_i18n::say;
 use highwater_lab::link::query::{encode, parameters};
@@ -28,9 +28,10 @@ pub fn CheckerPage(
     let query = RwSignal::new(parse(&search));
     Effect::watch(move || query.get(), |query, _, _| replace_url(query), false);
 
-    let settings = Memo::new(move |_| query.read().setting_pairs().collect::<Query>());
-    let apply =
-        Callback::new(move |change: Query| query.update(|query| *query = query.with(&change)));
+    let settings = Memo::new(move |_| query.read().setting_pairs().collect::<SettingOverrides>());
+    let apply = Callback::new(move |change: SettingOverrides| {
+        query.update(|query| *query = query.with(&change))
+    });
 
     view! {
         <main id="main" class="tool-page checker-page">
@@ -52,7 +53,7 @@ pub fn CheckerPage(
 }
 
 #[component]
-fn ParameterError(invalid: InvalidParameter, query: RwSignal<Query>) -> impl IntoView {
+fn ParameterError(invalid: InvalidParameter, query: RwSignal<SettingOverrides>) -> impl IntoView {
     let text = use_text();
     let InvalidParameter { name, error } = invalid;
     let message = say!(
@@ -72,7 +73,7 @@ fn ParameterError(invalid: InvalidParameter, query: RwSignal<Query>) -> impl Int
     }
 }
 
-fn parse(search: &str) -> Query {
+fn parse(search: &str) -> SettingOverrides {
     parameters(search)
         .into_iter()
         .filter(|parameter| {
@@ -82,7 +83,7 @@ fn parse(search: &str) -> Query {
         .collect()
 }
 
-fn replace_url(query: &Query) {
+fn replace_url(query: &SettingOverrides) {
     let mut url = "?".to_owned();
     for (name, value) in query.pairs() {
         encode(&mut url, &format!("{name}={value}"));

@@ -6,7 +6,7 @@ use highwater_i18n::arg::list;
 use highwater_i18n::{Text, say};
 use highwater_summary::setting_names::{CONTROLLER, ELR, VERSION};
 
-use crate::query::Query;
+use crate::query::SettingOverrides;
 
 /// Translated warnings, and the titles of documentation sections. The titles stay in English, as Kafka's documentation is.
 #[derive(Default)]
@@ -17,7 +17,7 @@ pub(crate) struct Guidance {
 
 impl Guidance {
     /// Covers the parts of `change` that need a new release, KRaft or ELR. It is empty if there are none.
-    pub fn for_upgrade(text: &Text, change: &Query) -> Guidance {
+    pub fn for_upgrade(text: &Text, change: &SettingOverrides) -> Guidance {
         let mut guidance = Guidance::default();
         if change.has(VERSION) {
             let name = say!(text, WhatIfQuoted, name = "Upgrading");

@@ -11,7 +11,7 @@ use highwater_summary::trial::SettingsChange;
 use serde::{Deserialize, Serialize};
 
 use crate::failure::Failure;
-use crate::query::Query;
+use crate::query::SettingOverrides;
 use crate::search::{Outcome, Search, SearchReport};
 use crate::shared::SharedSearches;
 use crate::unacknowledged;
@@ -30,7 +30,7 @@ pub struct LadderReport {
     pub rungs: [SearchReport; Failure::ALL.len()],
     /// A change of settings that was proved to prevent [`LadderReport::first_loss`]. Smaller changes are preferred, and
     /// upgrading Kafka is the last resort.
-    pub fix: Option<Query>,
+    pub fix: Option<SettingOverrides>,
     /// Whether a candidate fix was left unproved because its search hit the state limit. A fix may exist even if `fix` is `None`.
     pub fix_unfinished: bool,
     /// The failures that were proved safe, as they are or after `fix`, only with ELR. See [`LadderReport::check_assumed_elr`].
@@ -89,7 +89,7 @@ impl LadderReport {
         if self.search_report(failure).outcome == Some(Outcome::Safe) {
             Some(SettingsChange::default())
         } else if self.first_loss() == Some(failure) {
-            self.fix.as_ref().map(Query::settings_change)
+            self.fix.as_ref().map(SettingOverrides::settings_change)
         } else {
             None
         }
@@ -104,7 +104,7 @@ pub struct Ladder {
     /// The untried candidate fixes.
     candidates: std::vec::IntoIter<SettingsChange>,
     /// The changes that turn the cluster's settings into the most durable plausible ones. See [`Ladder::with_most_durable_changes`].
-    most_durable_changes: Query,
+    most_durable_changes: SettingOverrides,
     /// A loss found with the cluster's settings. It is reported only if the most durable plausible settings lose a record too.
     unconfirmed: Option<SearchReport>,
     current: Option<(Task, Search)>,
@@ -144,7 +144,7 @@ enum TaskPurpose {
     /// Checks whether the most durable plausible settings also lose a record. Holds the loss to confirm.
     Confirm(SearchReport),
     /// Checks whether this change of settings prevents [`LadderReport::first_loss`].
-    Fix(Query),
+    Fix(SettingOverrides),
 }
 
 impl Ladder {
@@ -160,7 +160,7 @@ impl Ladder {
                 ..LadderReport::default()
             },
             candidates: candidate_fixes(&cluster).into_iter(),
-            most_durable_changes: Query::default(),
+            most_durable_changes: SettingOverrides::default(),
             unconfirmed: None,
             current: None,
             cluster,
@@ -173,7 +173,7 @@ impl Ladder {
     ///
     /// A loss with the least durable settings is then reported only if one is also found with the most durable. Otherwise
     /// the result is [`Outcome::DependsOn`].
-    pub fn with_most_durable_changes(self, changes: Query) -> Ladder {
+    pub fn with_most_durable_changes(self, changes: SettingOverrides) -> Ladder {
         Ladder {
             most_durable_changes: changes,
             ..self

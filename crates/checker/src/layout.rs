@@ -9,7 +9,7 @@ use highwater_summary::setting_names::{BROKERS, RACK, REPLICATION_FACTOR};
 use highwater_summary::trial::SettingsChange;
 
 use crate::ids::format_ids;
-use crate::query::Query;
+use crate::query::SettingOverrides;
 use crate::zones::{ZONE_NAMES, at_least_three_zones, brokers_without_rack, replicas_by_zone};
 
 /// Returns a `broker.rack` value that spreads the replicas over `zones` zones (1 to 3), such as `1:a,2:a,3:b` for two.
@@ -101,7 +101,7 @@ pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
 
 /// Sets the replication factor and rebuilds the settings that name brokers: `brokers` is reset, the replicas are spread over
 /// the same number of zones (at most three), and a quorum that included a broker becomes [`voters_on_brokers`].
-pub fn set_replication_factor(query: &mut Query, factor: &str) {
+pub fn set_replication_factor(query: &mut SettingOverrides, factor: &str) {
     let (before, _) = query.resolve();
     let zones = replicas_by_zone(&before).len();
 

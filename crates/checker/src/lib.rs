@@ -20,6 +20,6 @@ mod zones;
 
 pub use failure::Failure;
 pub use ladder::{BOUNDS, Ladder, LadderReport};
-pub use query::{InvalidParameter, Query};
+pub use query::{InvalidParameter, SettingOverrides};
 pub use search::{LossCondition, Outcome, Search, SearchReport};
 pub use shared::SharedSearches;

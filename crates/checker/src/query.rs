@@ -27,11 +27,11 @@ pub struct InvalidParameter {
 /// A list of name-value pairs. A name is a setting, as scripts spell it, or `faults`, `records`, `epochs` or `property`.
 /// Values are not validated until they are used.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Query(Vec<(String, String)>);
+pub struct SettingOverrides(Vec<(String, String)>);
 
-impl<N: AsRef<str>, V: AsRef<str>> FromIterator<(N, V)> for Query {
-    fn from_iter<I: IntoIterator<Item = (N, V)>>(pairs: I) -> Query {
-        let mut query = Query::default();
+impl<N: AsRef<str>, V: AsRef<str>> FromIterator<(N, V)> for SettingOverrides {
+    fn from_iter<I: IntoIterator<Item = (N, V)>>(pairs: I) -> SettingOverrides {
+        let mut query = SettingOverrides::default();
         for (name, value) in pairs {
             query.set(name.as_ref(), value.as_ref());
         }
@@ -39,13 +39,13 @@ impl<N: AsRef<str>, V: AsRef<str>> FromIterator<(N, V)> for Query {
     }
 }
 
-impl From<SettingsChange> for Query {
-    fn from(change: SettingsChange) -> Query {
+impl From<SettingsChange> for SettingOverrides {
+    fn from(change: SettingsChange) -> SettingOverrides {
         change.pairs().collect()
     }
 }
 
-impl Query {
+impl SettingOverrides {
     /// The parameters, with aliases resolved.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0
@@ -59,7 +59,7 @@ impl Query {
             .filter(|(name, _)| SEARCH_PARAMETERS.iter().all(|(other, _)| other != name))
     }
 
-    /// The [settings](Query::setting_pairs), in the form that applies them to a script.
+    /// The [settings](SettingOverrides::setting_pairs), in the form that applies them to a script.
     pub(crate) fn settings_change(&self) -> SettingsChange {
         self.setting_pairs().collect()
     }
@@ -90,7 +90,7 @@ impl Query {
     }
 
     /// Returns a copy with each parameter of `change` set. Setting `replicas` removes `replication.factor`, and vice versa.
-    pub fn with(&self, change: &Query) -> Query {
+    pub fn with(&self, change: &SettingOverrides) -> SettingOverrides {
         self.pairs().chain(change.pairs()).collect()
     }
 

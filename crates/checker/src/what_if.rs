@@ -29,7 +29,7 @@ pub use simulated::SimulatedRun;
 use advice::AdviceSearch;
 
 use crate::ladder::{Ladder, LadderReport};
-use crate::query::{InvalidParameter, Query};
+use crate::query::{InvalidParameter, SettingOverrides};
 use crate::retell::{KillKind, simplify_replay};
 use crate::search::{Outcome, Search, SearchReport};
 
@@ -70,7 +70,7 @@ impl WhatIfReport {
 
 /// Computes the What if table in small steps (rows, then searches, then advice), and yields a [`WhatIfReport`] after each.
 pub struct WhatIf {
-    query: Query,
+    query: SettingOverrides,
     cluster: Script,
     incidents: std::vec::IntoIter<Incident>,
     restart: Search,
@@ -83,7 +83,7 @@ pub struct WhatIf {
 impl WhatIf {
     /// Prepares the table without running anything. A search gives up after `max_states` if the partition has four or
     /// more replicas, and has no limit otherwise. See [`cluster`] for the default settings.
-    pub fn new(query: Query, max_states: u64) -> Result<WhatIf, InvalidParameter> {
+    pub fn new(query: SettingOverrides, max_states: u64) -> Result<WhatIf, InvalidParameter> {
         let cluster = cluster(&query)?;
         let ladder = Ladder::new(cluster.clone(), max_states);
         Ok(WhatIf {

@@ -1,16 +1,18 @@
 //! The ladder's answers, and the page's query parameters.
 
-use highwater_checker::{Failure, Ladder, LadderReport, Outcome, Query, Search, SharedSearches};
+use highwater_checker::{
+    Failure, Ladder, LadderReport, Outcome, Search, SettingOverrides, SharedSearches,
+};
 use highwater_core::check::Fault;
 use highwater_core::{scenario, sim};
 
-fn query(text: &str) -> Query {
+fn query(text: &str) -> SettingOverrides {
     text.split('&')
         .filter_map(|pair| pair.split_once('='))
         .collect()
 }
 
-fn printed(query: &Query) -> String {
+fn printed(query: &SettingOverrides) -> String {
     let pairs: Vec<_> = query
         .pairs()
         .map(|(name, value)| format!("{name}={value}"))

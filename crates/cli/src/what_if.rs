@@ -4,7 +4,9 @@ use highwater_checker::what_if::text::{self as words, CellText, RowText};
 use highwater_checker::what_if::{
     self, Advice, AdviceGoal, LaggingOutcome, SimulatedRun, WhatIf, WhatIfReport, WhatIfRow,
 };
-use highwater_checker::{InvalidParameter, Outcome, Query, SearchReport, text as ladder_words};
+use highwater_checker::{
+    InvalidParameter, Outcome, SearchReport, SettingOverrides, text as ladder_words,
+};
 use highwater_core::scenario::Script;
 use highwater_i18n::{Text, say};
 use highwater_summary::{AnswerJson, Part};
@@ -29,7 +31,7 @@ pub struct Args {
 /// The table of failures that the command prints, built after all model checker searches have finished.
 struct FinishedTable {
     text: Text,
-    query: Query,
+    query: SettingOverrides,
     cluster: Script,
     report: WhatIfReport,
     rows: Vec<RowText>,
@@ -38,7 +40,7 @@ struct FinishedTable {
 impl Args {
     pub fn execute(self) -> Result {
         // A later `--set` replaces an earlier one, so that the user can append a suggested setting to the same command.
-        let query: Query = self.overrides.pairs.iter().cloned().collect();
+        let query: SettingOverrides = self.overrides.pairs.iter().cloned().collect();
         if query.is_custom() || query.cluster().is_err() {
             // Apply the pairs to a throwaway script, because that reports every invalid pair as the user typed it.
             self.overrides

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::{Context, Result};
-use highwater_checker::Query;
+use highwater_checker::SettingOverrides;
 use highwater_checker::what_if::SimulatedRun;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
@@ -152,7 +152,7 @@ impl FailoverRecording {
 
     /// Builds a script without steps for the measured cluster. `voters` is the controller quorum, such as `1:active,2,3`.
     pub fn cluster_script(&self, voters: &str) -> Result<Script> {
-        let query = Query::from_iter([
+        let query = SettingOverrides::from_iter([
             ("kafka.version", self.kafka.as_str()),
             ("defaults", "kafka"),
             ("min.insync.replicas", &self.min_isr.to_string()),

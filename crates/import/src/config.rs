@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_checker::Query;
+use highwater_checker::SettingOverrides;
 use highwater_core::clients::Client;
 use highwater_core::kafka::release::Version;
 
@@ -317,7 +317,7 @@ impl Config {
     }
 
     /// The simulator's settings for a topic. The caller must add the replicas or the replication factor.
-    pub fn topic_query(&self, topic: &TopicSettings) -> Query {
+    pub fn topic_query(&self, topic: &TopicSettings) -> SettingOverrides {
         let mut query = self.shared_query();
         for (name, value) in [(MIN_ISR, topic.min_isr), (UNCLEAN, topic.unclean)] {
             query.set(name, value);
@@ -328,9 +328,9 @@ impl Config {
         query
     }
 
-    fn shared_query(&self) -> Query {
+    fn shared_query(&self) -> SettingOverrides {
         let rows = self.shared.values().map(|index| &self.rows[*index]);
-        let mut query: Query = rows
+        let mut query: SettingOverrides = rows
             .filter(|row| row.origin != Origin::Default && !keys::is_outside_model(&row.name))
             .map(|row| (&row.name, keys::model_value(&row.name, &row.value)))
             .collect();

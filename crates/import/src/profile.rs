@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use highwater_checker::Query;
+use highwater_checker::SettingOverrides;
 use highwater_core::kafka::release::Version;
 use serde::{Deserialize, Serialize};
 
@@ -14,7 +14,7 @@ use crate::partition::{Partition, ids};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Profile {
     /// The settings, with the first partition's replicas. Invalid if there are more than the model supports.
-    pub query: Query,
+    pub query: SettingOverrides,
     pub replicas: usize,
     /// The configured `min.insync.replicas`; the highest if brokers disagree.
     pub min_isr: u32,
@@ -61,7 +61,7 @@ impl Profile {
     /// election are never overridden.
     ///
     /// Returns `None` if the replication factor is unknown or the simulator does not support the settings.
-    pub fn ladder(&self) -> Option<(Query, Query)> {
+    pub fn ladder(&self) -> Option<(SettingOverrides, SettingOverrides)> {
         let mut weakest = self.query.clone();
         if self.lowest_min_isr < self.min_isr {
             weakest.set(MIN_ISR, &self.lowest_min_isr.to_string());
@@ -86,7 +86,7 @@ impl Profile {
 
     /// The settings for a link to the "What if" page: the least durable ones from [`Profile::ladder`]. `acks` and ELR are
     /// always set explicitly, because that page has other defaults for them.
-    pub fn what_if_query(&self) -> Option<Query> {
+    pub fn what_if_query(&self) -> Option<SettingOverrides> {
         let (mut query, _) = self.ladder()?;
         for name in [ACKS, ELR] {
             query.set(name, &query.value(name));
@@ -138,7 +138,7 @@ impl Profile {
 fn unknown_settings(
     config: &Config,
     topic: &TopicSettings,
-    query: &Query,
+    query: &SettingOverrides,
     replicas: usize,
 ) -> Vec<(String, Vec<String>)> {
     let mut unknown = Vec::new();

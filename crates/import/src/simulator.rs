@@ -170,7 +170,7 @@ fn variant_settings(profile: &Profile) -> Vec<Option<Settings>> {
     base.set(ACKS, &profile.query.value(ACKS));
 
     let settings = |changes: Vec<(&str, &str)>| {
-        let query: highwater_checker::Query = base.pairs().chain(changes).collect();
+        let query: highwater_checker::SettingOverrides = base.pairs().chain(changes).collect();
         let settings = query.settings().ok()?;
         // Retries never change the `OutageEffect`, and retrying against an offline partition would be most of a run's
         // cost.

@@ -6,7 +6,7 @@
 use std::iter;
 
 use highwater_checker::what_if::{WhatIf, WhatIfReport};
-use highwater_checker::{Query, Search, SearchReport};
+use highwater_checker::{Search, SearchReport, SettingOverrides};
 use highwater_import::{Edit, ImportError, ImportReport, Source};
 use serde::{Deserialize, Serialize};
 
@@ -19,9 +19,9 @@ const MAX_SEARCH_STATES: u64 = 30_000_000;
 #[derive(Serialize, Deserialize)]
 pub enum Request {
     /// Computes the What if table, which shows how the cluster in the query copes with each kind of failure.
-    WhatIf(Query),
+    WhatIf(SettingOverrides),
     /// A custom search.
-    Search(Query),
+    Search(SettingOverrides),
     /// Reads and analyzes pasted text.
     Import(Vec<Source>, Vec<Edit>),
 }

@@ -1,6 +1,6 @@
 //! The setting changes that the What if table suggests.
 
-use highwater_checker::Query;
+use highwater_checker::SettingOverrides;
 use highwater_checker::what_if::WhatIfReport;
 use highwater_checker::what_if::text::{self as words, AdviceText};
 use highwater_i18n::say;
@@ -10,9 +10,9 @@ use crate::i18n::use_text;
 
 #[component]
 pub fn AdviceList(
-    settings: Signal<Query>,
+    settings: Signal<SettingOverrides>,
     report: ReadSignal<WhatIfReport>,
-    on_apply: Callback<Query>,
+    on_apply: Callback<SettingOverrides>,
 ) -> impl IntoView {
     let text = use_text();
     let advice = Memo::new(move |_| {
@@ -29,7 +29,7 @@ pub fn AdviceList(
     });
     let no_fix = Memo::new(move |_| words::describe_no_fix(text, &report.read()));
 
-    let card = move |(words, change): (AdviceText, Query)| {
+    let card = move |(words, change): (AdviceText, SettingOverrides)| {
         let states = words.states.into_iter();
         let states = states.map(|state| view! { <li>{state}</li> });
         view! {

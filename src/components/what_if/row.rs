@@ -2,7 +2,7 @@
 
 use highwater_checker::what_if::text::{self as words, CellText, NoteText, RowText};
 use highwater_checker::what_if::{Incident, WhatIfReport};
-use highwater_checker::{Query, layout};
+use highwater_checker::{SettingOverrides, layout};
 use highwater_core::scenario::Script;
 use highwater_i18n::say;
 use highwater_summary::setting_names::RACK;
@@ -91,7 +91,7 @@ pub fn FailureRow(
 pub fn AddZonesRow(
     incident: Incident,
     cluster: Memo<Script>,
-    on_apply: Callback<Query>,
+    on_apply: Callback<SettingOverrides>,
 ) -> impl IntoView {
     let text = use_text();
     let button = move |(racks, label): (String, String)| {

@@ -1,6 +1,6 @@
 //! "Advanced": one search with the user's faults, bounds and property.
 
-use highwater_checker::{Outcome, Query, SearchReport, text as words};
+use highwater_checker::{Outcome, SearchReport, SettingOverrides, text as words};
 use highwater_i18n::say;
 use highwater_jobs::{Request, Update};
 use js_sys::Date;
@@ -12,7 +12,7 @@ use crate::components::script_link::ScriptLink;
 use crate::i18n::use_text;
 
 #[component]
-pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
+pub fn CustomSearch(query: RwSignal<SettingOverrides>) -> impl IntoView {
     let text = use_text();
     let started_at = RwSignal::new(None::<f64>);
     let report = RwSignal::new(None::<SearchReport>);

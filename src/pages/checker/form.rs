@@ -1,6 +1,6 @@
 //! The checker's controls. Each one edits a parameter of the query.
 
-use highwater_checker::{Query, layout};
+use highwater_checker::{SettingOverrides, layout};
 use highwater_core::check::{Bounds, Fault, Property};
 use highwater_core::kafka::release::Release;
 use highwater_i18n::{kafka_names, say};
@@ -32,7 +32,7 @@ const SETTINGS: [(&str, &str, &[&str]); 5] = [
 pub type LabelledOptions = Vec<(String, String)>;
 
 #[component]
-pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
+pub fn SettingsForm(query: RwSignal<SettingOverrides>) -> impl IntoView {
     let text = use_text();
     let controls = SETTINGS.map(|(name, term, values)| {
         let (value, on_change) = bind(query, name);
@@ -87,7 +87,7 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
 }
 
 #[component]
-pub fn SearchForm(query: RwSignal<Query>) -> impl IntoView {
+pub fn SearchForm(query: RwSignal<SettingOverrides>) -> impl IntoView {
     let text = use_text();
     let records = options_from_values(1..=Bounds::MOST_RECORDS);
     let epochs = options_from_values(1..=Bounds::MOST_EPOCHS);
@@ -118,7 +118,7 @@ pub fn SearchForm(query: RwSignal<Query>) -> impl IntoView {
 }
 
 #[component]
-fn FaultBudget(query: RwSignal<Query>, fault: Fault) -> impl IntoView {
+fn FaultBudget(query: RwSignal<SettingOverrides>, fault: Fault) -> impl IntoView {
     let text = use_text();
     let label = match fault {
         Fault::Crash => say!(text, CustomCrash),
@@ -144,7 +144,7 @@ fn FaultBudget(query: RwSignal<Query>, fault: Fault) -> impl IntoView {
 
 #[component]
 fn Parameter(
-    query: RwSignal<Query>,
+    query: RwSignal<SettingOverrides>,
     name: &'static str,
     options: LabelledOptions,
     #[prop(optional)] label: Option<String>,
@@ -179,7 +179,10 @@ pub fn SelectField(
 }
 
 /// Returns the value of the parameter `name`, and a callback that sets it.
-fn bind(query: RwSignal<Query>, name: &'static str) -> (Signal<String>, Callback<String>) {
+fn bind(
+    query: RwSignal<SettingOverrides>,
+    name: &'static str,
+) -> (Signal<String>, Callback<String>) {
     (
         Memo::new(move |_| query.read().value(name)).into(),
         Callback::new(move |value: String| match name {

@@ -1,6 +1,6 @@
 //! The controls for the brokers' zones, the controller quorum and the client library.
 
-use highwater_checker::{Query, layout};
+use highwater_checker::{SettingOverrides, layout};
 use highwater_core::clients::Client;
 use highwater_core::scenario::Script;
 use highwater_core::scenario::names::{CLIENT, VOTERS};
@@ -16,7 +16,7 @@ pub const SETTING_NAMES: [&str; 3] = [RACK, VOTERS, CLIENT];
 const UNSET_OPTION: &str = "none";
 
 #[component]
-pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
+pub fn PlacementControls(query: RwSignal<SettingOverrides>) -> impl IntoView {
     let text = use_text();
     let cluster = Memo::new(move |_| query.read().cluster().unwrap_or_default());
 

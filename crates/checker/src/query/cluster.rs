@@ -1,4 +1,4 @@
-//! Builds the cluster that a [`Query`] describes.
+//! Builds the cluster that [`SettingOverrides`] describe.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::settings::Settings;
@@ -6,10 +6,10 @@ use highwater_core::scenario::{Script, Voter, names};
 use highwater_summary::setting_names::BROKERS;
 use highwater_summary::trial::InvalidSetting;
 
-use super::{InvalidParameter, Query};
+use super::{InvalidParameter, SettingOverrides};
 use crate::ids::format_ids;
 
-impl Query {
+impl SettingOverrides {
     /// The settings, starting from the lab's defaults.
     pub fn settings(&self) -> Result<Settings, InvalidParameter> {
         Ok(self.cluster()?.settings().clone())
@@ -21,7 +21,7 @@ impl Query {
         error.map_or(Ok(cluster), Err)
     }
 
-    /// Like [`Query::cluster`], but skips invalid settings and returns the first one's error along with the cluster.
+    /// Like [`SettingOverrides::cluster`], but skips invalid settings and returns the first one's error along with the cluster.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
         let (cluster, error) = self.cluster_from_valid_settings();
         if error.is_some()
@@ -42,7 +42,7 @@ impl Query {
     /// The cluster with brokers 1 to `count`, if it is valid and a setting names each of them.
     fn cluster_with_broker_count(&self, count: usize) -> Option<Script> {
         let brokers: Vec<_> = (1..).map(BrokerId).take(count).collect();
-        let implied = Query::from_iter([(BROKERS, format_ids(&brokers))]);
+        let implied = SettingOverrides::from_iter([(BROKERS, format_ids(&brokers))]);
         let (cluster, error) = implied.with(self).cluster_from_valid_settings();
 
         let is_named = |broker: &BrokerId| {

@@ -1,11 +1,11 @@
-//! Reads the faults, bounds and property of a custom search from a [`Query`].
+//! Reads the faults, bounds and property of a custom search from [`SettingOverrides`].
 
 use highwater_core::check::{Bounds, Budget, Fault, NoBudget, Property, Question};
 use highwater_core::scenario::{Expected, SettingError};
 
-use super::{InvalidParameter, Query};
+use super::{InvalidParameter, SettingOverrides};
 
-impl Query {
+impl SettingOverrides {
     /// How often a fault may happen: a number or `unbounded`.
     pub fn fault(&self, fault: Fault) -> String {
         let times = self.faults().unwrap_or_default().budget(fault);

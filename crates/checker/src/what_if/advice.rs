@@ -10,7 +10,7 @@ use highwater_core::scenario::Script;
 use serde::{Deserialize, Serialize};
 
 use super::{Incident, RowChange, WhatIfReport};
-use crate::query::Query;
+use crate::query::SettingOverrides;
 use crate::zones::brokers_without_rack;
 pub(super) use candidates::client_without_idempotence;
 use choice::Choice;
@@ -35,7 +35,7 @@ pub struct Advice {
     /// The failure whose outage this advice against a loss prevents too, in place of a second piece with the same change.
     pub also_prevents_outage: Option<Incident>,
     /// The settings to change, with their new values. The advice was tested with exactly these.
-    pub change: Query,
+    pub change: SettingOverrides,
     /// The rows that the change makes worse, and how.
     pub costs: Vec<(RowChange, Incident)>,
     /// The costs that arise only if the advice before this one is followed too.
@@ -55,7 +55,7 @@ enum Stage {
 
 /// Looks for advice in slices, as a [`Search`](crate::Search) does.
 pub(super) struct AdviceSearch {
-    query: Query,
+    query: SettingOverrides,
     cluster: Script,
     baseline: Baseline,
     stages: std::vec::IntoIter<Stage>,
@@ -68,7 +68,7 @@ pub(super) struct AdviceSearch {
 impl AdviceSearch {
     /// Prepares the search. `table` must have all its rows and searches.
     pub fn new(
-        query: &Query,
+        query: &SettingOverrides,
         cluster: &Script,
         table: &WhatIfReport,
         max_states: u64,
@@ -211,7 +211,7 @@ impl AdviceSearch {
 }
 
 /// Whether both set the same values, in any order.
-fn is_same_change(a: &Query, b: &Query) -> bool {
+fn is_same_change(a: &SettingOverrides, b: &SettingOverrides) -> bool {
     a.pairs().collect::<BTreeSet<_>>() == b.pairs().collect()
 }
 

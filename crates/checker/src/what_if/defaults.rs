@@ -4,7 +4,7 @@ use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Script, names};
 use highwater_summary::setting_names::{ACKS, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
 
-use crate::query::{InvalidParameter, Query};
+use crate::query::{InvalidParameter, SettingOverrides};
 
 /// The settings that decide what can be lost. The What if table always lists them. Unless the user gives `defaults` or a
 /// `client`, they default to the commonly recommended values instead of the release's.
@@ -13,15 +13,15 @@ pub(super) const PRESET_DURABILITY_SETTINGS: [&str; 5] =
 
 /// Returns the cluster that the What if table describes, as a script without steps.
 ///
-/// Settings in `query` always apply. With a `defaults` parameter, the result equals [`Query::cluster`]. Otherwise unset
+/// Settings in `query` always apply. With a `defaults` parameter, the result equals [`SettingOverrides::cluster`]. Otherwise unset
 /// settings take the defaults of the Kafka release and the client, except the [`PRESET_DURABILITY_SETTINGS`].
-pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
+pub fn cluster(query: &SettingOverrides) -> Result<Script, InvalidParameter> {
     let given = query.cluster()?;
     if query.has("defaults") {
         return Ok(given);
     }
 
-    let mut defaults = Query::from_iter([("defaults", "kafka")]);
+    let mut defaults = SettingOverrides::from_iter([("defaults", "kafka")]);
     let of_release = defaults.with(query).cluster()?;
     for name in PRESET_DURABILITY_SETTINGS {
         // A starting value that is also the release's default stays unnamed, as it would in the user's configuration.
@@ -34,7 +34,7 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
 
 /// Returns the Kafka defaults that the table replaced with [`PRESET_DURABILITY_SETTINGS`], so that the user can be told. For
 /// example, it includes `min.insync.replicas=1` if the user left that unset and the table assumes 2.
-pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
+pub(super) fn overridden_defaults(query: &SettingOverrides, cluster: &Script) -> SettingOverrides {
     let settings = cluster.settings();
     let release_defaults = Settings::kafka_defaults(settings.release());
     let is_chosen = |name: &str| match name {

@@ -4,7 +4,7 @@ use highwater_checker::what_if::text::{self, AdviceText, CellText, RowText};
 use highwater_checker::what_if::{
     self, Advice, AdviceGoal, Incident, Interruption, LaggingOutcome, WhatIf, WhatIfReport,
 };
-use highwater_checker::{Outcome, Query};
+use highwater_checker::{Outcome, SettingOverrides};
 use highwater_core::scenario::Voter;
 use highwater_i18n::Text;
 use highwater_i18n::answer::Severity;
@@ -12,13 +12,13 @@ use highwater_i18n::answer::Severity;
 use crate::{SITES, TWO_AND_TWO, query, table};
 
 /// The table for `query` as far as its last search. A search of four or more replicas ends after its first slice.
-fn table_without_advice(query: &Query) -> WhatIfReport {
+fn table_without_advice(query: &SettingOverrides) -> WhatIfReport {
     let mut reports = WhatIf::new(query.clone(), 1).expect("valid settings");
     reports.find(|report| report.ladder.done).expect("a table")
 }
 
 /// The English Data, Writes and Reads cells of a row.
-fn cells(query: &Query, table: &WhatIfReport, incident: Incident) -> [CellText; 3] {
+fn cells(query: &SettingOverrides, table: &WhatIfReport, incident: Incident) -> [CellText; 3] {
     let (english, cluster) = (Text::english(), what_if::cluster(query).expect("valid"));
     let row = table.row(incident).expect("the row");
     let words = RowText::new(&english, &cluster, row).expect("valid scripts");
@@ -86,15 +86,15 @@ fn required_words(old: &[CellText; 3], new: &[CellText; 3]) -> Vec<&'static str>
     required.map(|(_, words)| words).collect()
 }
 
-fn words(given: &Query, advice: &Advice) -> AdviceText {
+fn words(given: &SettingOverrides, advice: &Advice) -> AdviceText {
     text::describe_advice(&Text::english(), given, advice).expect("valid advice")
 }
 
 /// Follows `pieces` by appending their changes to the user's settings, and checks that the new table keeps their promises and
 /// has no worse cell that they do not mention.
-fn assert_honest(given: &Query, before: &WhatIfReport, pieces: &[Advice]) {
+fn assert_honest(given: &SettingOverrides, before: &WhatIfReport, pieces: &[Advice]) {
     let changes = pieces.iter().flat_map(|advice| advice.change.pairs());
-    let applied: Query = given.pairs().chain(changes).collect();
+    let applied: SettingOverrides = given.pairs().chain(changes).collect();
     let after = table_without_advice(&applied);
     let goals = pieces.iter().flat_map(|advice| {
         let outage = advice
@@ -148,9 +148,9 @@ fn assert_honest(given: &Query, before: &WhatIfReport, pieces: &[Advice]) {
 }
 
 /// Checks each piece of advice alone, and both together.
-pub fn assert_advice_is_honest(given: &Query, report: &WhatIfReport) {
-    let cluster = |query: &Query| what_if::cluster(query).expect("valid settings");
-    let is_dedicated = |query: &Query| {
+pub fn assert_advice_is_honest(given: &SettingOverrides, report: &WhatIfReport) {
+    let cluster = |query: &SettingOverrides| what_if::cluster(query).expect("valid settings");
+    let is_dedicated = |query: &SettingOverrides| {
         let is_separate = |voter: &Voter| matches!(voter, Voter::Zone(_));
         cluster(query).placement().voters().iter().all(is_separate)
     };
@@ -176,7 +176,7 @@ pub fn assert_advice_is_honest(given: &Query, report: &WhatIfReport) {
 }
 
 /// The advice for `settings` in English, after checking it.
-fn checked_advice(settings: &str) -> Vec<(Query, String)> {
+fn checked_advice(settings: &str) -> Vec<(SettingOverrides, String)> {
     let (given, report) = (query(settings), table(settings));
     assert_advice_is_honest(&given, &report);
     let describe = |advice: &Advice| words(&given, advice).paragraph(&Text::english());

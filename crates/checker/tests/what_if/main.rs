@@ -9,7 +9,7 @@ use highwater_checker::what_if::{
     self, AdviceGoal, Incident, LaggingOutcome, RowChange, SimulatedRun, WhatIf, WhatIfReport,
     WhatIfRow,
 };
-use highwater_checker::{Outcome, Query, layout};
+use highwater_checker::{Outcome, SettingOverrides, layout};
 use highwater_core::scenario::Script;
 use highwater_i18n::Text;
 
@@ -17,7 +17,7 @@ const SITES: &str = "voters=zone:a,zone:b,zone:c";
 const TWO_AND_ONE: &str = "broker.rack=1:a,2:a,3:b";
 const TWO_AND_TWO: &str = "rf=4 broker.rack=1:a,2:a,3:b,4:b";
 
-fn query(settings: &str) -> Query {
+fn query(settings: &str) -> SettingOverrides {
     settings
         .split(' ')
         .filter_map(|pair| pair.split_once('='))

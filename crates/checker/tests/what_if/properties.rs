@@ -2,7 +2,7 @@
 
 use highwater_checker::what_if::text::{self, RowText};
 use highwater_checker::what_if::{self, Advice, Incident, WhatIf, WhatIfRow};
-use highwater_checker::{Outcome, Query};
+use highwater_checker::{Outcome, SettingOverrides};
 use highwater_core::scenario::{Script, Voter};
 use highwater_i18n::answer::Severity;
 use highwater_i18n::{Text, every_language};
@@ -119,7 +119,7 @@ fn mentions(name: &str, value: &str, before: &Script, after: &Script) -> Vec<Str
     }
 }
 
-fn assert_named(given: &Query, advice: &Advice) {
+fn assert_named(given: &SettingOverrides, advice: &Advice) {
     let [before, after] = [given.clone(), given.with(&advice.change)]
         .map(|query| what_if::cluster(&query).expect("valid settings"));
     for language in every_language() {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use highwater_checker::{Failure, LadderReport, Outcome, Query};
+use highwater_checker::{Failure, LadderReport, Outcome, SettingOverrides};
 use highwater_import::json::{ImpactJson, ReportJson, impacts};
 use highwater_import::{ImportAnswer, Profile, Reason};
 use serde::Serialize;
@@ -75,7 +75,7 @@ fn failure_json(failure: Failure, ladder: Option<&LadderReport>) -> Value {
 
 /// The results of the data-loss checks for the topics that share one profile of settings.
 fn durability((profile, ladder): (&Profile, Option<&LadderReport>)) -> Value {
-    let object = |query: &Query| json!(query.pairs().collect::<BTreeMap<_, _>>());
+    let object = |query: &SettingOverrides| json!(query.pairs().collect::<BTreeMap<_, _>>());
     let failures = Failure::ALL.map(|failure| failure_json(failure, ladder));
     let settings = profile.ladder().map(|(weakest, _)| weakest);
     json!({

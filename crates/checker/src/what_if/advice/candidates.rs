@@ -12,20 +12,24 @@ use highwater_summary::setting_names::{
 };
 
 use crate::layout;
-use crate::query::Query;
+use crate::query::SettingOverrides;
 use crate::what_if::Incident;
 use crate::what_if::defaults::{self, PRESET_DURABILITY_SETTINGS};
 use crate::zones::at_least_three_zones;
 
 /// A change of settings, and the resulting cluster.
-pub(super) type Candidate = (Query, Script);
+pub(super) type Candidate = (SettingOverrides, Script);
 
 /// The settings that place the replicas, which only make sense together.
 const PLACEMENT: [&str; 4] = [REPLICATION_FACTOR, REPLICAS, BROKERS, RACK];
 
 /// The changes of settings to try against a loss, smallest first. Where `other`, the advice against an outage, changes the same
 /// setting or also adds replicas, they use its values, so that both can be followed.
-pub(super) fn against_loss(query: &Query, cluster: &Script, other: &Query) -> Vec<Candidate> {
+pub(super) fn against_loss(
+    query: &SettingOverrides,
+    cluster: &Script,
+    other: &SettingOverrides,
+) -> Vec<Candidate> {
     let placement = if other.has(REPLICATION_FACTOR) || other.has(REPLICAS) {
         other
             .pairs()
@@ -35,7 +39,7 @@ pub(super) fn against_loss(query: &Query, cluster: &Script, other: &Query) -> Ve
         reassignment(cluster, 3, None).into()
     };
 
-    let align_with_other = |mut change: Query| {
+    let align_with_other = |mut change: SettingOverrides| {
         if change.has(REPLICATION_FACTOR) {
             change.remove(REPLICATION_FACTOR);
             change = change.with(&placement);
@@ -44,14 +48,16 @@ pub(super) fn against_loss(query: &Query, cluster: &Script, other: &Query) -> Ve
         normalize_change(query, cluster, change.with(&shared))
     };
 
-    let candidates = against_any_loss(cluster).into_iter().map(Query::from);
+    let candidates = against_any_loss(cluster)
+        .into_iter()
+        .map(SettingOverrides::from);
     candidates.filter_map(align_with_other).collect()
 }
 
 /// The changes of settings to try against an outage, smallest first. They are all combinations of
 /// the safeguards, a min ISR, a placement of the replicas and a placement of the voters.
 pub(super) fn against_outage(
-    query: &Query,
+    query: &SettingOverrides,
     cluster: &Script,
     incident: Incident,
 ) -> Vec<Candidate> {
@@ -76,30 +82,30 @@ pub(super) fn against_outage(
 
 /// A growing list of valid changes to `cluster`, no two of which result in the same cluster.
 struct Combinations<'a> {
-    query: &'a Query,
+    query: &'a SettingOverrides,
     cluster: &'a Script,
     /// Starts with the empty change, so that each option is also tried alone.
     candidates: Vec<Candidate>,
 }
 
 impl<'a> Combinations<'a> {
-    fn new(query: &'a Query, cluster: &'a Script) -> Self {
+    fn new(query: &'a SettingOverrides, cluster: &'a Script) -> Self {
         Combinations {
             query,
             cluster,
-            candidates: vec![(Query::default(), cluster.clone())],
+            candidates: vec![(SettingOverrides::default(), cluster.clone())],
         }
     }
 
     /// Adds every candidate so far, combined with each of `options`.
-    fn combine_each(&mut self, options: &[Query]) {
+    fn combine_each(&mut self, options: &[SettingOverrides]) {
         for (change, _) in self.candidates.clone() {
             self.combine(&change, options);
         }
     }
 
     /// Adds `change`, combined with each of `options`.
-    fn combine(&mut self, change: &Query, options: &[Query]) {
+    fn combine(&mut self, change: &SettingOverrides, options: &[SettingOverrides]) {
         for option in options {
             if let Some((combined, changed)) =
                 normalize_change(self.query, self.cluster, change.with(option))
@@ -119,13 +125,13 @@ impl<'a> Combinations<'a> {
     }
 }
 
-fn single_change(name: &str, value: &str) -> Query {
-    Query::from_iter([(name, value)])
+fn single_change(name: &str, value: &str) -> SettingOverrides {
+    SettingOverrides::from_iter([(name, value)])
 }
 
 /// The options for the replicas: at least three of them and, against the loss of a zone, a spread
 /// over at least three zones.
-fn replica_placements(cluster: &Script, incident: Incident) -> Vec<Query> {
+fn replica_placements(cluster: &Script, incident: Incident) -> Vec<SettingOverrides> {
     let factor = cluster.settings().replicas.len();
     let mut options = vec![reassignment(cluster, factor.max(3), None).into()];
     if incident == Incident::Zone {
@@ -138,7 +144,7 @@ fn replica_placements(cluster: &Script, incident: Incident) -> Vec<Query> {
 }
 
 /// The options for the voters of `changed`. Empty if the `original` cluster lists no voters.
-fn voter_placements(original: &Script, changed: &Script) -> Vec<Query> {
+fn voter_placements(original: &Script, changed: &Script) -> Vec<SettingOverrides> {
     let voters = original.placement().voters();
     if voters.is_empty() {
         return Vec::new();
@@ -187,12 +193,12 @@ pub fn client_without_idempotence(cluster: &Script) -> Option<Client> {
 
 /// Adds idempotence to `change`. `None` if that needs an upgrade, or if the client library lacks it.
 pub(super) fn with_idempotence(
-    query: &Query,
+    query: &SettingOverrides,
     cluster: &Script,
-    change: &Query,
+    change: &SettingOverrides,
 ) -> Option<Candidate> {
     let changed = defaults::cluster(&query.with(change)).ok()?;
-    let added = Query::from(Safeguard::Idempotence.change(&changed)?);
+    let added = SettingOverrides::from(Safeguard::Idempotence.change(&changed)?);
     if added.has(VERSION) || client_without_idempotence(cluster).is_some() {
         return None;
     }
@@ -202,11 +208,11 @@ pub(super) fn with_idempotence(
 /// Rewrites `change` for the user to follow: adds what Kafka needs to start, drops a redundant `brokers`, and adds the durability
 /// settings that change as a side effect. Also returns the resulting cluster. `None` if that is invalid or would not start.
 pub(super) fn normalize_change(
-    query: &Query,
+    query: &SettingOverrides,
     before: &Script,
-    mut change: Query,
+    mut change: SettingOverrides,
 ) -> Option<Candidate> {
-    let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
+    let apply = |change: &SettingOverrides| defaults::cluster(&query.with(change)).ok();
     let required = required_for_startup(before, &apply(&change)?)?;
     change = change.with(&required.into());
     let after = apply(&change)?;

@@ -4,7 +4,7 @@ use highwater_summary::setting_names::VERSION;
 
 use super::candidates::Candidate;
 use super::trial::{Baseline, Costs, Goal, Progress, Trial};
-use crate::query::Query;
+use crate::query::SettingOverrides;
 use crate::what_if::RowChange;
 
 /// How many working changes are compared, unless the best one allows a loss. Later ones are larger, and each costs a table.
@@ -39,10 +39,10 @@ impl Weight {
 pub(super) struct Choice {
     goals: Vec<Goal>,
     candidates: std::vec::IntoIter<Candidate>,
-    trial: Option<(Query, Trial)>,
+    trial: Option<(SettingOverrides, Trial)>,
     compared: usize,
     /// The best change so far, and its costs. A tie goes to the earlier candidate.
-    pub best: Option<(Query, Costs)>,
+    pub best: Option<(SettingOverrides, Costs)>,
     /// Whether a candidate was left unproved, because its search hit the state limit.
     pub has_unfinished_search: bool,
 }
@@ -88,7 +88,7 @@ impl Choice {
     }
 
     /// Starts the next candidate's trial. `None` if no other candidate is worth trying.
-    fn next_trial(&mut self, baseline: &Baseline) -> Option<(Query, Trial)> {
+    fn next_trial(&mut self, baseline: &Baseline) -> Option<(SettingOverrides, Trial)> {
         let (change, cluster) = self.candidates.next()?;
         if let Some((best, costs)) = &self.best {
             // An upgrade is the last resort, so lower costs do not justify it.

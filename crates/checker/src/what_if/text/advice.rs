@@ -14,7 +14,7 @@ use highwater_summary::setting_names::{
 
 use super::{describe_row_changes, format_setting, incident_name};
 use crate::guidance::Guidance;
-use crate::query::Query;
+use crate::query::SettingOverrides;
 use crate::what_if::advice::client_without_idempotence;
 use crate::what_if::{Advice, AdviceGoal, Incident, RowChange, WhatIfReport, cluster};
 use crate::zones::broker_zones;
@@ -44,7 +44,11 @@ impl AdviceText {
 }
 
 /// Formats advice for the settings in `query`. Returns `None` if they are invalid either before or after the advised change.
-pub fn describe_advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText> {
+pub fn describe_advice(
+    text: &Text,
+    query: &SettingOverrides,
+    advice: &Advice,
+) -> Option<AdviceText> {
     let before = cluster(query).ok()?;
     let after = cluster(&query.with(&advice.change)).ok()?;
     Some(AdviceText {
@@ -114,7 +118,12 @@ fn other_library(cluster: &Script) -> Option<Client> {
     cluster.client().filter(|client| *client != Client::Java)
 }
 
-fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+fn describe_states(
+    text: &Text,
+    change: &SettingOverrides,
+    before: &Script,
+    after: &Script,
+) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
     let setting = |name: &str| format_setting(text, name, &after.get(name).unwrap_or_default());
     let mut states = Vec::new();
@@ -166,7 +175,7 @@ fn describe_states(text: &Text, change: &Query, before: &Script, after: &Script)
     states
 }
 
-fn describe_producer_states(text: &Text, change: &Query, after: &Script) -> Vec<String> {
+fn describe_producer_states(text: &Text, change: &SettingOverrides, after: &Script) -> Vec<String> {
     let library = other_library(after);
     // Sarama's `Config.Validate` rejects idempotence with more than one request in flight, and its default is 5.
     let needs_sarama_limit = library == Some(Client::Sarama) && change.has(IDEMPOTENCE);
@@ -219,7 +228,7 @@ fn describe_voters(text: &Text, cluster: &Script) -> String {
     }
 }
 
-fn guidance(text: &Text, change: &Query, before: &Script, after: &Script) -> Guidance {
+fn guidance(text: &Text, change: &SettingOverrides, before: &Script, after: &Script) -> Guidance {
     let (old, new) = (before.settings(), after.settings());
     let mut guidance = Guidance::for_upgrade(text, change);
 
@@ -262,7 +271,7 @@ fn guidance(text: &Text, change: &Query, before: &Script, after: &Script) -> Gui
 /// Describes the drawbacks of `change` that no row of the table shows, such as an extra replica or zone.
 fn describe_unlisted_drawbacks(
     text: &Text,
-    change: &Query,
+    change: &SettingOverrides,
     before: &Script,
     after: &Script,
 ) -> Vec<String> {

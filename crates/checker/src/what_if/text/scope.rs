@@ -11,12 +11,12 @@ use highwater_summary::setting_names::{CONTROLLER, ELR, VERSION};
 
 use super::{RowText, format_setting};
 use crate::ladder::LadderReport;
-use crate::query::Query;
+use crate::query::SettingOverrides;
 use crate::what_if::defaults::{PRESET_DURABILITY_SETTINGS, overridden_defaults};
 use crate::zones::brokers_without_rack;
 
 /// Lists the release, the controller type, the [`PRESET_DURABILITY_SETTINGS`] and every other setting that the user gave.
-pub fn describe_settings(text: &Text, query: &Query, cluster: &Script) -> String {
+pub fn describe_settings(text: &Text, query: &SettingOverrides, cluster: &Script) -> String {
     let names = [VERSION, CONTROLLER]
         .into_iter()
         .chain(PRESET_DURABILITY_SETTINGS)
@@ -37,7 +37,7 @@ pub fn describe_settings(text: &Text, query: &Query, cluster: &Script) -> String
 }
 
 /// Says whose defaults the remaining settings use (the lab's, or Kafka's and a client's), and which ones the table overrides.
-pub fn describe_defaults(text: &Text, query: &Query, cluster: &Script) -> String {
+pub fn describe_defaults(text: &Text, query: &SettingOverrides, cluster: &Script) -> String {
     let version = cluster.settings().release_name();
     let others = match (cluster.settings().defaults, cluster.client()) {
         (Defaults::Lab, _) => say!(text, WhatIfLabDefaults),
