@@ -226,6 +226,7 @@ pub fn exclusion_clause(text: &Text, reason: ExclusionReason) -> String {
     match reason {
         ExclusionReason::Down => say!(text, ExcludedDown),
         ExclusionReason::Fenced => say!(text, ExcludedFenced),
+        ExclusionReason::OutsideIsr => say!(text, ExcludedOutsideIsr),
         ExclusionReason::ElrOff => say!(text, ExcludedElrOff),
         ExclusionReason::ElrUnavailable => say!(text, ExcludedElrUnavailable),
         ExclusionReason::IsrMetMinimum(min) => say!(text, ExcludedIsrMetMinimum, min),

@@ -20,6 +20,8 @@ pub enum ExclusionReason {
     Down,
     /// It was running and in the ISR or the ELR, but fenced or shutting down.
     Fenced,
+    /// It was available at an unclean election, but outside the ISR like the winner.
+    OutsideIsr,
     /// It would have been in the ELR, but ELR was off.
     ElrOff,
     /// It would have been in the ELR, but the release has none.
@@ -97,6 +99,10 @@ impl Exclusion {
         let exclusion = Exclusion::of_last_eligible(facts, earlier, &ineligible);
         if exclusion.is_some() || *kind != Election::Unclean {
             return exclusion;
+        }
+        if let Some(broker) = ineligible.iter().next() {
+            let reason = ExclusionReason::OutsideIsr;
+            return Some(Exclusion { broker, reason });
         }
 
         let broker = brokers

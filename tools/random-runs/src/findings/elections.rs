@@ -195,6 +195,10 @@ impl<'a> History<'a> {
             };
             return reason == expected && self.was_fenced(broker, event);
         }
+        if reason == ExclusionReason::OutsideIsr {
+            return true;
+        }
+
         let exit = self
             .changes
             .iter()
@@ -206,7 +210,7 @@ impl<'a> History<'a> {
         let settings = &self.run.scenario.settings;
         let is_below_min = (exit.after.isr.len() as u64) < exit.min_isr();
         match reason {
-            ExclusionReason::Down | ExclusionReason::Fenced => false,
+            ExclusionReason::Down | ExclusionReason::Fenced | ExclusionReason::OutsideIsr => false,
             ExclusionReason::ElrOff => {
                 is_below_min && settings.rules.elr_available && !settings.elr_enabled()
             }
