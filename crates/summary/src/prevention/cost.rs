@@ -95,7 +95,9 @@ impl Harm {
         // If the original run had no ack, two copies are the baseline, so that an ack with one copy counts as a cost.
         let fewest_before = before.copies.map_or(2, |copies| copies.fewest);
         let is_weaker = |copies: &Copies| copies.fewest < fewest_before.min(copies.replicas);
-        if !matches!(risks.first(), Some(ChangeCost::MayHaveCopies(_))) {
+        // A send with its own `acks=1` has one copy whatever the settings are.
+        let is_scripted = matches!(after.acks_exception, Some((_, Acks::Leader)));
+        if !is_scripted && !matches!(risks.first(), Some(ChangeCost::MayHaveCopies(_))) {
             costs.extend(after.copies.filter(is_weaker).map(ChangeCost::FewerCopies));
         }
         // A loss in this run says more than the risk of one.
