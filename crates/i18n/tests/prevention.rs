@@ -55,11 +55,11 @@ fn safeguards_are_listed_cheapest_first_with_their_costs() {
         ("empty-disk", "Loss prevented by: ELR on"),
         (
             "acknowledged-by-one",
-            "Loss prevented by: acks=all (m3 is still missing, but the producer gets an error)",
+            "Loss prevented by: acks=all (m3 fails with an error instead)",
         ),
         (
             "gc-pause",
-            "Loss prevented by: acks=all (m2 is still missing, but the producer gets an error)",
+            "Loss prevented by: acks=all (m2 fails with an error instead)",
         ),
         (
             "input-lost-response",
@@ -87,7 +87,7 @@ fn costs_cover_every_outage_of_the_run() {
         (
             two_isolations,
             "Loss prevented by: Unclean election off (reads stay stopped) · \
-             min.insync.replicas=3 (m2–m4 are still missing, but the producer gets an error, writes stay stopped)",
+             min.insync.replicas=3 (m2–m4 fail with an error instead, writes stay stopped)",
         ),
     ]);
 }
@@ -96,7 +96,7 @@ fn costs_cover_every_outage_of_the_run() {
 fn a_loss_that_becomes_a_reported_failure_says_so() {
     assert_lines(&[(
         "acks-0-to-all",
-        "Loss prevented by: acks=all (m2 is still missing, but the producer gets an error)",
+        "Loss prevented by: acks=all (m2 fails with an error instead)",
     )]);
 }
 
@@ -106,7 +106,7 @@ fn a_release_is_not_offered_for_ignoring_or_capping_a_setting() {
         (
             "release-ignores-the-setting",
             "Loss prevented by: Unclean election off (writes stop for 53.2 s instead of 27.7 s) · \
-             Kafka 3.7 + ZooKeeper (m2 is still missing, but the producer gets an error, writes stop for 37 s instead of 27.7 s)",
+             Kafka 3.7 + ZooKeeper (m2 fails with an error instead, writes stop for 37 s instead of 27.7 s)",
         ),
         (
             "set version=3.2 / then reassign 1 / then produce",
@@ -139,7 +139,7 @@ fn remedies_start_from_the_values_of_config_steps() {
 fn nothing_weaker_is_a_remedy_for_a_loss() {
     assert_lines(&[(
         "weaker-settings-offered",
-        "Loss prevented by: acks=all (m1 is still missing, but the producer gets an error, writes stay stopped)",
+        "Loss prevented by: acks=all (m1 fails with an error instead, writes stay stopped)",
     )]);
 }
 
