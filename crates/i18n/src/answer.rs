@@ -229,6 +229,7 @@ fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
             say!(text, AnswerNothingLost),
             Some(say!(text, AnswerUnconfirmed)),
         ),
+        Data::NothingLost if answer.copies.is_none() => (say!(text, AnswerNothingLost), None),
         Data::NothingLost => (
             say!(text, AnswerNothingLost),
             (answer.new_leader).map(|broker| say!(text, AnswerNewLeader, broker)),
