@@ -15,7 +15,7 @@ mod service;
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use highwater_core::sim::{Recovery, Run};
@@ -132,12 +132,7 @@ impl Answer {
             ServiceDelays::reads(facts, &outages.reads),
         ];
         let write_outage = services[0].longest_outage();
-        let is_during_outage = |at: Millis| {
-            write_outage.is_some_and(|outage| {
-                outage.period.start < at && at < outage.period.end_or_forever()
-            })
-        };
-        let mut acks = facts.verdict.records.iter().flat_map(|r| r.acknowledged);
+
         let failed = (facts.impact.writes.iter())
             .filter(|write| matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut));
         let mut kinds = (failed.clone()).filter_map(|write| facts.failures.get(&write.send));
@@ -155,7 +150,7 @@ impl Answer {
             failed: failed
                 .map(|write| write.records.end - write.records.start)
                 .sum(),
-            only_acks_all: acks.any(|ack| is_during_outage(ack.at)),
+            only_acks_all: write_outage.is_some_and(|outage| facts.has_ack_during(outage.period)),
             cut_off: facts.run.cut_off,
             records_stay_hidden: (services[1].availability.longest_wait)
                 .is_some_and(|wait| wait.end.is_none())

@@ -13,7 +13,7 @@ use highwater_core::sim::impact::{Blocker, Delivery};
 use highwater_core::sim::{Impact, Instant, RecordVerdict, Run, State, Verdict};
 
 use crate::index::{ClusterStatus, RunIndex};
-use crate::interval::Interval;
+use crate::interval::{Interval, Period};
 use crate::send_failure::SendFailure;
 
 /// The shortest outage or wait worth reporting. Shorter ones are normal, such as a planned leader change or a round of
@@ -112,6 +112,15 @@ impl<'a> Facts<'a> {
     /// Whether the `acks` setting is `all`, or any send overrides it with `all`.
     pub fn uses_acks_all(self) -> bool {
         self.settings().acks == Acks::All || self.calls().iter().any(|call| call.acks == Acks::All)
+    }
+
+    /// Whether the producer received an ack strictly inside `period`.
+    pub fn has_ack_during(self, period: Period) -> bool {
+        self.verdict
+            .records
+            .iter()
+            .filter_map(|record| record.acknowledged)
+            .any(|ack| period.start < ack.at && ack.at < period.end_or_forever())
     }
 
     /// Whether outages of writes are judged by `acks=0` sends.

@@ -138,6 +138,8 @@ pub enum Finding {
         period: Period,
         hypothetical: Option<HypotheticalSend>,
         is_longest: bool,
+        /// Whether this is an outage of writes during which a send with weaker `acks` succeeded.
+        only_acks_all: bool,
     },
     /// The longest wait of a record, for its ack or for the consumer. Waits that lie mostly within outages do not count.
     Waited {

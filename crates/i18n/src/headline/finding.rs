@@ -154,8 +154,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             period,
             hypothetical,
             is_longest,
+            only_acks_all,
         } => {
-            let statement = outage_sentence(text, part, period, hypothetical);
+            let statement = outage_sentence(text, part, period, hypothetical, only_acks_all);
             match is_longest {
                 true => statement,
                 false => say!(
@@ -361,11 +362,17 @@ fn outage_sentence(
     part: Part,
     period: Period,
     send: Option<HypotheticalSend>,
+    only_acks_all: bool,
 ) -> String {
+    let name = Arg::Said(if only_acks_all {
+        Key::AnswerWritesAcksAll
+    } else {
+        Key::AnswerWrites
+    });
     let at = duration(period.start);
     match (part, period.duration(), send) {
-        (Part::Writes, None, _) if period.start.0 == 0 => say!(text, OutageWritesThroughout),
-        (Part::Writes, None, _) => say!(text, OutageWritesSince, at),
+        (Part::Writes, None, _) if period.start.0 == 0 => say!(text, OutageWritesThroughout, name),
+        (Part::Writes, None, _) => say!(text, OutageWritesSince, name, at),
         (_, None, _) => say!(text, OutageReadsSince, at),
         (_, Some(time), Some(send)) => {
             say!(
@@ -374,7 +381,7 @@ fn outage_sentence(
                 cause = describe_hypothetical_send(text, send, time)
             )
         }
-        (Part::Writes, Some(time), _) => say!(text, OutageWrites, time = duration(time)),
+        (Part::Writes, Some(time), _) => say!(text, OutageWrites, name, time = duration(time)),
         (_, Some(time), _) => say!(text, OutageReads, time = duration(time)),
     }
 }

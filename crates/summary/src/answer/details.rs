@@ -44,8 +44,8 @@ impl Details {
         };
         let mut problems: Vec<Vec<Finding>> = record_problems.iter().map(of_problem).collect();
         problems.extend(notes::falling_latest_offset_findings(facts));
-        problems.extend(service_outage_findings(writes, &[]));
-        problems.extend(service_outage_findings(reads, writes.outages));
+        problems.extend(service_outage_findings(facts, writes, &[]));
+        problems.extend(service_outage_findings(facts, reads, writes.outages));
         problems.extend(outlook_finding(facts, services).map(|finding| vec![finding]));
         let markers = facts.run.rejected_markers().map(Finding::MarkerRejected);
         problems.extend(markers.map(|finding| vec![finding]));
@@ -102,6 +102,7 @@ fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
 /// Reports the longest outage and others of a second or more, each with its causes. Skips an outage that overlapping outages in
 /// `reported` already explain, so that a failure that stops both writes and reads is reported once.
 fn service_outage_findings(
+    facts: Facts<'_>,
     service: &ServiceDelays<'_>,
     reported: &[ServiceOutage],
 ) -> Vec<Vec<Finding>> {
@@ -124,6 +125,7 @@ fn service_outage_findings(
                 period: outage.period,
                 hypothetical: outage.hypothetical,
                 is_longest: rank == 0,
+                only_acks_all: service.part == Part::Writes && facts.has_ack_during(outage.period),
             };
             [
                 vec![statement],
