@@ -6,13 +6,15 @@ mod elections;
 mod history;
 mod sends;
 mod waits;
+mod window;
 
 use highwater_core::kafka::event::{ChangeReason, Election, EventKind, Outcome};
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Scenario;
 use highwater_core::sim;
-use highwater_summary::answer::Data;
-use highwater_summary::{Answer, Finding};
+use highwater_summary::answer::{Data, Period};
+use highwater_summary::{Analysis, Finding, Part, Summary};
 
 use crate::MOST_EVENTS;
 use elections::Damage;
@@ -25,7 +27,8 @@ use history::History;
 /// Fails with the first statement that the events do not support.
 pub fn check_findings(scenario: &Scenario) -> Result<u64, String> {
     let run = sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {});
-    let answer = Answer::of(&run);
+    let summary = Analysis::of(&run).summary;
+    let answer = &summary.answer;
     let history = History::new(&run);
 
     let stated = answer.copies.map(|copies| copies.fewest);
@@ -37,19 +40,83 @@ pub fn check_findings(scenario: &Scenario) -> Result<u64, String> {
     }
 
     let mut checked = u64::from(counted.is_some());
-    for finding in [answer.reasons, answer.full.title, answer.full.details].concat() {
-        match is_supported(&history, &finding) {
-            Some(true) => checked += 1,
-            Some(false) => return Err(format!("no events support {finding:?}")),
-            None => {}
+    let delays = delays_of_short_answer(&summary);
+    for finding in &answer.reasons {
+        checked += check_finding(&history, finding, &delays)?;
+    }
+
+    // In the full verdict, causes follow the outage, wait or failure that they explain.
+    let mut delays = Vec::new();
+    for finding in answer.full.title.iter().chain(&answer.full.details) {
+        if finding.wait_cause().is_none() && *finding != Finding::Unbatched {
+            delays = delays_stated_by(finding, &summary, run.end);
         }
+        checked += check_finding(&history, finding, &delays)?;
     }
     Ok(checked)
 }
 
+/// The periods that a cause in the short answer can refer to. Any outage of reads can be the
+/// reason for a late or an unread record.
+fn delays_of_short_answer(summary: &Summary) -> Vec<Period> {
+    let answer = &summary.answer;
+    [
+        answer.writes.longest_outage,
+        answer.writes.longest_wait,
+        answer.reads.longest_wait,
+    ]
+    .into_iter()
+    .flatten()
+    .chain(summary.outages.reads.iter().map(|outage| outage.period))
+    .collect()
+}
+
+/// The periods that the causes after `statement` can refer to.
+fn delays_stated_by(statement: &Finding, summary: &Summary, run_end: Millis) -> Vec<Period> {
+    match *statement {
+        Finding::Waited {
+            part: Part::Reads,
+            period,
+            ..
+        } => {
+            // A record that waits for an outage to end inherits that outage's cause.
+            let starts_by_end_of = |a: Period, b: Period| b.end.is_none_or(|end| a.start <= end);
+            summary
+                .outages
+                .reads
+                .iter()
+                .map(|outage| outage.period)
+                .filter(|&outage| {
+                    starts_by_end_of(outage, period) && starts_by_end_of(period, outage)
+                })
+                .chain([period])
+                .collect()
+        }
+        Finding::Outage { period, .. } | Finding::Waited { period, .. } => vec![period],
+        // A failed send is stated without its time.
+        _ => vec![Period {
+            start: Millis(0),
+            end: Some(run_end),
+        }],
+    }
+}
+
+/// Returns the number of statements checked, which is 0 if the finding needs no check.
+fn check_finding(
+    history: &History<'_>,
+    finding: &Finding,
+    delays: &[Period],
+) -> Result<u64, String> {
+    match is_supported(history, finding, delays) {
+        Some(true) => Ok(1),
+        Some(false) => Err(format!("no events support {finding:?}")),
+        None => Ok(0),
+    }
+}
+
 /// Whether the events support a finding, or `None` if it needs no check here. There is no wildcard, so that a new variant
 /// must get a check or a reason.
-fn is_supported(history: &History<'_>, finding: &Finding) -> Option<bool> {
+fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> Option<bool> {
     let each = |records: &[u64], holds: &dyn Fn(u64) -> bool| {
         !records.is_empty() && records.iter().all(|record| holds(*record))
     };
@@ -139,7 +206,7 @@ fn is_supported(history: &History<'_>, finding: &Finding) -> Option<bool> {
         Finding::Because(found)
         | Finding::ReadDelayCause(found)
         | Finding::HiddenRecordsCause(found)
-        | Finding::OngoingOutageCause(_, found) => waits::is_supported(history, &found.cause)?,
+        | Finding::OngoingOutageCause(_, found) => waits::is_supported(history, found, delays)?,
         Finding::CutOffFromFollowers(brokers) => brokers.iter().all(|broker| history.had_link_cut(broker)),
         // `claims` tests the prediction.
         Finding::OutageAtRefresh { broker, .. } => history.partition_at(history.end()).leader != Some(*broker),

@@ -227,7 +227,7 @@ impl<'a> History<'a> {
         }
     }
 
-    fn was_down_at(&self, id: BrokerId, event: EventId) -> bool {
+    pub fn was_down_at(&self, id: BrokerId, event: EventId) -> bool {
         let latest = self
             .before(event)
             .iter()
@@ -240,7 +240,7 @@ impl<'a> History<'a> {
         latest.unwrap_or_else(|| self.starts_down(id))
     }
 
-    fn was_fenced(&self, id: BrokerId, event: EventId) -> bool {
+    pub fn was_fenced(&self, id: BrokerId, event: EventId) -> bool {
         let latest = self
             .before(event)
             .iter()

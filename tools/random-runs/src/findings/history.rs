@@ -192,12 +192,6 @@ impl<'a> History<'a> {
         }
     }
 
-    /// Every state that the controller's partition had.
-    pub fn partitions(&self) -> impl Iterator<Item = &'a PartitionState> {
-        let earlier = self.changes.iter().map(|change| change.before);
-        earlier.chain([self.partition_at(self.end())])
-    }
-
     /// The entries of `record` in all logs when `event` happened.
     pub fn entries_at(&self, record: u64, event: EventId) -> impl Iterator<Item = &LogEntry> {
         self.entries

@@ -1,138 +1,338 @@
-//! Checks that the broker which a wait is blamed on had the stated role and fault.
+//! Checks that the stated cause of an outage or a wait applied during it.
 //!
-//! A cause does not say when it applied, so any time in the run counts. `claims` checks the timeout that it names.
+//! `claims` checks the timeout that a cause names.
 
+use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{EventKind, Incident, LinkState};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId};
 use highwater_core::kafka::message::Node;
-use highwater_summary::{Exclusion, FollowerFault, WaitReason};
+use highwater_summary::answer::Period;
+use highwater_summary::{Exclusion, FollowerFault, WaitCause, WaitReason};
 
 use super::elections::is_eligible;
 use super::history::History;
+use super::window::Window;
 
-/// Whether the events support a cause, or `None` if it blames no broker's fault, election or place in the ISR.
-pub fn is_supported(history: &History<'_>, cause: &WaitReason) -> Option<bool> {
-    let has_led = |broker| {
-        history
-            .partitions()
-            .any(|partition| partition.leader == Some(broker))
-    };
-    let has_left_isr = |broker| {
-        history
-            .changes
-            .iter()
-            .any(|change| change.before.isr.contains(broker) && !change.after.isr.contains(broker))
-    };
+/// Whether a cause fits into one of `periods` and applied during it. `None` if it needs no check.
+pub fn is_supported(history: &History<'_>, found: &WaitCause, periods: &[Period]) -> Option<bool> {
+    // A lost marker is a problem with the data, and is reported even if no client waits.
+    if let WaitReason::MarkerLost { broker, .. } = found.cause {
+        return Some(history.had_led(broker, history.end()));
+    }
 
-    Some(match cause {
-        WaitReason::LeaderSession { brokers, dead } => brokers.iter().all(|broker| {
-            has_led(broker)
-                && if *dead {
-                    history.was_down(broker)
-                } else {
-                    history.session_expired(broker)
-                }
+    for period in periods {
+        let fits = found.share.is_none_or(|time| time <= period.length());
+        if fits && applied_in(&Window::new(history, *period), &found.cause)? {
+            return Some(true);
+        }
+    }
+    Some(false)
+}
+
+/// There is no wildcard, so that a new variant must get a check or a reason.
+fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
+    let history = window.history;
+    Some(match *cause {
+        // The leader and its election.
+        WaitReason::LeaderSession { ref brokers, dead } => brokers.iter().all(|broker| {
+            window.waited_for_session(broker)
+                && window.led_while(broker, |next| {
+                    !dead || history.was_unregistered(broker, next)
+                })
         }),
-        &WaitReason::LeaderAway { broker, dead } => {
-            has_led(broker)
-                && if dead {
-                    history.was_down(broker)
-                } else {
-                    history.was_silent(broker)
-                }
+        WaitReason::LeaderAway { broker, dead: true } => {
+            window.led_while(broker, |next| history.was_unregistered(broker, next))
         }
-        &WaitReason::ClientsCutOff(broker) => {
-            has_led(broker)
-                && history.was_blocked(Node::Producer, broker)
-                && history.was_blocked(Node::Consumer, broker)
+        WaitReason::LeaderAway { broker, .. } => {
+            window.led_while(broker, |next| history.was_silent(broker, next))
         }
-        &WaitReason::ConsumerCutOff(broker) => {
-            has_led(broker) && history.was_blocked(Node::Consumer, broker)
+        WaitReason::LateMetadata(broker) | WaitReason::Unreachable(broker) => {
+            window.led_while(broker, |_| true)
         }
         WaitReason::NoCandidate {
-            awaited,
-            out_of_sync,
+            ref awaited,
+            ref out_of_sync,
             excluded,
             ..
-        } => history.awaited_candidates(awaited, out_of_sync, *excluded),
-        WaitReason::NoController { .. }
-        | WaitReason::ControllerElection
-        | WaitReason::RemovalNeededController(_) => {
-            history.has(|kind| *kind == EventKind::ControllerStopped)
+        } => window.awaited_candidates(awaited, out_of_sync, excluded),
+        WaitReason::NoReplicaUp | WaitReason::UncleanTimer => {
+            window.at_some_point(|_, next| history.lacked_leader(next))
         }
-        &WaitReason::NewDisk(broker) => history.run.events.iter().any(|event| {
+        WaitReason::NewDisk(broker) => window.events.iter().any(|event| {
             event.skips_new_disk() == Some(broker)
                 && history.partition_at(event.id).leader.is_none()
         }),
-        WaitReason::SmallIsr { missing, min } => history.partitions().any(|partition| {
-            partition.isr.len() < *min as usize && missing.minus(&partition.isr) == *missing
-        }),
-        WaitReason::HwFrozen { min } => history
-            .partitions()
-            .any(|partition| partition.isr.len() < *min as usize),
+        WaitReason::NoController { .. } | WaitReason::RemovalNeededController(_) => {
+            window.at_some_point(|_, next| history.was_controller_down(next))
+        }
+        WaitReason::ControllerElection => window.has(|kind| *kind == EventKind::ControllerStarted),
+
+        // The ISR.
+        WaitReason::SmallIsr { ref missing, min } => {
+            window.had_isr(|isr| isr.len() < min as usize && missing.minus(isr) == *missing)
+        }
+        WaitReason::HwFrozen { min } | WaitReason::ImpossibleMinIsr { min, .. } => {
+            window.had_isr(|isr| isr.len() < min as usize)
+        }
         WaitReason::Followers {
-            brokers,
+            ref brokers,
             fault,
             removed,
         } => brokers.iter().all(|broker| {
-            (*fault != FollowerFault::Down || history.was_down(broker))
-                && (!removed || has_left_isr(broker))
+            let was_down = || window.at_some_point(|_, next| history.was_down_at(broker, next));
+            window.was_follower(broker)
+                && (fault != FollowerFault::Down || was_down())
+                && (!removed || window.left_isr(broker))
         }),
-        WaitReason::TooFarBehind(brokers) => brokers.iter().all(has_left_isr),
-        WaitReason::ConnectionQueue(leader) => history.has(
-            |kind| matches!(kind, EventKind::ProduceQueued { broker, .. } if broker == leader),
+        WaitReason::TooFarBehind(ref brokers) => {
+            window.has_rule(Rule::LagMessages) && brokers.iter().all(|id| window.left_isr(id))
+        }
+        WaitReason::JoiningFollowers(ref brokers) => brokers
+            .iter()
+            .all(|broker| window.had_isr(|isr| !isr.contains(broker))),
+
+        // The clients.
+        WaitReason::ClientsCutOff(broker) => window.led_while(broker, |next| {
+            history.had_link_blocked(Node::Producer, broker, next)
+                && history.had_link_blocked(Node::Consumer, broker, next)
+        }),
+        WaitReason::ConsumerCutOff(broker) => window.led_while(broker, |next| {
+            history.had_link_blocked(Node::Consumer, broker, next)
+        }),
+        WaitReason::WrongLeader { broker, timed_out } => {
+            window.was_not_leader(broker)
+                && (!timed_out || window.has_rule(Rule::ProducerRequestTimeout))
+        }
+        WaitReason::ConsumerAtDeposed(broker) => window.at_some_point(|partition, next| {
+            partition.leader != Some(broker) && history.had_led(broker, next)
+        }),
+        WaitReason::ProducerAtSilentBroker(broker) | WaitReason::Connecting(broker) => {
+            window.was_silent_for(Node::Producer, broker)
+        }
+        WaitReason::ConsumerConnecting(broker) => window.was_silent_for(Node::Consumer, broker),
+        WaitReason::ConsumerUnanswered {
+            timed_out: true, ..
+        } => window.has_rule(Rule::ConsumerRequestTimeout),
+        WaitReason::ConsumerStopped { .. } => {
+            window.has(|kind| matches!(kind, EventKind::ConsumerStopped { .. }))
+        }
+        WaitReason::ConnectionQueue(leader) => window.has(
+            |kind| matches!(*kind, EventKind::ProduceQueued { broker, .. } if broker == leader),
         ),
-        &WaitReason::LateMetadata(broker)
-        | &WaitReason::Unreachable(broker)
-        | &WaitReason::ConsumerAtDeposed(broker)
-        | &WaitReason::MarkerLost { broker, .. } => has_led(broker),
-        _ => return None,
+        WaitReason::Transaction {
+            timed_out: true, ..
+        } => window.has_rule(Rule::TransactionTimeout),
+
+        // These restate the core's blocker or a client's own state, and infer no fault of a broker.
+        WaitReason::Transaction { .. }
+        | WaitReason::HangingTransaction { .. }
+        | WaitReason::PreviousTransaction(_)
+        | WaitReason::FollowerHw(_)
+        | WaitReason::ConsumerAtStalledFollower(_)
+        | WaitReason::ConsumerUnanswered { .. }
+        | WaitReason::ConsumerEpochAhead
+        | WaitReason::ConsumerFetchWait
+        | WaitReason::SequenceGap
+        | WaitReason::RetryBackoff
+        | WaitReason::Network
+        | WaitReason::ProducerQueue => return None,
+        // `is_supported` checks this one.
+        WaitReason::MarkerLost { .. } => return None,
     })
 }
 
-impl History<'_> {
-    fn was_down(&self, id: BrokerId) -> bool {
-        self.starts_down(id)
-            || self.has(
-                |kind| matches!(kind, EventKind::BrokerStopped { broker, .. } if *broker == id),
-            )
+impl Window<'_> {
+    fn led_while(&self, broker: BrokerId, holds: impl Fn(EventId) -> bool) -> bool {
+        self.at_some_point(|partition, next| partition.leader == Some(broker) && holds(next))
     }
 
-    fn was_silent(&self, broker: BrokerId) -> bool {
-        [Incident::Frozen, Incident::Blackholed]
-            .into_iter()
-            .any(|what| self.has(|kind| *kind == EventKind::Incident { broker, what }))
+    fn was_not_leader(&self, broker: BrokerId) -> bool {
+        self.at_some_point(|partition, _| partition.leader != Some(broker))
     }
 
-    fn was_blocked(&self, client: Node, broker: BrokerId) -> bool {
-        let ends = [client, Node::Broker(broker)];
-        self.has(|kind| {
-            matches!(kind, EventKind::LinkChanged { from, to, state: LinkState::Cut | LinkState::Held }
-                if ends.contains(from) && ends.contains(to))
+    /// A follower that made the run's last send time out may have been elected afterwards.
+    fn was_follower(&self, id: BrokerId) -> bool {
+        self.was_not_leader(id)
+            || self.has(|kind| match kind {
+                EventKind::PartitionChanged { before, .. } => before.leader != Some(id),
+                _ => false,
+            })
+    }
+
+    /// Whether the broker's session expired, or kept its next process from registering.
+    fn waited_for_session(&self, id: BrokerId) -> bool {
+        self.has(|kind| match *kind {
+            EventKind::BrokerFenced {
+                broker,
+                session_expired: true,
+            }
+            | EventKind::RegistrationRefused { broker, .. } => broker == id,
+            _ => false,
         })
     }
 
-    pub fn had_link_cut(&self, broker: BrokerId) -> bool {
-        self.has(|kind| {
-            matches!(*kind, EventKind::LinkChanged { from, to, state: LinkState::Cut } if [from, to].contains(&Node::Broker(broker)))
+    /// Whether the ISR matched at some point, in the controller's view or in the leader's.
+    fn had_isr(&self, matches: impl Fn(&BrokerSet) -> bool) -> bool {
+        self.at_some_point(|partition, next| {
+            let known = partition
+                .leader
+                .and_then(|leader| self.history.isr_known_to(leader, next));
+            matches(&partition.isr) || known.is_some_and(&matches)
         })
     }
 
-    /// Whether the `awaited` brokers were candidates at some time at which the others were not, for the stated reason.
+    fn left_isr(&self, broker: BrokerId) -> bool {
+        self.had_isr(|isr| isr.contains(broker))
+            && self.at_some_point(|partition, _| !partition.isr.contains(broker))
+    }
+
+    fn was_silent_for(&self, client: Node, broker: BrokerId) -> bool {
+        self.at_some_point(|_, next| {
+            self.history.was_silent(broker, next)
+                || self.history.had_link_blocked(client, broker, next)
+        })
+    }
+
+    /// Whether the `awaited` brokers were candidates while the others were not, for the stated
+    /// reason.
     fn awaited_candidates(
         &self,
         awaited: &BrokerSet,
         out_of_sync: &BrokerSet,
         excluded: Option<Exclusion>,
     ) -> bool {
-        let changes = self.changes.iter().map(|change| change.event.id);
-        changes.chain([self.end()]).any(|event| {
-            let partition = self.partition_at(event);
-            awaited
-                .iter()
-                .all(|id| is_eligible(partition, id) || partition.last_known_elr.contains(&id))
+        self.at_some_point(|partition, next| {
+            self.history.lacked_leader(next)
+                && awaited
+                    .iter()
+                    .all(|id| is_eligible(partition, id) || partition.last_known_elr.contains(&id))
                 && out_of_sync.iter().all(|id| !is_eligible(partition, id))
-                && excluded.is_none_or(|exclusion| self.was_excluded(exclusion, event))
+                && excluded.is_none_or(|exclusion| self.history.was_excluded(exclusion, next))
         })
+    }
+}
+
+impl<'a> History<'a> {
+    /// The last value that `read` finds in the events before `next`.
+    fn latest<T>(&self, next: EventId, read: impl Fn(&'a EventKind) -> Option<T>) -> Option<T> {
+        self.before(next)
+            .iter()
+            .rev()
+            .find_map(|event| read(&event.kind))
+    }
+
+    /// Under ZooKeeper, a fenced leader stays listed until it has a successor.
+    fn lacked_leader(&self, next: EventId) -> bool {
+        let leader = self.partition_at(next).leader;
+        leader.is_none_or(|leader| self.was_fenced(leader, next))
+    }
+
+    fn had_led(&self, broker: BrokerId, next: EventId) -> bool {
+        self.partition_at(next).leader == Some(broker)
+            || self
+                .changes
+                .iter()
+                .any(|change| change.event.id < next && change.before.leader == Some(broker))
+    }
+
+    /// Whether the broker had stopped, and had not registered since.
+    fn was_unregistered(&self, id: BrokerId, next: EventId) -> bool {
+        let latest = self.latest(next, |kind| match *kind {
+            EventKind::BrokerStopped { broker, .. } if broker == id => Some(true),
+            EventKind::BrokerRegistered { broker, .. } if broker == id => Some(false),
+            _ => None,
+        });
+        latest.unwrap_or_else(|| self.starts_down(id))
+    }
+
+    fn was_silent(&self, id: BrokerId, next: EventId) -> bool {
+        let lasts = |fault, repair| {
+            let latest = self.latest(next, |kind| match *kind {
+                EventKind::Incident { broker, what }
+                    if broker == id && (what == fault || what == repair) =>
+                {
+                    Some(what)
+                }
+                _ => None,
+            });
+            latest == Some(fault)
+        };
+        lasts(Incident::Frozen, Incident::Thawed)
+            || lasts(Incident::Blackholed, Incident::Reconnected)
+    }
+
+    fn was_controller_down(&self, next: EventId) -> bool {
+        let latest = self.latest(next, |kind| match kind {
+            EventKind::ControllerStopped => Some(true),
+            EventKind::ControllerStarted => Some(false),
+            _ => None,
+        });
+        latest == Some(true)
+    }
+
+    fn isr_known_to(&self, id: BrokerId, next: EventId) -> Option<&'a BrokerSet> {
+        self.latest(next, |kind| match kind {
+            EventKind::BecameLeader {
+                broker: leader,
+                isr,
+                ..
+            }
+            | EventKind::IsrLearned { leader, isr, .. }
+            | EventKind::IsrAnswered {
+                leader,
+                result: Ok(isr),
+            } if *leader == id => Some(isr),
+            _ => None,
+        })
+    }
+
+    /// Whether the link was ever cut or held before `next`. An `Open` event proves no repair,
+    /// because a `release` step emits one even if the link stays cut.
+    fn had_link_blocked(&self, client: Node, broker: BrokerId, next: EventId) -> bool {
+        let ends = [client, Node::Broker(broker)];
+        self.before(next).iter().any(|event| match event.kind {
+            EventKind::LinkChanged {
+                from,
+                to,
+                state: LinkState::Cut | LinkState::Held,
+            } => ends.contains(&from) && ends.contains(&to),
+            _ => false,
+        })
+    }
+
+    pub fn had_link_cut(&self, broker: BrokerId) -> bool {
+        self.has(|kind| match *kind {
+            EventKind::LinkChanged {
+                from,
+                to,
+                state: LinkState::Cut,
+            } => [from, to].contains(&Node::Broker(broker)),
+            _ => false,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use highwater_core::scenario::parse;
+    use highwater_core::sim;
+    use highwater_summary::Analysis;
+
+    use super::*;
+
+    #[test]
+    fn the_cause_of_one_outage_does_not_explain_another() {
+        let script = "at 1s kill 1\nat 15s start 1\nat 20s kill 2\nat 40s produce\n";
+        let run = sim::run(&parse(script).unwrap());
+        let history = History::new(&run);
+        let outages = Analysis::of(&run).summary.outages.reads;
+        assert_eq!(outages.len(), 2);
+
+        for own in &outages {
+            for other in &outages {
+                let result = is_supported(&history, &own.causes[0], &[other.period]);
+                assert_eq!(result, Some(own == other), "{own:?} in {other:?}");
+            }
+        }
     }
 }
