@@ -28,7 +28,7 @@ pub use json::AnswerJson;
 pub use service::Availability;
 
 use copies::WeakestAck;
-use service::ServiceDelays;
+use service::{Delays, ServiceDelays};
 
 use crate::cause::WaitReason;
 use crate::facts::{Facts, LONG_WAIT};
@@ -93,12 +93,11 @@ fn last_min_isr_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<Ka
             WaitReason::SmallIsr { .. } | WaitReason::ImpossibleMinIsr { .. }
         )
     });
-    let partition_outage = facts
-        .impact
-        .outages
-        .last()
-        .filter(|_| outage.endless && is_below_min_isr)?;
-    let since = Some(partition_outage.wait.start);
+    if !outage.endless || !is_below_min_isr {
+        return None;
+    }
+
+    let since = Some(facts.impact.outages.last()?.wait.start);
     let is_recent = |write: &&Write| write.ack.as_ref().and_then(|wait| wait.end) >= since;
     let mut recent = facts.impact.writes.iter().rev().filter(is_recent);
     recent.find_map(|write| match write.delivery {
@@ -115,6 +114,21 @@ fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
     has_moved.then_some(leader)
 }
 
+fn failed_writes(facts: Facts<'_>) -> impl Iterator<Item = &Write> {
+    facts
+        .impact
+        .writes
+        .iter()
+        .filter(|write| matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut))
+}
+
+/// Computes [`Answer::failure`].
+fn common_failure(facts: Facts<'_>) -> Option<SendFailure> {
+    let mut kinds = failed_writes(facts).filter_map(|write| facts.failures.get(&write.send));
+    let first = kinds.next()?;
+    kinds.all(|kind| kind == first).then_some(*first)
+}
+
 impl Answer {
     /// Computes a whole [`Analysis`] of `run` and keeps only the answer.
     pub fn of(run: &Run) -> Answer {
@@ -123,40 +137,39 @@ impl Answer {
 
     pub(crate) fn new(facts: Facts<'_>, outages: &ServiceOutages) -> Answer {
         let record_problems = record_problem::find_all(facts);
-        let data = (record_problems.first()).map_or_else(
-            || Data::without_record_problems(facts),
-            |problem| problem.data.clone(),
-        );
-        let services = [
-            ServiceDelays::writes(facts, &outages.writes),
-            ServiceDelays::reads(facts, &outages.reads),
-        ];
-        let write_outage = services[0].longest_outage();
+        let data = match record_problems.first() {
+            Some(worst) => worst.data.clone(),
+            None => Data::without_record_problems(facts),
+        };
 
-        let failed = (facts.impact.writes.iter())
-            .filter(|write| matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut));
-        let mut kinds = (failed.clone()).filter_map(|write| facts.failures.get(&write.send));
+        let delays = Delays {
+            writes: ServiceDelays::writes(facts, &outages.writes),
+            reads: ServiceDelays::reads(facts, &outages.reads),
+        };
+        let write_outage = delays.writes.longest_outage();
+        let reads = delays.reads.availability;
         let weakest = WeakestAck::of(facts);
+
         Answer {
             new_leader: new_leader(facts),
             copies: weakest.map(|ack| ack.copies),
-            acks_exception: (weakest.filter(|ack| ack.acks != facts.settings().acks))
+            acks_exception: weakest
+                .filter(|ack| ack.acks != facts.settings().acks)
                 .map(|ack| (ack.record, ack.acks)),
-            writes: services[0].availability,
-            reads: services[1].availability,
+            writes: delays.writes.availability,
+            reads,
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
-            failure: (kinds.next().copied()).filter(|first| kinds.all(|kind| kind == first)),
-            failed: failed
+            failure: common_failure(facts),
+            failed: failed_writes(facts)
                 .map(|write| write.records.end - write.records.start)
                 .sum(),
             only_acks_all: write_outage.is_some_and(|outage| facts.has_ack_during(outage.period)),
             cut_off: facts.run.cut_off,
-            records_stay_hidden: (services[1].availability.longest_wait)
-                .is_some_and(|wait| wait.end.is_none())
+            records_stay_hidden: reads.longest_wait.is_some_and(|wait| wait.end.is_none())
                 && facts.run.outlook().records == Recovery::NeedsRepair,
-            reasons: reason::choose_reasons(facts, record_problems.first(), &services, weakest),
-            full: Details::new(facts, &data, &record_problems, &services),
+            reasons: reason::choose_reasons(facts, record_problems.first(), &delays, weakest),
+            full: Details::new(facts, &data, &record_problems, &delays),
             data,
         }
     }

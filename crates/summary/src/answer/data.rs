@@ -75,15 +75,19 @@ impl Data {
             let batch = first_initial.and_then(|offset| log.batch_at(offset));
             batch.is_some_and(|batch| batch.payload == Payload::Before)
         };
-        let (mut kept_by, mut kept) = (BrokerSet::new(), Vec::new());
+
+        let mut kept_by = BrokerSet::new();
+        let mut kept = Vec::new();
         for broker in &facts.final_cluster().brokers {
             let held = lost_records_still_in(&broker.log, &records);
             if held.len() > kept.len() {
-                (kept_by, kept) = (BrokerSet::from_iter([broker.id]), held);
+                kept_by = [broker.id].into_iter().collect();
+                kept = held;
             } else if held == kept && (!held.is_empty() || has_initial(&broker.log)) {
                 kept_by.insert(broker.id);
             }
         }
+
         let unacknowledged = facts.records(&|record| {
             record.acknowledged.is_none() && records.binary_search(&record.record).is_ok()
         });
@@ -122,6 +126,7 @@ fn lost_records_still_in(log: &Log, lost: &[u64]) -> Records {
             held.extend(&lost[from..to]);
         }
     }
+
     held.sort();
     held.dedup();
     held

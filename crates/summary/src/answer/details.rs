@@ -9,10 +9,10 @@ use super::leader_changes::{
 use super::loss::lossless_election_finding;
 use super::reason::outlook_finding;
 use super::record_problem::RecordProblem;
-use super::service::ServiceDelays;
+use super::service::{Delays, ServiceDelays};
 use super::{Data, Part, Period, notes};
 use crate::cause::{WaitCause, WaitReason};
-use crate::delay::longest_wait_outside_outages;
+use crate::delay::{RecordWait, longest_wait_outside_outages};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::finding::Finding;
 use crate::outages::ServiceOutage;
@@ -35,43 +35,24 @@ impl Details {
         facts: Facts<'_>,
         data: &Data,
         record_problems: &[RecordProblem],
-        services: &[ServiceDelays<'_>; 2],
+        delays: &Delays<'_>,
     ) -> Details {
-        let [writes, reads] = services;
-        let of_problem = |problem: &RecordProblem| {
-            let (first, others) = problem.statements.split_at(1);
-            [first, &problem.causes, others].concat()
-        };
-        let mut problems: Vec<Vec<Finding>> = record_problems.iter().map(of_problem).collect();
-        problems.extend(notes::falling_latest_offset_findings(facts));
-        problems.extend(service_outage_findings(facts, writes, &[]));
-        problems.extend(service_outage_findings(facts, reads, writes.outages));
-        problems.extend(outlook_finding(facts, services).map(|finding| vec![finding]));
-        let markers = facts.run.rejected_markers().map(Finding::MarkerRejected);
-        problems.extend(markers.map(|finding| vec![finding]));
-        problems.extend(failed_send_findings(facts, writes.outages));
-        problems.extend(controller_down_finding(facts, writes).map(|finding| vec![finding]));
-        problems.extend(notes::stuck_reassignment_finding(facts).map(|finding| vec![finding]));
-        problems.extend(wait_findings(facts, writes, reads));
-        problems.extend(leader_lost_contact_findings(facts));
-        let kept = kept_acknowledging_findings(facts, &|record| record.lost.is_none());
-        problems.extend(kept.into_iter().map(|finding| vec![finding]));
-        problems.extend(notes::unenforced_min_isr_findings(facts));
-
+        let problems = problem_findings(facts, record_problems, delays);
         let uneventful = problems.is_empty();
-        let mut title = Vec::from_iter(no_loss_finding(facts, data, uneventful));
-        let outages = &facts.impact.outages;
-        if uneventful && !outages.is_empty() && outages.iter().all(|o| is_handover(facts, o)) {
+        let mut problems = problems.into_iter();
+
+        let mut title = Vec::new();
+        title.extend(no_loss_finding(facts, data, uneventful));
+        if uneventful && has_only_handovers(facts) {
             title.push(Finding::NoOutage);
         }
-        let mut problems = problems.into_iter().flatten();
         title.extend(problems.next());
-        let notes = lossless_election_finding(facts).into_iter();
+
+        let rest = problems
+            .chain(lossless_election_finding(facts))
+            .chain(notes::informational_findings(facts, uneventful));
         let mut details = Vec::new();
-        for finding in problems
-            .chain(notes)
-            .chain(notes::informational_findings(facts, uneventful))
-        {
+        for finding in rest {
             if !title.contains(&finding) && !details.contains(&finding) {
                 details.push(finding);
             }
@@ -80,14 +61,57 @@ impl Details {
     }
 }
 
+/// Lists the run's problems, the most serious first, each followed by its causes.
+fn problem_findings(
+    facts: Facts<'_>,
+    record_problems: &[RecordProblem],
+    delays: &Delays<'_>,
+) -> Vec<Finding> {
+    let Delays { writes, reads } = delays;
+    let mut findings = Vec::new();
+
+    for problem in record_problems {
+        let (first, others) = problem.statements.split_at(1);
+        findings.extend([first, &problem.causes, others].concat());
+    }
+    findings.extend(notes::falling_latest_offset_findings(facts).unwrap_or_default());
+
+    findings.extend(service_outage_findings(facts, writes, &[]));
+    findings.extend(service_outage_findings(facts, reads, writes.outages));
+    findings.extend(outlook_finding(facts, delays));
+
+    findings.extend(facts.run.rejected_markers().map(Finding::MarkerRejected));
+    findings.extend(failed_send_findings(facts, writes.outages));
+    findings.extend(controller_down_finding(facts, writes));
+    findings.extend(notes::stuck_reassignment_finding(facts));
+    findings.extend(wait_findings(facts, writes, reads));
+
+    findings.extend(leader_lost_contact_findings(facts).unwrap_or_default());
+    findings.extend(kept_acknowledging_findings(facts, &|record| {
+        record.lost.is_none()
+    }));
+    findings.extend(notes::unenforced_min_isr_finding(facts));
+    findings
+}
+
+/// Whether the partition had outages, and each was a planned leader change.
+fn has_only_handovers(facts: Facts<'_>) -> bool {
+    let outages = &facts.impact.outages;
+    !outages.is_empty() && outages.iter().all(|outage| is_handover(facts, outage))
+}
+
 /// Chooses the strongest true way to say that nothing was lost. Returns `None` if a record or a transaction marker was lost,
 /// or if the run is incomplete. `uneventful` means that the run has no problem to report.
 fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Finding> {
     let records = &facts.verdict.records;
-    let dropped_some =
-        (records.iter()).any(|r| !r.in_final_log && (r.unknown || !r.appended.is_empty()));
+    let dropped_some = records
+        .iter()
+        .any(|r| !r.in_final_log && (r.unknown || !r.appended.is_empty()));
     let all_readable = facts.impact.open_transaction.is_none()
-        && (records.iter()).all(|r| r.acknowledged.is_some() && !facts.is_aborted(r));
+        && records
+            .iter()
+            .all(|r| r.acknowledged.is_some() && !facts.is_aborted(r));
+
     Some(match data {
         Data::Lost { .. } | Data::MarkerLost { .. } | Data::Incomplete => return None,
         _ if records.is_empty() => Finding::Data(Data::NothingSent),
@@ -105,35 +129,40 @@ fn service_outage_findings(
     facts: Facts<'_>,
     service: &ServiceDelays<'_>,
     reported: &[ServiceOutage],
-) -> Vec<Vec<Finding>> {
+) -> Vec<Finding> {
     let mut outages: Vec<&ServiceOutage> = service.outages.iter().collect();
     outages.sort_by_key(|outage| std::cmp::Reverse(outage.length()));
-    let is_reported = |outage: &ServiceOutage| {
-        let overlapping =
-            (reported.iter()).filter(|other| other.period.overlap(outage.period).0 > 0);
-        let causes = overlapping.flat_map(|other| &other.causes);
-        (outage.causes.iter()).all(|own| causes.clone().any(|other| other.cause == own.cause))
-    };
-    let listed = outages.into_iter().take(MAX_LISTED_OUTAGES).enumerate();
-    listed
-        .filter(|(rank, outage)| {
-            (*rank == 0 || outage.length() >= LONG_WAIT) && !is_reported(outage)
-        })
-        .map(|(rank, outage)| {
-            let statement = Finding::Outage {
-                part: service.part,
-                period: outage.period,
-                hypothetical: outage.hypothetical,
-                is_longest: rank == 0,
-                only_acks_all: service.part == Part::Writes && facts.has_ack_during(outage.period),
-            };
-            [
-                vec![statement],
-                cause_findings(service.part, &outage.causes, outage.period),
-            ]
-            .concat()
-        })
-        .collect()
+
+    let mut findings = Vec::new();
+    for (rank, outage) in outages.into_iter().take(MAX_LISTED_OUTAGES).enumerate() {
+        let is_longest = rank == 0;
+        let is_minor = !is_longest && outage.length() < LONG_WAIT;
+        if is_minor || is_explained_by(outage, reported) {
+            continue;
+        }
+
+        findings.push(Finding::Outage {
+            part: service.part,
+            period: outage.period,
+            hypothetical: outage.hypothetical,
+            is_longest,
+            only_acks_all: service.part == Part::Writes && facts.has_ack_during(outage.period),
+        });
+        findings.extend(cause_findings(service.part, &outage.causes, outage.period));
+    }
+    findings
+}
+
+/// Whether each cause of `outage` is also a cause of one of the `others` that overlaps it.
+fn is_explained_by(outage: &ServiceOutage, others: &[ServiceOutage]) -> bool {
+    let known = others
+        .iter()
+        .filter(|other| other.period.overlap(outage.period) > Millis(0))
+        .flat_map(|other| &other.causes);
+    outage
+        .causes
+        .iter()
+        .all(|own| known.clone().any(|other| other.cause == own.cause))
 }
 
 /// Reports the producer's longest wait for an ack and the consumer's longest wait for a record. Ignores short waits, and waits
@@ -142,33 +171,40 @@ fn wait_findings(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
     reads: &ServiceDelays<'_>,
-) -> Vec<Vec<Finding>> {
+) -> Vec<Finding> {
+    let mut findings = Vec::new();
     let ack = longest_wait_outside_outages(&writes.waits, &[writes.outages]);
-    // Drop a consumer wait that mostly overlaps the producer's, because with acks=all one stall delays both clients.
-    let read = longest_wait_outside_outages(&reads.waits, &[writes.outages, reads.outages]).filter(
-        |read| {
-            ack.is_none_or(|ack| read.period.overlap(ack.period).0 <= read.period.length().0 / 2)
-        },
-    );
-    let waits = [
-        ack.map(|wait| (Part::Writes, wait, wait.ack_causes(facts))),
-        read.map(|wait| (Part::Reads, wait, wait.read_causes(facts, reads.outages))),
-    ];
-    let findings = waits.into_iter().flatten().map(|(part, wait, causes)| {
-        let statement = Finding::Waited {
-            part,
-            record: wait.record,
-            period: wait.period,
-        };
-        let mut findings = vec![statement];
-        findings.extend(
-            wait.is_due_to_no_batching(facts)
-                .then_some(Finding::Unbatched),
-        );
-        findings.extend(cause_findings(part, &causes, wait.period));
-        findings
-    });
-    findings.collect()
+    if let Some(ack) = ack {
+        let causes = ack.ack_causes(facts);
+        findings.extend(describe_wait(facts, Part::Writes, ack, &causes));
+    }
+
+    // With acks=all one stall delays both clients, so skip a wait that mostly overlaps the ack's.
+    if let Some(read) = longest_wait_outside_outages(&reads.waits, &[writes.outages, reads.outages])
+        && ack.is_none_or(|ack| read.period.overlap(ack.period).0 <= read.period.length().0 / 2)
+    {
+        let causes = read.read_causes(facts, reads.outages);
+        findings.extend(describe_wait(facts, Part::Reads, read, &causes));
+    }
+    findings
+}
+
+fn describe_wait(
+    facts: Facts<'_>,
+    part: Part,
+    wait: RecordWait<'_>,
+    causes: &[WaitCause],
+) -> Vec<Finding> {
+    let mut findings = vec![Finding::Waited {
+        part,
+        record: wait.record,
+        period: wait.period,
+    }];
+    if wait.is_due_to_no_batching(facts) {
+        findings.push(Finding::Unbatched);
+    }
+    findings.extend(cause_findings(part, causes, wait.period));
+    findings
 }
 
 /// Returns one finding per cause, plus "Other waits took about ..." if the causes leave a [`NOTICEABLE`] part of `period` over.

@@ -50,16 +50,15 @@ impl FailureGroup<'_> {
 
 /// Groups the failed sends by how they failed, and returns each group's findings. The causes are those of a group's first send.
 /// `outages` are those of writes.
-pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Vec<Finding>> {
-    let explain_group = |group: &FailureGroup<'_>| {
-        let mut findings = describe_failure(facts, group)?;
-        findings.extend(explain_wait(facts, outages, group.write));
-        Some(findings)
-    };
-    group_failures(facts)
-        .iter()
-        .filter_map(explain_group)
-        .collect()
+pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for group in group_failures(facts) {
+        if let Some(failure) = describe_failure(facts, &group) {
+            findings.extend(failure);
+            findings.extend(explain_wait(facts, outages, group.write));
+        }
+    }
+    findings
 }
 
 fn group_failures(facts: Facts<'_>) -> Vec<FailureGroup<'_>> {

@@ -14,7 +14,10 @@ use crate::limit::Limit;
 
 /// Whether the outage was only a wait, shorter than [`NOTICEABLE`], for the new leader to learn of its election.
 fn is_brief_leader_change(outage: &Outage) -> bool {
-    matches!(&outage.wait.holds[..], [hold] if matches!(hold.by, Blocker::LeaderChange(_)) && hold.length() < NOTICEABLE)
+    let [hold] = &outage.wait.holds[..] else {
+        return false;
+    };
+    matches!(hold.by, Blocker::LeaderChange(_)) && hold.length() < NOTICEABLE
 }
 
 /// The events of the millisecond in which an outage began.
@@ -77,46 +80,53 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
             outage.wait.start,
         ))
     })?;
-    let (status, node) = (facts.index.at(at), Node::Broker(broker));
+
+    let status = facts.index.at(at);
     let followers = facts
         .partition_at(at.since(Millis(1)))
         .isr
         .iter()
         .filter(|id| *id != broker);
     let cut_off: BrokerSet = followers
-        .filter(|id| status.is_cut(Node::Broker(*id), node))
+        .filter(|id| status.is_cut(Node::Broker(*id), Node::Broker(broker)))
         .collect();
+
     let mut findings = vec![Finding::LeaderLostContact {
         broker,
         at,
         limit: Limit::session_timeout(facts.settings()),
     }];
-    findings.extend((!cut_off.is_empty()).then_some(Finding::CutOffFromFollowers(cut_off)));
+    if !cut_off.is_empty() {
+        findings.push(Finding::CutOffFromFollowers(cut_off));
+    }
     Some(findings)
 }
 
-/// Reports the `wanted` records that each fenced or replaced leader acknowledged. The moment that any leader
-/// needs to learn of its successor does not count.
+/// Reports the `wanted` records that each fenced or replaced leader acknowledged.
 pub fn kept_acknowledging_findings(
     facts: Facts<'_>,
     wanted: &dyn Fn(&RecordVerdict) -> bool,
 ) -> Vec<Finding> {
-    let finding = |broker| {
-        let is_deposed = |status: &ClusterStatus| status.role_of(broker) == ReplicaRole::Deposed;
-        let records = facts.records(&|record| {
-            let Some(ack) = Ack::of(facts, record) else {
-                return false;
-            };
-            let around = [ack.sent.at.since(NOTICEABLE), ack.sent.at.plus(NOTICEABLE)];
-            ack.broker == broker
-                && is_deposed(facts.index.status_after_events(ack.sent.event.0))
-                && around.iter().any(|at| is_deposed(facts.index.at(*at)))
-                && wanted(record)
-        })?;
-        Some(Finding::KeptAcknowledging { broker, records })
+    let mut findings = Vec::new();
+    for broker in facts.run.scenario.all_replicas() {
+        let records = facts
+            .records(&|record| was_acked_by_stale_leader(facts, record, broker) && wanted(record));
+        findings.extend(records.map(|records| Finding::KeptAcknowledging { broker, records }));
+    }
+    findings
+}
+
+fn was_acked_by_stale_leader(facts: Facts<'_>, record: &RecordVerdict, broker: BrokerId) -> bool {
+    let Some(ack) = Ack::of(facts, record) else {
+        return false;
     };
-    let brokers = facts.run.scenario.all_replicas().into_iter();
-    brokers.filter_map(finding).collect()
+    let is_stale = |status: &ClusterStatus| status.role_of(broker) == ReplicaRole::Deposed;
+
+    // Every leader needs a moment to learn of its successor, so a briefer state does not count.
+    let around = [ack.sent.at.since(NOTICEABLE), ack.sent.at.plus(NOTICEABLE)];
+    ack.broker == broker
+        && is_stale(facts.index.status_after_events(ack.sent.event.0))
+        && around.iter().any(|at| is_stale(facts.index.at(*at)))
 }
 
 pub fn handover_finding(facts: Facts<'_>) -> Option<Finding> {
@@ -126,6 +136,7 @@ pub fn handover_finding(facts: Facts<'_>) -> Option<Finding> {
         .map(|outage| &outage.wait)
         .collect();
     let time = waits.iter().map(|wait| wait.length()).max()?;
+
     Some(match waits[..] {
         [only] => Finding::Handover {
             broker: only.held_by()?.brokers().iter().next()?,

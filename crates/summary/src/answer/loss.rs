@@ -15,23 +15,40 @@ use crate::finding::{Finding, Records};
 
 /// Explains the run's losses. `vanished` is the sorted list of `acks=0` records that went missing before becoming readable.
 pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
-    let has_vanished = |record: &RecordVerdict| vanished.binary_search(&record.record).is_ok();
     let mut causes = explain_uncommitted_losses(facts);
     causes.extend(explain_committed_losses(facts));
 
     let is_named = |record: &RecordVerdict| {
-        causes.iter().any(|cause| {
-            matches!(cause, Finding::DeposedLeaderAck { records, .. } if records.binary_search(&record.record).is_ok())
+        causes.iter().any(|cause| match cause {
+            Finding::DeposedLeaderAck { records, .. } => {
+                records.binary_search(&record.record).is_ok()
+            }
+            _ => false,
         })
     };
     let kept = kept_acknowledging_findings(facts, &|r| r.lost.is_some() && !is_named(r));
     causes.extend(kept);
+
     let unstored = facts.records(&|r| r.lost.is_some() && r.appended.is_empty());
     causes.extend(unstored.map(Finding::MistakenForRetry));
 
+    causes.extend(explain_unacknowledged_losses(facts, vanished));
+
+    // This comes last, so that the short answer first has a cause for each record.
+    causes.extend(passed_over_finding(facts));
+    causes
+}
+
+/// Explains lost records that got no ack: no leader appended them, the next leader lacked them,
+/// or only a stale leader had them.
+fn explain_unacknowledged_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
+    let has_vanished = |record: &RecordVerdict| vanished.binary_search(&record.record).is_ok();
+    let mut causes = Vec::new();
+
     let never_appended = |r: &RecordVerdict| has_vanished(r) && r.appended.is_empty();
-    let first = facts.verdict.records.iter().find(|r| never_appended(r));
-    if let Some((records, first)) = facts.records(&never_appended).zip(first) {
+    if let Some(first) = facts.verdict.records.iter().find(|r| never_appended(r))
+        && let Some(records) = facts.records(&never_appended)
+    {
         if were_rejected_by_former_leaders(facts, &records) {
             causes.push(Finding::UnconfirmedRejected(records));
         } else {
@@ -39,6 +56,7 @@ pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
             causes.push(Finding::UnconfirmedNotAppended { records, at });
         }
     }
+
     let last_takeover = facts
         .run
         .events
@@ -53,6 +71,7 @@ pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
         has_vanished(r) && has_next_leader && replaced_appender(facts, r).is_none()
     });
     causes.extend(unreplicated.map(Finding::UnconfirmedNotReplicated));
+
     for broker in facts.run.scenario.all_replicas() {
         let records = facts.records(&|r| {
             let is_lost_without_ack =
@@ -61,9 +80,6 @@ pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
         });
         causes.extend(records.map(|records| Finding::DeposedLeaderAppend { broker, records }));
     }
-
-    // This comes last, so that the short answer first has a cause for each record.
-    causes.extend(passed_over_finding(facts));
     causes
 }
 
@@ -247,7 +263,10 @@ fn is_takeover(event: &&Event) -> bool {
 fn explain_initial_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let events = &facts.run.events;
     let offset = facts.verdict.lost_initial.first()?.start;
-    let takeover = events.iter().position(|event| matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start <= offset));
+    let takeover = events.iter().position(|event| match event.kind {
+        EventKind::BecameLeader { epoch_start, .. } => epoch_start <= offset,
+        _ => false,
+    });
     match takeover {
         Some(takeover) => explain_takeover(facts, &events[..=takeover], offset, Vec::new()),
         None => explain_loss_without_takeover(facts),
@@ -274,6 +293,7 @@ fn explain_takeover(
     else {
         return None;
     };
+
     let damage = events
         .iter()
         .rev()
@@ -364,6 +384,7 @@ pub fn lossless_election_finding(facts: Facts<'_>) -> Option<Finding> {
             Election::Unclean => Finding::ElectedUncleanly(broker),
             _ => return None,
         };
+
         let previous = events[..=id.0 as usize]
             .iter()
             .rev()

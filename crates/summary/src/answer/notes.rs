@@ -78,12 +78,10 @@ pub fn finished_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
 /// Reports whether the records sent with `acks=0` are all in the log. `None` if there are no such records.
 pub fn acks_zero_finding(facts: Facts<'_>) -> Option<Finding> {
     facts.records(&|r| facts.is_unconfirmed(r))?;
-    Some(
-        match facts.records(&|r| facts.is_unconfirmed(r) && !r.in_final_log) {
-            None => Finding::UnconfirmedInLog,
-            Some(_) => Finding::Data(Data::Unconfirmed),
-        },
-    )
+    match facts.records(&|r| facts.is_unconfirmed(r) && !r.in_final_log) {
+        None => Some(Finding::UnconfirmedInLog),
+        Some(_) => Some(Finding::Data(Data::Unconfirmed)),
+    }
 }
 
 /// Reports the replicas that the least replicated `acks=all` commit did not wait for: those outside the leader's maximal ISR.
@@ -104,6 +102,7 @@ pub fn smallest_isr_commit_finding(facts: Facts<'_>) -> Option<Finding> {
         }
     });
     let (event, isr) = commits.min_by_key(|(_, isr)| isr.len())?;
+
     let replicas: BrokerSet = facts
         .partition_at(event.at)
         .replicas
@@ -126,7 +125,8 @@ fn latency_finding(facts: Facts<'_>) -> Option<Finding> {
 
 /// Whether the script controls fetches, ISR changes and metadata delivery itself, as the model checker's scripts do.
 fn forces_event_order(facts: Facts<'_>) -> bool {
-    let (settings, steps) = (facts.settings(), &facts.run.scenario.steps);
+    let settings = facts.settings();
+    let steps = &facts.run.scenario.steps;
     settings.fetch_mode == FetchMode::Manual
         && settings.isr_mode == IsrMode::Manual
         && steps
@@ -134,6 +134,7 @@ fn forces_event_order(facts: Facts<'_>) -> bool {
             .any(|step| matches!(step.action, Action::HoldMetadata(_)))
 }
 
+/// Reports the first ListOffsets query that returned a lower offset than the one before it.
 pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut answers = Vec::new();
     for event in &facts.run.events {
@@ -144,6 +145,7 @@ pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> 
         else {
             continue;
         };
+
         // Compare only identical queries, because `read_committed` returns the LSO instead of the HW.
         let query = &facts.run.scenario.steps.get(step as usize)?.action;
         if let Some(&(_, from)) = answers.iter().rfind(|(earlier, _)| *earlier == query)
@@ -152,7 +154,9 @@ pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> 
             let stale =
                 !facts.settings().rules.offset_not_available && !has_lost_committed_records(facts);
             let mut findings = vec![Finding::LatestOffsetFell { from, to }];
-            findings.extend(stale.then_some(Finding::StaleLatestOffset));
+            if stale {
+                findings.push(Finding::StaleLatestOffset);
+            }
             return Some(findings);
         }
         answers.push((query, to));
@@ -161,11 +165,11 @@ pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> 
 }
 
 /// Reports an ISR that stayed below `min.insync.replicas` for at least [`NOTICEABLE`] in a run that never uses `acks=all`.
-pub fn unenforced_min_isr_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
+pub fn unenforced_min_isr_finding(facts: Facts<'_>) -> Option<Finding> {
     let mut outages = facts.impact.outages.iter();
     outages
         .any(|outage| !outage.stops_writes && outage.wait.length() >= NOTICEABLE)
-        .then(|| vec![Finding::MinIsrUnenforced])
+        .then_some(Finding::MinIsrUnenforced)
 }
 
 /// Reports a reassignment that has not completed, with the brokers that it waits for.
@@ -173,5 +177,7 @@ pub fn stuck_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
     let partition = &facts.index.last().partition;
     let is_awaited = |id: &_| !partition.removing.contains(id) && !partition.isr.contains(*id);
     let awaited = partition.replicas.iter().copied().filter(is_awaited);
-    (partition.is_reassigning()).then(|| Finding::ReassignmentStuck(awaited.collect()))
+    partition
+        .is_reassigning()
+        .then(|| Finding::ReassignmentStuck(awaited.collect()))
 }

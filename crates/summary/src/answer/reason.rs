@@ -12,7 +12,7 @@ use super::leader_changes::{handover_finding, kept_acknowledging_findings};
 use super::loss::lossless_election_finding;
 use super::notes;
 use super::record_problem::RecordProblem;
-use super::service::{Availability, ServiceDelays, outage_ahead_finding};
+use super::service::{Availability, Delays, ServiceDelays, outage_ahead_finding};
 use super::{Data, Part};
 use crate::cause::{WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT};
@@ -27,10 +27,13 @@ const MAX_CAUSES: usize = 2;
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
-    services: &[ServiceDelays<'_>; 2],
+    delays: &Delays<'_>,
     weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {
-    let lasting: Vec<Finding> = services.iter().filter_map(explain_lasting_delay).collect();
+    let lasting: Vec<Finding> = [&delays.writes, &delays.reads]
+        .into_iter()
+        .filter_map(explain_lasting_delay)
+        .collect();
     let mut reasons = match problem {
         Some(problem) if !problem.causes.is_empty() => {
             problem.causes.iter().take(MAX_CAUSES).cloned().collect()
@@ -39,14 +42,14 @@ pub(super) fn choose_reasons(
             // An ELR or unclean election that lost nothing still shortened the outage.
             let mut reasons: Vec<Finding> = lossless_election_finding(facts).into_iter().collect();
             if lasting.is_empty() {
-                reasons.extend(explain_delay(facts, services, MAX_CAUSES - reasons.len()));
+                reasons.extend(explain_delay(facts, delays, MAX_CAUSES - reasons.len()));
             }
             reasons
         }
     };
 
     if let [Finding::Deleted(_)] = reasons[..]
-        && let Some(cut_link) = explain_unread_deletion(facts, services)
+        && let Some(cut_link) = explain_unread_deletion(facts, &delays.reads)
     {
         reasons.insert(0, cut_link);
     }
@@ -56,7 +59,7 @@ pub(super) fn choose_reasons(
     if !has_loss {
         let is_explained = !reasons.is_empty() || !lasting.is_empty();
         reasons.extend(kept_acknowledging_findings(facts, &|_| true));
-        reasons.extend(explain_failed_sends(facts, services, is_explained));
+        reasons.extend(explain_failed_sends(facts, &delays.writes, is_explained));
     }
 
     let is_new = |found: &Finding| {
@@ -67,7 +70,7 @@ pub(super) fn choose_reasons(
     match lasting.into_iter().find(is_new) {
         // With nothing else to say, there is room for the other client's delay, and no need to name the outage.
         Some(Finding::OngoingOutageCause(..)) if reasons.is_empty() => {
-            reasons = explain_delay(facts, services, MAX_CAUSES)
+            reasons = explain_delay(facts, delays, MAX_CAUSES)
         }
         other => reasons.extend(other),
     }
@@ -81,15 +84,12 @@ pub(super) fn choose_reasons(
         .rejected_markers()
         .find(|marker| marker.is_pending);
     reasons.extend(unwritten.map(Finding::MarkerRejected));
-    reasons.extend(outlook_finding(facts, services));
+    reasons.extend(outlook_finding(facts, delays));
     reasons
 }
 
 /// Names the consumer's cut link, if retention deleted an unread record during that outage.
-fn explain_unread_deletion(
-    facts: Facts<'_>,
-    [_, reads]: &[ServiceDelays<'_>; 2],
-) -> Option<Finding> {
+fn explain_unread_deletion(facts: Facts<'_>, reads: &ServiceDelays<'_>) -> Option<Finding> {
     let mut skipped = facts.verdict.records.iter().filter(|record| record.skipped);
     let deletion = skipped.find_map(|record| record.deleted)?;
     let outage = reads
@@ -105,11 +105,11 @@ fn explain_unread_deletion(
 /// connection, follow from the run's main problem, and are left out if that `is_explained`.
 fn explain_failed_sends(
     facts: Facts<'_>,
-    [writes, _]: &[ServiceDelays<'_>; 2],
+    writes: &ServiceDelays<'_>,
     is_explained: bool,
 ) -> Vec<Finding> {
     let mut reasons = Vec::new();
-    for finding in failed_send_findings(facts, writes.outages).concat() {
+    for finding in failed_send_findings(facts, writes.outages) {
         let is_wanted = match finding {
             Finding::RejectedBelowMinIsr { .. }
             | Finding::Failed {
@@ -131,11 +131,9 @@ fn explain_failed_sends(
 }
 
 /// Tells what happens after the run, where the cause of an ongoing outage does not say it.
-pub(super) fn outlook_finding(
-    facts: Facts<'_>,
-    services: &[ServiceDelays<'_>; 2],
-) -> Option<Finding> {
-    let [writes, reads] = [0, 1].map(|index| services[index].availability);
+pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<Finding> {
+    let writes = delays.writes.availability;
+    let reads = delays.reads.availability;
     if let Some(finding) = outage_ahead_finding(writes, reads) {
         return Some(finding);
     }
@@ -143,15 +141,15 @@ pub(super) fn outlook_finding(
         let blocker = facts.run.outlook().writes_blocked_by.clone();
         return blocker.map(Finding::WritesStayBlocked);
     }
+
     let lacks_timer =
         |of: Availability| of.has_ongoing_outage() && of.ends_by_itself && of.limit.is_none();
-    ((lacks_timer(writes) || lacks_timer(reads)) && facts.run.outlook().is_rebalanced).then(|| {
+    if (lacks_timer(writes) || lacks_timer(reads)) && facts.run.outlook().is_rebalanced {
         let interval = facts.settings().leader_imbalance_check_interval;
-        Finding::EndsAtRebalance(Limit::new(
-            "leader.imbalance.check.interval.seconds",
-            interval,
-        ))
-    })
+        let timer = Limit::new("leader.imbalance.check.interval.seconds", interval);
+        return Some(Finding::EndsAtRebalance(timer));
+    }
+    None
 }
 
 /// Explains an outage that outlasts the run, or else records that are still hidden at its end.
@@ -171,7 +169,7 @@ fn explain_lasting_delay(service: &ServiceDelays<'_>) -> Option<Finding> {
 /// Explains the worst delay (`ServiceDelays::worst`) of either writes or reads, with at most `max_causes` causes.
 fn explain_delay(
     facts: Facts<'_>,
-    [writes, reads]: &[ServiceDelays<'_>; 2],
+    Delays { writes, reads }: &Delays<'_>,
     max_causes: usize,
 ) -> Vec<Finding> {
     // One outage usually delays both clients, so explain writes unless reads waited at least 1 s longer or twice as long.

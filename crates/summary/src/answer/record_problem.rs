@@ -27,7 +27,7 @@ impl RecordProblem {
     fn new(data: Data, causes: impl IntoIterator<Item = Finding>) -> RecordProblem {
         RecordProblem {
             statements: vec![Finding::Data(data.clone())],
-            causes: Vec::from_iter(causes),
+            causes: causes.into_iter().collect(),
             data,
         }
     }
@@ -55,12 +55,14 @@ fn find_lost_records(facts: Facts<'_>) -> Option<RecordProblem> {
         r.lost.is_none() && facts.is_unconfirmed(r) && is_missing(r) && !facts.run.cut_off
     });
     let initial = Some(facts.verdict.lost_initial.clone()).filter(|all| !all.is_empty());
+
     let lists = [&acknowledged, &readable, &vanished];
     let mut records: Vec<u64> = lists.into_iter().flatten().flatten().copied().collect();
     if records.is_empty() && initial.is_none() {
         return None;
     }
     records.sort();
+
     let data = Data::from_lost_records(facts, records);
     let causes = loss::explain_losses(facts, vanished.as_deref().unwrap_or_default());
     let statements = [
@@ -95,10 +97,8 @@ fn uses_idempotence(facts: Facts<'_>) -> bool {
 
 fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let records = facts.records(&|r| r.duplicated)?;
-    let (copies, idempotent) = (
-        facts.duplicate_copy_count(&records),
-        uses_idempotence(facts),
-    );
+    let copies = facts.duplicate_copy_count(&records);
+    let idempotent = uses_idempotence(facts);
     let timeout = facts.settings().request_timeout;
     let outlasted_timeout = facts
         .impact
@@ -163,14 +163,19 @@ fn find_reordered_records(facts: Facts<'_>) -> Option<RecordProblem> {
 
 fn find_skipped_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let records = facts.records(&|r| r.skipped)?;
-    let by_retention = facts.records(&|r| r.skipped && r.deleted.is_some());
-    let deleted = by_retention.and_then(|_| facts.records(&|r| r.deleted.is_some()));
-    let first_kept = (facts.verdict.records.iter()).find(|r| r.skipped && r.deleted.is_none());
-    let reset = first_kept
-        .filter(|_| facts.settings().auto_offset_reset == OffsetReset::Latest)
-        .and_then(|record| ConsumerReset::that_skipped(facts.run, record));
-    let mut causes = Vec::from_iter(deleted.map(Finding::Deleted));
-    causes.extend(reset.map(Finding::ResetToLatest));
+    let skipped = || facts.verdict.records.iter().filter(|record| record.skipped);
+
+    let mut causes = Vec::new();
+    if skipped().any(|record| record.deleted.is_some()) {
+        let deleted = facts.records(&|record| record.deleted.is_some());
+        causes.extend(deleted.map(Finding::Deleted));
+    }
+    if facts.settings().auto_offset_reset == OffsetReset::Latest
+        && let Some(first_kept) = skipped().find(|record| record.deleted.is_none())
+        && let Some(reset) = ConsumerReset::that_skipped(facts.run, first_kept)
+    {
+        causes.push(Finding::ResetToLatest(reset));
+    }
     if causes.is_empty() {
         causes.push(Finding::PositionPassed(records.len()));
     }

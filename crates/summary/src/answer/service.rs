@@ -87,6 +87,12 @@ pub(super) fn outage_ahead_finding(writes: Availability, reads: Availability) ->
     })
 }
 
+/// The delays of both clients.
+pub(super) struct Delays<'a> {
+    pub writes: ServiceDelays<'a>,
+    pub reads: ServiceDelays<'a>,
+}
+
 /// The service outages and record waits from which one [`Availability`] is computed.
 pub(super) struct ServiceDelays<'a> {
     pub part: Part,
@@ -139,7 +145,10 @@ impl<'a> ServiceDelays<'a> {
             endless: outage.is_some_and(|outage| outage.endless),
             ends_by_itself: recovery == Some(Recovery::ByItself),
             hypothetical: outage.and_then(|outage| outage.hypothetical),
-            count: outages.iter().filter(|s| s.length() >= LONG_WAIT).count(),
+            count: outages
+                .iter()
+                .filter(|outage| outage.length() >= LONG_WAIT)
+                .count(),
             longest_wait: wait.map(|wait| wait.period),
             is_wait_unbatched: wait.is_some_and(|wait| wait.is_due_to_no_batching(facts)),
             stale_leader: None,
@@ -149,7 +158,9 @@ impl<'a> ServiceDelays<'a> {
             availability.stale_leader = outages::last_leader_before_outage(facts, service);
         }
 
-        let late = (availability.wait_longer_than_outage().and(wait))
+        let late = availability
+            .wait_longer_than_outage()
+            .and(wait)
             .map(|wait| (wait.period, explain(wait)));
         let interrupted = outage.map(|outage| (outage.period, outage.causes.clone()));
         let limiting = interrupted.as_ref().or(late.as_ref());
