@@ -1,4 +1,8 @@
 //! The causes of a service outage or of a record's wait, with the timeouts that decided their length.
+//!
+//! The core divides each wait into intervals, and gives each a [`Blocker`] such as "the leader is
+//! down". [`explain`] reads an interval's events to refine that into a [`WaitCause`], such as "the
+//! election waited for the session timeout". [`causes_of`] merges and ranks those of a whole wait.
 
 mod clients;
 mod eligibility;
@@ -23,21 +27,13 @@ use crate::limit::Limit;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WaitReason {
     /// The leader was down (if `dead`) or unresponsive until its session expired. Several `brokers` led one after another.
-    LeaderSession {
-        brokers: BrokerSet,
-        dead: bool,
-    },
+    LeaderSession { brokers: BrokerSet, dead: bool },
     /// The leader was down (if `dead`) or unresponsive, and the wait was not ended by a session timeout.
-    LeaderAway {
-        broker: BrokerId,
-        dead: bool,
-    },
+    LeaderAway { broker: BrokerId, dead: bool },
     /// The links of both clients to this leader were cut or held. That gives the controller no reason to replace it.
     ClientsCutOff(BrokerId),
     /// No controller was running. `quorum` is true under KRaft, where this means that the quorum was lost.
-    NoController {
-        quorum: bool,
-    },
+    NoController { quorum: bool },
     /// The KRaft quorum had lost its active controller, and was electing another.
     ControllerElection,
     /// Only the `awaited` brokers could be elected. The `out_of_sync` ones were up, but unclean election was off or ignored.
@@ -58,19 +54,11 @@ pub enum WaitReason {
     /// The elected leader had not received its metadata.
     LateMetadata(BrokerId),
     /// The ISR was below the minimum, because these replicas had left it. `missing` is empty if they changed meanwhile.
-    SmallIsr {
-        missing: BrokerSet,
-        min: u32,
-    },
+    SmallIsr { missing: BrokerSet, min: u32 },
     /// `min.insync.replicas` exceeds the number of replicas.
-    ImpossibleMinIsr {
-        replicas: usize,
-        min: u32,
-    },
+    ImpossibleMinIsr { replicas: usize, min: u32 },
     /// The HW could not advance, because the ISR was below min ISR.
-    HwFrozen {
-        min: u32,
-    },
+    HwFrozen { min: u32 },
     /// The HW waited for these ISR members. `removed` is true if a timeout then took them out of the ISR.
     Followers {
         brokers: BrokerSet,
@@ -96,10 +84,7 @@ pub enum WaitReason {
         broker: BrokerId,
     },
     /// The coordinator has ended this transaction, but no marker in the leader's log closes it.
-    HangingTransaction {
-        number: u32,
-        offset: Offset,
-    },
+    HangingTransaction { number: u32, offset: Offset },
     /// The producer could not send until the marker of this transaction, its previous one, was committed.
     PreviousTransaction(u32),
     /// The consumer's read replica had not learned the HW yet.
@@ -107,10 +92,7 @@ pub enum WaitReason {
     /// The consumer kept polling this follower, which had stopped learning the HW, until its choice of replica expired.
     ConsumerAtStalledFollower(BrokerId),
     /// The producer waited for a former leader.
-    WrongLeader {
-        broker: BrokerId,
-        timed_out: bool,
-    },
+    WrongLeader { broker: BrokerId, timed_out: bool },
     /// An `acks=0` producer kept using this former leader, because it could not notice that the broker was silent.
     ProducerAtSilentBroker(BrokerId),
     /// The producer could not reach this leader.
@@ -126,10 +108,7 @@ pub enum WaitReason {
     /// The consumer kept polling this broker, which did not know that it had been replaced as leader.
     ConsumerAtDeposed(BrokerId),
     /// The consumer's fetch to this broker got no response.
-    ConsumerUnanswered {
-        broker: BrokerId,
-        timed_out: bool,
-    },
+    ConsumerUnanswered { broker: BrokerId, timed_out: bool },
     /// The consumer could not reach this leader.
     ConsumerCutOff(BrokerId),
     /// The consumer ignored all metadata, because its committed offset has a leader epoch that the partition has not reached.
@@ -143,6 +122,7 @@ pub enum WaitReason {
     ConsumerFetchWait,
     /// The request lay unread at this broker, which was working through earlier requests of the same connection.
     ConnectionQueue(BrokerId),
+    /// The request or its response was in transit.
     Network,
     /// The batch was queued in the producer, for example behind earlier batches. A retry back-off is `RetryBackoff`.
     ProducerQueue,
@@ -213,7 +193,7 @@ impl WaitCause {
                 | WaitReason::ConsumerConnecting(_)
                 | WaitReason::ConsumerAtDeposed(_)
         );
-        self.limit.filter(|_| is_client).map(|limit| limit.value)
+        is_client.then_some(self.limit?.value)
     }
 }
 
@@ -242,15 +222,15 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
             min,
             ref missing,
             ..
-        } => match isr.len() + missing.len() {
-            replicas if replicas < min as usize => {
+        } => {
+            let replicas = isr.len() + missing.len();
+            if replicas < min as usize {
                 WaitReason::ImpossibleMinIsr { replicas, min }.into()
-            }
-            _ => {
+            } else {
                 let missing = missing.clone();
                 WaitReason::SmallIsr { missing, min }.into()
             }
-        },
+        }
         Blocker::Followers(brokers) if !brokers.is_empty() => {
             followers::explain_held_hw(facts, interval, brokers.clone())
         }

@@ -26,8 +26,10 @@ pub struct RecordWait<'a> {
 /// How long each send waited for its ack, or is still waiting. Omits sends that failed, timed out or used `acks=0`.
 pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     let wait = |write: &'a Write| {
-        let has_failed = matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut);
-        let wait = write.ack.as_ref().filter(|_| !has_failed)?;
+        if matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut) {
+            return None;
+        }
+        let wait = write.ack.as_ref()?;
         Some(RecordWait {
             record: write.records.start,
             period: wait.into(),
@@ -117,8 +119,10 @@ pub fn longest_wait_outside_outages<'a>(
 impl RecordWait<'_> {
     /// The causes of a wait for an ack, the most important first.
     pub fn ack_causes(&self, facts: Facts<'_>) -> Vec<WaitCause> {
-        let (queued, mut intervals): (Vec<_>, Vec<_>) =
-            (self.intervals().into_iter()).partition(|part| part.by == Blocker::ProducerQueue);
+        let (queued, mut intervals): (Vec<_>, Vec<_>) = self
+            .intervals()
+            .into_iter()
+            .partition(|part| part.by == Blocker::ProducerQueue);
         // A back-off delays nothing while an earlier attempt still waits for followers, because no retry can overtake it.
         for lower in [self.replication_waits(facts), queued] {
             intervals = merge_preferring_first(intervals, &lower);
@@ -182,18 +186,29 @@ impl RecordWait<'_> {
     /// Whether this wait for an ack would be shorter if the model batched sends. A real producer merges what it has queued, so
     /// a send waits only for the requests in flight and then for its own.
     pub fn is_due_to_no_batching(&self, facts: Facts<'_>) -> bool {
-        let was_queued = (self.wait.holds.iter()).any(|hold| hold.by == Blocker::ProducerQueue);
-        let Some(length) = self.period.duration().filter(|_| was_queued) else {
+        let was_queued = self
+            .wait
+            .holds
+            .iter()
+            .any(|hold| hold.by == Blocker::ProducerQueue);
+        if !was_queued {
+            return false;
+        }
+        let Some(length) = self.period.duration() else {
             return false;
         };
-        let acks = facts
+
+        let mut acks: Vec<Millis> = facts
             .verdict
             .records
             .iter()
-            .filter_map(|record| Some(record.acknowledged?.at));
-        let mut acks = Vec::from_iter(acks.filter(|at| self.period.contains(*at)));
+            .filter_map(|record| Some(record.acknowledged?.at))
+            .filter(|at| self.period.contains(*at))
+            .collect();
         acks.sort();
         acks.dedup();
+
+        // With batching, this send's ack would be the first after those of the requests in flight.
         acks.get(facts.settings().max_in_flight as usize)
             .is_some_and(|batched| {
                 RelativeOutcome::compare_durations(batched.since(self.period.start), length)
@@ -221,14 +236,18 @@ impl RecordWait<'_> {
             end: self.period.end,
             by: Blocker::Network,
         });
+
         // A cause that ends while another still holds the record decides nothing, as with a follower that catches up before a
         // slower one. Here the other is a consumer's fetch that was already waiting at the append.
-        let held = (delivery.as_ref()).filter(|part| part.length() > facts.settings().link_latency);
+        let held = delivery
+            .as_ref()
+            .filter(|part| part.length() > facts.settings().link_latency);
         if total <= facts.settings().consumer_fetch_wait_max
             && let Some(cause) = held.and_then(|part| explain_consumer_fetch_wait(facts, part))
         {
             return vec![cause];
         }
+
         if let Some(delivery) = delivery.filter(|part| is_major_share(part.length(), total))
             && let Some(cause) = explain_delivery_delay(facts, outages, &delivery)
         {
@@ -266,7 +285,9 @@ impl RecordWait<'_> {
 
     /// The parts of this wait in which the record of an `acks=all` send was appended and waited for followers.
     fn replication_waits(&self, facts: Facts<'_>) -> Vec<Interval> {
-        let write = (facts.impact.record(self.record))
+        let write = facts
+            .impact
+            .record(self.record)
             .filter(|write| facts.calls()[write.send.0 as usize].acks == Acks::All);
         let holds = write
             .iter()

@@ -43,13 +43,17 @@ pub fn explain_send_to_former_leader(
 /// Explains an interval in which a batch waited in the producer although the partition had a leader.
 pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCause {
     let settings = facts.settings();
+    // The back-off that ends with the interval may have begun before it.
     let since =
         interval.starting_earlier_by(settings.retry_backoff.max(settings.retry_backoff_max));
     let backoff = facts.events_during(&since).iter().rev().find_map(|event| {
-        let is_retry = matches!(event.kind, EventKind::ProduceAnswered { retry: true, .. });
-        let backoff = recorded_duration(event, Quantity::Backoff).filter(|_| is_retry)?;
+        let EventKind::ProduceAnswered { retry: true, .. } = event.kind else {
+            return None;
+        };
+        let backoff = recorded_duration(event, Quantity::Backoff)?;
         (Some(event.at.plus(backoff)) == interval.end).then_some(backoff)
     });
+
     let limit = match backoff {
         None => return WaitReason::ProducerQueue.into(),
         Some(time) if time == settings.retry_backoff_max && time != settings.retry_backoff => {
@@ -63,50 +67,71 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
 /// Explains an interval in which reads were stopped: either the partition had no leader, or the consumer did not fetch
 /// from the leader.
 pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
-    let mut events = facts.events_during(interval).iter();
-    let broker = match interval.by {
-        Blocker::Unreachable(broker) => broker,
+    match interval.by {
+        Blocker::Unreachable(broker) => Some(explain_missing_response(facts, interval, broker)),
         Blocker::WrongLeader(broker) => {
-            // Until the broker learns that it was replaced, only the consumer's periodic metadata refresh can end the wait.
-            let refreshes = |end| facts.index.at(end).replaced.contains(broker);
-            let limit = (interval.end.is_none_or(refreshes)).then_some(Limit::METADATA_MAX_AGE);
-            return Some(WaitReason::ConsumerAtDeposed(broker).limited_by(limit));
+            // Until the broker learns that it was replaced, only the consumer's periodic metadata
+            // refresh can end the wait.
+            let ends_at_refresh = interval
+                .end
+                .is_none_or(|end| facts.index.at(end).replaced.contains(broker));
+            let limit = ends_at_refresh.then_some(Limit::METADATA_MAX_AGE);
+            Some(WaitReason::ConsumerAtDeposed(broker).limited_by(limit))
         }
-        _ => return explain(facts, interval),
-    };
-    let stopped = events.clone().rev().find_map(|event| match event.kind {
-        EventKind::ConsumerStopped {
-            position,
-            truncated,
-        } => Some(WaitReason::ConsumerStopped {
-            position,
-            exception: match truncated {
-                true => "LogTruncationException",
-                false => "OffsetOutOfRangeException",
-            },
-        }),
-        _ => None,
-    });
+        _ => explain(facts, interval),
+    }
+}
+
+/// Explains an interval in which the consumer got nothing after its last request to `broker`.
+fn explain_missing_response(facts: Facts<'_>, interval: &Interval, broker: BrokerId) -> WaitCause {
+    let events = facts.events_during(interval);
+    if let Some(exception) = events.iter().rev().find_map(consumer_exception) {
+        return exception.into();
+    }
+
     let status = facts.index.at(interval.middle());
-    let cut_off =
-        (status.partition.leader).filter(|id| status.is_link_blocked(Node::Consumer, *id));
-    if let Some(cause) = stopped.or(cut_off.map(WaitReason::ConsumerCutOff)) {
-        return Some(cause.into());
+    if let Some(leader) = status.partition.leader
+        && status.is_link_blocked(Node::Consumer, leader)
+    {
+        return WaitReason::ConsumerCutOff(leader).into();
     }
+
     let state = facts.state_at(interval.middle().min(facts.run.end));
-    let (consumer, partition) = (&state.cluster().consumer, &status.partition);
-    if consumer.in_flight.is_none() && consumer.position_epoch > Some(partition.leader_epoch) {
-        return Some(WaitReason::ConsumerEpochAhead.into());
-    } else if let Some(broker) = consumer.connecting_to() {
-        return Some(
-            WaitReason::ConsumerConnecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT),
-        );
+    let consumer = &state.cluster().consumer;
+    if consumer.in_flight.is_none() && consumer.position_epoch > Some(status.partition.leader_epoch)
+    {
+        return WaitReason::ConsumerEpochAhead.into();
     }
-    let timed_out = events.any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);
+    if let Some(broker) = consumer.connecting_to() {
+        return WaitReason::ConsumerConnecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT);
+    }
+
+    let timed_out = events
+        .iter()
+        .any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);
     let timeout = facts.settings().consumer_request_timeout;
     let limit = (timed_out || interval.end.is_none())
         .then(|| Limit::new("consumer.request.timeout.ms", timeout));
-    Some(WaitReason::ConsumerUnanswered { broker, timed_out }.limited_by(limit))
+    WaitReason::ConsumerUnanswered { broker, timed_out }.limited_by(limit)
+}
+
+fn consumer_exception(event: &Event) -> Option<WaitReason> {
+    let EventKind::ConsumerStopped {
+        position,
+        truncated,
+    } = event.kind
+    else {
+        return None;
+    };
+    let exception = if truncated {
+        "LogTruncationException"
+    } else {
+        "OffsetOutOfRangeException"
+    };
+    Some(WaitReason::ConsumerStopped {
+        position,
+        exception,
+    })
 }
 
 /// Explains why a readable record reached the consumer late, if the broker held the fetch for all of `fetch.max.wait.ms`.
@@ -130,15 +155,19 @@ pub(super) fn has_fetch_wait_expired(facts: Facts<'_>, interval: &Interval, clie
             && matches!(event.kind, EventKind::FetchServed { by, .. } if by == client)
     };
     let mut responses = facts.events_during(interval).iter().filter(is_response);
-    responses.any(|response| {
-        let mut earlier = facts.run.events[..response.id.0 as usize].iter().rev();
-        let deadline = earlier.find_map(|event| match event.kind {
-            EventKind::FetchParked { by, until, .. } if by == client => Some(Some(until)),
-            EventKind::FetchServed { by, .. } if by == client => Some(None),
-            _ => None,
-        });
-        deadline.flatten() == Some(response.at)
-    })
+    responses.any(|response| fetch_deadline(facts, response, client) == Some(response.at))
+}
+
+/// When the fetch that `response` answers would have expired. `None` if it was answered at once.
+fn fetch_deadline(facts: Facts<'_>, response: &Event, client: Node) -> Option<Millis> {
+    for event in facts.run.events[..response.id.0 as usize].iter().rev() {
+        match event.kind {
+            EventKind::FetchParked { by, until, .. } if by == client => return Some(until),
+            EventKind::FetchServed { by, .. } if by == client => return None,
+            _ => {}
+        }
+    }
+    None
 }
 
 fn recorded_duration(event: &Event, quantity: Quantity) -> Option<Millis> {

@@ -22,27 +22,29 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
     }
     if let Some(broker) = leader_with_expired_session(facts, interval) {
         let cause = WaitReason::LeaderSession {
-            brokers: BrokerSet::from_iter([broker]),
+            brokers: [broker].into_iter().collect(),
             dead: false,
         };
         return cause.limited_by(session_limit(facts, interval));
     }
+
     let fault = fault_of(facts, interval, &brokers);
     let shrink = proposed_isr_shrink_rule(facts, interval, &brokers);
-    let was_due = shrink.is_some()
+    let was_removal_due = shrink.is_some()
         || (fault != FollowerFault::Slow && interval.length() > settings.session_timeout);
     // Only KRaft needs the controller to shrink the ISR. Under ZooKeeper, the leader writes the change itself.
-    if was_due && !facts.uses_zookeeper() && was_controller_mostly_down(facts, interval) {
+    if was_removal_due && !facts.uses_zookeeper() && was_controller_mostly_down(facts, interval) {
         return WaitReason::RemovalNeededController(brokers).into();
     }
-    let removal = match shrink {
+
+    let removal_timeout = match shrink {
         _ if !interval.end.is_some_and(are_outside_isr) => None,
         Some(Rule::LagMessages) => return WaitReason::TooFarBehind(brokers).into(),
         _ if waited_for_session(facts, interval) => Some(session_limit(facts, interval)),
         Some(_) => Some(Limit::replica_lag_time(settings)),
         None => None,
     };
-    let limit = removal.or_else(|| {
+    let limit = removal_timeout.or_else(|| {
         // No timeout makes a paused follower fetch again.
         let paused = &facts.index.at(interval.end_or_forever()).paused;
         let mut running = brokers
@@ -50,10 +52,11 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
             .filter(|id| fault == FollowerFault::Slow && !paused.contains(*id));
         running.find_map(|id| timeout_that_delayed_fetch(facts, interval, id))
     });
+
     let cause = WaitReason::Followers {
         brokers,
         fault,
-        removed: removal.is_some(),
+        removed: removal_timeout.is_some(),
     };
     cause.limited_by(limit)
 }
@@ -64,16 +67,15 @@ pub fn have_some_caught_up(facts: Facts<'_>, previous: &Interval, next: &Interva
     let (Blocker::Followers(before), Blocker::Followers(after)) = (&previous.by, &next.by) else {
         return false;
     };
-    let (done, isr) = (
-        before.minus(after),
-        &facts.index.at(next.start).partition.isr,
-    );
+    let caught_up = before.minus(after);
+    let isr = &facts.index.at(next.start).partition.isr;
+
     previous.end == Some(next.start)
         && previous.length().min(next.length()) >= NOTICEABLE
         && !after.is_empty()
         && after.minus(before).is_empty()
-        && !done.is_empty()
-        && done.minus(isr).is_empty()
+        && !caught_up.is_empty()
+        && caught_up.minus(isr).is_empty()
 }
 
 /// Explains an interval in which the consumer's read replica had a lower HW than the leader.
@@ -97,7 +99,7 @@ fn ends_when_read_replica_expires(facts: Facts<'_>, interval: &Interval) -> bool
         _ => None,
     });
     expiry.is_some_and(|expiry| {
-        let end = (interval.end).or_else(|| facts.run.outlook().records_read_at);
+        let end = interval.end.or_else(|| facts.run.outlook().records_read_at);
         end.is_some_and(|end| (interval.start..=end).contains(&expiry))
     })
 }
@@ -161,15 +163,30 @@ fn timeout_that_delayed_fetch(
     {
         return Some(wait);
     }
-    let backoff = settings.replica_fetch_backoff;
+
+    let backoff = Limit::new("replica.fetch.backoff.ms", settings.replica_fetch_backoff);
+    (backoff.can_explain(interval) && waited_out_backoff(facts, interval, follower))
+        .then_some(backoff)
+}
+
+/// Whether a whole fetch back-off of the follower ended in the second half of the interval.
+fn waited_out_backoff(facts: Facts<'_>, interval: &Interval, follower: BrokerId) -> bool {
+    let backoff = facts.settings().replica_fetch_backoff;
     let since = interval.starting_earlier_by(backoff);
-    // Becoming the follower of a new leader ends the back-off early, so only later events count.
-    let events = facts.events_during(&since).iter().rev();
-    let mut events = events.take_while(|event| !matches!(event.kind, EventKind::BecameFollower { broker, .. } if broker == follower));
-    let backed_off = events.any(|event| {
-        matches!(event.kind, EventKind::FetchBackedOff { broker, until, .. }
-            if broker == follower && until == event.at.plus(backoff) && interval.second_half_contains(until))
-    });
-    Some(Limit::new("replica.fetch.backoff.ms", backoff))
-        .filter(|limit| backed_off && limit.can_explain(interval))
+
+    for event in facts.events_during(&since).iter().rev() {
+        match event.kind {
+            // Following a new leader ends a back-off early, so earlier ones do not count.
+            EventKind::BecameFollower { broker, .. } if broker == follower => return false,
+            EventKind::FetchBackedOff { broker, until, .. }
+                if broker == follower
+                    && until == event.at.plus(backoff)
+                    && interval.second_half_contains(until) =>
+            {
+                return true;
+            }
+            _ => {}
+        }
+    }
+    false
 }

@@ -1,6 +1,7 @@
 //! Explains the time without a working leader.
 
 use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
@@ -18,7 +19,7 @@ pub fn explain_unavailable_leader(
     dead: bool,
 ) -> WaitCause {
     if waited_for_session(facts, interval) {
-        let brokers = BrokerSet::from_iter([broker]);
+        let brokers = [broker].into_iter().collect();
         return WaitReason::LeaderSession { brokers, dead }
             .limited_by(session_limit(facts, interval));
     }
@@ -50,6 +51,7 @@ pub fn controller_election_time(facts: Facts<'_>, interval: &Interval) -> Option
     Some(events.rfind(|event| event.elects_controller())?.at)
 }
 
+/// Tells the brief election of a new active controller from an outage of the controller or quorum.
 pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause {
     if controller_election_time(facts, interval).is_some()
         && Limit::QUORUM_FETCH_TIMEOUT.can_explain(interval)
@@ -64,9 +66,12 @@ pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause
 /// script did not force, or a [refused registration](was_refused_registration).
 pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
     let brokers = interval.by.brokers();
-    let is_expiry = |event: &Event| {
-        event.cause.rule != Rule::Script
-            && matches!(event.kind, EventKind::BrokerFenced { broker, session_expired: true } if brokers.contains(broker))
+    let is_expiry = |event: &Event| match event.kind {
+        EventKind::BrokerFenced {
+            broker,
+            session_expired: true,
+        } => brokers.contains(broker) && event.cause.rule != Rule::Script,
+        _ => false,
     };
     interval.end.is_some()
         && (facts.events_during(interval).iter().any(is_expiry)
@@ -78,7 +83,10 @@ pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
 pub fn was_refused_registration(facts: Facts<'_>, interval: &Interval) -> bool {
     let brokers = interval.by.brokers();
     let mut events = facts.events_during(interval).iter();
-    events.any(|event| matches!(event.kind, EventKind::RegistrationRefused { broker, .. } if brokers.contains(broker)))
+    events.any(|event| match event.kind {
+        EventKind::RegistrationRefused { broker, .. } => brokers.contains(broker),
+        _ => false,
+    })
 }
 
 /// Explains an interval in which no replica could be elected. `awaited` are the brokers that would have been eligible.
@@ -88,51 +96,39 @@ pub fn explain_no_candidate(
     awaited: &BrokerSet,
 ) -> WaitCause {
     let settings = facts.settings();
-    let timer = Limit::new(
-        "unclean.leader.election.interval.ms",
-        settings.unclean_election_interval,
-    );
-    let (mut new_disk, mut fired_timer) = (None, None);
-    for event in facts.events_during(interval) {
-        match event.kind {
-            EventKind::PartitionChanged {
-                reason: ChangeReason::UncleanElectionTimer,
-                ..
-            } => fired_timer = Some(timer),
-            EventKind::BrokerUnfenced { broker }
-                if event.skips_new_disk().is_some()
-                    && interval.end_or_forever().since(event.at) >= NOTICEABLE =>
-            {
-                new_disk.get_or_insert(broker);
-            }
-            _ => {}
-        }
-    }
-    let last = (interval.end).map_or(facts.run.end, |end| end.since(Millis(1)));
+
+    // The election that ends the interval changes the state, so look just before it.
+    let last = interval
+        .end
+        .map_or(facts.run.end, |end| end.since(Millis(1)));
     let state = facts.state_at(last);
     let controller = &state.cluster().controller;
-    let is_active = |id: &BrokerId| {
-        let registration = controller.brokers.get(id);
-        registration.is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)
-    };
-    let replicas = controller.partition.replicas.iter().copied();
-    let active: BrokerSet = replicas.filter(is_active).collect();
+    let active = active_replicas(state.cluster());
     let is_unclean =
         controller.config.unclean_leader_election && settings.rules.reads_unclean_config();
-    let timer_elects =
+
+    // The controller's periodic unclean election decides the length of a wait that it ended, or
+    // will end after the run. If something else ended the wait first, its setting is not named.
+    let timer_can_elect =
         is_unclean && !active.is_empty() && settings.rules.retries_unclean_election();
-    // The timer did not decide the length of a wait that something else ended first.
-    let pending_timer = Some(timer).filter(|_| timer_elects && interval.end.is_none());
-    if let Some(broker) = new_disk {
-        return WaitReason::NewDisk(broker).limited_by(fired_timer.or(pending_timer));
-    } else if fired_timer.is_some()
-        || (timer_elects && (interval.end.is_none() || !active.minus(awaited).is_empty()))
-    {
-        return WaitReason::UncleanTimer.limited_by(fired_timer.or(pending_timer));
-    } else if is_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
+    let timer_decides = facts.events_during(interval).iter().any(is_timed_election)
+        || (timer_can_elect && interval.end.is_none());
+    let timer = timer_decides.then_some(Limit::new(
+        "unclean.leader.election.interval.ms",
+        settings.unclean_election_interval,
+    ));
+
+    if let Some(broker) = skipped_for_new_disk(facts, interval) {
+        return WaitReason::NewDisk(broker).limited_by(timer);
+    }
+    if timer_decides || (timer_can_elect && !active.minus(awaited).is_empty()) {
+        return WaitReason::UncleanTimer.limited_by(timer);
+    }
+    if is_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
         return WaitReason::NoReplicaUp.into();
     }
 
+    // Being out of sync keeps a replica from leading only while unclean election is off.
     let out_of_sync = if is_unclean {
         BrokerSet::new()
     } else {
@@ -150,4 +146,41 @@ pub fn explain_no_candidate(
         is_unclean_ignored: !settings.rules.reads_unclean_config(),
     };
     cause.into()
+}
+
+/// The replicas that are registered, unfenced and not shutting down.
+fn active_replicas(cluster: &Cluster) -> BrokerSet {
+    let controller = &cluster.controller;
+    let is_active = |id: &BrokerId| {
+        let registration = controller.brokers.get(id);
+        registration.is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)
+    };
+    controller
+        .partition
+        .replicas
+        .iter()
+        .copied()
+        .filter(is_active)
+        .collect()
+}
+
+fn is_timed_election(event: &Event) -> bool {
+    matches!(
+        event.kind,
+        EventKind::PartitionChanged {
+            reason: ChangeReason::UncleanElectionTimer,
+            ..
+        }
+    )
+}
+
+/// The first broker whose return with a new disk triggered no election, if the wait then went on.
+fn skipped_for_new_disk(facts: Facts<'_>, interval: &Interval) -> Option<BrokerId> {
+    facts.events_during(interval).iter().find_map(|event| {
+        let EventKind::BrokerUnfenced { broker } = event.kind else {
+            return None;
+        };
+        let remaining = interval.end_or_forever().since(event.at);
+        (event.skips_new_disk().is_some() && remaining >= NOTICEABLE).then_some(broker)
+    })
 }

@@ -186,14 +186,11 @@ pub fn is_major_share(time: Millis, total: Millis) -> bool {
 }
 
 /// Attributes each part of a wait to the blocker that decided its length, which may not be the recorded one.
-///
-/// The wait for a dead leader's session to expire counts as `NoEligibleLeader` if no replica could then replace the leader,
-/// because a shorter session timeout would not have helped. In a wait for a follower's session to expire, the time before a
-/// controller election counts as `ControllerDown`, because the new controller restarts the session. A follower that
-/// caught up while others still held the HW back is left out, and so is a candidate that the controller stopped waiting for.
 fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
     let mut deciding: Vec<Interval> = Vec::new();
     for interval in intervals {
+        // A new controller restarts every session, so the time before its election did not count
+        // towards the follower's session timeout.
         if let Blocker::Followers(_) = interval.by
             && let Some(elected) = leader::controller_election_time(facts, interval)
             && leader::waited_for_session(facts, interval)
@@ -206,22 +203,12 @@ fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> V
             deciding.extend(interval.clipped(elected, interval.end_or_forever()));
             continue;
         }
-        let irreplaceable = deciding.pop_if(|previous| {
-            matches!(
-                (&previous.by, &interval.by),
-                (Blocker::LeaderDown(_), Blocker::NoEligibleLeader(_))
-            ) && interval.length() >= NOTICEABLE
-                && !leader::was_refused_registration(facts, previous)
-                && matches!(
-                    explain(facts, interval).map(|found| found.cause),
-                    Some(WaitReason::NoCandidate { .. } | WaitReason::NoReplicaUp)
-                )
-        });
-        let absorbed = irreplaceable.or_else(|| {
-            deciding.pop_if(|previous| {
-                followers::have_some_caught_up(facts, previous, interval)
-                    || have_candidates_changed(facts, previous, interval)
-            })
+
+        // An interval absorbs the previous one if ending that one sooner would not have helped.
+        let absorbed = deciding.pop_if(|previous| {
+            had_no_successor(facts, previous, interval)
+                || followers::have_some_caught_up(facts, previous, interval)
+                || have_candidates_changed(facts, previous, interval)
         });
         deciding.push(Interval {
             start: absorbed.map_or(interval.start, |previous| previous.start),
@@ -229,6 +216,19 @@ fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> V
         });
     }
     deciding
+}
+
+/// Whether `previous` waited for the session of a dead leader that no replica could then replace.
+fn had_no_successor(facts: Facts<'_>, previous: &Interval, next: &Interval) -> bool {
+    matches!(
+        (&previous.by, &next.by),
+        (Blocker::LeaderDown(_), Blocker::NoEligibleLeader(_))
+    ) && next.length() >= NOTICEABLE
+        && !leader::was_refused_registration(facts, previous)
+        && matches!(
+            explain(facts, next).map(|found| found.cause),
+            Some(WaitReason::NoCandidate { .. } | WaitReason::NoReplicaUp)
+        )
 }
 
 /// Whether `next` continues a wait for a candidate. A wait for a timer, or one that a new disk caused, keeps its own share.

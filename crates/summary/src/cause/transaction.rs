@@ -37,13 +37,16 @@ pub struct LostMarker {
 
 impl HangingTransaction {
     pub fn find(facts: Facts<'_>) -> Option<HangingTransaction> {
-        let (run, verdict, impact) = (facts.run, facts.verdict, facts.impact);
-        let open =
-            (impact.open_transaction).filter(|open| open.expires.is_none() && !run.cut_off)?;
+        let run = facts.run;
+        let open = facts.impact.open_transaction?;
+        if open.expires.is_some() || run.cut_off {
+            return None;
+        }
         let leader = run.last().cluster().acting_leader()?;
+
         // A marker that the leader cannot commit yet is only late, because the coordinator keeps resending it. The transaction
         // hangs if the leader could commit a marker now, or if an election dropped the marker.
-        let accepts_markers = leader.hw() == leader.leo() && verdict.unavailable.is_none();
+        let accepts_markers = leader.hw() == leader.leo() && facts.verdict.unavailable.is_none();
         let lost_marker = find_lost_marker(run, open.number, open.offset, FOREVER);
         // The marker of the producer's next transaction closes this one too, and a timeout may still write it.
         let hangs = (accepts_markers || lost_marker.is_some())
@@ -73,21 +76,27 @@ pub fn explain_held_lso(
     number: u32,
     offset: Offset,
 ) -> WaitCause {
-    let open = facts
-        .impact
-        .open_transaction
-        .filter(|_| interval.end.is_none());
+    let open = if interval.end.is_none() {
+        facts.impact.open_transaction
+    } else {
+        None
+    };
     let has_ended = open.is_some_and(|open| open.expires.is_none());
     let hanging = WaitReason::HangingTransaction { number, offset };
+
     if has_ended && facts.run.outlook().transaction == Recovery::ByItself {
+        // The marker of the producer's next transaction will close this one too.
         let is_next_open = facts.run.last().simulation.progress.transaction.is_some();
         return hanging
             .limited_by(is_next_open.then(|| Limit::transaction_timeout(facts.settings())));
-    } else if let Some(lost) = find_lost_marker(facts.run, number, offset, interval.middle()) {
+    }
+    if let Some(lost) = find_lost_marker(facts.run, number, offset, interval.middle()) {
         return lost.cause();
-    } else if has_ended {
+    }
+    if has_ended {
         return hanging.into();
     }
+
     let timed_out = facts.events_during(interval).iter().any(|event| {
         event.cause.rule == Rule::TransactionTimeout
             && matches!(event.kind, EventKind::TransactionChanged { transaction, .. } if transaction == number)
@@ -101,9 +110,19 @@ pub fn explain_held_lso(
     cause.limited_by(limit)
 }
 
+/// A transaction's marker that no election has dropped so far.
+struct AppendedMarker {
+    offset: Offset,
+    commit: bool,
+    is_below_hw: bool,
+}
+
 /// Finds the last [`LostMarker`] of a transaction up to time `until`. `offset` is the offset of its first record.
 fn find_lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Option<LostMarker> {
-    let (mut producer, mut marker, mut is_committed, mut lost) = (None, None, false, None);
+    let mut producer = None;
+    let mut marker: Option<AppendedMarker> = None;
+    let mut lost = None;
+
     for event in run.events.iter().take_while(|event| event.at <= until) {
         match event.kind {
             EventKind::Appended {
@@ -111,26 +130,37 @@ fn find_lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Op
                 send: Some(_),
                 ..
             } if batch.base == offset => {
-                (producer, marker, lost) = (batch.producer.map(|stamp| stamp.id), None, None);
+                producer = batch.producer.map(|stamp| stamp.id);
+                marker = None;
+                lost = None;
             }
             EventKind::Appended { batch, .. } if marker.is_none() && batch.base > offset => {
                 if let Payload::Marker { commit } = batch.payload
                     && batch.producer.map(|stamp| stamp.id) == producer
                 {
-                    (marker, is_committed) = (Some((batch.base, commit)), false);
+                    marker = Some(AppendedMarker {
+                        offset: batch.base,
+                        commit,
+                        is_below_hw: false,
+                    });
                 }
             }
             EventKind::HwChanged {
                 to, leads: true, ..
-            } => is_committed |= marker.is_some_and(|(base, _)| base < to),
+            } => {
+                if let Some(marker) = &mut marker {
+                    marker.is_below_hw |= marker.offset < to;
+                }
+            }
             EventKind::BecameLeader {
                 broker,
                 epoch_start,
                 ..
             } => {
                 // The coordinator resends a marker that never got below the HW, so dropping such a marker is no loss.
-                let dropped = marker.take_if(|(base, _)| epoch_start <= *base);
-                if let Some((_, commit)) = dropped.filter(|_| is_committed && offset < epoch_start)
+                if let Some(dropped) = marker.take_if(|marker| epoch_start <= marker.offset)
+                    && dropped.is_below_hw
+                    && offset < epoch_start
                 {
                     lost = Some(LostMarker {
                         number,
@@ -138,7 +168,7 @@ fn find_lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Op
                         winner: broker,
                         election: event.id,
                         at: event.at,
-                        commit,
+                        commit: dropped.commit,
                     });
                 }
             }
