@@ -71,10 +71,11 @@ impl<'a> Facts<'a> {
     }
 
     /// The events during one interval of a wait, including those that ended the interval.
-    pub fn events_during(self, hold: &Interval) -> &'a [Event] {
+    pub fn events_during(self, interval: &Interval) -> &'a [Event] {
         let events = &self.run.events;
-        let start = events.partition_point(|event| event.at < hold.start);
-        &events[start..events.partition_point(|event| hold.end.is_none_or(|end| event.at <= end))]
+        let start = events.partition_point(|event| event.at < interval.start);
+        let end = events.partition_point(|event| interval.end.is_none_or(|end| event.at <= end));
+        &events[start..end]
     }
 
     /// The periods in which `blocker` finds a reason for a client to wait, such as a cut link to the leader.
@@ -93,8 +94,14 @@ impl<'a> Facts<'a> {
 
     /// The numbers of the matching records, if there are any.
     pub fn records(self, matches: &dyn Fn(&RecordVerdict) -> bool) -> Option<Vec<u64>> {
-        let matching = self.verdict.records.iter().filter(|record| matches(record));
-        Some(matching.map(|record| record.record).collect::<Vec<_>>()).filter(|all| !all.is_empty())
+        let numbers: Vec<u64> = self
+            .verdict
+            .records
+            .iter()
+            .filter(|record| matches(record))
+            .map(|record| record.record)
+            .collect();
+        (!numbers.is_empty()).then_some(numbers)
     }
 
     /// The numbers of the records that the consumer received, in ascending order.

@@ -51,8 +51,11 @@ impl RunIndex {
             at: Millis(0),
             status: status.clone(),
         }];
-        let (replicas, mut action) = (run.scenario.all_replicas(), None);
-        let (mut transaction_ends, mut read_times) = (Map::new(), Vec::new());
+        let replicas = run.scenario.all_replicas();
+        let mut action = None;
+        let mut transaction_ends = Map::new();
+        let mut read_times = Vec::new();
+
         for event in &run.events {
             match event.kind {
                 EventKind::Step { step } => {
@@ -66,6 +69,7 @@ impl RunIndex {
                 }
                 _ => {}
             }
+
             if status.apply(&event.kind, action, &replicas)
                 && status != changes[changes.len() - 1].status
             {
@@ -76,6 +80,7 @@ impl RunIndex {
                 });
             }
         }
+
         RunIndex {
             read_times,
             changes,

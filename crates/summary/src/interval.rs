@@ -35,7 +35,9 @@ impl Period {
     }
 
     pub(crate) fn overlap(self, other: Period) -> Millis {
-        (self.end_or_forever().min(other.end_or_forever())).since(self.start.max(other.start))
+        let start = self.start.max(other.start);
+        let end = self.end_or_forever().min(other.end_or_forever());
+        end.since(start)
     }
 }
 
@@ -103,7 +105,8 @@ impl Interval {
 
     /// The portion of this interval between `from` and `to`. `None` if that is empty.
     pub fn clipped(&self, from: Millis, to: Millis) -> Option<Interval> {
-        let (start, end) = (self.start.max(from), self.end_or_forever().min(to));
+        let start = self.start.max(from);
+        let end = self.end_or_forever().min(to);
         (start < end).then(|| Interval {
             start,
             end: (end != FOREVER).then_some(end),
@@ -172,9 +175,12 @@ impl Gap {
                 .take_while(|at| **at < interval.end_or_forever());
             let mut from = interval.start;
             for &to in breaks.chain([&FOREVER]) {
-                let Some(part) = interval.clipped(std::mem::replace(&mut from, to), to) else {
+                let part = interval.clipped(from, to);
+                from = to;
+                let Some(part) = part else {
                     continue;
                 };
+
                 let unbroken = served.binary_search(&part.start).is_err();
                 match gaps.last_mut() {
                     Some(gap) if unbroken && gap.period().end == Some(part.start) => {
@@ -239,7 +245,7 @@ mod tests {
             let flat = remove_overlaps(intervals.clone());
             for at in 0..HORIZON {
                 let first = covering(&intervals, at).into_iter().min_by_key(|i| i.start);
-                let expected = Vec::from_iter(first.map(|interval| &interval.by));
+                let expected: Vec<_> = first.iter().map(|interval| &interval.by).collect();
                 assert_eq!(reasons(&flat, at), expected, "seed {seed} at {at}");
             }
         }
@@ -251,7 +257,7 @@ mod tests {
             let intervals = random_intervals(&mut Random::new(seed));
             let (a, b) = (&intervals[0], &intervals[1]);
             let shared = (0..HORIZON).filter(|at| covering(&intervals[..2], *at).len() == 2);
-            let shared = Vec::from_iter(shared);
+            let shared: Vec<_> = shared.collect();
             let (overlap, clipped) = (
                 a.period().overlap(b.period()),
                 a.clipped(b.start, b.end_or_forever()),
@@ -285,7 +291,7 @@ mod tests {
             by: Blocker::Network,
         };
         let near_end = (0..HORIZON).filter(|at| interval.second_half_contains(Millis(*at)));
-        assert_eq!(Vec::from_iter(near_end), [15, 16, 17, 18, 19, 20]);
+        assert_eq!(near_end.collect::<Vec<_>>(), [15, 16, 17, 18, 19, 20]);
         assert_eq!(interval.starting_earlier_by(Millis(30)).start, Millis(0));
     }
 

@@ -39,9 +39,15 @@ pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<
             .rfind(is_cause);
         return Some(cause.map_or(lost.event, |event| event.id));
     }
+
     if !is_missing(record) || run.cut_off {
         return None;
     }
+    unconfirmed_loss_event(run, impact, record)
+}
+
+/// The event in which a missing record was lost, if it was sent with `acks=0`.
+fn unconfirmed_loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
     let write = impact.record(record.record);
     let write = write.filter(|write| write.delivery == Delivery::Unconfirmed)?;
     let Some(append) = record.appended.last() else {
@@ -49,6 +55,7 @@ pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<
         let sent = record.last_outcome.map_or(record.sent, |(_, since)| since);
         return Some(sent.event);
     };
+
     let dropped = write
         .discarded_at()
         .unwrap_or_default()
@@ -75,32 +82,38 @@ fn may_cause_loss(kind: &EventKind) -> bool {
 
 /// Finds the losses of transaction markers and of records that predate the script, and the event in which each happened.
 pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
-    let run = facts.run;
-    let loss = |offsets: &Range<Offset>| {
-        let elects_shorter_log = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start < offsets.end);
-        let drops_copy = |event: &&Event| match event.kind {
-            EventKind::Truncated { from, to, .. } => offsets.start < from && to < offsets.end,
-            EventKind::BrokerStopped {
-                how: Stop::PowerLoss(_),
-                leo,
-                ..
-            } => leo < offsets.end,
-            _ => false,
-        };
-        let elects = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { .. });
-        let events = || run.events.iter();
-        // Blame the election of a log that ends too early. Failing that, blame the last removal of a copy (the partition
-        // may have no leader), then the last election (the new leader may have other records at these offsets).
-        let event = (events().find(elects_shorter_log))
-            .or_else(|| events().rfind(drops_copy))
-            .or_else(|| events().rfind(elects));
-        (
-            event.map_or(EventId(0), |event| event.id),
-            UnnamedLoss::Offsets(offsets.start, offsets.end),
-        )
-    };
-    let initial = facts.verdict.lost_initial.iter().map(loss);
+    let initial = facts.verdict.lost_initial.iter().map(|offsets| {
+        let event = initial_loss_event(&facts.run.events, offsets);
+        (event, UnnamedLoss::Offsets(offsets.start, offsets.end))
+    });
     initial.chain(lost_transaction_marker(facts)).collect()
+}
+
+/// Blames the election of a log that ends too early. Failing that, blames the last removal of a
+/// copy (the partition may have no leader), then the last election (the new leader may have other
+/// records at these offsets).
+fn initial_loss_event(events: &[Event], offsets: &Range<Offset>) -> EventId {
+    let elects_shorter_log = |event: &&Event| match event.kind {
+        EventKind::BecameLeader { epoch_start, .. } => epoch_start < offsets.end,
+        _ => false,
+    };
+    let drops_copy = |event: &&Event| match event.kind {
+        EventKind::Truncated { from, to, .. } => offsets.start < from && to < offsets.end,
+        EventKind::BrokerStopped {
+            how: Stop::PowerLoss(_),
+            leo,
+            ..
+        } => leo < offsets.end,
+        _ => false,
+    };
+    let elects = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { .. });
+
+    events
+        .iter()
+        .find(elects_shorter_log)
+        .or_else(|| events.iter().rfind(drops_copy))
+        .or_else(|| events.iter().rfind(elects))
+        .map_or(EventId(0), |event| event.id)
 }
 
 fn lost_transaction_marker(facts: Facts<'_>) -> Option<(EventId, UnnamedLoss)> {

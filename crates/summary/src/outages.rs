@@ -113,8 +113,10 @@ impl ServiceOutage {
         gap: &Gap,
         explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
     ) -> ServiceOutage {
-        let (period, intervals) = (gap.period(), gap.intervals());
+        let period = gap.period();
+        let intervals = gap.intervals();
         let endless = period.end.is_none() && service.recovery(facts) == Recovery::NeedsRepair;
+
         let mut causes = causes_of(facts, intervals, period, explain);
         for cause in &mut causes {
             // The client times out again and again, so its timeout decides nothing.
@@ -122,6 +124,7 @@ impl ServiceOutage {
                 cause.limit = None;
             }
         }
+
         let longest = intervals.iter().max_by_key(|part| part.length());
         ServiceOutage {
             endless,

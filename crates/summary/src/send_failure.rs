@@ -40,6 +40,7 @@ impl SendFailure {
                 EventKind::DeliveryTimedOut { send } => (send, false, true),
                 _ => continue,
             };
+
             if let Some(may_be_appended) = may_be_appended.get_mut(&send) {
                 *may_be_appended |= !excludes_append;
             }

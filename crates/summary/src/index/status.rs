@@ -75,13 +75,19 @@ impl ClusterStatus {
     /// The broker's role. A broker that is down is [`ReplicaRole::Down`] even while the controller lists it as leader.
     pub fn role_of(&self, broker: BrokerId) -> ReplicaRole {
         let partition = &self.partition;
-        match self.leaders.contains(broker) {
-            _ if self.down.contains(broker) => ReplicaRole::Down,
-            true if partition.leader == Some(broker) => ReplicaRole::Leader,
-            true => ReplicaRole::Deposed,
-            false if !partition.replicas.contains(&broker) => ReplicaRole::Unassigned,
-            false if partition.isr.contains(broker) => ReplicaRole::InSync,
-            false => ReplicaRole::OutOfSync,
+        let leads = self.leaders.contains(broker);
+        if self.down.contains(broker) {
+            ReplicaRole::Down
+        } else if leads && partition.leader == Some(broker) {
+            ReplicaRole::Leader
+        } else if leads {
+            ReplicaRole::Deposed
+        } else if !partition.replicas.contains(&broker) {
+            ReplicaRole::Unassigned
+        } else if partition.isr.contains(broker) {
+            ReplicaRole::InSync
+        } else {
+            ReplicaRole::OutOfSync
         }
     }
 
@@ -94,9 +100,16 @@ impl ClusterStatus {
         } else if self.silent.contains(broker) || self.isolated.contains(broker) {
             return Some(BrokerFault::Isolated);
         }
+
         // An isolated leader is shown as one fault of the leader, rather than as a cut link of every follower.
-        let leader = (self.partition.leader).filter(|leader| !self.isolated.contains(*leader));
-        let mut peers = (leader.map(Node::Broker).into_iter()).chain([Node::Controller]);
+        let leader = self
+            .partition
+            .leader
+            .filter(|leader| !self.isolated.contains(*leader));
+        let mut peers = leader
+            .map(Node::Broker)
+            .into_iter()
+            .chain([Node::Controller]);
         let cut = peers.find(|peer| self.is_cut(Node::Broker(broker), *peer));
         let is_paused = self.paused.contains(broker) && !self.leaders.contains(broker);
         cut.map(BrokerFault::CutFrom)
@@ -105,7 +118,9 @@ impl ClusterStatus {
 
     /// The brokers that still act as leader, although the controller has chosen another or none.
     pub(crate) fn deposed_leaders(&self) -> impl Iterator<Item = BrokerId> {
-        (self.leaders.iter()).filter(|id| self.role_of(*id) == ReplicaRole::Deposed)
+        self.leaders
+            .iter()
+            .filter(|id| self.role_of(*id) == ReplicaRole::Deposed)
     }
 
     /// Whether a broker is frozen or blackholed, so that requests to it time out.
@@ -148,8 +163,13 @@ impl ClusterStatus {
         let partition = before_first_change.unwrap_or(&run.last().cluster().controller.partition);
         let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
         let down: BrokerSet = replicas.filter(|r| r.down).map(|r| r.broker).collect();
+
         ClusterStatus {
-            leaders: BrokerSet::from_iter(partition.leader).minus(&down),
+            leaders: partition
+                .leader
+                .into_iter()
+                .filter(|id| !down.contains(*id))
+                .collect(),
             leader_isr: partition.isr.clone(),
             partition: partition.clone(),
             down,

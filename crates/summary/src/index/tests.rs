@@ -87,7 +87,7 @@ fn the_index_agrees_with_the_simulator_after_every_input() {
                 brokers(&|broker| state.is_frozen(broker.id)),
                 brokers(&|broker| state.is_blackholed(broker.id)),
             ];
-            let cuts = Vec::from_iter(state.network.cuts());
+            let cuts: Vec<_> = state.network.cuts().collect();
             let partition = state.cluster.controller.partition.clone();
             expected.push((events.len() as u32, sets, cuts, partition));
         });

@@ -1,7 +1,7 @@
 //! Finds the times in which the consumer could receive no committed record.
 
 use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState};
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::Recovery;
@@ -10,6 +10,7 @@ use highwater_core::sim::impact::{Blocker, OutageKind};
 use super::{Service, ServiceOutage, deposed, push_endless};
 use crate::cause::{HangingTransaction, WaitReason, explain_read_outage};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
+use crate::index::StatusSpan;
 use crate::interval::{
     FOREVER, Gap, Interval, intervals_of_waits, remove_overlaps, subtract_intervals,
 };
@@ -30,8 +31,10 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     let reads = &facts.index.read_times;
     let blocked = remove_overlaps([leaderless, waits].concat());
     let blocked = subtract_intervals(&blocked, &deposed::serving_reads(facts));
+
     let gaps = Gap::from_intervals(&blocked, reads);
-    let mut outages: Vec<ServiceOutage> = (gaps.iter())
+    let mut outages: Vec<ServiceOutage> = gaps
+        .iter()
         .filter(|gap| gap.period().length() >= NOTICEABLE)
         .map(|gap| ServiceOutage::new(facts, Service::Reads, gap, explain_read_outage))
         .collect();
@@ -54,6 +57,7 @@ fn hanging_transaction_outage(
     if facts.settings().isolation != Isolation::ReadCommitted {
         return None;
     }
+
     let (since, cause) = match lost_marker {
         Some(marker) => (marker.at, marker.cause()),
         None => {
@@ -72,64 +76,82 @@ fn hanging_transaction_outage(
 /// had stopped with an exception.
 fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
     let run = facts.run;
-    let requests: Vec<(Millis, BrokerId)> = (run.messages.iter())
+    let requests: Vec<(Millis, BrokerId)> = run
+        .messages
+        .iter()
         .filter_map(|record| match (record.message.from, record.message.to) {
             (Node::Consumer, Node::Broker(broker)) => Some((record.sent_at, broker)),
             _ => None,
         })
         .collect();
-    let deposed = (facts.index).spans(|status| Some(status.replaced.clone()));
-    let longest_normal_fetch = facts
-        .settings()
-        .consumer_fetch_wait_max
-        .plus(FETCH_RESPONSE_MARGIN);
+    let replaced = facts.index.spans(|status| Some(status.replaced.clone()));
+
     let mut waits = Vec::new();
     for (index, &(start, broker)) in requests.iter().enumerate() {
+        // A request counts until the consumer sends the next one.
         let end = requests.get(index + 1).map(|(next, _)| *next);
-        let mut request = Interval {
+        let request = Interval {
             start,
             end,
             by: Blocker::Unreachable(broker),
         };
-        let is_late = end.unwrap_or(run.end).since(start) > longest_normal_fetch;
-        let fault = (is_late || end.is_none()).then(|| first_fault_time(facts, &request, broker));
-        match fault.flatten() {
-            Some(at) if is_late || is_consumer_stuck(facts, broker) => {
-                // A fetch that was sent to a reachable broker was a normal long poll until the fault, so count from there.
-                let before = facts.index.at(start);
-                if !before.is_link_blocked(Node::Consumer, broker)
-                    && !before.is_unresponsive(broker)
-                {
-                    request.start = at;
-                }
-                waits.push(request);
-            }
-            // No fault began during this request, and the link is too fast to explain the delay. So an earlier fault,
-            // such as a held link, blocked the request from its start.
-            None if is_late && facts.settings().link_latency < FETCH_RESPONSE_MARGIN => {
-                waits.push(request)
-            }
-            None if end.is_none() && is_consumer_stuck(facts, broker) => waits.push(request),
-            None if let Some(replica) =
-                unresponsive_read_replica(facts).filter(|_| end.is_none()) =>
-            {
-                request.by = Blocker::Unreachable(replica);
-                waits.push(request);
-            }
-            _ => {
-                request.by = Blocker::WrongLeader(broker);
-                let first =
-                    deposed.partition_point(|span| span.end.is_some_and(|end| end <= start));
-                let spans = deposed[first..].iter();
-                let own = spans
-                    .take_while(|span| span.start < request.end_or_forever())
-                    .filter(|span| span.value.contains(broker));
-                waits
-                    .extend(own.filter_map(|s| request.clipped(s.start, s.end.unwrap_or(FOREVER))));
-            }
+        match unanswered_part(facts, &request, broker) {
+            Some(wait) => waits.push(wait),
+            None => waits.extend(parts_at_stale_leader(request, broker, &replaced)),
         }
     }
     remove_overlaps(waits)
+}
+
+/// The part of a request to `broker` in which the consumer was blocked. `None` for a normal fetch.
+fn unanswered_part(facts: Facts<'_>, request: &Interval, broker: BrokerId) -> Option<Interval> {
+    let settings = facts.settings();
+    let longest_normal_fetch = settings.consumer_fetch_wait_max.plus(FETCH_RESPONSE_MARGIN);
+    let is_late = request.end.unwrap_or(facts.run.end).since(request.start) > longest_normal_fetch;
+    let is_last = request.end.is_none();
+    if !is_late && !is_last {
+        return None;
+    }
+
+    let mut wait = request.clone();
+    if let Some(fault_at) = first_fault_time(facts, request, broker) {
+        // A fetch that was sent to a reachable broker was a normal long poll until the fault.
+        let before = facts.index.at(request.start);
+        if !before.is_link_blocked(Node::Consumer, broker) && !before.is_unresponsive(broker) {
+            wait.start = fault_at;
+        }
+        return (is_late || is_consumer_stuck(facts, broker)).then_some(wait);
+    }
+
+    // No fault began during this request. If the link is too fast to explain the delay, an earlier
+    // fault, such as a held link, blocked the request from its start.
+    if is_late && settings.link_latency < FETCH_RESPONSE_MARGIN {
+        return Some(wait);
+    }
+    if !is_last {
+        return None;
+    }
+
+    if !is_consumer_stuck(facts, broker) {
+        wait.by = Blocker::Unreachable(unresponsive_read_replica(facts)?);
+    }
+    Some(wait)
+}
+
+/// The parts of a request in which its `broker` was one of the `replaced` leaders.
+fn parts_at_stale_leader(
+    mut request: Interval,
+    broker: BrokerId,
+    replaced: &[StatusSpan<BrokerSet>],
+) -> Vec<Interval> {
+    request.by = Blocker::WrongLeader(broker);
+    let first = replaced.partition_point(|span| span.end.is_some_and(|end| end <= request.start));
+    replaced[first..]
+        .iter()
+        .take_while(|span| span.start < request.end_or_forever())
+        .filter(|span| span.value.contains(broker))
+        .filter_map(|span| request.clipped(span.start, span.end.unwrap_or(FOREVER)))
+        .collect()
 }
 
 /// Whether, at the end of the run, the consumer has stopped with an exception, its link to `broker` is cut or held, or it is
@@ -149,11 +171,10 @@ fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
 
 /// The replica that the script tells the consumer to read from, if it is frozen or blackholed when the run ends.
 fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
-    let (status, settings) = (facts.index.last(), facts.settings());
-    let replica = settings
-        .consumer_reads_from
-        .filter(|_| settings.rules.follower_reads);
-    replica.filter(|id| status.is_unresponsive(*id))
+    let settings = facts.settings();
+    let replica = settings.consumer_reads_from?;
+    (settings.rules.follower_reads && facts.index.last().is_unresponsive(replica))
+        .then_some(replica)
 }
 
 /// When the first fault during `request` hit the consumer, broker `target` or the link between them.

@@ -27,7 +27,10 @@ pub fn find_outage(facts: Facts<'_>) -> Option<ServiceOutage> {
                 .producer
                 .is_some_and(|stamp| stamp.id == identity.id)
     };
-    let has_failed = |call: &&Call| matches!(call.state, CallState::Done(outcome) if !matches!(outcome, Outcome::Ok(_)));
+    let has_failed = |call: &&Call| match call.state {
+        CallState::Done(outcome) => !matches!(outcome, Outcome::Ok(_)),
+        _ => false,
+    };
     let mut failures = facts
         .calls()
         .iter()

@@ -196,7 +196,7 @@ fn a_follower_that_catches_up_before_a_slower_one_is_no_cause() {
     else {
         panic!("{causes:?}");
     };
-    assert_eq!(Vec::from_iter(brokers.iter().map(|id| id.0)), [3]);
+    assert_eq!(brokers.iter().map(|id| id.0).collect::<Vec<_>>(), [3]);
     assert_eq!(limit.setting, "replica.lag.time.max.ms");
 }
 
@@ -220,7 +220,9 @@ fn outages_are_in_order_and_no_client_is_served_during_one() {
         let calls = &run.last().cluster().producer.calls;
         let records = verdict.records.iter();
         let of_acks_all = records.filter(|record| calls[record.send.0 as usize].acks == Acks::All);
-        let acks = Vec::from_iter(of_acks_all.filter_map(|record| Some(record.acknowledged?.at)));
+        let acks: Vec<_> = of_acks_all
+            .filter_map(|record| Some(record.acknowledged?.at))
+            .collect();
         for (outages, served) in [
             (&summary.outages.writes, &acks),
             (&summary.outages.reads, &summary.index.read_times),

@@ -23,29 +23,24 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     let is_relevant =
         |write: &&Write| !waits_for_isr || calls[write.send.0 as usize].acks == Acks::All;
     let writes: Vec<&Write> = facts.impact.writes.iter().filter(is_relevant).collect();
-    // Each send's period from its call to its result. An `acks=0` send has no result, and counts as one millisecond.
-    let sends = writes.iter().map(|write| match &write.ack {
-        Some(wait) => Period::from(wait),
-        None => {
-            let start = calls[write.send.0 as usize].called_at;
-            let end = Some(start.plus(Millis(1)));
-            Period { start, end }
-        }
-    });
-    let sends: Vec<Period> = sends.collect();
-    let faults = stalled_follower_intervals(facts);
+    let sends: Vec<Period> = writes
+        .iter()
+        .map(|write| send_period(facts, write))
+        .collect();
+
+    let stalls = stalled_follower_intervals(facts);
     let outage = |gap: &Gap| {
         let period = gap.period();
         let has_send = sends
             .iter()
             .any(|send| period.overlap(*send) > Millis(0) || period.contains(send.start));
         ServiceOutage {
-            hypothetical: (!has_send).then(|| hypothetical_send(facts, gap, &faults)),
+            hypothetical: (!has_send).then(|| hypothetical_send(facts, gap, &stalls)),
             ..ServiceOutage::new(facts, Service::Writes, gap, explain)
         }
     };
 
-    let mut outages = outage_gaps(facts, &writes, &faults)
+    let mut outages = outage_gaps(facts, &writes, &stalls)
         .iter()
         .map(outage)
         .collect();
@@ -53,6 +48,16 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
         push_endless(&mut outages, endless);
     }
     outages
+}
+
+/// The time from a send's call to its result. An `acks=0` send has none, and counts as 1 ms.
+fn send_period(facts: Facts<'_>, write: &Write) -> Period {
+    if let Some(wait) = &write.ack {
+        return wait.into();
+    }
+    let start = facts.calls()[write.send.0 as usize].called_at;
+    let end = Some(start.plus(Millis(1)));
+    Period { start, end }
 }
 
 /// The periods without an ack that are worth reporting as outages. `stalls` are the [`stalled_follower_intervals`].
@@ -150,7 +155,8 @@ fn is_misdirected(part: &Interval) -> bool {
 /// The periods in which sends waited for their results. A misdirected send counts only until a later send is acknowledged,
 /// because the producer has then found the leader.
 fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
-    let (mut waits, mut overtaken_at) = (Vec::new(), FOREVER);
+    let mut waits = Vec::new();
+    let mut overtaken_at = FOREVER;
     for write in writes.iter().rev() {
         for part in intervals_of_waits(write.ack.iter()) {
             if is_misdirected(&part) {
@@ -165,6 +171,7 @@ fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
             overtaken_at = overtaken_at.min(acked_at);
         }
     }
+
     // Restore the order of the sends, so that the earlier one wins if two waits start together.
     waits.reverse();
     remove_overlaps(waits)
@@ -174,7 +181,9 @@ fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
 fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
     facts.blocked_intervals(&|status| {
         let leader = status.partition.leader?;
-        (status.is_link_blocked(Node::Producer, leader)).then_some(Blocker::Unreachable(leader))
+        status
+            .is_link_blocked(Node::Producer, leader)
+            .then_some(Blocker::Unreachable(leader))
     })
 }
 
@@ -184,11 +193,13 @@ fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec
     if !waits_for_followers(facts) {
         return Vec::new();
     }
+
     let failed = writes
         .iter()
         .filter(|w| w.delivery != Delivery::Acknowledged);
     let mut held = intervals_of_waits(failed.flat_map(|write| &write.hidden));
     held.retain(|interval| matches!(interval.by, Blocker::Followers(_)));
+
     // The record's commit ends nothing if the follower that it waited for is too slow for every later send as well.
     let last_ack = ack_times(writes).pop();
     if let Some(last) = held.last_mut()
@@ -203,19 +214,30 @@ fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec
 
 /// The followers in the final ISR that pause between fetches for longer than the producer waits for an `acks=all` send.
 pub(super) fn too_slow_followers(facts: Facts<'_>) -> impl Iterator<Item = BrokerId> {
-    let (settings, status) = (facts.settings(), facts.index.last());
+    let status = facts.index.last();
+    let timeout = replication_timeout(facts);
+    facts
+        .final_cluster()
+        .brokers
+        .iter()
+        .filter(move |broker| timeout.is_some_and(|timeout| broker.fetch_delay >= timeout))
+        .map(|broker| broker.id)
+        .filter(move |id| status.leader_isr.contains(*id) && status.partition.leader != Some(*id))
+}
+
+/// How long a send can wait for followers before it fails. `None` if there is no such bound.
+fn replication_timeout(facts: Facts<'_>) -> Option<Millis> {
+    if !waits_for_followers(facts) {
+        return None;
+    }
+
+    let settings = facts.settings();
     let is_raw = settings.producer_metadata == ProducerMetadata::Fresh;
     let timeouts = [
         (!is_raw && settings.rules.delivery_timeout).then_some(settings.delivery_timeout),
         (is_raw || settings.retries == 0).then_some(settings.request_timeout),
     ];
-    let patience = (timeouts.into_iter().flatten().min()).filter(|_| waits_for_followers(facts));
-    let followers = facts.final_cluster().brokers.iter().filter(move |broker| {
-        status.leader_isr.contains(broker.id) && status.partition.leader != Some(broker.id)
-    });
-    followers
-        .filter(move |broker| patience.is_some_and(|patience| broker.fetch_delay >= patience))
-        .map(|broker| broker.id)
+    timeouts.into_iter().flatten().min()
 }
 
 /// Whether the run uses `acks=all` and followers fetch automatically. With manual fetching, the script decides when a
@@ -230,6 +252,7 @@ fn stalled_follower_intervals(facts: Facts<'_>) -> Vec<Interval> {
     if !facts.uses_acks_all() {
         return Vec::new();
     }
+
     let counts_pauses = waits_for_followers(facts);
     facts.blocked_intervals(&|status: &ClusterStatus| {
         let followers = status.leader_isr.without(status.partition.leader?);
@@ -242,42 +265,75 @@ fn stalled_follower_intervals(facts: Facts<'_>) -> Vec<Interval> {
 }
 
 /// The periods in which a follower's fault would have held up an `acks=all` send, even if the script sent nothing.
-fn follower_faults_that_block_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
+fn follower_faults_that_block_sends(facts: Facts<'_>, stalls: &[Interval]) -> Vec<Interval> {
     // An idle partition can keep a stalled follower in the ISR indefinitely, but a send would have made the leader remove
     // the follower within `max_isr_shrink_delay`. So a longer stall does not count as an outage.
     let settings = facts.settings();
-    let max_isr_shrink_delay = (settings.replica_lag_time_max)
+    let max_isr_shrink_delay = settings
+        .replica_lag_time_max
         .plus(settings.lag_check_period())
         .plus(NOTICEABLE);
+
     // The exception is a KRaft controller outage: the ISR cannot shrink, so a stall blocks sends for that whole time.
-    let outages = facts.index.controller_outages();
-    let outages = outages.iter().filter(|_| !facts.uses_zookeeper());
-    let stalls = faults.iter().flat_map(|fault| {
-        let whole = Some(fault.clone()).filter(|_| fault.length() <= max_isr_shrink_delay);
-        let without_controller = outages.clone().filter_map(|outage| {
-            let recovery = (outage.end).map_or(FOREVER, |end| end.plus(max_isr_shrink_delay));
-            let end = Some(fault.end_or_forever()).filter(|end| *end <= recovery);
-            let overlaps = fault.period().overlap(*outage) > Millis(0);
-            (fault.clipped(outage.start, end.or(outage.end)?)).filter(|_| overlaps)
-        });
-        whole.into_iter().chain(without_controller)
-    });
-    remove_overlaps(stalls.collect())
+    let controller_outages = if facts.uses_zookeeper() {
+        Vec::new()
+    } else {
+        facts.index.controller_outages()
+    };
+
+    let mut blocking = Vec::new();
+    for stall in stalls {
+        if stall.length() <= max_isr_shrink_delay {
+            blocking.push(stall.clone());
+        }
+        for outage in &controller_outages {
+            blocking.extend(part_without_controller(
+                stall,
+                *outage,
+                max_isr_shrink_delay,
+            ));
+        }
+    }
+    remove_overlaps(blocking)
 }
 
-/// The result that a send would have had during an outage of writes in which the script sent nothing. `faults` are
+/// The part of a stall during an `outage` of the controller. It includes the rest of the stall if
+/// that ends within `shrink_delay` of the controller's return.
+fn part_without_controller(
+    stall: &Interval,
+    outage: Period,
+    shrink_delay: Millis,
+) -> Option<Interval> {
+    if stall.period().overlap(outage) == Millis(0) {
+        return None;
+    }
+
+    let end = match outage.end {
+        Some(returned) if stall.end_or_forever() > returned.plus(shrink_delay) => returned,
+        _ => stall.end_or_forever(),
+    };
+    stall.clipped(outage.start, end)
+}
+
+/// The result that a send would have had during an outage of writes in which the script sent nothing. `stalls` are
 /// the [`stalled_follower_intervals`].
-fn hypothetical_send(facts: Facts<'_>, gap: &Gap, faults: &[Interval]) -> HypotheticalSend {
+fn hypothetical_send(facts: Facts<'_>, gap: &Gap, stalls: &[Interval]) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let end = gap.period().end_or_forever();
     let status = facts.index.at(end);
-    let has_stalled_follower = (faults.iter()).any(|fault| fault.period().contains(end));
+    let has_stalled_follower = stalls.iter().any(|stall| stall.period().contains(end));
     // Require `replaced` too, to leave out a broker that has restarted since and claims to lead from outdated metadata.
-    let has_deposed_leader = (status.deposed_leaders()).any(|id| status.replaced.contains(id));
+    let has_deposed_leader = status
+        .deposed_leaders()
+        .any(|id| status.replaced.contains(id));
     // `blockers` names only the controller while it is down, so look up an unresponsive leader in the cluster status too.
     let first = facts.index.at(gap.period().start.plus(Millis(1)));
+
     if has_deposed_leader
-        || (first.partition.leader).is_some_and(|id| first.is_unresponsive(id))
+        || first
+            .partition
+            .leader
+            .is_some_and(|id| first.is_unresponsive(id))
         || blockers().any(|by| matches!(by, Blocker::LeaderUnresponsive(_)))
     {
         HypotheticalSend::WaitsLonger
