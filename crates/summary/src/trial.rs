@@ -61,9 +61,10 @@ impl RelativeOutcome {
 
     /// Compares two durations, where longer is worse. They count as equal if they differ by at most 10 % of the longer.
     pub fn compare_durations(before: Millis, after: Millis) -> RelativeOutcome {
-        match before.0.abs_diff(after.0) > before.max(after).0 / 10 {
-            true => RelativeOutcome::of(before, after),
-            false => RelativeOutcome::Same,
+        if before.0.abs_diff(after.0) > before.max(after).0 / 10 {
+            RelativeOutcome::of(before, after)
+        } else {
+            RelativeOutcome::Same
         }
     }
 
@@ -132,7 +133,9 @@ impl AnswerDiff {
     }
 
     pub fn most_serious_differing_part(self) -> Option<Part> {
-        (AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter()).find(|part| self.differs(*part))
+        AnswerDiff::PARTS_BY_SERIOUSNESS
+            .into_iter()
+            .find(|part| self.differs(*part))
     }
 }
 

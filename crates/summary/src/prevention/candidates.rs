@@ -58,14 +58,18 @@ pub(super) fn against_harm(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Candid
     let script = original.script;
     let safeguards = combinations(&safeguards(original, harm), false);
     let trades = combinations(&trades(script, harm), true);
+
     let mut all = Vec::new();
     for candidate in safeguards.into_iter().chain(trades) {
-        let edited = config_steps::override_any(script, &candidate.change).then(|| Candidate {
-            edits_config_steps: true,
-            ..candidate.clone()
-        });
-        all.push(candidate);
-        all.extend(edited);
+        if config_steps::override_any(script, &candidate.change) {
+            let edited = Candidate {
+                edits_config_steps: true,
+                ..candidate.clone()
+            };
+            all.extend([candidate, edited]);
+        } else {
+            all.push(candidate);
+        }
     }
     all
 }
@@ -81,15 +85,22 @@ pub fn against_any_loss(cluster: &Script) -> Vec<SettingsChange> {
         Safeguard::ReplicationFactor(3),
     ];
     picked.retain(|safeguard| *safeguard != Safeguard::Elr || upgrade.is_none());
-    let measures = Vec::from_iter(picked.into_iter().map(|each| measure(cluster, [each])));
-    let combined = combinations(&measures, false).into_iter();
-    let mut all = Vec::from_iter(combined.map(|candidate| candidate.change));
+
+    let measures: Vec<Measure> = picked
+        .into_iter()
+        .map(|safeguard| measure(cluster, [safeguard]))
+        .collect();
+    let mut all: Vec<SettingsChange> = combinations(&measures, false)
+        .into_iter()
+        .map(|candidate| candidate.change)
+        .collect();
     // Without a third replica, min.insync.replicas=2 would stop writes at every restart.
     all.retain(|change| {
         cluster.settings().replicas.len() >= 3
             || change.get(MIN_ISR).is_none()
             || change.get(REPLICATION_FACTOR).is_some()
     });
+
     if let Some((upgrade, elr)) = upgrade.zip(Safeguard::Elr.change(cluster)) {
         let mut bases = [vec![SettingsChange::default()], all.clone()].concat();
         // An upgrade that turns unclean election off would make the bases with and without that equal.
@@ -111,6 +122,7 @@ fn safeguards(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Measure> {
     if matches!(harm, Harm::Duplicate(_) | Harm::Reorder(_)) {
         return vec![measure(script, [Safeguard::Idempotence])];
     }
+
     let mut measures = vec![measure(script, [Safeguard::Elr])];
     if !matches!(harm, Harm::Stall { hidden: false, .. }) {
         measures.extend([
@@ -122,6 +134,7 @@ fn safeguards(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Measure> {
     if matches!(harm, Harm::Skip(_) | Harm::Stall { hidden: true, .. }) {
         measures.push(measure(script, [Safeguard::ResetToEarliest]));
     }
+
     let is_below_min_isr = original
         .impact
         .outages
@@ -131,6 +144,7 @@ fn safeguards(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Measure> {
         let more = (factor + 1..=names::MAX_REPLICAS).take(MAX_ADDED_REPLICAS);
         measures.push(more.map(|more| reassignment(script, more, None)).collect());
     }
+
     let newer = release::newer_releases(script.settings());
     measures.push(newer.map(|to| release::upgrade(script, to)).collect());
     measures
@@ -141,18 +155,24 @@ fn trades(script: &Script, harm: &Harm) -> Vec<Measure> {
     if !harm.is_outage() {
         return Vec::new();
     }
+
     let settings = script.settings();
     let highest = config_steps::min_isr_values(script).max().unwrap_or(1);
     let highest = settings.effective_min_isr(highest) as usize;
     let lower = (1..highest.min(settings.replicas.len() + 1)).rev();
-    let is_ever_clean = config_steps::unclean_values(script).any(|is_on| !is_on);
-    vec![
-        lower.map(|min| SettingsChange::of(MIN_ISR, min)).collect(),
-        Vec::from_iter(is_ever_clean.then(|| SettingsChange::of(UNCLEAN, true))),
-        Vec::from_iter((settings.acks == Acks::All).then(|| SettingsChange::of(ACKS, 1))),
-    ]
+    let mut measures: Vec<Measure> =
+        vec![lower.map(|min| SettingsChange::of(MIN_ISR, min)).collect()];
+
+    if config_steps::unclean_values(script).any(|is_on| !is_on) {
+        measures.push(vec![SettingsChange::of(UNCLEAN, true)]);
+    }
+    if settings.acks == Acks::All {
+        measures.push(vec![SettingsChange::of(ACKS, 1)]);
+    }
+    measures
 }
 
+/// Every way to take one change each from one or more `measures`, the fewest measures first.
 fn combinations(measures: &[Measure], is_trade: bool) -> Vec<Candidate> {
     let mut all = vec![Candidate::default()];
     for (index, measure) in measures.iter().enumerate() {
@@ -174,6 +194,8 @@ fn combinations(measures: &[Measure], is_trade: bool) -> Vec<Candidate> {
         }
         all.extend(extended);
     }
+
     all.sort_by_key(|candidate| candidate.measures.len());
+    // The first candidate is the empty change that the others were built from.
     all.split_off(1)
 }

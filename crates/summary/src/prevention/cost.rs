@@ -8,7 +8,8 @@ use highwater_core::sim::{RecordVerdict, Verdict};
 
 use super::harm::{Harm, has_unreadable_records, is_lesser_loss};
 use super::slowdown::{Slowdown, Traffic, slowdowns};
-use crate::answer::{Copies, Data};
+use crate::answer::{Answer, Copies, Data};
+use crate::facts::is_missing;
 use crate::trial::{AnalyzedRun, config_steps};
 use crate::{Records, Severity};
 
@@ -23,7 +24,7 @@ pub enum ChangeCost {
     Unacknowledged(Records),
     /// These records become readable and are then lost, but the producer gets no ack for them.
     LostUnacknowledged(Records),
-    /// The change causes a different loss. The value is the new [`Answer::data`](crate::Answer::data).
+    /// The change causes a different loss. The value is the new [`Answer::data`].
     Lost(Data),
     /// These records are now in the log more than once.
     Duplicated(Records),
@@ -69,49 +70,42 @@ impl ChangeCost {
 impl Harm {
     /// Lists the side effects of a change of settings that prevents this damage. `runs` are those before and after the change.
     pub fn prevention_costs(&self, runs: [AnalyzedRun<'_>; 2]) -> Vec<ChangeCost> {
+        let [original, rerun] = runs;
         let [before, after] = runs.map(AnalyzedRun::answer);
         let settings = runs.map(|run| run.script.settings());
+
         let mut costs = self.failed_records(runs);
         let failed = costs.iter().map(|cost| cost.failed_records().len() as u64);
-        let explained = before.failed + failed.sum::<u64>();
+        let known_failures = before.failed + failed.sum::<u64>();
         let has_loss = after.data.severity() == Severity::Loss;
         if has_loss && !is_lesser_loss(runs) {
             costs.push(ChangeCost::Lost(after.data.clone()));
         }
         costs.extend(new_record_problems(runs.map(|run| run.verdict)));
+
         let slower = slowdowns(runs).into_iter();
         costs.extend(slower.map(|(traffic, how)| ChangeCost::Slower(traffic, how)));
         if has_unreadable_records(after) && !has_unreadable_records(before) && !after.reads.endless
         {
             costs.push(ChangeCost::UnreadableRecords);
         }
-        if after.failed > explained {
-            costs.push(ChangeCost::FailedSends(after.failed - explained));
+        if after.failed > known_failures {
+            costs.push(ChangeCost::FailedSends(after.failed - known_failures));
         }
-        if self.leaves_hw_blocked(settings, runs[0]) && !has_unreadable_records(after) {
+        if self.leaves_hw_blocked(settings, original) && !has_unreadable_records(after) {
             costs.push(ChangeCost::NewRecordsHidden);
         }
+
         let risks = risks(runs.map(|run| run.script));
-        // If the original run had no ack, two copies are the baseline, so that an ack with one copy counts as a cost.
-        let fewest_before = before.copies.map_or(2, |copies| copies.fewest);
-        let is_weaker = |copies: &Copies| copies.fewest < fewest_before.min(copies.replicas);
-        // A send with its own `acks=1` has one copy whatever the settings are.
-        let is_scripted = matches!(after.acks_exception, Some((_, Acks::Leader)));
-        if !is_scripted && !matches!(risks.first(), Some(ChangeCost::MayHaveCopies(_))) {
-            costs.extend(after.copies.filter(is_weaker).map(ChangeCost::FewerCopies));
+        if !matches!(risks.first(), Some(ChangeCost::MayHaveCopies(_))) {
+            costs.extend(fewer_copies(before, after));
         }
         // A loss in this run says more than the risk of one.
         if !has_loss {
             costs.extend(risks);
         }
-        if settings.map(Settings::idempotence_in_force) == [false, true] {
-            let lacking = (runs[1].script.client()).filter(|client| !client.supports_idempotence());
-            costs.extend(lacking.map(ChangeCost::AnotherClient));
-        }
-        let [old_brokers, new_brokers] = settings.map(|settings| settings.brokers.len());
-        if new_brokers > old_brokers {
-            costs.push(ChangeCost::MoreBrokers(new_brokers - old_brokers));
-        }
+
+        costs.extend(prerequisites(original.script, rerun.script));
         costs
     }
 
@@ -122,13 +116,18 @@ impl Harm {
         if is_lesser_loss(runs) {
             still_lost = after.answer().data.lost_records().to_vec();
         }
-        let (mut refused, mut reported, mut unacknowledged) = (Vec::new(), Vec::new(), Vec::new());
+
+        let mut refused = Vec::new();
+        let mut reported = Vec::new();
+        let mut unacknowledged = Vec::new();
         for &record in self.records() {
             let was_acked =
                 find_record(before.verdict, record).is_some_and(|old| old.acknowledged.is_some());
-            let has_failed = (after.impact.record(record))
+            let has_failed = after
+                .impact
+                .record(record)
                 .is_some_and(|it| matches!(it.delivery, Delivery::Failed(_) | Delivery::TimedOut));
-            let is_missing = |new: &RecordVerdict| !new.in_final_log && new.deleted.is_none();
+
             match find_record(after.verdict, record) {
                 _ if still_lost.binary_search(&record).is_ok() => {}
                 Some(new) if new.is_refused() => refused.push(record),
@@ -139,6 +138,7 @@ impl Harm {
                 _ => unacknowledged.push(record),
             }
         }
+
         let mut costs = vec![
             ChangeCost::LostUnacknowledged(still_lost),
             ChangeCost::Refused(refused),
@@ -169,18 +169,53 @@ impl Harm {
     }
 }
 
+fn fewer_copies(before: &Answer, after: &Answer) -> Option<ChangeCost> {
+    // A send with its own `acks=1` has one copy whatever the settings are.
+    if matches!(after.acks_exception, Some((_, Acks::Leader))) {
+        return None;
+    }
+
+    // Without an ack in the original run, two copies are the baseline, so that one copy is a cost.
+    let baseline = before.copies.map_or(2, |copies| copies.fewest);
+    let copies = after.copies?;
+    (copies.fewest < baseline.min(copies.replicas)).then_some(ChangeCost::FewerCopies(copies))
+}
+
+/// The client library and the brokers that a change needs besides its settings.
+fn prerequisites(original: &Script, changed: &Script) -> Vec<ChangeCost> {
+    let before = original.settings();
+    let after = changed.settings();
+
+    let mut costs = Vec::new();
+    if after.idempotence_in_force()
+        && !before.idempotence_in_force()
+        && let Some(client) = changed.client()
+        && !client.supports_idempotence()
+    {
+        costs.push(ChangeCost::AnotherClient(client));
+    }
+    if after.brokers.len() > before.brokers.len() {
+        costs.push(ChangeCost::MoreBrokers(
+            after.brokers.len() - before.brokers.len(),
+        ));
+    }
+    costs
+}
+
 /// The risks of loss that a change of settings adds, whatever the run. Empty unless it weakens a safeguard.
 pub(super) fn risks(scripts: [&Script; 2]) -> Vec<ChangeCost> {
     let [before, after] = scripts.map(Script::settings);
     let [old_min_isr, new_min_isr] = scripts.map(|script| {
         config_steps::min_isr_values(script).map(|min| script.settings().effective_min_isr(min))
     });
-    let lowered =
-        (old_min_isr.zip(new_min_isr)).filter_map(|(old, new)| (new < old).then_some(new));
+    let lowered = old_min_isr
+        .zip(new_min_isr)
+        .filter_map(|(old, new)| (new < old).then_some(new));
     let [was_unclean, is_unclean] = scripts.map(|script| {
         let is_read = script.settings().rules.reads_unclean_config();
         config_steps::unclean_values(script).map(move |is_on| is_on && is_read)
     });
+
     let mut risks = Vec::new();
     if before.acks == Acks::All && after.acks == Acks::Leader {
         risks.push(ChangeCost::MayHaveCopies(1));

@@ -107,10 +107,12 @@ impl Harm {
             verdict.unavailable,
             Some(Unavailable::NoLeader { .. } | Unavailable::LeaderDown(_))
         );
+        // A fenced leader may still serve the clients, but only until they refresh their metadata.
+        if other.cut_off || (self.is_outage() && lacks_leader) {
+            return false;
+        }
+
         match (self, &other.data) {
-            _ if other.cut_off => false,
-            // A fenced leader may still serve the clients, but only until they refresh their metadata.
-            _ if self.is_outage() && lacks_leader => false,
             (
                 &Harm::Stall {
                     writes,
@@ -155,7 +157,9 @@ pub(super) fn is_lesser_loss([before, after]: [AnalyzedRun<'_>; 2]) -> bool {
 /// Whether a lost record was acknowledged, was sent with `acks=0`, or predates the script.
 fn misleads_producer(run: AnalyzedRun<'_>) -> bool {
     let is_unconfirmed = |record: &u64| {
-        (run.impact.record(*record)).is_some_and(|write| write.delivery == Delivery::Unconfirmed)
+        run.impact
+            .record(*record)
+            .is_some_and(|write| write.delivery == Delivery::Unconfirmed)
     };
     run.verdict.lost_initial_count() > 0
         || run.verdict.acknowledged_lost().next().is_some()
@@ -175,5 +179,8 @@ fn skipped_and_retained(verdict: &Verdict) -> Records {
 
 /// Whether a record in the log is still unreadable when the run ends.
 pub(super) fn has_unreadable_records(answer: &Answer) -> bool {
-    (answer.reads.longest_wait).is_some_and(|wait| wait.end.is_none())
+    answer
+        .reads
+        .longest_wait
+        .is_some_and(|wait| wait.end.is_none())
 }

@@ -26,12 +26,15 @@ impl PreventionJson {
     /// `prevention` is `None` for a run without lasting damage.
     pub fn new(answer: &Answer, prevention: Option<&Prevention>) -> PreventionJson {
         let remedy = |remedy: &Remedy| RemedyJson {
-            set: (remedy.change.pairs())
+            set: remedy
+                .change
+                .pairs()
                 .map(|(name, to)| format!("{name}={to}"))
                 .collect(),
             trade: remedy.is_trade,
             answer: AnswerJson::from(&remedy.answer),
         };
+
         let remedies = prevention.into_iter().flat_map(|found| &found.remedies);
         // A program that passes `set` to `--set` could not reproduce a remedy that edits steps, so those have their own list.
         let (in_steps, plain): (Vec<_>, Vec<_>) = remedies.partition(|it| it.edits_config_steps);

@@ -20,14 +20,23 @@ pub fn reassignment(
 ) -> SettingsChange {
     let before = script.settings();
     let after = place_replicas(before, factor, spread_over);
-    let is_numbered = (after.replicas.iter().zip(1..)).all(|(id, number)| id.0 == number);
+
+    let is_numbered = after
+        .replicas
+        .iter()
+        .zip(1..)
+        .all(|(id, number)| id.0 == number);
     let replicas = if is_numbered && factor != before.replicas.len() {
         REPLICATION_FACTOR
     } else {
         REPLICAS
     };
+
     // Unless the script names its brokers, they follow from the replicas.
-    let names_brokers = (script.named_settings().iter()).any(|(name, _)| *name == BROKERS);
+    let names_brokers = script
+        .named_settings()
+        .iter()
+        .any(|(name, _)| *name == BROKERS);
     let needed = [
         (replicas, after.replicas != before.replicas),
         (BROKERS, names_brokers && after.brokers != before.brokers),
@@ -40,26 +49,37 @@ pub fn reassignment(
 }
 
 fn place_replicas(settings: &Settings, factor: usize, spread_over: Option<&[&str]>) -> Settings {
-    let mut racks = BTreeMap::from_iter(settings.broker_racks.iter().map(|(id, z)| (*id, &**z)));
+    let mut racks: BTreeMap<BrokerId, &str> = settings
+        .broker_racks
+        .iter()
+        .map(|(id, zone)| (*id, zone.as_str()))
+        .collect();
     let (zones, per_zone) = match spread_over {
         Some(zones) => (zones.to_vec(), factor.div_ceil(zones.len())),
         None => (racks.values().copied().collect(), factor),
     };
+
     let mut brokers = settings.brokers.clone();
     let mut replicas = Vec::new();
     while replicas.len() < factor {
-        let load = |zone: Option<&&str>| {
+        let replicas_in = |zone: Option<&&str>| {
             let inside = replicas.iter().filter(|broker| racks.get(broker) == zone);
             inside.count()
         };
         let all = settings.replicas.iter().chain(&settings.brokers).copied();
         let mut free = all.filter(|broker| !replicas.contains(broker));
-        let with_room = free.clone().filter(|id| load(racks.get(id)) < per_zone);
-        let cost = |id: &BrokerId| (!settings.replicas.contains(id), load(racks.get(id)));
+
+        // Prefer a current replica, then a spare broker in the emptiest zone.
+        let with_room = free
+            .clone()
+            .filter(|id| replicas_in(racks.get(id)) < per_zone);
+        let cost = |id: &BrokerId| (!settings.replicas.contains(id), replicas_in(racks.get(id)));
         if let Some(broker) = with_room.min_by_key(cost) {
             replicas.push(broker);
             continue;
         }
+
+        // No free broker is in a zone with room, so move one to another zone, or add one.
         let broker = free.next().unwrap_or_else(|| {
             let next_ids = brokers.iter().map(|id| id.0.saturating_add(1));
             let new = BrokerId(next_ids.max().unwrap_or(1));
@@ -67,16 +87,21 @@ fn place_replicas(settings: &Settings, factor: usize, spread_over: Option<&[&str
             new
         });
         // A broker without a rack would escape every failure of a zone.
-        let emptiest = zones.iter().min_by_key(|zone| load(Some(zone)));
+        let emptiest = zones.iter().min_by_key(|zone| replicas_in(Some(zone)));
         racks.extend(emptiest.map(|zone| (broker, *zone)));
         replicas.push(broker);
     }
+
+    // The order of the replicas decides elections, so the current ones keep theirs.
     let old_place = |id: &BrokerId| settings.replicas.iter().position(|old| old == id);
     replicas.sort_by_key(|id| old_place(id).unwrap_or(usize::MAX));
     Settings {
         replicas,
         brokers,
-        broker_racks: (racks.iter().map(|(id, zone)| (*id, (*zone).to_owned()))).collect(),
+        broker_racks: racks
+            .iter()
+            .map(|(id, zone)| (*id, (*zone).to_owned()))
+            .collect(),
         ..settings.clone()
     }
 }

@@ -23,8 +23,10 @@ pub(super) fn newer_releases(settings: &Settings) -> impl Iterator<Item = Releas
 
 /// Returns the change to `release`. It keeps ZooKeeper before [`KRAFT_RELEASE`], and moves to KRaft from then on.
 pub(super) fn upgrade(script: &Script, release: Release) -> SettingsChange {
-    let (settings, version) = (script.settings(), release.version);
+    let settings = script.settings();
+    let version = release.version;
     let has_zookeeper = settings.rules.controller == ControllerKind::ZooKeeper;
+
     let mut change = SettingsChange::default();
     if version >= KRAFT_RELEASE {
         // The upgrade would put unclean election into effect where the controller has ignored it so far.
@@ -36,7 +38,11 @@ pub(super) fn upgrade(script: &Script, release: Release) -> SettingsChange {
         }
     }
     change.set(VERSION, release);
-    let names_controller = (script.named_settings().iter()).any(|(name, _)| *name == CONTROLLER);
+
+    let names_controller = script
+        .named_settings()
+        .iter()
+        .any(|(name, _)| *name == CONTROLLER);
     let defaults_to_kraft = Rules::of_release(release).controller == ControllerKind::KRaft;
     if version < KRAFT_RELEASE && has_zookeeper && defaults_to_kraft && !names_controller {
         change.set(CONTROLLER, "zookeeper");
@@ -81,6 +87,7 @@ pub(super) fn cross_checks(script: &Script, change: &SettingsChange) -> Vec<Sett
     if !is_upgrade(change) {
         return Vec::new();
     }
+
     let newest = change.with(&upgrade(script, Release::newest()));
     let mut checks = vec![
         holding_settings(script, &newest),
@@ -93,9 +100,11 @@ pub(super) fn cross_checks(script: &Script, change: &SettingsChange) -> Vec<Sett
 
 /// Extends `change` so that no other setting of `script` moves with the release.
 fn holding_settings(script: &Script, change: &SettingsChange) -> SettingsChange {
-    let (before, Some(changed)) = (script.settings(), change.apply(script)) else {
+    let before = script.settings();
+    let Some(changed) = change.apply(script) else {
         return change.clone();
     };
+
     let settings = names::ALL
         .iter()
         .filter(|setting| !setting.name.starts_with("rule."));
@@ -103,6 +112,7 @@ fn holding_settings(script: &Script, change: &SettingsChange) -> SettingsChange 
     let mut held: SettingsChange = moved
         .map(|setting| (setting.name, setting.get(before)))
         .collect();
+
     // The lab requests ELR on every release, so an upgrade would turn it on unasked.
     if changed.settings().elr_enabled() && !before.elr_enabled() {
         held.set(ELR, "off");

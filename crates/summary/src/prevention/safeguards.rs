@@ -60,6 +60,7 @@ fn elr(script: &Script) -> Option<SettingsChange> {
     if settings.elr_enabled() {
         return None;
     }
+
     let mut change = SettingsChange::of(ELR, "on");
     if settings.rules.controller == ControllerKind::ZooKeeper {
         change.set(CONTROLLER, "kraft");
@@ -72,11 +73,13 @@ fn idempotence(script: &Script) -> Option<SettingsChange> {
     if settings.idempotence_in_force() {
         return None;
     }
+
     let upgrade = release::upgrade_for_idempotence(script)?;
     let limit = upgrade
         .apply(script)?
         .settings()
         .idempotent_in_flight_limit();
+
     let mut change = SettingsChange::of(IDEMPOTENCE, true);
     if settings.acks != Acks::All {
         change.set(ACKS, "all");
@@ -100,6 +103,7 @@ pub fn required_for_startup(before: &Script, after: &Script) -> Option<SettingsC
             found.iter().all(|config| known.contains(config))
         })
     };
+
     let limit = after.settings().idempotent_in_flight_limit();
     [
         SettingsChange::default(),

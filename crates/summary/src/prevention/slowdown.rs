@@ -84,8 +84,9 @@ impl Slowdown {
 
 /// Finds the ways in which writes and reads are slower in the second run.
 pub(super) fn slowdowns(runs: [AnalyzedRun<'_>; 2]) -> Vec<(Traffic, Slowdown)> {
-    let timeout = runs[1].script.settings().delivery_timeout;
-    let expiry = (runs[1].answer().failed > 0).then_some(timeout);
+    let [_, rerun] = runs;
+    let timeout = rerun.script.settings().delivery_timeout;
+    let expiry = (rerun.answer().failed > 0).then_some(timeout);
     let writes = runs.map(|run| Outages::new(&run.summary.outages.writes, run.answer().writes));
     let reads = runs.map(|run| Outages::new(&run.summary.outages.reads, run.answer().reads));
 
@@ -146,9 +147,10 @@ fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
             last.endless != old.endless || grows(last.period.start, old.period.start)
         })
     {
-        return Some(match last.endless {
-            true => Slowdown::Endless,
-            false => Slowdown::Unfinished,
+        return Some(if last.endless {
+            Slowdown::Endless
+        } else {
+            Slowdown::Unfinished
         });
     }
 
@@ -181,15 +183,20 @@ fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
 }
 
 fn compare_waits([old, new]: &[Outages<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {
-    let before = (old.availability.longest_wait).map_or(Millis(0), Period::length);
+    let before = old
+        .availability
+        .longest_wait
+        .map_or(Millis(0), Period::length);
     let wait = new.availability.longest_wait?.duration()?;
-    (wait >= SHORTEST_STALL && grows(before, wait)).then_some(
-        match new.availability.is_wait_unbatched {
-            true if expiry.is_some_and(|timeout| !grows(wait, timeout)) => {
-                Slowdown::UnbatchedExpiry(wait)
-            }
-            true => Slowdown::Unbatched(wait),
-            false => Slowdown::Late(wait),
-        },
-    )
+    if wait < SHORTEST_STALL || !grows(before, wait) {
+        return None;
+    }
+
+    if !new.availability.is_wait_unbatched {
+        Some(Slowdown::Late(wait))
+    } else if expiry.is_some_and(|timeout| !grows(wait, timeout)) {
+        Some(Slowdown::UnbatchedExpiry(wait))
+    } else {
+        Some(Slowdown::Unbatched(wait))
+    }
 }

@@ -78,6 +78,7 @@ impl SettingsChange {
         if self.is_empty() {
             return Ok(script.clone());
         }
+
         let pairs: Vec<_> = self.pairs().collect();
         script.with_settings(&pairs).map_err(|errors| {
             let invalid = errors.into_iter().map(|(index, error)| {
@@ -97,7 +98,9 @@ impl SettingsChange {
                 Ok(changed) => return (changed, removed),
                 Err(mut errors) => errors.swap_remove(0),
             };
-            let index = (self.0.iter())
+            let index = self
+                .0
+                .iter()
                 .rposition(|(name, value)| *name == first.name && *value == first.value);
             self.0.remove(index.unwrap_or_default());
             removed.push(first);

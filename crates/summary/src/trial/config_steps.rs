@@ -61,6 +61,7 @@ pub fn rewrite(text: &str, change: &SettingsChange) -> Option<String> {
         let when = statement.when;
         Some(print_step(&Step { when, action }) + "\n")
     };
+
     let lines = text.split_inclusive('\n').zip(1..).map(|(line, number)| {
         // A `repeat` line has several statements.
         let on_line = script.statements().iter().filter(|it| it.line == number);

@@ -30,11 +30,14 @@ impl RecordChange {
         if let Some(index) = other_outcome {
             return Some(RecordChange::Outcome(index as u64 + 1));
         }
+
+        let [old_impact, new_impact] = impacts;
         before.iter().map(|r| r.record).find_map(|record| {
-            let (old, new) = (impacts[0].record(record)?, impacts[1].record(record)?);
+            let old = old_impact.record(record)?;
+            let new = new_impact.record(record)?;
             let ack = differing_wait_durations(old.ack.as_ref(), new.ack.as_ref());
             let hidden = differing_wait_durations(old.hidden.as_ref(), new.hidden.as_ref());
-            (ack.map(|times| RecordChange::Ack(record, times)))
+            ack.map(|times| RecordChange::Ack(record, times))
                 .or(hidden.map(|times| RecordChange::Hidden(record, times)))
         })
     }
