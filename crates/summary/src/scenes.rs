@@ -154,22 +154,28 @@ impl Scenes {
         let mut next = run.events.len() as u32;
         for scene in self.0.iter_mut().rev() {
             scene.events.end = next;
-            let events = &run.events[scene.events.start as usize..next as usize];
-            let is_own_step = |e: &Event| matches!(e.kind, EventKind::Step { step } if scene.steps.last() == Some(&step));
-            let last = events
-                .iter()
-                .rposition(|e| changes_cluster_view(e) || is_own_step(e));
-            // Extend the scene to its last event in the same millisecond, because the views show those together.
-            let settled = last.and_then(|last| {
-                let same_time = events[last..]
-                    .iter()
-                    .take_while(|e| e.at == events[last].at);
-                same_time.last()
-            });
-            scene.end = settled.map_or(scene.start, |e| run.after(e.id).max(scene.start));
+            scene.end = match last_shown_event(run, scene) {
+                Some(event) => run.after(event.id).max(scene.start),
+                None => scene.start,
+            };
             next = scene.events.start;
         }
     }
+}
+
+/// The event after which nothing visible changes in a scene.
+fn last_shown_event<'a>(run: &'a Run, scene: &Scene) -> Option<&'a Event> {
+    let events = &run.events[scene.events.start as usize..scene.events.end as usize];
+    let last_change = events.iter().rposition(|event| match event.kind {
+        EventKind::Step { step } => scene.steps.last() == Some(&step),
+        _ => changes_cluster_view(event),
+    })?;
+
+    // The views show the events of one millisecond together.
+    events[last_change..]
+        .iter()
+        .take_while(|event| event.at == events[last_change].at)
+        .last()
 }
 
 /// Whether an event changes the cluster as the UI draws it. Failed attempts, such as a lost message, change nothing. ISR

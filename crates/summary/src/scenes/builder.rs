@@ -24,9 +24,12 @@ pub fn build_scenes(script: &Script, run: &Run, outages: &ServiceOutages) -> Vec
     for (at, service) in ends(Service::Reads).chain(ends(Service::Writes)) {
         recoveries.insert(at, service);
     }
+
     let mut builder = SceneBuilder::new(script, run);
     for events in run.events.chunk_by(|a, b| a.at == b.at) {
-        events.iter().for_each(|event| builder.add_event(event));
+        for event in events {
+            builder.add_event(event);
+        }
         if let Some(service) = recoveries.get(&events[0].at) {
             builder.open_recovery_scene(*service, &events[events.len() - 1]);
         }
@@ -47,8 +50,8 @@ pub(super) fn is_wait_step(action: &Action) -> bool {
     )
 }
 
-/// If `event` is a client timeout, returns the client's index in `has_timed_out`: 0 for the producer, 1 for the consumer.
-fn timed_out_client_index(event: &Event) -> Option<usize> {
+/// The service whose client timed out, if `event` is such a timeout.
+fn timed_out_service(event: &Event) -> Option<Service> {
     match (&event.kind, event.cause.rule) {
         (
             EventKind::DeliveryTimedOut { .. }
@@ -57,8 +60,8 @@ fn timed_out_client_index(event: &Event) -> Option<usize> {
             },
             _,
         )
-        | (_, Rule::ProducerRequestTimeout) => Some(0),
-        (_, Rule::ConsumerRequestTimeout) => Some(1),
+        | (_, Rule::ProducerRequestTimeout) => Some(Service::Writes),
+        (_, Rule::ConsumerRequestTimeout) => Some(Service::Reads),
         _ => None,
     }
 }
@@ -119,9 +122,9 @@ struct SceneBuilder<'a> {
     last_action_at: Millis,
     /// Whether the partition state changed or a log was truncated in the current scene. This ends a series of similar steps.
     has_partition_changed: bool,
-    /// Whether the producer (index 0) and the consumer (1) already have a scene for a timeout. This keeps a client that
+    /// The services whose client already has a scene for a timeout. This keeps a client that
     /// retries from opening a scene for every request timeout.
-    has_timed_out: [bool; 2],
+    timed_out: Vec<Service>,
 }
 
 impl<'a> SceneBuilder<'a> {
@@ -133,7 +136,7 @@ impl<'a> SceneBuilder<'a> {
             scenes: vec![empty_scene(Opening::Start, 0, Instant::default())],
             last_action_at: Millis(0),
             has_partition_changed: false,
-            has_timed_out: [false; 2],
+            timed_out: Vec::new(),
         }
     }
 
@@ -154,15 +157,17 @@ impl<'a> SceneBuilder<'a> {
         if let EventKind::Step { step } = event.kind {
             return self.add_step(step, event);
         }
+
         if !event.idle && self.opens_timer_scene(event) {
-            match timed_out_client_index(event) {
-                Some(client) => self.has_timed_out[client] = true,
-                None => self.has_timed_out = [false; 2],
+            match timed_out_service(event) {
+                Some(service) => self.timed_out.push(service),
+                None => self.timed_out.clear(),
             }
             let earlier = self.run.events[..event.id.0 as usize].iter().rev();
             let first = earlier.take_while(|other| other.at == event.at).last();
             self.open_scene(Opening::Timer(event.id), first.unwrap_or(event).id, event);
         }
+
         self.has_partition_changed |= matches!(
             event.kind,
             EventKind::PartitionChanged { .. } | EventKind::Truncated { .. }
@@ -186,25 +191,56 @@ impl<'a> SceneBuilder<'a> {
 
     fn add_step(&mut self, step: u32, event: &Event) {
         let action = self.action(step);
-        let statement = self.statement(step);
-        let zone = statement.and_then(zone_change);
-        let is_quorum_step = self.script.origin_of(step as usize) == Some(StepOrigin::Quorum);
+        let zone = self.statement(step).and_then(zone_change);
         // Keep the waits of a zone action, because an action on a zone with only a voter has no other step to open its scene.
         if is_wait_step(action) && zone.is_none() {
             return;
         }
-        let scene = &self.scenes[self.scenes.len() - 1];
+
         let is_send = matches!(action, Action::Produce(_));
-        let continues = match scene.opening {
+        let continues = self.continues_scene(step, event.at, zone.is_some());
+        if !continues {
+            if !is_send {
+                self.timed_out.clear();
+            }
+            self.open_scene(Opening::Step(step), event.id, event);
+        } else if !(is_send && self.has_steady_traffic) {
+            self.last_action_at = event.at;
+        }
+
+        let is_quorum_step = self.is_quorum_step(step);
+        if let Some(scene) = self.scenes.last_mut() {
+            scene.steps.push(step);
+            if is_quorum_step {
+                scene.quorum_steps.push(step);
+            }
+            if !continues {
+                scene.zone = zone;
+            }
+        }
+    }
+
+    fn is_quorum_step(&self, step: u32) -> bool {
+        self.script.origin_of(step as usize) == Some(StepOrigin::Quorum)
+    }
+
+    /// Whether a step joins the current scene instead of opening its own.
+    fn continues_scene(&self, step: u32, at: Millis, is_zone_change: bool) -> bool {
+        let scene = &self.scenes[self.scenes.len() - 1];
+        let action = self.action(step);
+        let statement = self.statement(step);
+        let is_send = matches!(action, Action::Produce(_));
+
+        match scene.opening {
             Opening::Start => false,
             _ if is_lossy_or_repeated_send(action) && !self.has_steady_traffic => false,
             _ if is_send && self.has_steady_traffic => true,
             Opening::Timer(_) | Opening::Recovery(_) => false,
-            Opening::Step(first) if zone.is_some() || scene.zone.is_some() => {
+            Opening::Step(first) if is_zone_change || scene.zone.is_some() => {
                 scene.zone.is_some() && self.statement(first) == statement
             }
             // Keep a controller quorum step in the same scene as the statement that caused it.
-            Opening::Step(_) if is_quorum_step || !scene.quorum_steps.is_empty() => {
+            Opening::Step(_) if self.is_quorum_step(step) || !scene.quorum_steps.is_empty() => {
                 let mut earlier = scene.steps.iter().rev();
                 earlier.any(|step| self.statement(*step) == statement)
             }
@@ -212,20 +248,7 @@ impl<'a> SceneBuilder<'a> {
                 are_similar_steps(self.action(first), action)
                     && !is_lossy_or_repeated_send(self.action(first))
                     && !self.has_partition_changed
-                    && event.at.since(self.last_action_at) < LONG_PAUSE
-            }
-        };
-        if !continues {
-            self.has_timed_out = self.has_timed_out.map(|before| before && is_send);
-            self.open_scene(Opening::Step(step), event.id, event);
-        } else if !(is_send && self.has_steady_traffic) {
-            self.last_action_at = event.at;
-        }
-        if let Some(scene) = self.scenes.last_mut() {
-            scene.steps.push(step);
-            scene.quorum_steps.extend(is_quorum_step.then_some(step));
-            if !continues {
-                scene.zone = zone;
+                    && at.since(self.last_action_at) < LONG_PAUSE
             }
         }
     }
@@ -242,6 +265,7 @@ impl<'a> SceneBuilder<'a> {
         if since == Millis(0) || last_step == Some(event.at) || event.cause.rule == Rule::Script {
             return false;
         }
+
         match &event.kind {
             EventKind::BrokerFenced {
                 session_expired, ..
@@ -262,9 +286,10 @@ impl<'a> SceneBuilder<'a> {
             // A delivery timeout reaches the application, so it gets a scene even after request timeouts. Steady traffic
             // would produce a series of these scenes, so there only the producer's first timeout counts.
             EventKind::DeliveryTimedOut { .. } => {
-                since >= LONG_PAUSE && !(self.has_timed_out[0] && self.has_steady_traffic)
+                since >= LONG_PAUSE
+                    && !(self.timed_out.contains(&Service::Writes) && self.has_steady_traffic)
             }
-            _ => timed_out_client_index(event).is_some_and(|client| !self.has_timed_out[client]),
+            _ => timed_out_service(event).is_some_and(|service| !self.timed_out.contains(&service)),
         }
     }
 
@@ -278,10 +303,12 @@ impl<'a> SceneBuilder<'a> {
         {
             first = EventId(0);
         }
+
         self.scenes.push(Scene {
             pause: event.at.since(self.last_action_at),
             ..empty_scene(opening, first.0, self.run.after(event.id))
         });
-        (self.last_action_at, self.has_partition_changed) = (event.at, false);
+        self.last_action_at = event.at;
+        self.has_partition_changed = false;
     }
 }

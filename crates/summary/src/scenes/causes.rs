@@ -1,8 +1,8 @@
 //! Finds the scenes that explain a run's data loss or delay, and sets their [`Role`].
 
 use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::{Event, EventKind, LinkState};
-use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
+use highwater_core::kafka::event::{EventKind, LinkState};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::{Impact, Instant, Run, Verdict};
 
@@ -19,56 +19,84 @@ pub fn assign_roles(
     summary: &Summary,
 ) {
     let answer = &summary.answer;
-    let mut mark = |event: EventId, role: Role| {
-        let index = scenes
-            .0
-            .partition_point(|scene| scene.events.end <= event.0);
-        if let Some(scene) = scenes.0.get_mut(index) {
-            scene.role = scene.role.max(role);
-        }
-    };
     if answer.data.severity() >= Severity::Warning {
         for event in &verdict.chain {
-            mark(*event, Role::Cause);
+            scenes.mark(*event, Role::Cause);
         }
     }
     for finding in answer.full.title.iter().chain(&answer.full.details) {
         if let Finding::ResetToLatest(reset) = finding {
-            mark(reset.event, Role::Cause);
+            scenes.mark(reset.event, Role::Cause);
         }
     }
     for (event, _) in &summary.unnamed_losses {
-        mark(*event, Role::Loss);
+        scenes.mark(*event, Role::Loss);
     }
+
     if let Data::Lost { .. } = answer.data {
+        scenes.mark_lost_records(run, verdict, impact);
+        scenes.mark_truncations_to_hw(run, verdict);
+    } else {
+        scenes.mark_delays(run, answer);
+    }
+}
+
+impl Scenes {
+    /// Gives `role` to the scene of an event, unless it has a more important one.
+    fn mark(&mut self, event: EventId, role: Role) {
+        let index = self.0.partition_point(|scene| scene.events.end <= event.0);
+        if let Some(scene) = self.0.get_mut(index) {
+            scene.role = scene.role.max(role);
+        }
+    }
+
+    fn mark_lost_records(&mut self, run: &Run, verdict: &Verdict, impact: &Impact) {
         for record in &verdict.records {
-            if let Some(event) = loss_event(run, impact, record) {
-                mark(event, Role::Loss);
-                (record.acknowledged).inspect(|ack| mark(ack.event, Role::AckOfLost));
+            let Some(loss) = loss_event(run, impact, record) else {
+                continue;
+            };
+            self.mark(loss, Role::Loss);
+            if let Some(ack) = record.acknowledged {
+                self.mark(ack.event, Role::AckOfLost);
             }
         }
-        let first_lost = verdict.lost().next();
-        let first = first_lost.and_then(|record| record.appended.last());
-        let drops_it = |event: &&Event| {
-            matches!(event.kind, EventKind::Truncated { from, to, .. }
-                if event.cause.rule == Rule::TruncateToHw && first.is_some_and(|a| (to..from).contains(&a.offset)))
+    }
+
+    /// Marks each truncation to the HW that dropped a copy of the first lost record.
+    fn mark_truncations_to_hw(&mut self, run: &Run, verdict: &Verdict) {
+        let Some(record) = verdict.lost().next() else {
+            return;
         };
-        let loss = first_lost.and_then(|record| record.lost);
-        let before_loss = |event: &&Event| loss.is_some_and(|loss| event.id < loss.event);
-        for event in run.events.iter().take_while(before_loss).filter(drops_it) {
-            mark(event.id, Role::Cause);
+        let (Some(append), Some(loss)) = (record.appended.last(), record.lost) else {
+            return;
+        };
+
+        for event in run.events.iter().take_while(|event| event.id < loss.event) {
+            if let EventKind::Truncated { from, to, .. } = event.kind
+                && event.cause.rule == Rule::TruncateToHw
+                && (to..from).contains(&append.offset)
+            {
+                self.mark(event.id, Role::Cause);
+            }
         }
-        return;
     }
-    let last_event = |at| Some(run.last_event(Instant::end_of(at))?.id);
-    for (part, of) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {
-        let start = outage_or_wait(of).filter(|_| answer.severity(part) >= Severity::Warning);
-        if let Some(event) = start.and_then(|period| last_event(period.start)) {
-            mark(event, Role::Cause);
+
+    /// Marks the start of each serious delay, and the earlier events that led to it.
+    fn mark_delays(&mut self, run: &Run, answer: &Answer) {
+        for (part, service) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {
+            if answer.severity(part) >= Severity::Warning
+                && let Some(delay) = outage_or_wait(service)
+                && let Some(event) = run.last_event(Instant::end_of(delay.start))
+            {
+                self.mark(event.id, Role::Cause);
+            }
         }
-    }
-    for found in answer.reasons.iter().filter_map(Finding::wait_cause) {
-        root_cause_events(run, answer, &found.cause).for_each(|event| mark(event, Role::Cause));
+
+        for found in answer.reasons.iter().filter_map(Finding::wait_cause) {
+            for event in root_cause_events(run, answer, &found.cause) {
+                self.mark(event, Role::Cause);
+            }
+        }
     }
 }
 
@@ -77,31 +105,30 @@ fn outage_or_wait(service: Availability) -> Option<Period> {
 }
 
 /// Finds where the trouble began for each broker that `cause` blames: its last ISR exit or fetch pause before the delay.
-fn root_cause_events<'a>(
-    run: &'a Run,
-    answer: &Answer,
-    cause: &'a WaitReason,
-) -> impl Iterator<Item = EventId> + 'a {
-    let (brokers, is_origin): (_, fn(&EventKind, BrokerId) -> bool) = match cause {
+fn root_cause_events(run: &Run, answer: &Answer, cause: &WaitReason) -> Vec<EventId> {
+    let (brokers, is_origin): (&BrokerSet, fn(&EventKind, BrokerId) -> bool) = match cause {
         WaitReason::SmallIsr {
             missing: brokers, ..
         }
         | WaitReason::NoCandidate {
             out_of_sync: brokers,
             ..
-        } => (Some(brokers), leaves_isr),
+        } => (brokers, leaves_isr),
         WaitReason::Followers { brokers, .. } | WaitReason::TooFarBehind(brokers) => {
-            (Some(brokers), is_fetch_pause_of)
+            (brokers, is_fetch_pause_of)
         }
-        _ => (None, leaves_isr),
+        _ => return Vec::new(),
     };
+
     let delay = outage_or_wait(answer.writes).or(outage_or_wait(answer.reads));
     let start = delay.map_or(Millis(0), |period| period.start);
-    let brokers = brokers.into_iter().flat_map(|set| set.iter());
-    brokers.filter_map(move |broker| {
-        let mut earlier = run.events.iter().rev().skip_while(|event| event.at > start);
-        Some(earlier.find(|event| is_origin(&event.kind, broker))?.id)
-    })
+    brokers
+        .iter()
+        .filter_map(|broker| {
+            let mut earlier = run.events.iter().rev().skip_while(|event| event.at > start);
+            Some(earlier.find(|event| is_origin(&event.kind, broker))?.id)
+        })
+        .collect()
 }
 
 fn leaves_isr(kind: &EventKind, broker: BrokerId) -> bool {
