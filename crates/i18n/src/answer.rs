@@ -1,6 +1,6 @@
 //! Formats a run's [`Answer`], its four-part summary (Data, Copies, Writes and Reads), as translated text.
 
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::answer::{Availability, Data, Period};
 pub use highwater_summary::{Answer, AnswerJson, Limit, Part, Severity};
 use highwater_summary::{HypotheticalSend, SendFailure, ServiceOutage};
@@ -67,7 +67,10 @@ fn join_notes(text: &Text, notes: impl IntoIterator<Item = String>) -> String {
 }
 
 fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
-    (answer.failed > 0).then(|| match answer.failure {
+    if answer.failed == 0 {
+        return None;
+    }
+    Some(match answer.failure {
         Some(SendFailure::NotDelivered) => say!(text, AnswerSendsNotDelivered, n = answer.failed),
         Some(SendFailure::Rejected) => say!(text, AnswerSendsRejected, n = answer.failed),
         Some(SendFailure::Unknown) | None => say!(text, AnswerFailed, n = answer.failed),
@@ -78,20 +81,28 @@ fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
 /// the Writes cell gives it, such as "below min ISR".
 pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = format_part(text, answer, of);
-    let is_lost = matches!(answer.data, Data::Lost { .. });
-    if (of == Part::Reads && answer.reads.endless) || (of == Part::Data && is_lost) {
-        words.note.clear();
+    match of {
+        Part::Data if matches!(answer.data, Data::Lost { .. }) => words.note.clear(),
+        Part::Reads if answer.reads.endless => words.note.clear(),
+        Part::Writes => reword_writes_for_table(text, answer, &mut words),
+        _ => {}
     }
-    if of != Part::Writes {
-        return words;
-    }
-    let why = (answer.writes_blocked_by.as_ref()).map(|by| blocker(text, by));
+    words
+}
+
+fn reword_writes_for_table(text: &Text, answer: &Answer, words: &mut PartText) {
+    let why = answer
+        .writes_blocked_by
+        .as_ref()
+        .map(|by| blocker(text, by));
     match (answer.writes.endless, answer.rejection) {
         (true, Some(error)) => {
-            (words.value, words.note) = (say!(text, TableRejected), error.name().to_owned())
+            words.value = say!(text, TableRejected);
+            words.note = error.name().to_owned();
         }
         (true, None) => {
-            (words.value, words.note) = (say!(text, TableUnavailable), why.unwrap_or_default())
+            words.value = say!(text, TableUnavailable);
+            words.note = why.unwrap_or_default();
         }
         // Beside rows that are "unavailable", the point is that writes resume.
         _ if let Some(time) = idle_outage_length(answer.writes) => {
@@ -106,16 +117,17 @@ pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
         _ if words.severity == Severity::Good && answer.copies.is_some() => {
             words.value = say!(text, TableAcked);
             if answer.severity(Part::Copies) == Severity::Warning {
-                (words.note, words.severity) = (say!(text, TableOneCopy), Severity::Warning);
+                words.note = say!(text, TableOneCopy);
+                words.severity = Severity::Warning;
             }
         }
         _ => {}
     }
+
     // Prefix "acks=all writes", because the column's heading is just "Writes" and other writes were not blocked.
     if answer.only_acks_all {
         words.value = say!(text, AnswerLine, name = words.name, value = words.value);
     }
-    words
 }
 
 /// The length of the longest outage, if nothing was sent during it and nothing worse happened to writes.
@@ -154,7 +166,10 @@ pub fn format_lines(text: &Text, answer: &Answer) -> Vec<String> {
     let mut lines: Vec<_> = Part::ALL
         .map(|each| format_part(text, answer, each).line(text))
         .into();
-    lines.extend(Some(explain_cause(text, answer)).filter(|cause| !cause.is_empty()));
+    let cause = explain_cause(text, answer);
+    if !cause.is_empty() {
+        lines.push(cause);
+    }
     lines
 }
 
@@ -171,41 +186,18 @@ fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
             kept_by,
             kept,
         } => {
-            let mut notes = Vec::new();
-            let is_never_acked = *initial == 0 && unacknowledged == records;
-            let value = if *initial > 0 {
-                let n = initial.saturating_add(records.len() as u64);
-                say!(text, AnswerLostCount, n)
-            } else if unacknowledged.is_empty() {
-                say!(text, AnswerLostAcked, records = names(records))
-            } else if is_never_acked {
-                say!(text, AnswerLostNeverAcked, records = names(records))
-            } else {
-                say!(text, AnswerLost, records = names(records))
-            };
-            if !is_never_acked && !unacknowledged.is_empty() {
-                notes.push(say!(
-                    text,
-                    AnswerNeverAcked,
-                    records = names(unacknowledged)
-                ));
-            }
-            let brokers = broker_list(kept_by);
-            if !brokers.is_empty() {
-                notes.push(match kept == records || kept.is_empty() {
-                    true => say!(text, AnswerKept, brokers),
-                    false => say!(text, AnswerKeptSome, records = names(kept), brokers),
-                });
-            }
+            let (value, mut notes) = describe_loss(text, records, *initial, unacknowledged);
+            notes.extend(describe_remaining_copies(text, records, kept, kept_by));
             return (value, notes);
         }
         &Data::MarkerLost {
             transaction,
             commit,
         } => (
-            match commit {
-                true => say!(text, AnswerCommitMarkerLost),
-                false => say!(text, AnswerAbortMarkerLost),
+            if commit {
+                say!(text, AnswerCommitMarkerLost)
+            } else {
+                say!(text, AnswerAbortMarkerLost)
             },
             Some(say!(text, AnswerTransactionHangs, n = transaction)),
         ),
@@ -232,18 +224,60 @@ fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
         Data::NothingLost if answer.copies.is_none() => (say!(text, AnswerNothingLost), None),
         Data::NothingLost => (
             say!(text, AnswerNothingLost),
-            (answer.new_leader).map(|broker| say!(text, AnswerNewLeader, broker)),
+            answer
+                .new_leader
+                .map(|broker| say!(text, AnswerNewLeader, broker)),
         ),
         Data::NothingSent => (say!(text, AnswerNothingSent), None),
     };
-    (value, Vec::from_iter(note))
+    (value, note.into_iter().collect())
+}
+
+/// The `initial` records predate the script and have no names, so such a loss is only counted.
+fn describe_loss(text: &Text, lost: &[u64], initial: u64, unacked: &[u64]) -> ValueAndNotes {
+    let records = Arg::RecordList(lost);
+    let is_never_acked = initial == 0 && unacked == lost;
+    let value = if initial > 0 {
+        let n = initial.saturating_add(lost.len() as u64);
+        say!(text, AnswerLostCount, n)
+    } else if unacked.is_empty() {
+        say!(text, AnswerLostAcked, records)
+    } else if is_never_acked {
+        say!(text, AnswerLostNeverAcked, records)
+    } else {
+        say!(text, AnswerLost, records)
+    };
+
+    let mut notes = Vec::new();
+    if !is_never_acked && !unacked.is_empty() {
+        let records = Arg::RecordList(unacked);
+        notes.push(say!(text, AnswerNeverAcked, records));
+    }
+    (value, notes)
+}
+
+fn describe_remaining_copies(
+    text: &Text,
+    lost: &[u64],
+    kept: &[u64],
+    kept_by: &BrokerSet,
+) -> Option<String> {
+    let brokers = broker_list(kept_by);
+    if brokers.is_empty() {
+        None
+    } else if kept == lost || kept.is_empty() {
+        Some(say!(text, AnswerKept, brokers))
+    } else {
+        let records = Arg::RecordList(kept);
+        Some(say!(text, AnswerKeptSome, records, brokers))
+    }
 }
 
 fn describe_copies(text: &Text, answer: &Answer) -> ValueAndNotes {
     let Some(copies) = answer.copies else {
         return (say!(text, AnswerNoAck), Vec::new());
     };
-    let note = (answer.acks_exception).map(|(record, acks)| {
+    let note = answer.acks_exception.map(|(record, acks)| {
         say!(
             text,
             AnswerCopiesAcks,
@@ -251,8 +285,13 @@ fn describe_copies(text: &Text, answer: &Answer) -> ValueAndNotes {
             acks
         )
     });
-    let (n, total) = (copies.fewest, copies.replicas);
-    (say!(text, AnswerCopiesOf, n, total), Vec::from_iter(note))
+    let value = say!(
+        text,
+        AnswerCopiesOf,
+        n = copies.fewest,
+        total = copies.replicas
+    );
+    (value, note.into_iter().collect())
 }
 
 /// If true, the Writes line leads with "1 send failed", because "never stopped" would hide the problem.
@@ -269,7 +308,7 @@ fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
     match describe_failed_sends(text, answer) {
         Some(failed) if has_failures_without_delay(answer) => {
             let note = (!answer.cut_off).then(|| say!(text, AnswerButNoOutage));
-            (failed, Vec::from_iter(note))
+            (failed, note.into_iter().collect())
         }
         failed => {
             notes.extend(failed);
@@ -327,14 +366,17 @@ fn describe_delays(
 ) -> ValueAndNotes {
     if of.has_ongoing_outage() {
         let note = describe_outlook(text, of);
-        return (say!(text, AnswerStillStopped), Vec::from_iter(note));
+        return (say!(text, AnswerStillStopped), note.into_iter().collect());
     }
+
     let n = of.count;
     let outage = of.longest_outage.map(Period::length);
     let wait = of.wait_longer_than_outage();
     // A wait that outlasts the run matters more than an outage that has ended, so it is the result.
     if wait.is_some_and(|wait| wait.end.is_none()) {
-        let ends = (of.ends_by_itself).then(|| say!(text, AnswerWaitEndsByItself));
+        let ends = of
+            .ends_by_itself
+            .then(|| say!(text, AnswerWaitEndsByItself));
         let earlier = outage.map(|time| match of.hypothetical {
             Some(send) => describe_hypothetical_send(text, send, time),
             None if n > 1 => say!(text, AnswerAlsoOutages, n, time = duration(time)),
@@ -343,21 +385,25 @@ fn describe_delays(
         let notes = ends.into_iter().chain(earlier).collect();
         return (text.fill(messages.pending, &[]), notes);
     }
+
     let late = |key| {
         let time = duration(wait?.length());
-        Some(match of.is_wait_unbatched {
-            true => say!(text, AnswerAcksUnbatched, time),
-            false => text.fill(key, &[(slot::time, Arg::from(&time))]),
+        Some(if of.is_wait_unbatched {
+            say!(text, AnswerAcksUnbatched, time)
+        } else {
+            text.fill(key, &[(slot::time, Arg::from(&time))])
         })
     };
     let batching = (wait.is_some() && of.is_wait_unbatched).then(|| say!(text, AnswerRealBatching));
     let Some(time) = outage else {
-        let value = late(messages.late).unwrap_or_else(|| match answer.cut_off {
-            true => say!(text, AnswerNotStoppedYet),
-            false => say!(text, AnswerNeverStopped),
-        });
-        return (value, Vec::from_iter(batching));
+        let value = match late(messages.late) {
+            Some(value) => value,
+            None if answer.cut_off => say!(text, AnswerNotStoppedYet),
+            None => say!(text, AnswerNeverStopped),
+        };
+        return (value, batching.into_iter().collect());
     };
+
     let value = match (of.hypothetical, n) {
         (Some(send), _) => describe_hypothetical_send(text, send, time),
         (None, ..2) => say!(text, AnswerStopped, time = duration(time)),

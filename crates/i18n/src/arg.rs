@@ -123,6 +123,8 @@ pub fn record_names(text: &Text, numbers: &[u64]) -> String {
             _ => runs.push((*number, 1)),
         }
     }
+
+    // Each piece is a name and its number of records. A pair is "m3 and m4", and not a range.
     let mut pieces: Vec<(String, u64)> = Vec::new();
     for (first, count) in runs {
         if count == 2 {
@@ -132,6 +134,7 @@ pub fn record_names(text: &Text, numbers: &[u64]) -> String {
             pieces.push((record_range(first, count), count));
         }
     }
+
     if pieces.len() <= 3 {
         return list(text, pieces.into_iter().map(|(name, _)| name).collect());
     }
@@ -147,7 +150,8 @@ pub fn broker_list(brokers: &BrokerSet) -> Vec<BrokerId> {
 
 /// Formats replicas in assignment order, as `4,5,1`.
 pub fn assignment(replicas: &[BrokerId]) -> String {
-    Vec::from_iter(replicas.iter().map(BrokerId::to_string)).join(",")
+    let ids: Vec<_> = replicas.iter().map(BrokerId::to_string).collect();
+    ids.join(",")
 }
 
 /// Brokers as `{1, 2, 3}`.
@@ -216,7 +220,7 @@ pub fn broker_set(members: impl Iterator<Item = BrokerId>) -> String {
 
 /// Formats successive ISRs, such as `ISR {1, 2, 3} → {1, 2}`. Omits an ISR that equals the one just before it.
 pub fn format_isr_history<'a>(isrs: impl IntoIterator<Item = &'a BrokerSet>) -> String {
-    let mut sets = Vec::from_iter(isrs.into_iter().map(|set| broker_set(set.iter())));
+    let mut sets: Vec<_> = isrs.into_iter().map(set).collect();
     sets.dedup();
     format!("ISR {}", sets.join(" → "))
 }

@@ -1,7 +1,6 @@
 //! The messages of one language, indexed by key.
 
 use std::borrow::Cow;
-
 use std::ops::Range;
 
 use super::keys::Key;
@@ -37,7 +36,8 @@ impl Catalogue {
     }
 
     fn new(text: Cow<'static, str>) -> Catalogue {
-        let (mut ranges, mut start) = (Vec::new(), 0);
+        let mut ranges = Vec::new();
+        let mut start = 0;
         for line in text.split_inclusive('\n') {
             ranges.push(start..start + line.trim_end_matches(['\n', '\r']).len());
             start += line.len();

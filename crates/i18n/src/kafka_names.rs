@@ -72,5 +72,6 @@ pub fn setting(text: &Text, script_name: &str, value: &str) -> String {
 /// Several settings in Kafka's terms, separated by commas.
 pub fn settings<'a>(text: &Text, pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
     let each = |(name, value)| setting(text, name, value);
-    Vec::from_iter(pairs.into_iter().map(each)).join(", ")
+    let labels: Vec<_> = pairs.into_iter().map(each).collect();
+    labels.join(", ")
 }

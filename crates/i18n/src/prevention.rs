@@ -31,7 +31,9 @@ pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
         RETRIES => format!("retries≥{value}"),
         _ => setting_label(text, name, value),
     };
-    let settings = Vec::from_iter(remedy.change.pairs().map(each)).join(" + ");
+    let labels: Vec<_> = remedy.change.pairs().map(each).collect();
+    let settings = labels.join(" + ");
+
     if remedy.edits_config_steps {
         say!(text, PreventionInConfigSteps, settings)
     } else {
@@ -112,6 +114,7 @@ pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLi
         .remedies
         .partition_point(|remedy| !remedy.is_trade);
     let (safeguards, trades) = prevention.remedies.split_at(first_trade);
+
     let heading = safeguards_heading(text, &prevention.harm);
     let (heading, note) = match (safeguards.is_empty(), prevention.is_complete) {
         (true, true) => (
@@ -127,6 +130,7 @@ pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLi
         remedies: safeguards,
         note,
     }];
+
     if !trades.is_empty() {
         let heading = match prevention.harm {
             Harm::Stall { writes: true, .. } => say!(text, TradeForWrites, list = ""),
@@ -160,22 +164,26 @@ pub fn format_remedy_lines(text: &Text, prevention: &Prevention) -> Vec<String> 
 /// Describes what a change of settings gained and cost, such as "m3 is no longer lost. The cost: 1 more send fails."
 /// A previously lost record that is now rejected or unacknowledged does not count as saved.
 pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
-    let (mut saved, mut withheld, mut others) = (harm.records().to_vec(), Vec::new(), Vec::new());
+    let mut saved = harm.records().to_vec();
+    let mut not_saved = Vec::new();
+    let mut others = Vec::new();
     for each in main_costs(costs) {
         let failed = each.failed_records();
         if failed.is_empty() || !matches!(harm, Harm::Loss(_)) {
             others.push(describe_side_effect(text, each));
             continue;
         }
+
         saved.retain(|record| failed.binary_search(record).is_err());
         let records = Arg::RecordList(failed);
-        withheld.push(match each {
+        not_saved.push(match each {
             ChangeCost::Refused(_) => say!(text, RemarkRefused, records),
             ChangeCost::FailureReported(_) => say!(text, RemarkFailureReported, records),
             ChangeCost::LostUnacknowledged(_) => say!(text, RemarkLostUnacknowledged, records),
             _ => say!(text, RemarkUnacknowledged, records),
         });
     }
+
     let records = Arg::RecordList(&saved);
     let gain = match harm {
         Harm::Loss(lost) if lost.is_empty() => Some(say!(text, RemarkNoLoss)),
@@ -189,8 +197,9 @@ pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -
         Harm::Stall { reads: true, .. } => Some(say!(text, RemarkReadsResume)),
         Harm::Stall { .. } => Some(say!(text, RemarkNotHidden)),
     };
+
     let costs = (!others.is_empty()).then(|| say!(text, RemarkCosts, list = list(text, others)));
-    text.sentences(gain.into_iter().chain(withheld).chain(costs))
+    text.sentences(gain.into_iter().chain(not_saved).chain(costs))
 }
 
 /// Describes how a change of settings altered one record's outcome or wait, although the run's summary stayed the same.
@@ -200,10 +209,8 @@ pub fn describe_record_change(text: &Text, change: RecordChange) -> String {
             say!(text, RemarkOutcome, record = record_range(record, 1))
         }
         RecordChange::Ack(record, times) | RecordChange::Hidden(record, times) => {
-            let (record, time) = (
-                record_range(record, 1),
-                describe_duration_change(text, times),
-            );
+            let record = record_range(record, 1);
+            let time = describe_duration_change(text, times);
             match change {
                 RecordChange::Ack(..) => say!(text, RemarkAck, record, time),
                 _ => say!(text, RemarkHidden, record, time),

@@ -53,7 +53,8 @@ fn files(folder: &str, ending: &str) -> Vec<PathBuf> {
     let entries = |path: PathBuf| fs::read_dir(path).into_iter().flatten().flatten();
     let all = entries(root.join(folder)).flat_map(|inner| entries(inner.path()));
     let all = all.map(|entry| entry.path());
-    Vec::from_iter(all.filter(|path| path.extension().is_some_and(|end| end == ending)))
+    all.filter(|path| path.extension().is_some_and(|end| end == ending))
+        .collect()
 }
 
 #[test]

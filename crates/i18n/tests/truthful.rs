@@ -94,7 +94,10 @@ fn warnings_name_the_exception_the_release_and_the_default() {
 fn warnings_of(script: &str) -> String {
     let run = run(&parse(script).expect("a script"));
     let all = warnings(&Text::english(), &run);
-    Vec::from_iter(all.into_iter().map(|warning| warning.text)).join(" ")
+    all.into_iter()
+        .map(|warning| warning.text)
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 #[test]
@@ -158,7 +161,10 @@ fn another_clients_run_names_the_differences_that_it_depends_on() {
         let script = highwater_core::scenario::Script::parse(text).expect("a valid script");
         let run = highwater_core::sim::run(script.scenario());
         let all = highwater_i18n::warnings::script_warnings(&Text::english(), &script, &run);
-        Vec::from_iter(all.into_iter().map(|warning| warning.text)).join(" ")
+        all.into_iter()
+            .map(|warning| warning.text)
+            .collect::<Vec<_>>()
+            .join(" ")
     };
     let election = include_str!("../../../core/tests/engine/scripts/sarama-election.hw");
     let silent = "at 1s blackhole 1\nat 2s produce";
@@ -207,7 +213,9 @@ fn a_run_names_what_its_client_lacks_and_whose_values_it_uses() {
             &script,
             &highwater_core::sim::run(script.scenario()),
         );
-        String::from_iter(all.into_iter().map(|warning| warning.text))
+        all.into_iter()
+            .map(|warning| warning.text)
+            .collect::<String>()
     };
     let (down, retry) = (
         "at 0 stop 1,2,3\nafter 1s produce",

@@ -44,14 +44,14 @@ fn with_limit(text: &Text, cause: String, limit: Option<Limit>) -> String {
 /// Formats a timeout, such as "broker.session.timeout.ms = 9 s from the last heartbeat". A suffix such as "from the last
 /// heartbeat" tells the user why the actual wait can differ from the value.
 pub fn describe_limit(text: &Text, limit: &Limit) -> String {
-    let (setting, value) = (
-        kafka_names::name(text, limit.setting),
-        duration(limit.value),
-    );
-    let mut words = match limit.is_fixed {
-        true => say!(text, LimitDefault, setting, value),
-        false => say!(text, LimitPlain, setting, value),
+    let setting = kafka_names::name(text, limit.setting);
+    let value = duration(limit.value);
+    let mut words = if limit.is_fixed {
+        say!(text, LimitDefault, setting, value)
+    } else {
+        say!(text, LimitPlain, setting, value)
     };
+
     if limit.from_heartbeat {
         words = say!(text, LimitFromHeartbeat, limit = words);
     }

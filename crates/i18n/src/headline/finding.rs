@@ -157,14 +157,11 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             only_acks_all,
         } => {
             let statement = outage_sentence(text, part, period, hypothetical, only_acks_all);
-            match is_longest {
-                true => statement,
-                false => say!(
-                    text,
-                    OutageAt,
-                    at = duration(period.start),
-                    text = statement
-                ),
+            if is_longest {
+                statement
+            } else {
+                let at = duration(period.start);
+                say!(text, OutageAt, at, text = statement)
             }
         }
         Finding::LeaderLostContact { broker, at, limit } => say!(
