@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::cause::Value;
 use highwater_core::kafka::event::Outcome;
-use highwater_core::sim::impact::Delivery;
+use highwater_core::sim::impact::{Delivery, Write};
 use highwater_core::sim::{Impact, RecordVerdict};
 
 use super::arg::record_range;
@@ -26,6 +26,33 @@ pub fn record_line(text: &Text, record: &RecordVerdict, impact: &Impact) -> Stri
     say!(text, RecordLine, records, facts)
 }
 
+fn describe_send_result(text: &Text, record: &RecordVerdict, write: Option<&Write>) -> String {
+    if let Some(ack) = record.acknowledged {
+        return say!(text, FactAcknowledged, at = ack.at);
+    }
+    let Some(write) = write else {
+        return say!(text, FactNotAcknowledged);
+    };
+
+    let at = write
+        .ack
+        .as_ref()
+        .and_then(|wait| wait.end)
+        .unwrap_or_default();
+    match write.delivery {
+        Delivery::TimedOut => say!(text, FactFailed, error = "TimeoutException", at),
+        Delivery::Failed(Outcome::Refused(error)) if write.attempts > 0 => {
+            if record.is_refused() {
+                say!(text, FactRefused, error, at)
+            } else {
+                say!(text, FactFailed, error, at)
+            }
+        }
+        Delivery::Unconfirmed => say!(text, FactNoPromise),
+        _ => say!(text, FactNotAcknowledged),
+    }
+}
+
 /// Short phrases for a record's history, from its send to its final state.
 fn record_facts(text: &Text, record: &RecordVerdict, impact: &Impact) -> Vec<String> {
     let mut facts = vec![say!(text, FactSent, at = record.sent.at)];
@@ -40,29 +67,9 @@ fn record_facts(text: &Text, record: &RecordVerdict, impact: &Impact) -> Vec<Str
     if record.appended.is_empty() {
         facts.push(say!(text, FactNotAppended));
     }
+
     let write = impact.record(record.record);
-    let ended = write
-        .and_then(|write| write.ack.as_ref()?.end)
-        .unwrap_or_default();
-    facts.push(
-        match (record.acknowledged, write.map(|write| write.delivery)) {
-            (Some(since), _) => say!(text, FactAcknowledged, at = since.at),
-            (_, Some(Delivery::TimedOut)) => {
-                say!(text, FactFailed, error = "TimeoutException", at = ended)
-            }
-            (_, Some(Delivery::Failed(Outcome::Refused(error))))
-                if write.is_some_and(|write| write.attempts > 0) =>
-            {
-                if record.is_refused() {
-                    say!(text, FactRefused, error, at = ended)
-                } else {
-                    say!(text, FactFailed, error, at = ended)
-                }
-            }
-            (_, Some(Delivery::Unconfirmed)) => say!(text, FactNoPromise),
-            _ => say!(text, FactNotAcknowledged),
-        },
-    );
+    facts.push(describe_send_result(text, record, write));
     facts.push(match record.committed {
         Some(since) => say!(text, FactCommitted, at = since.at),
         None => say!(text, FactNotCommitted),
@@ -71,6 +78,7 @@ fn record_facts(text: &Text, record: &RecordVerdict, impact: &Impact) -> Vec<Str
         Some(since) => say!(text, FactVisible, at = since.at),
         None => say!(text, FactNotVisible),
     });
+
     if let Some(since) = record.lost {
         facts.push(say!(text, FactLost, at = since.at));
     }

@@ -12,12 +12,18 @@ use crate::say;
 
 /// Describes a difference between runs A and B in one sentence.
 pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String {
-    let subject = difference.subject;
-    let [a, b] = runs;
+    let [run_a, run_b] = runs;
+    let subject = subject_name(text, difference.subject, run_a);
+    let a = describe_side(text, difference, difference.a.as_ref(), run_a);
+    let b = describe_side(text, difference, difference.b.as_ref(), run_b);
+    say!(text, DifferenceOf, subject, a, b)
+}
+
+fn subject_name(text: &Text, subject: Subject, run: &Run) -> String {
     let one = |first| Arg::Records { first, count: 1 };
-    let name = match subject {
+    match subject {
         Subject::Answer { send, .. } => {
-            say!(text, DifferenceAnswer, records = sent_records(a, send))
+            say!(text, DifferenceAnswer, records = sent_records(run, send))
         }
         Subject::Leader => say!(text, DifferenceLeader),
         Subject::Isr => "ISR".to_owned(),
@@ -31,8 +37,17 @@ pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String
         Subject::LostInitial => say!(text, DifferenceLostInitial),
         Subject::CutOff => say!(text, DifferenceCutOff),
         Subject::Unavailable => say!(text, DifferenceUnavailable),
-    };
-    let value = |moment: &Option<Moment>, run| match (subject, moment) {
+    }
+}
+
+/// Describes one run's side of a difference. It has no `moment` if the change did not happen in it.
+fn describe_side(
+    text: &Text,
+    difference: &Difference,
+    moment: Option<&Moment>,
+    run: &Run,
+) -> String {
+    match (difference.subject, moment) {
         (Subject::Answer { send, attempt }, _) => attempt_result(text, run, send, attempt),
         (Subject::Reordered(_) | Subject::Skipped(_) | Subject::LostInitial, Some(_)) => {
             say!(text, CellYes)
@@ -51,14 +66,7 @@ pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String
             None,
         ) => say!(text, CellNo),
         _ => say!(text, CellNever),
-    };
-    say!(
-        text,
-        DifferenceOf,
-        subject = name,
-        a = value(&difference.a, a),
-        b = value(&difference.b, b)
-    )
+    }
 }
 
 /// The result of attempt `up_to` of a send, or of its last attempt if this run needed fewer.
@@ -72,6 +80,7 @@ fn attempt_result(text: &Text, run: &Run, of: SendId, up_to: u32) -> String {
         } if send == of && attempt <= up_to => Some((event.at, attempt, outcome)),
         _ => None,
     });
+
     match last {
         None => say!(text, CellNever),
         Some((_, _, Outcome::NoAnswerExpected)) => say!(text, FactNoPromise),
@@ -98,6 +107,7 @@ fn unchanged_value(text: &Text, difference: &Difference, run: &Run) -> Option<St
             then = Some(after);
         }
     }
+
     let then = then?;
     let value = match difference.subject {
         Subject::Leader => Told::Leader(then.leader),

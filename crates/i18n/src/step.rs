@@ -213,6 +213,7 @@ fn describe_produce(text: &Text, call: &Produce, batch: Option<(u64, u64)>) -> S
         (None, None, Some(acks)) => say!(text, StepProduceAcks, records, acks),
         (None, Some(broker), Some(acks)) => say!(text, StepProduceToAcks, records, broker, acks),
     };
+
     if call.transactional {
         words = say!(text, StepTransactional, step = words);
     }

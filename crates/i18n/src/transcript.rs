@@ -36,6 +36,7 @@ pub fn transcript(text: &Text, run: &Run, detail: Detail) -> String {
             .map(|event| line(&narrator, event) + "\n")
             .collect();
     }
+
     let events: Vec<&Event> = run
         .events
         .iter()
@@ -44,30 +45,41 @@ pub fn transcript(text: &Text, run: &Run, detail: Detail) -> String {
     let mut out = String::new();
     // Collapse repeated retries only between cluster changes, so that the effect of each change stays visible.
     for phase in events.split_inclusive(|event| changes_cluster(&event.kind)) {
-        let keys: Vec<Option<String>> = phase
-            .iter()
-            .map(|event| retry_key(&narrator, event))
-            .collect();
-        let mut groups: Map<&str, Vec<&Event>> = Map::new();
-        for (event, key) in phase.iter().zip(&keys) {
-            if let Some(key) = key {
-                groups.entry(key).or_default().push(event);
-            }
-        }
-        for (event, key) in phase.iter().zip(&keys) {
-            let group = key.as_deref().and_then(|key| groups.get(&key));
-            let note = match group.filter(|group| group.len() > MIN_FOLDED_REPEATS) {
-                Some(group) if group[0].id != event.id => continue,
-                Some(group) => group
-                    .last()
-                    .map(|last| say!(text, TranscriptRepeats, n = group.len() - 1, at = last.at)),
-                None => None,
-            };
-            out += &text.sentences([line(&narrator, event)].into_iter().chain(note));
-            out.push('\n');
-        }
+        write_with_folded_retries(&mut out, &narrator, phase);
     }
     out
+}
+
+/// Writes a line per event, except that a frequent retry gets one line with a count.
+fn write_with_folded_retries(out: &mut String, narrator: &Narrator<'_>, events: &[&Event]) {
+    let keys: Vec<Option<String>> = events
+        .iter()
+        .map(|event| retry_key(narrator, event))
+        .collect();
+    let mut groups: Map<&str, Vec<&Event>> = Map::new();
+    for (event, key) in events.iter().zip(&keys) {
+        if let Some(key) = key {
+            groups.entry(key).or_default().push(event);
+        }
+    }
+
+    let text = narrator.text();
+    for (event, key) in events.iter().zip(&keys) {
+        let group = key.as_deref().and_then(|key| groups.get(&key));
+        let note = match group.map(Vec::as_slice) {
+            Some([first, repeats @ ..]) if repeats.len() >= MIN_FOLDED_REPEATS => {
+                if first.id != event.id {
+                    continue;
+                }
+                repeats
+                    .last()
+                    .map(|last| say!(text, TranscriptRepeats, n = repeats.len(), at = last.at))
+            }
+            _ => None,
+        };
+        out.push_str(&text.sentences([line(narrator, event)].into_iter().chain(note)));
+        out.push('\n');
+    }
 }
 
 fn changes_cluster(kind: &EventKind) -> bool {
@@ -134,6 +146,7 @@ pub fn verdict_text(text: &Text, run: &Run) -> String {
         .records
         .iter()
         .map(|record| record_line(text, record, &impact));
+
     [headline.title]
         .into_iter()
         .chain(headline.details)

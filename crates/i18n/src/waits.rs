@@ -19,6 +19,7 @@ pub fn explain_record_wait(
         .iter()
         .map(|(fact, wait)| sentence(text, record.record, *fact, wait))
         .collect();
+
     let name = record_range(record.record, 1);
     let lost = record
         .lost
@@ -101,6 +102,7 @@ pub fn sentence(text: &Text, record: u64, fact: Fact, wait: &Wait) -> String {
 
         Wait::NotCommitted => say!(text, WaitNotCommitted),
     };
+
     match fact {
         Fact::Acknowledged => say!(text, WaitAcknowledged, record, why),
         Fact::Committed => say!(text, WaitCommitted, record, why),

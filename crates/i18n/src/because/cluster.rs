@@ -4,6 +4,7 @@ use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{
     ChangeReason, Election, Event, EventKind, QueryAnswer, TransactionState,
 };
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::record::Payload;
 
@@ -117,15 +118,18 @@ impl Narrator<'_> {
         if before.replicas != after.replicas || before.is_reassigning() != after.is_reassigning() {
             return self.assignment_change(after);
         }
-        let moved = before.leader_epoch != after.leader_epoch || before.leader != after.leader;
+
+        let is_new_term =
+            before.leader_epoch != after.leader_epoch || before.leader != after.leader;
         match after.leader {
             Some(leader)
-                if moved && before.leader == Some(leader) && election == Election::None =>
+                if is_new_term && before.leader == Some(leader) && election == Election::None =>
             {
                 say!(text, ChangeEpoch, leader, epoch = after.leader_epoch)
             }
-            Some(leader) if moved => {
-                let (epoch, isr) = (after.leader_epoch, &after.isr);
+            Some(leader) if is_new_term => {
+                let epoch = after.leader_epoch;
+                let isr = &after.isr;
                 match election {
                     Election::Unclean | Election::LastKnownLeader => {
                         say!(text, ChangeUnclean, leader, epoch, isr)
@@ -133,13 +137,13 @@ impl Narrator<'_> {
                     _ => say!(text, ChangeElected, leader, epoch, isr),
                 }
             }
-            None if moved && after.elr.is_empty() => say!(
+            None if is_new_term && after.elr.is_empty() => say!(
                 text,
                 ChangeLeaderlessNoElr,
                 epoch = after.leader_epoch,
                 isr = &after.isr
             ),
-            None if moved => {
+            None if is_new_term => {
                 say!(
                     text,
                     ChangeLeaderless,
@@ -161,25 +165,10 @@ impl Narrator<'_> {
         let text = self.text;
         match reason {
             ChangeReason::Created => say!(text, ReasonCreated),
-            ChangeReason::SessionExpired(broker) => {
-                // The time since the last heartbeat is recorded either in this event or in the fencing event that
-                // triggered it, so check both.
-                let fenced = event
-                    .cause
-                    .trigger
-                    .and_then(|id| self.run.events.get(id.0 as usize));
-                let causes = [Some(&event.cause), fenced.map(|e| &e.cause)];
-                let mut found = causes
-                    .into_iter()
-                    .flatten()
-                    .filter_map(|c| c.value(Quantity::Waited));
-                match found.next() {
-                    Some(Value::Millis(Some(waited))) => {
-                        say!(text, ReasonSessionExpiredAfter, broker, waited)
-                    }
-                    _ => say!(text, ReasonSessionExpired, broker),
-                }
-            }
+            ChangeReason::SessionExpired(broker) => match self.time_without_heartbeat(event) {
+                Some(waited) => say!(text, ReasonSessionExpiredAfter, broker, waited),
+                None => say!(text, ReasonSessionExpired, broker),
+            },
             ChangeReason::ControlledShutdown(broker) => {
                 say!(text, ReasonControlledShutdown, broker)
             }
@@ -202,6 +191,18 @@ impl Narrator<'_> {
             ChangeReason::LeaderRebalance => say!(text, ReasonRebalance),
             ChangeReason::ElrCleared => say!(text, ReasonElrCleared),
             ChangeReason::NamedElection(broker) => say!(text, ReasonNamed, broker),
+        }
+    }
+
+    /// Reads the time from a partition change, or else from the fencing that triggered it.
+    fn time_without_heartbeat(&self, change: &Event) -> Option<Millis> {
+        let waited = change.cause.value(Quantity::Waited).or_else(|| {
+            let fencing = self.run.events.get(change.cause.trigger?.0 as usize)?;
+            fencing.cause.value(Quantity::Waited)
+        });
+        match waited? {
+            Value::Millis(time) => *time,
+            _ => None,
         }
     }
 

@@ -25,7 +25,8 @@ impl Narrator<'_> {
 
     /// Describes a new replica assignment. The caller appends the reason and the full stop.
     pub(super) fn assignment_change(&self, after: &PartitionState) -> String {
-        let (text, replicas) = (self.text, assignment(&after.replicas));
+        let text = self.text;
+        let replicas = assignment(&after.replicas);
         if after.is_reassigning() {
             let set = |brokers: &[BrokerId]| brokers.iter().copied().collect::<BrokerSet>();
             return say!(
@@ -36,6 +37,7 @@ impl Narrator<'_> {
                 removing = set(&after.removing)
             );
         }
+
         let leader = value(text, &Value::Broker(after.leader));
         say!(text, ChangeAssignment, replicas, leader, isr = after.isr)
     }
@@ -68,7 +70,8 @@ impl Narrator<'_> {
 
     /// Whether a broker was down, frozen or blackholed when `event` happened.
     pub(super) fn was_silent(&self, of: BrokerId, event: &Event) -> bool {
-        let (mut halted, mut cut_off) = (false, false);
+        let mut halted = false;
+        let mut blackholed = false;
         for earlier in self.run.events.iter().take(event.id.0 as usize) {
             match earlier.kind {
                 EventKind::BrokerStopped { broker, .. } if broker == of => halted = true,
@@ -76,13 +79,13 @@ impl Narrator<'_> {
                 EventKind::Incident { broker, what } if broker == of => match what {
                     Incident::Frozen | Incident::Thawed => halted = what == Incident::Frozen,
                     Incident::Blackholed | Incident::Reconnected => {
-                        cut_off = what == Incident::Blackholed
+                        blackholed = what == Incident::Blackholed
                     }
                     _ => {}
                 },
                 _ => {}
             }
         }
-        halted || cut_off
+        halted || blackholed
     }
 }

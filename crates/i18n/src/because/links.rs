@@ -128,6 +128,7 @@ fn links_for_source(source: &str, kip: Option<u32>) -> Vec<SourceLink> {
             url: format!("https://kafka.apache.org/documentation/#brokerconfigs_{source}"),
         });
     }
+
     if let Some(kip) = kip {
         links.push(SourceLink {
             label: format!("KIP-{kip}"),

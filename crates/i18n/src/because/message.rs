@@ -145,7 +145,8 @@ impl Narrator<'_> {
     }
 
     fn fetch_response(&self, response: &FetchResponse) -> String {
-        let (text, hw) = (self.text, response.high_watermark);
+        let text = self.text;
+        let hw = response.high_watermark;
         if let Some(error) = response.error {
             return say!(text, BodyFetchError, error);
         }
@@ -176,7 +177,8 @@ impl Narrator<'_> {
     }
 
     fn metadata(&self, image: &MetadataImage) -> String {
-        let (text, partition) = (self.text, &image.partition);
+        let text = self.text;
+        let partition = &image.partition;
         match partition.leader {
             Some(leader) => say!(
                 text,

@@ -53,10 +53,14 @@ impl Narrator<'_> {
             } => {
                 say!(text, ShortAnswered, records = self.sent_records(*send))
             }
-            EventKind::Appended { broker, batch, .. } => match is_leader_append(event) {
-                true => say!(text, ShortAppended, broker, records = payload_arg(batch)),
-                false => say!(text, ShortCopied, broker, records = payload_arg(batch)),
-            },
+            EventKind::Appended { broker, batch, .. } => {
+                let records = payload_arg(batch);
+                if is_leader_append(event) {
+                    say!(text, ShortAppended, broker, records)
+                } else {
+                    say!(text, ShortCopied, broker, records)
+                }
+            }
             EventKind::Truncated { broker, .. } => say!(text, ShortTruncated, broker),
             EventKind::FollowerStateUpdated {
                 leader,
@@ -86,7 +90,8 @@ impl Narrator<'_> {
     /// Describes an [`EventKind::Incident`], such as a frozen broker, or an event whose usual caption would mislead, such as a
     /// truncation that removes no records.
     fn incident_or_override_caption(&self, event: &Event) -> Option<String> {
-        let (text, rule) = (self.text, event.cause.rule);
+        let text = self.text;
+        let rule = event.cause.rule;
         Some(match &event.kind {
             EventKind::Incident { broker, what } => self.incident(*broker, *what),
             EventKind::BrokerStopped { broker, .. } if self.is_wiped_next(*broker, event) => {

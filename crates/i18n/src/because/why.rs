@@ -25,6 +25,7 @@ impl Narrator<'_> {
         else {
             return false;
         };
+
         let mut earlier = self.run.events.iter().take(event.id.0 as usize).rev();
         let has_moved = earlier.find_map(|other| match &other.kind {
             EventKind::IsrProposed { leader: own, .. } if *own == leader => Some(false),
@@ -84,7 +85,9 @@ impl Narrator<'_> {
             }
             EventKind::TransactionChanged { transaction, state }
                 if state != TransactionState::Began
-                    && let Some(marker) = (self.run.rejected_markers())
+                    && let Some(marker) = self
+                        .run
+                        .rejected_markers()
                         .find(|marker| marker.transaction == transaction) =>
             {
                 let rule = self.explain_client_rule(event.cause.rule);
@@ -93,9 +96,15 @@ impl Narrator<'_> {
             }
             _ => {}
         }
+
         if caption_gives_reason(event) || event.removes_nothing() {
             return None;
         }
+        self.explain_rule(event)
+    }
+
+    /// The usual explanation of an event: that of the rule that caused it.
+    fn explain_rule(&self, event: &Event) -> Option<String> {
         Some(match event.cause.rule {
             Rule::TargetElr if is_registration_after_crash(&event.kind) => {
                 say!(self.text, WhyElrUnproven)
@@ -118,21 +127,19 @@ impl Narrator<'_> {
     /// Explains a produce response by finding the earlier event in which the broker completed or rejected the request.
     fn explain_produce_response(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
-        let decided = before.iter().rev().find(|event| {
-            matches!(event.kind, EventKind::ProduceCompleted { send, .. } | EventKind::AppendRefused { send, .. } if send == of)
+        let decided = before.iter().rev().find(|event| match event.kind {
+            EventKind::ProduceCompleted { send, .. } | EventKind::AppendRefused { send, .. } => {
+                send == of
+            }
+            _ => false,
         })?;
+
         let settings = self.settings();
+        let call = self.run.last().cluster().producer.calls.get(of.0 as usize);
         // Blame the producer's stale metadata if it ran out of retries while still sending to a non-leader.
         if decided.cause.rule == Rule::NotLeader
             && settings.producer_metadata == ProducerMetadata::Cached
-            && self
-                .run
-                .last()
-                .cluster()
-                .producer
-                .calls
-                .get(of.0 as usize)
-                .is_some_and(|call| call.to.is_none() && call.retries_left == 0)
+            && call.is_some_and(|call| call.to.is_none() && call.retries_left == 0)
         {
             return Some(say!(self.text, SendStaleMetadata, n = settings.retries));
         }
@@ -140,14 +147,15 @@ impl Narrator<'_> {
     }
 
     fn explain_retry(&self, cause: &Cause) -> String {
-        match recorded_millis(cause, Quantity::Backoff) {
-            _ if cause.rule == Rule::ProducerEpochBump => say!(self.text, WhyProducerEpochBump),
-            _ if cause.rule == Rule::ProducerNewLeader => say!(self.text, WhyProducerNewLeader),
-            _ if cause.rule == Rule::ProducerSequenceRestart => {
-                say!(self.text, WhyProducerSequenceRestart)
-            }
-            Some(backoff) => say!(self.text, WhyProducerRetryAfter, backoff),
-            None => say!(self.text, RetryFollows),
+        let text = self.text;
+        match cause.rule {
+            Rule::ProducerEpochBump => say!(text, WhyProducerEpochBump),
+            Rule::ProducerNewLeader => say!(text, WhyProducerNewLeader),
+            Rule::ProducerSequenceRestart => say!(text, WhyProducerSequenceRestart),
+            _ => match recorded_millis(cause, Quantity::Backoff) {
+                Some(backoff) => say!(text, WhyProducerRetryAfter, backoff),
+                None => say!(text, RetryFollows),
+            },
         }
     }
 
@@ -187,12 +195,14 @@ impl Narrator<'_> {
 
     /// Explains why the leader's HW advanced. Names the ISR, and the follower that was the last to fetch the records.
     fn explain_leader_hw_advance(&self, event: &Event) -> String {
-        let (text, cause) = (self.text, &event.cause);
+        let text = self.text;
+        let cause = &event.cause;
         let isr = recorded_value(cause, |q| matches!(q, Quantity::MaximalIsr(_)))
             .or_else(|| recorded_value(cause, |q| matches!(q, Quantity::CommittedIsr(_))));
         let Some(Value::Brokers(isr)) = isr else {
             return say!(text, WhyLeaderHwPlain);
         };
+
         let others: Vec<BrokerId> = followers_with_recorded_leo(cause)
             .filter(|broker| !isr.contains(*broker))
             .collect();
@@ -216,7 +226,8 @@ impl Narrator<'_> {
     }
 
     fn explain_leader_rule(&self, rule: Rule, event: &Event) -> Option<String> {
-        let (text, cause) = (self.text, &event.cause);
+        let text = self.text;
+        let cause = &event.cause;
         Some(match rule {
             Rule::LeaderAppend => say!(text, WhyLeaderAppend),
             Rule::MinIsrGate => self.explain_min_isr_gate(cause),
@@ -298,6 +309,7 @@ impl Narrator<'_> {
                 _ => None,
             })
             .collect();
+
         match caught_up.as_slice() {
             [Some(at)] => say!(self.text, WhyIsrShrinkSince, at, max),
             several => say!(self.text, WhyIsrShrink, n = several.len().max(1), max),

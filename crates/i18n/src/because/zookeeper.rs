@@ -14,10 +14,13 @@ impl Narrator<'_> {
 
     /// An event's caption on a ZooKeeper cluster, or `None` if the KRaft caption applies.
     pub(super) fn zookeeper_caption(&self, event: &Event) -> Option<String> {
+        if !self.uses_zookeeper() {
+            return None;
+        }
+
         let text = self.text;
-        let direct = self.settings().rules.leader_writes_isr();
+        let leader_writes_isr = self.settings().rules.leader_writes_isr();
         Some(match &event.kind {
-            _ if !self.uses_zookeeper() => return None,
             EventKind::BrokerRegistered { broker, .. } => say!(text, ZooKeeperRegistered, broker),
             EventKind::RegistrationRefused { broker, error } => {
                 say!(text, ZooKeeperRefused, broker, error)
@@ -28,13 +31,13 @@ impl Narrator<'_> {
             | EventKind::IsrAnswered {
                 leader: broker,
                 result: Err(_),
-            } if direct => say!(text, ZooKeeperIsrConflict, broker),
+            } if leader_writes_isr => say!(text, ZooKeeperIsrConflict, broker),
             EventKind::PartitionChanged {
                 before,
                 after,
                 reason: ChangeReason::AlterPartition(leader),
                 ..
-            } if direct && before.leader_epoch == after.leader_epoch => {
+            } if leader_writes_isr && before.leader_epoch == after.leader_epoch => {
                 say!(text, ZooKeeperIsrStored, isr = after.isr, leader)
             }
             _ => return None,
@@ -43,9 +46,13 @@ impl Narrator<'_> {
 
     /// Explains a replication rule for a ZooKeeper cluster. Returns `None` if the KRaft explanation applies.
     pub(super) fn explain_zookeeper_rule(&self, rule: Rule) -> Option<String> {
-        let (text, settings) = (self.text, self.settings());
+        if !self.uses_zookeeper() {
+            return None;
+        }
+
+        let text = self.text;
+        let settings = self.settings();
         Some(match rule {
-            _ if !self.uses_zookeeper() => return None,
             Rule::SessionExpired => say!(text, WhyZooKeeperExpired, max = settings.session_timeout),
             Rule::Fence => say!(text, WhyZooKeeperGone),
             Rule::AlterPartitionValidation | Rule::AlterPartitionError
