@@ -15,6 +15,7 @@ pub fn not_in_force(text: &Text, run: &Run) -> Vec<String> {
     if every_call_has_acks(scenario) {
         sentences.push(say!(text, NoteAcks));
     }
+
     if settings.idempotence && settings.rules.idempotence && !settings.idempotence_in_force() {
         let has_duplicate = || sim::verdict(run).records.iter().any(|r| r.duplicated);
         if settings.acks == Acks::All && settings.retries > 0 {
@@ -25,9 +26,11 @@ pub fn not_in_force(text: &Text, run: &Run) -> Vec<String> {
             sentences.push(say!(text, NoteIdempotence));
         }
     }
+
     if settings.elr && !settings.elr_enabled() {
         sentences.push(say!(text, NoteElr, version = settings.release_name()));
     }
+
     let min = settings.effective_min_isr(settings.min_insync_replicas);
     if min != settings.min_insync_replicas {
         sentences.push(say!(text, NoteMinIsr, min));

@@ -29,8 +29,11 @@ pub fn with_spelled_seconds(text: &str) -> String {
 /// The last sound of `word`, ignoring trailing punctuation.
 pub fn last_sound(word: &str) -> Sound {
     // Ignore a trailing "(예: …)" ("for example …"), because the particle agrees with the word before the parentheses.
-    let aside = word.rfind("(예: ").filter(|_| word.ends_with(')'));
-    let word = aside.and_then(|at| word.get(..at)).unwrap_or(word);
+    let word = match word.rsplit_once("(예: ") {
+        Some((before, example)) if example.ends_with(')') => before,
+        _ => word,
+    };
+
     let word = word.trim_end_matches(|c| !(is_hangul(c) || c.is_ascii_alphanumeric()));
     match word.chars().next_back() {
         Some(last) if is_hangul(last) => hangul(last),
@@ -67,6 +70,7 @@ fn number(word: &str) -> Sound {
             Sound::Consonant
         };
     }
+
     match digits.chars().next_back() {
         Some('1' | '7' | '8') => Sound::Rieul,
         Some('0' | '3' | '6') => Sound::Consonant,
@@ -104,10 +108,11 @@ fn latin(word: &str) -> Sound {
             _ => Sound::Vowel,
         };
     }
-    let is = |known: &&str| token.eq_ignore_ascii_case(known);
-    if RIEUL.iter().any(is) {
+
+    let is_token = |known: &&str| token.eq_ignore_ascii_case(known);
+    if RIEUL.iter().any(is_token) {
         Sound::Rieul
-    } else if CONSONANT.iter().any(is) {
+    } else if CONSONANT.iter().any(is_token) {
         Sound::Consonant
     } else {
         Sound::Vowel

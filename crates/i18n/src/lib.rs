@@ -93,6 +93,7 @@ impl Text {
             }
             rest = left;
         }
+
         match self.locale {
             Locale::Zh => chinese::spaced(&out),
             Locale::Ko => korean::with_spelled_seconds(&out),

@@ -48,6 +48,7 @@ impl Locale {
                 .iter()
                 .any(|t| part.eq_ignore_ascii_case(t))
         });
+
         if language.eq_ignore_ascii_case("en") {
             Some(Locale::En)
         } else if language.eq_ignore_ascii_case("ko") {

@@ -10,8 +10,10 @@ use crate::say;
 
 /// Describes a script error: its position, what was found, what was expected, and a suggested fix.
 pub fn mistake(text: &Text, error: &ScriptError) -> String {
-    let (line, column, found) = (error.line, error.column, quoted(&error.found));
+    let ScriptError { line, column, .. } = error;
+    let found = quoted(&error.found);
     let expected = expected(text, &error.expected);
+
     let message = if let Some(setting) = error.expected.unmodelled(&error.found) {
         let problem = say!(text, ScriptUnmodelled, line, column, name = found);
         let lesson = setting.lesson.map(|name| say!(text, ScriptSeeLesson, name));
@@ -21,6 +23,7 @@ pub fn mistake(text: &Text, error: &ScriptError) -> String {
     } else {
         say!(text, ScriptMistake, line, column, found, expected)
     };
+
     let message = if error.path.is_empty() {
         message
     } else {

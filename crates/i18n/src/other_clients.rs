@@ -20,7 +20,8 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     if client == Client::Java {
         return Vec::new();
     }
-    let (name, settings) = (client.name(), &run.scenario.settings);
+    let name = client.name();
+    let settings = &run.scenario.settings;
     let verdict = sim::verdict(run);
     let writes = Impact::new(run, &verdict).writes;
     let mut found = Vec::new();
@@ -35,6 +36,7 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
             n = settings.retries
         ));
     }
+
     if verdict.records.iter().any(|record| record.reordered) {
         match client {
             Client::Librdkafka => found.push(say!(text, ClientRetriesInOrder, name)),
@@ -43,17 +45,19 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
             _ => {}
         }
     }
+
     let timed_out = run.events.iter().any(|event| {
         matches!(event.kind, EventKind::ProduceAnswered { .. })
             && event.cause.rule == Rule::ProducerRequestTimeout
     });
-    if let Some((setting, max)) = client.response_timeout().filter(|_| timed_out) {
+    if timed_out && let Some((setting, max)) = client.response_timeout() {
         let wait = settings.request_timeout;
         found.push(say!(text, ClientOwnTimeout, name, setting, max, wait));
     }
     if client == Client::KafkaJs && timed_out && writes.iter().any(waited_for_silent_leader) {
         found.push(say!(text, ClientKeepsSilentLeader, name));
     }
+
     let has_duplicate = verdict.records.iter().any(|record| record.duplicated);
     if !client.supports_idempotence() && (has_duplicate || settings.idempotence_in_force()) {
         found.push(say!(text, ClientNoIdempotence, name));
@@ -76,8 +80,11 @@ fn describe_unapplied_defaults(
     writes: &[Write],
     has_duplicate: bool,
 ) -> Vec<String> {
-    let (name, version) = (client.name(), settings.release_name());
-    let (defaults, rules) = (client.defaults(settings.release()), &settings.rules);
+    let name = client.name();
+    let version = settings.release_name();
+    let defaults = client.defaults(settings.release());
+    let rules = &settings.rules;
+
     let has_expired = writes.iter().any(|it| it.delivery == Delivery::TimedOut);
     let waits = writes.iter().filter_map(|it| it.ack.as_ref()?.duration());
     let longest_wait = waits.max().unwrap_or_default();
@@ -90,6 +97,7 @@ fn describe_unapplied_defaults(
         }
         _ => {}
     }
+
     // A back-off first grows before the third attempt.
     if !rules.exponential_backoff
         && defaults.retry_backoff_max > defaults.retry_backoff
@@ -98,6 +106,7 @@ fn describe_unapplied_defaults(
         let [wait, max] = [settings.retry_backoff, defaults.retry_backoff_max].map(duration);
         found.push(say!(text, ClientJavaBackoff, name, version, wait, max));
     }
+
     if defaults.idempotence && !rules.idempotence && has_duplicate {
         found.push(say!(text, ClientIdempotenceTooNew, name, version));
     }

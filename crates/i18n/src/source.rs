@@ -43,6 +43,7 @@ pub fn read(tag: &str, file: &str, text: &str) -> Result<LanguageFile, Vec<Strin
             ));
             continue;
         };
+
         if !is_key(key) {
             errors.push(format!(
                 "{file}:{line_number}: `{key}` is not a valid key (letters and digits, a capital first)"
@@ -54,6 +55,7 @@ pub fn read(tag: &str, file: &str, text: &str) -> Result<LanguageFile, Vec<Strin
         if let Some(error) = validate(tag, message) {
             errors.push(format!("{file}:{line_number}: {key}: {error}"));
         }
+
         entries.push(Entry {
             key: key.to_owned(),
             message: message.to_owned(),
@@ -157,23 +159,10 @@ pub fn check_translation(english: &LanguageFile, other: &LanguageFile) -> Vec<St
                 "{}: `{}` is missing (\"{}\")",
                 other.file, entry.key, entry.message
             )),
-            Some(translated) => {
-                let found = slots(&translated.message, false);
-                if let Some(name) = slots(&entry.message, true).difference(&found).next() {
-                    errors.push(format!(
-                        "{}:{}: {}: {{{name}}} is missing",
-                        other.file, translated.line, entry.key
-                    ));
-                }
-                if let Some(name) = found.difference(&slots(&entry.message, false)).next() {
-                    errors.push(format!(
-                        "{}:{}: {}: {{{name}}} is unknown",
-                        other.file, translated.line, entry.key
-                    ));
-                }
-            }
+            Some(translated) => errors.extend(slot_errors(entry, translated, &other.file)),
         }
     }
+
     for entry in &other.entries {
         if !english.entries.iter().any(|known| known.key == entry.key) {
             errors.push(format!(
@@ -198,6 +187,23 @@ pub fn check_translation(english: &LanguageFile, other: &LanguageFile) -> Vec<St
     errors
 }
 
+/// Reports the first placeholder that a translation lacks, and the first that English lacks.
+fn slot_errors(english: &Entry, translated: &Entry, file: &str) -> Vec<String> {
+    let Entry { key, message, line } = translated;
+    let found = slots(message, false);
+    let required = slots(&english.message, true);
+    let allowed = slots(&english.message, false);
+
+    let mut errors = Vec::new();
+    if let Some(name) = required.difference(&found).next() {
+        errors.push(format!("{file}:{line}: {key}: {{{name}}} is missing"));
+    }
+    if let Some(name) = found.difference(&allowed).next() {
+        errors.push(format!("{file}:{line}: {key}: {{{name}}} is unknown"));
+    }
+    errors
+}
+
 /// Formats a language file as a catalogue: one message per line, in the file's order, without the keys.
 pub fn format_catalogue(file: &LanguageFile) -> String {
     let entries = file.entries.iter();
@@ -207,17 +213,25 @@ pub fn format_catalogue(file: &LanguageFile) -> String {
 /// Generates the `Key` enum, and for each key a struct with one field per placeholder. The structs let the compiler
 /// check `say!` calls.
 pub fn generate_key_module(english: &LanguageFile) -> String {
-    let [mut variants, mut all, mut structs, mut numbers] = [const { String::new() }; 4];
+    let mut variants = String::new();
+    let mut all = String::new();
+    let mut structs = String::new();
     let mut names = BTreeSet::new();
     for Entry { key, message, .. } in &english.entries {
-        let (doc, slots) = (as_inline_code(message), slots(message, false));
-        let fields = String::from_iter(slots.iter().map(|name| format!("pub {name}: (), ")));
+        let doc = as_inline_code(message);
+        let slots = slots(message, false);
+        let fields: String = slots
+            .iter()
+            .flat_map(|name| ["pub ", name, ": (), "])
+            .collect();
         variants += &format!("/// {doc}\n{key},\n");
         all += &format!("Key::{key},\n");
         structs += &format!("/// {doc}\npub struct {key} {{ {fields}}}\n");
         names.extend(slots);
     }
-    let names = Vec::from_iter(names);
+
+    let names: Vec<_> = names.into_iter().collect();
+    let mut numbers = String::new();
     for (number, name) in names.iter().enumerate() {
         numbers += &format!("pub const {name}: u16 = {number};\n");
     }

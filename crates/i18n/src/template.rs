@@ -43,6 +43,7 @@ pub fn next(message: &str) -> Option<(Piece<'_>, &str)> {
         let (literal, rest) = message.split_at(open);
         return Some((Piece::Literal(literal), rest));
     }
+
     let inside = message.strip_prefix('{').unwrap_or(message);
     match inside.split_once('}') {
         Some((slot, rest)) => Some((read_slot(slot), rest)),

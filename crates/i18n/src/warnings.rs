@@ -33,6 +33,18 @@ pub struct Warning {
     pub text: String,
 }
 
+impl Warning {
+    fn severe(text: String) -> Warning {
+        let severity = WarningSeverity::Warning;
+        Warning { severity, text }
+    }
+
+    fn note(text: String) -> Warning {
+        let severity = WarningSeverity::Note;
+        Warning { severity, text }
+    }
+}
+
 /// The caveats of a run, the severe ones first.
 pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
     warnings_for_client(text, run, Client::Java)
@@ -40,9 +52,32 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
 
 fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
     let scenario = &run.scenario;
-    let version = scenario.settings.release_name();
-    let invalid = invalid_configs(scenario).into_iter().map(|config| {
-        let (exception, setting, requires) = (config.exception, config.setting, config.requires);
+    let mut severe = Vec::new();
+    severe.extend(run.stopped_early().map(|end| cut_off(text, end)));
+    severe.extend(release_warnings(text, run));
+    severe.extend(invalid_config_warnings(text, scenario));
+    severe.extend(missing_feature_warnings(text, scenario, client));
+
+    let mut notes = Vec::new();
+    if Scenario::default().eq(scenario) {
+        notes.push(say!(text, NoteEmptyScript));
+    }
+    notes.extend(not_in_force(text, run));
+    notes.extend(release_notes(text, &scenario.settings));
+
+    severe
+        .into_iter()
+        .map(Warning::severe)
+        .chain(notes.into_iter().map(Warning::note))
+        .collect()
+}
+
+fn invalid_config_warnings(text: &Text, scenario: &Scenario) -> Vec<String> {
+    let messages = invalid_configs(scenario).into_iter().map(|config| {
+        let exception = config.exception;
+        let setting = config.setting;
+        let requires = config.requires;
+
         // Other client libraries may accept what the Java producer rejects.
         if exception == "ConfigException" {
             say!(
@@ -56,8 +91,14 @@ fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
             say!(text, WarningInvalidConfig, exception, setting, requires)
         }
     });
-    let missing = missing_features(scenario).into_iter().map(|missing| {
-        let (name, since) = (missing.name, missing.feature.since().name());
+    messages.collect()
+}
+
+fn missing_feature_warnings(text: &Text, scenario: &Scenario, client: Client) -> Vec<String> {
+    let version = scenario.settings.release_name();
+    let messages = missing_features(scenario).into_iter().map(|missing| {
+        let name = missing.name;
+        let since = missing.feature.since().name();
         match name {
             // Say "with KRaft", because the same release does support these settings in ZooKeeper mode.
             "unclean.leader.election.enable" | "auto.leader.rebalance.enable"
@@ -72,52 +113,48 @@ fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
             _ => say!(text, WarningMissingFeature, name, version, since),
         }
     });
-    let settings = &scenario.settings;
+    messages.collect()
+}
+
+/// Warns about a release, or a use of ZooKeeper, that the model does not cover.
+fn release_warnings(text: &Text, run: &Run) -> Vec<String> {
+    let settings = &run.scenario.settings;
+    let version = settings.release_name();
     let line = settings.release().known_line();
-    let unknown = (line.unknown_line != settings.unknown_line).then(|| {
-        say!(
-            text,
-            WarningUnknownRelease,
-            version,
-            name = line.to_string()
-        )
-    });
-    let removed =
-        settings.rules.controller == ControllerKind::ZooKeeper && settings.version >= Version::V4_0;
-    let severe = run
-        .stopped_early()
-        .map(|end| cut_off(text, end))
-        .into_iter()
-        .chain(unknown)
-        .chain(removed.then(|| say!(text, WarningNoZooKeeper, version)))
-        .chain(
-            replaces_zookeeper_reassignment(run).then(|| say!(text, WarningReplacedReassignment)),
-        )
-        .chain(invalid)
-        .chain(missing);
-    let notes = Scenario::default()
-        .eq(scenario)
-        .then(|| say!(text, NoteEmptyScript))
-        .into_iter()
-        .chain(not_in_force(text, run))
-        .chain(release_notes(text, &scenario.settings));
-    let with = |severity| move |text| Warning { severity, text };
-    severe
-        .map(with(WarningSeverity::Warning))
-        .chain(notes.map(with(WarningSeverity::Note)))
-        .collect()
+
+    let mut warnings = Vec::new();
+    if line.unknown_line != settings.unknown_line {
+        let name = line.to_string();
+        warnings.push(say!(text, WarningUnknownRelease, version, name));
+    }
+    if settings.rules.controller == ControllerKind::ZooKeeper && settings.version >= Version::V4_0 {
+        warnings.push(say!(text, WarningNoZooKeeper, version));
+    }
+    if replaces_zookeeper_reassignment(run) {
+        warnings.push(say!(text, WarningReplacedReassignment));
+    }
+    warnings
 }
 
 /// Returns the [`warnings`] of a run, plus those about its script's timing, client library and controller quorum (`voters`).
 pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> {
-    let with = |severity| move |text| Warning { severity, text };
     let mut all = warnings_for_client(text, run, script.client().unwrap_or(Client::Java));
-    all.extend(traffic_pause(text, script, run).map(with(WarningSeverity::Warning)));
+    all.extend(traffic_pause(text, script, run).map(Warning::severe));
     if let Some(client) = script.client() {
         let differences = other_clients::describe_differences(text, client, run);
-        all.extend(differences.into_iter().map(with(WarningSeverity::Warning)));
-        all.extend(other_clients::java_logic_note(text, client).map(with(WarningSeverity::Note)));
+        all.extend(differences.into_iter().map(Warning::severe));
+        all.extend(other_clients::java_logic_note(text, client).map(Warning::note));
     }
+    if assumes_controller_survives(script) {
+        all.push(Warning::note(say!(text, NoteVotersElection)));
+    }
+
+    all.sort_by_key(|warning| warning.severity);
+    all
+}
+
+/// Whether a voter fails, and the run does not model which voter is the active controller.
+fn assumes_controller_survives(script: &Script) -> bool {
     let voters = 0..script.placement().voters().len();
     let loses_voter = |statement: &Statement| {
         voters
@@ -126,11 +163,7 @@ pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> 
     };
     let has_active_voter = script.placement().active_voter().is_some()
         && script.settings().rules.controller == ControllerKind::KRaft;
-    if !has_active_voter && script.statements().iter().any(loses_voter) {
-        all.push(with(WarningSeverity::Note)(say!(text, NoteVotersElection)));
-    }
-    all.sort_by_key(|warning| warning.severity);
-    all
+    !has_active_voter && script.statements().iter().any(loses_voter)
 }
 
 /// Whether a reassignment replaced another under ZooKeeper, for which the model has only KRaft's rule
@@ -160,6 +193,7 @@ fn release_notes(text: &Text, settings: &Settings) -> Vec<String> {
             values = list(text, defaults)
         ));
     }
+
     if settings.rules.controller == ControllerKind::ZooKeeper {
         notes.push(say!(text, NoteZooKeeperMode, version));
     } else if settings.version < Version::V4_0 {
