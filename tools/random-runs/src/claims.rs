@@ -41,9 +41,10 @@ impl SummarizedRun {
     /// The `acks` level for which the summary reports write outages. A probe must use it to meet the same outage.
     fn acks_setting_for_write_outage(&self) -> Acks {
         let mut calls = self.run.last().cluster().producer.calls.iter();
-        match calls.any(|call| call.acks == Acks::All) {
-            true => Acks::All,
-            false => self.run.scenario.settings.acks,
+        if calls.any(|call| call.acks == Acks::All) {
+            Acks::All
+        } else {
+            self.run.scenario.settings.acks
         }
     }
 
@@ -95,22 +96,34 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::simulate(scenario) else {
         return Ok(0);
     };
-    let mut longer = scenario.clone();
-    let first = When::At(before.run.end.plus(FIRST_PROBE_DELAY));
-    let waits = [first]
-        .into_iter()
-        .chain([When::After(Millis(60_000)); PROBE_ATTEMPTS - 1]);
-    longer
-        .steps
-        .extend(waits.map(|when| before.probe_send_step(when)));
-    longer.steps.push(Step {
-        when: When::After(Millis(60_000)),
-        action: Action::Check,
-    });
+
+    let longer = with_late_probes(scenario, &before);
     // The event limit is raised because retries during an endless outage add many events, and a cut-off run is skipped.
     let Some(after) = SummarizedRun::simulate_with_event_limit(&longer, 15 * MOST_EVENTS) else {
         return Ok(0);
     };
+    Ok(check_write_recovery(&before, &after)? + check_read_recovery(&before, &after)?)
+}
+
+/// Appends probes to a scenario, long after its `original` run ended.
+fn with_late_probes(scenario: &Scenario, original: &SummarizedRun) -> Scenario {
+    let first = When::At(original.run.end.plus(FIRST_PROBE_DELAY));
+    let minute_later = When::After(Millis(60_000));
+
+    let mut longer = scenario.clone();
+    longer.steps.push(original.probe_send_step(first));
+    for _ in 1..PROBE_ATTEMPTS {
+        longer.steps.push(original.probe_send_step(minute_later));
+    }
+    longer.steps.push(Step {
+        when: minute_later,
+        action: Action::Check,
+    });
+    longer
+}
+
+/// The half of [`check_recovery_claims`] that concerns the producer.
+fn check_write_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<u64, String> {
     let answer = &before.summary.answer;
     let probes = &after.verdict.records[before.verdict.records.len()..];
     let is_written = |record: &RecordVerdict| match before.acks_setting_for_write_outage() {
@@ -118,6 +131,7 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
         _ => record.acknowledged.is_some(),
     };
     let is_written = probes.iter().any(is_written);
+
     let Availability {
         ends_by_itself,
         longest_outage,
@@ -133,8 +147,9 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     } else if has_ended && !is_written {
         return Err("writes are said to work, but no later send succeeds".to_owned());
     }
-    let of_writes = endless || ends_by_itself || (has_ended && longest_outage.is_some());
-    Ok(u64::from(of_writes) + check_read_recovery(&before, &after)?)
+
+    let has_claim = endless || ends_by_itself || (has_ended && longest_outage.is_some());
+    Ok(u64::from(has_claim))
 }
 
 /// The half of [`check_recovery_claims`] that concerns the consumer. `after` is the run `before` with the later sends.
@@ -143,16 +158,21 @@ fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<
     let probes = &after.verdict.records[before.verdict.records.len()..];
     let received: Vec<u64> = after.run.last().cluster().consumer.received().collect();
     let is_read = probes.iter().any(|probe| received.contains(&probe.record));
+
     // Ignore probes that are unreadable because the consumer's follower has a stale HW. The summary cannot predict this,
     // as it reports such a follower only if it delayed a record of the original run.
     let is_readable = probes.iter().any(|probe| {
-        let wait = (after.impact.record(probe.record)).and_then(|write| write.hidden.as_ref());
+        let wait = after
+            .impact
+            .record(probe.record)
+            .and_then(|write| write.hidden.as_ref());
         probe.committed.is_some()
             && !matches!(
                 wait.and_then(|wait| wait.held_by()),
                 Some(Blocker::FollowerHw(_))
             )
     });
+
     let stays_blocked = reads.has_outage_ahead()
         || (reads.delay() == Millis(u64::MAX)
             && (!reads.ends_by_itself || before.summary.answer.records_stay_hidden));
@@ -161,6 +181,7 @@ fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<
     } else if !stays_blocked && !is_read && is_readable {
         return Err("reads are said to work, but no later record is read".to_owned());
     }
+
     // Without a record to read, the later sends say nothing about the consumer.
     let has_claim = reads.needs_repair() || (!stays_blocked && reads.delay() >= LONG_WAIT);
     Ok(u64::from(has_claim && (is_read || is_readable)))
@@ -179,8 +200,11 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
     else {
         return Ok(0);
     };
+
     // The claim holds only under steady traffic, and shrinking a failed case can remove sends.
-    let is_steady = (verdict.records.windows(2))
+    let is_steady = verdict
+        .records
+        .windows(2)
         .all(|pair| pair[1].sent.at.since(pair[0].sent.at) <= SEND_INTERVAL);
     let Some(last) = verdict
         .records
@@ -189,7 +213,10 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
     else {
         return Ok(0);
     };
-    let mut acks: Vec<Millis> = (verdict.records.iter())
+
+    let mut acks: Vec<Millis> = verdict
+        .records
+        .iter()
         .filter_map(|record| Some(record.acknowledged?.at))
         .collect();
     acks.sort();
@@ -199,17 +226,18 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
         .map(|pair| pair[1].since(pair[0]))
         .max()
         .unwrap_or_default();
+
     let writes = summary.answer.writes;
     let claimed = writes.longest_outage.map_or(Millis(0), Period::length);
-    let is_over = writes
+    let began_under_traffic = writes
         .longest_outage
         .is_none_or(|outage| outage.start < last.sent.at);
-    if is_over && claimed.0.abs_diff(measured.0) > 2 * SEND_INTERVAL.0 {
+    if began_under_traffic && claimed.0.abs_diff(measured.0) > 2 * SEND_INTERVAL.0 {
         return Err(format!(
             "writes are said to stop for {claimed} ms, but the longest time without an ack is {measured} ms"
         ));
     }
-    Ok(u64::from(is_over && measured >= LONG_WAIT))
+    Ok(u64::from(began_under_traffic && measured >= LONG_WAIT))
 }
 
 /// Checks a claim such as "a send would have waited up to 18.9 s" by adding a retrying send at the start of the outage.
@@ -235,29 +263,42 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     else {
         return Ok(0);
     };
+
     // Give each step its original start time, so that the added send does not delay the later steps.
     let mut changed = scenario.clone();
     for (step, record) in changed.steps.iter_mut().zip(&before.run.steps) {
         step.when = record.began.map_or(step.when, When::At);
     }
     let sent = start.plus(Millis(1));
-    let place = (before.run.steps).partition_point(|step| step.began.is_some_and(|at| at <= sent));
+    let place = before
+        .run
+        .steps
+        .partition_point(|step| step.began.is_some_and(|at| at <= sent));
     changed
         .steps
         .insert(place, before.probe_send_step(When::At(sent)));
     let Some(after) = SummarizedRun::simulate(&changed) else {
         return Ok(0);
     };
+
     let calls = &after.run.last().cluster().producer.calls;
-    let probe = (after.verdict.records.iter())
+    let probe = after
+        .verdict
+        .records
+        .iter()
         .find(|record| record.sent.at == sent)
         .ok_or("the added send was never made")?;
     let due = end.plus(MAX_ACK_DELAY_AFTER_OUTAGE);
     let settings = &scenario.settings;
     let gives_up_early = sent.plus(settings.delivery_timeout) <= due
         || calls[probe.send.0 as usize].retries_left == 0;
-    let meets_later_fault = (before.summary.outages.writes.iter())
+    let meets_later_fault = before
+        .summary
+        .outages
+        .writes
+        .iter()
         .any(|outage| (end..=due).contains(&outage.period.start));
+
     match probe.acknowledged {
         Some(ack) if ack.at <= due => Ok(1),
         _ if meets_later_fault => Ok(0),
@@ -294,6 +335,7 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
     {
         return Ok(0);
     }
+
     let mut compared = 0;
     for limit in answer.reasons.iter().filter_map(|reason| reason.limit()) {
         let Limit { setting, value, .. } = limit;
@@ -311,6 +353,7 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
                 ));
             }
         }
+
         // `None` for a rerun that is invalid or cut off, which proves nothing.
         let moves = [value.0 / 8 + 1, value.0 * 8 + LONG_WAIT.0].map(|value| {
             let after = SummarizedRun::simulate(&with(value)?)?;

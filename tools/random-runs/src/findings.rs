@@ -8,7 +8,7 @@ mod sends;
 mod waits;
 mod window;
 
-use highwater_core::kafka::event::{ChangeReason, Election, EventKind, Outcome};
+use highwater_core::kafka::event::{ChangeReason, Election, Outcome};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Scenario;
@@ -127,61 +127,123 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
     Some(match finding {
         // Who acknowledged.
         Finding::EarlyAck { records, crashed } => each(records, &|record| {
-            history.acks_of(record).any(|ack| ack.acks == Acks::Leader && (!crashed || history.crashed_after(ack)))
+            history
+                .acks_of(record)
+                .any(|ack| ack.acks == Acks::Leader && (!crashed || history.crashed_after(ack)))
         }),
         Finding::KeptAcknowledging { broker, records } => each(records, &|record| {
-            history.acks_of(record).any(|ack| ack.broker == *broker && history.partition_at(ack.sent).leader != Some(*broker))
+            history.acks_of(record).any(|ack| {
+                ack.broker == *broker && history.partition_at(ack.sent).leader != Some(*broker)
+            })
         }),
         Finding::DeposedLeaderAck { broker, records } => each(records, &|record| {
-            history.acks_of(record).any(|ack| ack.broker == *broker && ack.acks == Acks::Leader && history.was_replaced(*broker, ack.sent))
+            history.acks_of(record).any(|ack| {
+                ack.broker == *broker
+                    && ack.acks == Acks::Leader
+                    && history.was_replaced(*broker, ack.sent)
+            })
         }),
-        Finding::MistakenForRetry(records) => each(records, &|record| is_acked(record) && !is_appended(record)),
+        Finding::MistakenForRetry(records) => {
+            each(records, &|record| is_acked(record) && !is_appended(record))
+        }
         Finding::AckedByAll => history.acks.iter().any(|ack| {
             ack.acks == Acks::All && history.copies(ack) >= history.partition_at(ack.sent).isr.len()
         }),
-        &Finding::AckedWithFewer { record, copies, min } => {
-            copies >= min as usize && history.acks_of(record).any(|ack| ack.acks == Acks::All && history.copies(ack) == copies)
+        &Finding::AckedWithFewer {
+            record,
+            copies,
+            min,
+        } => {
+            copies >= min as usize
+                && history
+                    .acks_of(record)
+                    .any(|ack| ack.acks == Acks::All && history.copies(ack) == copies)
         }
         Finding::AckedWithout { brokers, copies } => history.acked_without(brokers, *copies),
 
         // What became of the records.
-        Finding::Lost(records) => each(records, &|record| is_acked(record) && history.is_gone(record)),
-        Finding::LostVisible(records) => each(records, &|record| is_appended(record) && !is_acked(record) && history.is_gone(record)),
-        &Finding::Survived(count) => (1..=count as u64).all(|record| is_acked(record) && history.is_kept(record)),
-        Finding::UnconfirmedInLog => history.records().all(|record| !is_unconfirmed(record) || history.is_kept(record)),
-        Finding::UnconfirmedMissing(records) => each(records, &|record| is_unconfirmed(record) && history.is_gone(record)),
-        Finding::UnconfirmedNotAppended { records, .. } => each(records, &|record| is_unconfirmed(record) && !is_appended(record)),
-        Finding::UnconfirmedRejected(records) => each(records, &|record| {
-            is_unconfirmed(record) && !is_appended(record) && history.rejected_by_former_leader(record)
+        Finding::Lost(records) => each(records, &|record| {
+            is_acked(record) && history.is_gone(record)
         }),
-        Finding::UnconfirmedNotReplicated(records) => each(records, &|record| history.later_leader_lacked(record)),
+        Finding::LostVisible(records) => each(records, &|record| {
+            is_appended(record) && !is_acked(record) && history.is_gone(record)
+        }),
+        &Finding::Survived(count) => {
+            (1..=count as u64).all(|record| is_acked(record) && history.is_kept(record))
+        }
+        Finding::UnconfirmedInLog => history
+            .records()
+            .all(|record| !is_unconfirmed(record) || history.is_kept(record)),
+        Finding::UnconfirmedMissing(records) => each(records, &|record| {
+            is_unconfirmed(record) && history.is_gone(record)
+        }),
+        Finding::UnconfirmedNotAppended { records, .. } => each(records, &|record| {
+            is_unconfirmed(record) && !is_appended(record)
+        }),
+        Finding::UnconfirmedRejected(records) => each(records, &|record| {
+            is_unconfirmed(record)
+                && !is_appended(record)
+                && history.rejected_by_former_leader(record)
+        }),
+        Finding::UnconfirmedNotReplicated(records) => {
+            each(records, &|record| history.later_leader_lacked(record))
+        }
         Finding::DeposedLeaderAppend { broker, records } => each(records, &|record| {
-            history.appends_of(record).any(|append| append.broker == *broker && history.was_replaced(*broker, append.event))
+            history.appends_of(record).any(|append| {
+                append.broker == *broker && history.was_replaced(*broker, append.event)
+            })
         }),
         Finding::Deleted(records) => each(records, &|record| history.was_deleted(record)),
-        Finding::Data(Data::Duplicated(records, _)) => each(records, &|record| history.appends_of(record).count() > 1),
+        Finding::Data(Data::Duplicated(records, _)) => {
+            each(records, &|record| history.appends_of(record).count() > 1)
+        }
         Finding::Data(Data::Unknown(records, _)) => each(records, &|record| !is_acked(record)),
         Finding::UnrecognizedRetry { is_scripted, .. } => history.appended_again(*is_scripted),
-        Finding::TimedOutAndRetried { .. } => history.appended_again(false) && history.has_request_timeout(),
-        Finding::Overtaken { .. } => !history.appends.is_sorted_by_key(|append| append.records.start),
+        Finding::TimedOutAndRetried { .. } => {
+            history.appended_again(false) && history.has_request_timeout()
+        }
+        Finding::Overtaken { .. } => !history
+            .appends
+            .is_sorted_by_key(|append| append.records.start),
 
         // Who was elected and why, and who lacked the records.
-        Finding::UncleanLoss { broker, records, initial } => history.elected_uncleanly_without(*broker, records, initial.as_ref()),
+        Finding::UncleanLoss {
+            broker,
+            records,
+            initial,
+        } => history.elected_uncleanly_without(*broker, records, initial.as_ref()),
         Finding::PassedOver { record, exclusion } => history.passed_over(*record, *exclusion),
         Finding::PowerLoss(broker) => history.led_after(*broker, Damage::PowerLoss),
         Finding::DiskWiped(broker) => history.led_after(*broker, Damage::DiskWiped),
         Finding::TruncatedToHw(broker) => history.led_after(*broker, Damage::TruncatedToHw),
         Finding::LeaderLacked(broker) => history.led_without_committed_record(*broker),
         Finding::NoElectableCopy => history.partition_at(history.end()).leader.is_none(),
-        Finding::ElectedFromElr(broker) => history.elections_of(*broker).any(|change| change.election == Election::FromElr),
-        Finding::ElectedUncleanly(broker) => history.elections_of(*broker).any(|change| change.election == Election::Unclean),
+        Finding::ElectedFromElr(broker) => history
+            .elections_of(*broker)
+            .any(|change| change.election == Election::FromElr),
+        Finding::ElectedUncleanly(broker) => history
+            .elections_of(*broker)
+            .any(|change| change.election == Election::Unclean),
         Finding::LeaderLostContact { broker, at, .. } => history.changes.iter().any(|change| {
-            change.event.at == *at && change.before.leader == Some(*broker) && history.session_expired(*broker)
+            change.event.at == *at
+                && change.before.leader == Some(*broker)
+                && history.session_expired(*broker)
         }),
-        Finding::Handover { broker, at, .. } => history.elections_of(*broker).any(|change| change.event.at == *at && change.is_planned_election()),
-        Finding::Handovers { count, .. } => history.changes.iter().filter(|change| change.is_planned_election()).count() >= *count,
+        Finding::Handover { broker, at, .. } => history
+            .elections_of(*broker)
+            .any(|change| change.event.at == *at && change.is_planned_election()),
+        Finding::Handovers { count, .. } => {
+            history
+                .changes
+                .iter()
+                .filter(|change| change.is_planned_election())
+                .count()
+                >= *count
+        }
         Finding::Reassigned(replicas) => history.was_assigned(replicas, ChangeReason::Reassignment),
-        Finding::ReassignmentCancelled(replicas) => history.was_assigned(replicas, ChangeReason::ReassignmentCancelled),
+        Finding::ReassignmentCancelled(replicas) => {
+            history.was_assigned(replicas, ChangeReason::ReassignmentCancelled)
+        }
         Finding::ReassignmentStuck(brokers) => {
             let partition = history.partition_at(history.end());
             partition.is_reassigning() && brokers.minus(&partition.isr) == *brokers
@@ -191,27 +253,37 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::RejectedBelowMinIsr { records, shortfall } => each(records, &|record| {
             !is_appended(record) && history.rejected_below_min_isr(record, *shortfall)
         }),
-        Finding::Failed { records, outcome, is_rejected } => each(records, &|record| {
-            history.ended_with(record, *outcome) && !(*is_rejected && history.first_send_was_appended(record))
+        Finding::Failed {
+            records,
+            outcome,
+            is_rejected,
+        } => each(records, &|record| {
+            history.ended_with(record, *outcome)
+                && !(*is_rejected && history.first_send_was_appended(record))
         }),
         Finding::Discarded(records) => each(records, &|record| history.attempts(record) == 0),
         Finding::TimedOut { records, .. } => each(records, &|record| history.expired(record)),
-        Finding::NoRetriesLeft { records, retries } => each(records, &|record| !is_acked(record) && history.attempts(record) > *retries as usize),
-        Finding::OnlyRetried(error) => history.has(|kind| {
-            matches!(kind, EventKind::ProduceAnswered { outcome, retry: true, .. } if *outcome == Outcome::Refused(*error))
+        Finding::NoRetriesLeft { records, retries } => each(records, &|record| {
+            !is_acked(record) && history.attempts(record) > *retries as usize
         }),
-        Finding::StaleMetadata => history.has(|kind| matches!(kind, EventKind::AppendRefused { error, .. } if error.is_not_leader())),
+        Finding::OnlyRetried(error) => history.retried_after(*error),
+        Finding::StaleMetadata => history.has_misdirected_send(),
 
         // Who kept a client waiting.
         Finding::Because(found)
         | Finding::ReadDelayCause(found)
         | Finding::HiddenRecordsCause(found)
         | Finding::OngoingOutageCause(_, found) => waits::is_supported(history, found, delays)?,
-        Finding::CutOffFromFollowers(brokers) => brokers.iter().all(|broker| history.had_link_cut(broker)),
+        Finding::CutOffFromFollowers(brokers) => {
+            brokers.iter().all(|broker| history.had_link_cut(broker))
+        }
         // `claims` tests the prediction.
-        Finding::OutageAtRefresh { broker, .. } => history.partition_at(history.end()).leader != Some(*broker),
+        Finding::OutageAtRefresh { broker, .. } => {
+            history.partition_at(history.end()).leader != Some(*broker)
+        }
 
-        // These are durations and predictions. `claims` and `views::durations` test those by measuring and by running on.
+        // These are durations and predictions. `claims` and `views::durations` test those by
+        // measuring and by running on.
         Finding::Outage { .. }
         | Finding::Waited { .. }
         | Finding::OtherWaits(_)
@@ -233,6 +305,9 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         | Finding::MarkerRejected(_)
         | Finding::TransactionOpen { .. } => return None,
         // These describe the script, the model or a release, and no event.
-        Finding::ForcedOrder | Finding::Unbatched | Finding::StaleLatestOffset | Finding::SendHint => return None,
+        Finding::ForcedOrder
+        | Finding::Unbatched
+        | Finding::StaleLatestOffset
+        | Finding::SendHint => return None,
     })
 }

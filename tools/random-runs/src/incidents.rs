@@ -33,6 +33,7 @@ pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
     if has_transactions {
         text += "set isolation.level=read_committed\n";
     }
+
     let mut repairs: Vec<String> = Vec::new();
     let mut steps = vec!["produce".to_owned()];
     let mut is_open = false;
@@ -46,15 +47,18 @@ pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
             2 if !repairs.is_empty() => steps.push(repairs.remove(0)),
             3 if has_transactions => {
                 is_open = !is_open;
-                steps.push(match is_open {
-                    true => "begin-transaction\nthen produce transactional".to_owned(),
-                    false => "commit-transaction".to_owned(),
-                });
+                let step = if is_open {
+                    "begin-transaction\nthen produce transactional"
+                } else {
+                    "commit-transaction"
+                };
+                steps.push(step.to_owned());
             }
             _ => steps.push("produce".to_owned()),
         }
     }
     steps.push("produce".to_owned());
+
     for step in steps {
         let when = pick(
             random,
@@ -68,7 +72,8 @@ pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
 /// A script in which a retrying `acks=all` producer sends steadily through one or two faults and their repairs.
 pub fn scenario_with_steady_sends(seed: u64) -> Scenario {
     let random = &mut Random::new(seed);
-    let text = random_settings_text(random, "all");
+    let mut text = random_settings_text(random, "all");
+
     let mut steps: Vec<(u64, String)> = Vec::new();
     for _ in 0..1 + random.below(2) {
         let (fault, repair) = random_fault_and_repair(random);
@@ -78,7 +83,10 @@ pub fn scenario_with_steady_sends(seed: u64) -> Scenario {
     let sends = (0..60_000).step_by(SEND_INTERVAL.0 as usize);
     steps.extend(sends.map(|at| (at, "produce".to_owned())));
     steps.sort();
-    let text = (steps.iter()).fold(text, |text, (at, step)| format!("{text}at {at} {step}\n"));
+
+    for (at, step) in steps {
+        let _ = writeln!(text, "at {at} {step}");
+    }
     parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
 }
 
@@ -92,6 +100,7 @@ pub fn scenario_with_any_send_rate(seed: u64) -> Scenario {
     } else if random.once_in(2) {
         let _ = writeln!(text, "at 0 slow-fetch 2,3 {}ms", 20 + random.below(400));
     }
+
     let interval = pick(random, &["20ms", "50ms", "300ms", "1s", "2s", "3s"]);
     let (fault, repair) = random_fault_and_repair(random);
     for step in [&fault, &repair, "heal 1", "produce"] {

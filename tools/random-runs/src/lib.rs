@@ -267,6 +267,7 @@ fn check_simulator(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Resul
     if twice {
         same_again(&passed.run, MOST_EVENTS)?;
     }
+
     tally.events += passed.run.events.len() as u64;
     tally.cut_off += u64::from(passed.run.cut_off);
     for finding in &passed.findings {
@@ -290,23 +291,25 @@ fn find_failure(
         }
         None => check_simulator(scenario, twice, tally),
     }));
+
     match tried {
         Ok(result) => result.err(),
         Err(panic) => {
-            let said = panic
+            let message = panic
                 .downcast_ref::<String>()
                 .map(String::as_str)
                 .or_else(|| panic.downcast_ref::<&str>().copied())
                 .unwrap_or("something else");
-            Some(format!("panic: {said}"))
+            Some(format!("panic: {message}"))
         }
     }
 }
 
 fn generate_scenario(experiment: Option<usize>, seed: u64) -> Scenario {
-    experiment.map_or(random::scenario as fn(_) -> _, |index| {
-        EXPERIMENTS[index].generator
-    })(seed)
+    match experiment {
+        Some(index) => (EXPERIMENTS[index].generator)(seed),
+        None => random::scenario(seed),
+    }
 }
 
 /// Reduces a failure message to a prefix without digits, so that the same failure still matches after shrinking.
@@ -352,51 +355,54 @@ fn shrink_one_per_kind(failed: Vec<FailedSeed>) -> Vec<FailedSeed> {
             *first = failure;
         }
     }
-    let smaller = |(wanted, failure): (String, FailedSeed)| {
-        let retry = |scenario: &Scenario| {
-            find_failure(failure.experiment, scenario, true, &mut Tally::default())
-        };
-        let small = shrink(
-            &generate_scenario(failure.experiment, failure.seed),
-            SHRINK_BUDGET,
-            |candidate| retry(candidate).is_some_and(|why| failure_kind(&why) == wanted),
-        );
-        FailedSeed {
-            why: retry(&small).unwrap_or_else(|| failure.why.clone()),
-            text: print(&small),
-            ..failure
-        }
+    kinds.into_values().map(shrink_failure).collect()
+}
+
+fn shrink_failure(failure: FailedSeed) -> FailedSeed {
+    let kind = failure_kind(&failure.why);
+    let retry = |scenario: &Scenario| {
+        find_failure(failure.experiment, scenario, true, &mut Tally::default())
     };
-    kinds.into_iter().map(smaller).collect()
+
+    let original = generate_scenario(failure.experiment, failure.seed);
+    let small = shrink(&original, SHRINK_BUDGET, |candidate| {
+        retry(candidate).is_some_and(|why| failure_kind(&why) == kind)
+    });
+    FailedSeed {
+        why: retry(&small).unwrap_or_else(|| failure.why.clone()),
+        text: print(&small),
+        ..failure
+    }
 }
 
 /// Runs the seeds `first..first + runs` on `threads` threads. Calls `progress` periodically with the approximate number
 /// of completed runs.
 pub fn run_seeds(first: u64, runs: u64, threads: u64, progress: &(dyn Fn(u64) + Sync)) -> Tally {
     let threads = threads.max(1);
+    let run_worker = |worker: u64| {
+        let mut tally = Tally::default();
+        for index in (worker..runs).step_by(usize::try_from(threads).unwrap_or(1)) {
+            run_seed(first.wrapping_add(index), &mut tally);
+            if index.is_multiple_of(1_000) {
+                progress(index);
+            }
+            if tally.failed.len() >= MOST_FAILURES {
+                break;
+            }
+        }
+        tally
+    };
+
     let mut total = Tally::default();
     std::thread::scope(|scope| {
         let workers: Vec<_> = (0..threads)
-            .map(|worker| {
-                scope.spawn(move || {
-                    let mut tally = Tally::default();
-                    for place in (worker..runs).step_by(usize::try_from(threads).unwrap_or(1)) {
-                        run_seed(first.wrapping_add(place), &mut tally);
-                        if place.is_multiple_of(1_000) {
-                            progress(place);
-                        }
-                        if tally.failed.len() >= MOST_FAILURES {
-                            break;
-                        }
-                    }
-                    tally
-                })
-            })
+            .map(|worker| scope.spawn(move || run_worker(worker)))
             .collect();
         for worker in workers {
             total.add(worker.join().unwrap_or_else(|panic| resume_unwind(panic)));
         }
     });
+
     total.failures = total.failed.len() as u64;
     total.failed = shrink_one_per_kind(std::mem::take(&mut total.failed));
     total

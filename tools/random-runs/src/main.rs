@@ -25,6 +25,7 @@ fn main() -> ExitCode {
     };
     let property = arguments.get(1).and_then(|name| Property::from_name(name));
     let cores = std::thread::available_parallelism().map_or(1, |n| n.get() as u64);
+
     match (arguments.first().map(String::as_str), property, number(1)) {
         (Some("find"), Some(property), _) => find(property, number(2).unwrap_or(1)),
         (Some("only"), _, Some(seed)) => {
@@ -55,6 +56,7 @@ fn find(property: Property, first: u64) -> ExitCode {
         let (_, observer) = observe(scenario);
         observer.violations().iter().any(|v| v.property == property)
     };
+
     for seed in first.. {
         let scenario = random::scenario(seed);
         if violates(&scenario) {
@@ -74,6 +76,7 @@ fn run_and_report_seeds(runs: u64, seed: u64, threads: u64) -> ExitCode {
     let total = run_seeds(seed, runs, threads, &|done| {
         eprintln!("{done} of {runs} runs, {} s", began.elapsed().as_secs());
     });
+
     for failed in &total.failed {
         println!("seed {}: {}\n{}", failed.seed, failed.why, failed.text);
     }
@@ -91,6 +94,7 @@ fn run_and_report_seeds(runs: u64, seed: u64, threads: u64) -> ExitCode {
     for (property, count) in &total.findings {
         println!("allowed violations of {property}: {count}");
     }
+
     if total.failed.is_empty() {
         ExitCode::SUCCESS
     } else {

@@ -11,9 +11,9 @@ use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::AnswerJson;
-use highwater_summary::prevention::{ChangeCost, Harm, Prevention, PreventionJson};
+use highwater_summary::prevention::{ChangeCost, Harm, Prevention, PreventionJson, Remedy};
 use highwater_summary::trial::AnalyzedRun;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::{MOST_EVENTS, SummarizedRun};
 
@@ -29,6 +29,7 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
     if run.cut_off {
         return Ok(0);
     }
+
     let before = SummarizedRun::new(run);
     let answer = &before.summary.answer;
     let prevention = Prevention::of(AnalyzedRun {
@@ -38,19 +39,10 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
         summary: &before.summary,
     });
     let harm = prevention.as_ref().map(|found| &found.harm);
-    let is_ranked_right = match harm {
-        Some(Harm::Loss(_)) => before.has_lost_record(),
-        Some(Harm::LostMarker) => !before.has_lost_record(),
-        Some(Harm::Duplicate(_)) => !before.has_lost_record() && before.has_duplicate(),
-        _ => {
-            !before.has_lost_record()
-                && !before.has_duplicate()
-                && before.has_reordering() == matches!(harm, Some(Harm::Reorder(_)))
-        }
-    };
-    if !is_ranked_right {
+    if !before.has_as_worst_problem(harm) {
         return Err(format!("the worst harm is not {harm:?}"));
     }
+
     let printed = json!(PreventionJson::new(answer, prevention.as_ref()));
     let mut checked = 0;
     for (key, edits_steps) in [("prevented_by", false), ("prevented_by_config", true)] {
@@ -59,53 +51,71 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
             .ok_or("the answer has no list of changes")?;
         let remedies = prevention.iter().flat_map(|found| &found.remedies);
         let remedies = remedies.filter(|remedy| remedy.edits_config_steps == edits_steps);
-        let (printed, found) = (listed.len(), remedies.clone().count());
+        let printed = listed.len();
+        let found = remedies.clone().count();
         if printed != found {
             return Err(format!("{key} lists {printed} of {found} remedies"));
         }
+
         for (json, remedy) in listed.iter().zip(remedies) {
-            let set = json["set"].as_array().into_iter().flatten();
-            let pairs = Vec::from_iter(set.filter_map(|pair| pair.as_str()?.split_once('=')));
-            let changed = with_typed_settings(&script, &pairs, edits_steps)?;
-            let is_weaker = weakens_a_safeguard(&script, &changed);
-            if json["trade"] != is_weaker || (is_weaker && !harm.is_some_and(Harm::is_outage)) {
-                return Err(format!(
-                    "a weaker setting is not a trade against an outage: {pairs:?}, {harm:?}"
-                ));
-            }
-            let after = SummarizedRun::new(sim::run(changed.scenario()));
-            let leaves_harm = if after.has_lost_record() {
-                !before.has_silent_loss() || after.has_silent_loss()
-            } else {
-                harm.is_none_or(|harm| after.has_problem(harm))
-            };
-            if after.run.cut_off || leaves_harm {
-                return Err(format!(
-                    "a listed change leaves the harm: {pairs:?}, {harm:?}"
-                ));
-            }
-            if json!(AnswerJson::from(&after.summary.answer)) != json["answer"] {
-                return Err(format!("a listed change has another answer: {pairs:?}"));
-            }
-            if let Some(missing) = costs::find_unstated([&before, &after], &remedy.costs) {
-                return Err(format!(
-                    "{pairs:?} does not state {missing}: {:?}",
-                    remedy.costs
-                ));
-            }
-            if harm.is_some_and(|harm| !costs::states_remaining_delays(harm, &after, remedy)) {
-                return Err(format!(
-                    "{pairs:?} misstates the delay that it leaves: {:?}",
-                    remedy.remaining
-                ));
-            }
-            if remedy.costs.contains(&ChangeCost::NewRecordsHidden) {
-                check_new_record_stays_hidden(&changed, after.run.end)?;
-            }
+            check_remedy(&script, &before, harm, remedy, json)?;
             checked += 1;
         }
     }
     Ok(checked)
+}
+
+/// Reruns `script` with the settings in a remedy's `json`, and compares the result with its claims.
+fn check_remedy(
+    script: &Script,
+    before: &SummarizedRun,
+    harm: Option<&Harm>,
+    remedy: &Remedy,
+    json: &Value,
+) -> Result<(), String> {
+    let set = json["set"].as_array().into_iter().flatten();
+    let pairs: Vec<_> = set
+        .filter_map(|pair| pair.as_str()?.split_once('='))
+        .collect();
+    let changed = with_typed_settings(script, &pairs, remedy.edits_config_steps)?;
+    let is_weaker = weakens_a_safeguard(script, &changed);
+    if json["trade"] != is_weaker || (is_weaker && !harm.is_some_and(Harm::is_outage)) {
+        return Err(format!(
+            "a weaker setting is not a trade against an outage: {pairs:?}, {harm:?}"
+        ));
+    }
+
+    let after = SummarizedRun::new(sim::run(changed.scenario()));
+    let leaves_harm = if after.has_lost_record() {
+        !before.has_silent_loss() || after.has_silent_loss()
+    } else {
+        harm.is_none_or(|harm| after.has_problem(harm))
+    };
+    if after.run.cut_off || leaves_harm {
+        return Err(format!(
+            "a listed change leaves the harm: {pairs:?}, {harm:?}"
+        ));
+    }
+    if json!(AnswerJson::from(&after.summary.answer)) != json["answer"] {
+        return Err(format!("a listed change has another answer: {pairs:?}"));
+    }
+
+    if let Some(missing) = costs::find_unstated([before, &after], &remedy.costs) {
+        return Err(format!(
+            "{pairs:?} does not state {missing}: {:?}",
+            remedy.costs
+        ));
+    }
+    if harm.is_some_and(|harm| !costs::states_remaining_delays(harm, &after, remedy)) {
+        return Err(format!(
+            "{pairs:?} misstates the delay that it leaves: {:?}",
+            remedy.remaining
+        ));
+    }
+    if remedy.costs.contains(&ChangeCost::NewRecordsHidden) {
+        check_new_record_stays_hidden(&changed, after.run.end)?;
+    }
+    Ok(())
 }
 
 /// Sends one more record at `end`, where the script's run ends, and fails if it becomes readable.
@@ -137,14 +147,18 @@ fn with_typed_settings(
     };
     let mut lines: Vec<String> = script.to_string().lines().map(str::to_owned).collect();
     lines.retain(|line| !is_replaced(line));
-    for (name, value) in pairs.iter().filter(|_| edits_steps) {
-        let step = format!(" config {name}=");
-        for line in &mut lines {
-            if let Some((when, _)) = line.split_once(&step) {
-                *line = format!("{when}{step}{value}");
+
+    if edits_steps {
+        for (name, value) in pairs {
+            let step = format!(" config {name}=");
+            for line in &mut lines {
+                if let Some((when, _)) = line.split_once(&step) {
+                    *line = format!("{when}{step}{value}");
+                }
             }
         }
     }
+
     let typed = pairs
         .iter()
         .map(|(name, value)| format!("set {name}={value}"));
@@ -155,10 +169,8 @@ fn with_typed_settings(
 /// The effective min ISR and unclean election of a script, at its start and after each step.
 fn topic_settings_in_force(script: &Script) -> Vec<(u32, bool)> {
     let settings = script.settings();
-    let (mut min_isr, mut unclean) = (
-        settings.min_insync_replicas,
-        settings.unclean_leader_election,
-    );
+    let mut min_isr = settings.min_insync_replicas;
+    let mut unclean = settings.unclean_leader_election;
     let mut all = vec![(min_isr, unclean)];
     for step in &script.scenario().steps {
         match step.action {
@@ -168,6 +180,7 @@ fn topic_settings_in_force(script: &Script) -> Vec<(u32, bool)> {
         }
         all.push((min_isr, unclean));
     }
+
     let is_read = settings.rules.reads_unclean_config();
     let effective = |(min, on)| (settings.effective_min_isr(min), on && is_read);
     all.into_iter().map(effective).collect()
@@ -175,20 +188,41 @@ fn topic_settings_in_force(script: &Script) -> Vec<(u32, bool)> {
 
 fn weakens_a_safeguard(before: &Script, after: &Script) -> bool {
     let [old, new] = [before, after].map(topic_settings_in_force);
-    let (before, after) = (before.settings(), after.settings());
-    after.acks < before.acks
-        || (old.iter().zip(new)).any(|(old, new)| new.0 < old.0 || (new.1 && !old.1))
-        || (before.elr_enabled() && !after.elr_enabled())
+    let weakens_topic =
+        old.into_iter()
+            .zip(new)
+            .any(|((old_min, was_unclean), (new_min, is_unclean))| {
+                new_min < old_min || (is_unclean && !was_unclean)
+            });
+
+    let [before, after] = [before, after].map(Script::settings);
+    after.acks < before.acks || weakens_topic || (before.elr_enabled() && !after.elr_enabled())
 }
 
 impl SummarizedRun {
+    fn has_as_worst_problem(&self, harm: Option<&Harm>) -> bool {
+        match harm {
+            Some(Harm::Loss(_)) => self.has_lost_record(),
+            Some(Harm::LostMarker) => !self.has_lost_record(),
+            Some(Harm::Duplicate(_)) => !self.has_lost_record() && self.has_duplicate(),
+            _ => {
+                !self.has_lost_record()
+                    && !self.has_duplicate()
+                    && self.has_reordering() == matches!(harm, Some(Harm::Reorder(_)))
+            }
+        }
+    }
+
     fn has_problem(&self, harm: &Harm) -> bool {
         match *harm {
             Harm::Loss(_) => self.has_lost_record(),
             Harm::LostMarker => self.has_hanging_transaction(),
             Harm::Duplicate(_) => self.has_duplicate(),
             Harm::Reorder(_) => self.has_reordering(),
-            Harm::Skip(_) => (self.verdict.records.iter())
+            Harm::Skip(_) => self
+                .verdict
+                .records
+                .iter()
                 .any(|record| record.skipped && record.deleted.is_none()),
             Harm::Stall {
                 writes,
@@ -214,7 +248,10 @@ impl SummarizedRun {
     /// Whether a record is lost that was acknowledged, was sent with `acks=0`, or predates the script.
     fn has_silent_loss(&self) -> bool {
         let is_lost = |record: &RecordVerdict| {
-            let delivery = (self.impact.record(record.record)).map(|write| write.delivery);
+            let delivery = self
+                .impact
+                .record(record.record)
+                .map(|write| write.delivery);
             if delivery == Some(Delivery::Unconfirmed) {
                 !record.in_final_log && record.deleted.is_none()
             } else {
@@ -228,7 +265,9 @@ impl SummarizedRun {
     /// its whole log committed, to rule out a marker that is only delayed.
     fn has_hanging_transaction(&self) -> bool {
         let leader = self.run.last().cluster().acting_leader();
-        (self.impact.open_transaction).is_some_and(|open| open.expires.is_none())
+        self.impact
+            .open_transaction
+            .is_some_and(|open| open.expires.is_none())
             && self.verdict.unavailable.is_none()
             && leader.is_some_and(|leader| leader.hw() == leader.leo())
     }
@@ -257,7 +296,10 @@ impl SummarizedRun {
 
     fn has_unreadable_record(&self) -> bool {
         self.verdict.records.iter().any(|record| {
-            let is_aborted = (self.impact.record(record.record)).is_some_and(|write| write.aborted);
+            let is_aborted = self
+                .impact
+                .record(record.record)
+                .is_some_and(|write| write.aborted);
             record.in_final_log && record.visible.is_none() && !is_aborted
         })
     }

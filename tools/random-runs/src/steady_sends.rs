@@ -38,7 +38,8 @@ impl ObservedSend {
 /// Fails if an outage of writes lies between them, or an outage of reads although the consumer received both at once. An
 /// outage of writes is accepted only if it holds up sends throughout, as when an earlier step takes effect between the two.
 pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
-    let (mut received_at, mut seen) = (BTreeMap::new(), 0);
+    let mut received_at = BTreeMap::new();
+    let mut seen = 0;
     let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
         for record in simulation.cluster.consumer.received().skip(seen) {
             received_at.entry(record).or_insert(simulation.now);
@@ -48,20 +49,28 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
     if run.cut_off {
         return Ok(0);
     }
+
     let sends = observe_sends(&run);
-    let strongest = (sends.iter().map(|send| send.acks)).fold(scenario.settings.acks, Acks::max);
+    let strongest = sends
+        .iter()
+        .map(|send| send.acks)
+        .fold(scenario.settings.acks, Acks::max);
     let SummarizedRun {
         verdict, summary, ..
     } = SummarizedRun::new(run);
+
     let mut checked = 0;
     for records in verdict.records.windows(2) {
         let pair @ [first, second] = [0, 1].map(|index| &sends[records[index].send.0 as usize]);
-        let are_acked =
-            (pair.iter()).all(|send| send.acks == strongest && send.is_prompt(send.acked_at));
+        let are_acked = pair
+            .iter()
+            .all(|send| send.acks == strongest && send.is_prompt(send.acked_at));
         if !are_acked || first.step + 1 != second.step || first.broker != second.broker {
             continue;
         }
-        let read_at = [0, 1].map(|index| received_at.get(&records[index].record).copied());
+
+        let [first_read, second_read] =
+            [0, 1].map(|index| received_at.get(&records[index].record).copied());
         let between = |outages: &[ServiceOutage], served_at: Option<Millis>| -> Vec<Period> {
             let periods = outages.iter().map(|outage| outage.period);
             periods
@@ -78,9 +87,9 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
                 ));
             }
         }
-        if first.is_prompt(read_at[0])
-            && second.is_prompt(read_at[1])
-            && let Some(outage) = between(&summary.outages.reads, read_at[0]).first()
+        if first.is_prompt(first_read)
+            && second.is_prompt(second_read)
+            && let Some(outage) = between(&summary.outages.reads, first_read).first()
         {
             return Err(format!(
                 "reads stop between two sends that were served at once: {outage:?}"
@@ -124,7 +133,8 @@ fn holds_up_sends(
 
 /// The run's sends, indexed by their ids.
 fn observe_sends(run: &Run) -> Vec<ObservedSend> {
-    let (mut sends, mut last_step) = (Vec::new(), 0);
+    let mut sends = Vec::new();
+    let mut last_step = 0;
     for event in &run.events {
         match event.kind {
             EventKind::Step { step } => last_step = step,

@@ -1,6 +1,7 @@
 //! Queries about the acks, appends and failures of sends.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{EventKind, Incident, Outcome, Stop};
 use highwater_core::kafka::ids::{BrokerSet, SendId};
 use highwater_core::kafka::settings::Acks;
@@ -66,7 +67,7 @@ impl History<'_> {
     pub fn is_gone(&self, record: u64) -> bool {
         let partition = self.partition_at(self.end());
         let brokers = match partition.leader {
-            Some(leader) => BrokerSet::from_iter([leader]),
+            Some(leader) => [leader].into_iter().collect(),
             None => partition.isr.union(&partition.elr),
         };
         brokers
@@ -153,6 +154,22 @@ impl History<'_> {
                 .iter()
                 .any(|change| change.event.id < event.id && change.before.leader == Some(broker));
             self.sends[&send].0.contains(&record) && has_led && self.was_replaced(broker, event.id)
+        })
+    }
+
+    pub fn retried_after(&self, error: KafkaError) -> bool {
+        self.has(|kind| match *kind {
+            EventKind::ProduceAnswered { outcome, retry, .. } => {
+                retry && outcome == Outcome::Refused(error)
+            }
+            _ => false,
+        })
+    }
+
+    pub fn has_misdirected_send(&self) -> bool {
+        self.has(|kind| match kind {
+            EventKind::AppendRefused { error, .. } => error.is_not_leader(),
+            _ => false,
         })
     }
 

@@ -17,15 +17,19 @@ pub fn find_unstated(runs: [&SummarizedRun; 2], costs: &[ChangeCost]) -> Option<
     {
         return Some("its new brokers".to_owned());
     }
-    let lost = runs[1]
+
+    let [_, rerun] = runs;
+    let lost: Vec<u64> = rerun
         .verdict
         .records
         .iter()
-        .filter(|it| it.lost.is_some());
-    let lost = Vec::from_iter(lost.map(|it| it.record));
+        .filter(|record| record.lost.is_some())
+        .map(|record| record.record)
+        .collect();
     if !lost.is_empty() && !costs.contains(&ChangeCost::LostUnacknowledged(lost)) {
         return Some("its remaining loss".to_owned());
     }
+
     [Traffic::Writes, Traffic::Reads]
         .into_iter()
         .find_map(|traffic| {
@@ -34,7 +38,7 @@ pub fn find_unstated(runs: [&SummarizedRun; 2], costs: &[ChangeCost]) -> Option<
                 _ => None,
             });
             let measured = runs.map(|run| Service::measure(run, traffic));
-            let missing = find_unstated_delay(&measured, &Vec::from_iter(stated))?;
+            let missing = find_unstated_delay(&measured, &stated.collect::<Vec<_>>())?;
             Some(format!("{missing} of {traffic:?}, {measured:?}"))
         })
 }
