@@ -10,7 +10,7 @@ use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
 
 use super::ViewInputs;
-use super::lags::run_with_lags;
+use super::lags::{Lags, run_with_lags};
 
 /// A bar may be this many px longer than its wait, so that a short wait stays visible.
 const MIN_WIDTH: i32 = 4;
@@ -25,6 +25,9 @@ struct Bar {
     pieces: Vec<(i32, i32)>,
 }
 
+/// Tells whether a period (start, end) is drawn as a piece (left edge, width).
+type IsDrawnAs<'a> = &'a dyn Fn((Millis, Millis), &(i32, i32)) -> bool;
+
 /// Checks the bars of sends, HW lags and stopped brokers. Returns their number, or 0 if the run is cut off.
 ///
 /// # Errors
@@ -35,6 +38,7 @@ pub fn check_bars(scenario: &Scenario) -> Result<u64, String> {
     if run.cut_off {
         return Ok(0);
     }
+
     let views = ViewInputs::of(run);
     let options = TimelineOptions::default();
     let charts = Charts::new(&[views.source()], &options, &Text::english());
@@ -44,11 +48,28 @@ pub fn check_bars(scenario: &Scenario) -> Result<u64, String> {
         let [start, end] = [from, to].map(|at| drawing.x(charts.fraction(at)));
         left == start && (end - start..=(end - start).max(MIN_WIDTH)).contains(&width)
     };
+
+    let mut checked = check_downtime_bars(&views, &bars, &is_drawn_as)?;
+    // With many sends, the charts are plots and have no rows of bars.
+    if drawing.markup.contains("chart-row") {
+        checked += check_lag_bars(&views, &lags, &bars, &is_drawn_as)?;
+        checked += check_send_bars(&views, &bars, &is_drawn_as)?;
+    }
+    Ok(checked)
+}
+
+fn check_downtime_bars(
+    views: &ViewInputs,
+    bars: &[Bar],
+    is_drawn_as: IsDrawnAs<'_>,
+) -> Result<u64, String> {
     let mut checked = 0;
     for broker in views.run.scenario.all_replicas() {
-        let downtimes = downtimes(&views, broker);
+        let downtimes = downtimes(views, broker);
         let names = ["down", "crashed"].map(|state| format!("Broker {broker}: {state}"));
-        for bar in (bars.iter()).filter(|bar| names.iter().any(|name| bar.label.starts_with(name)))
+        for bar in bars
+            .iter()
+            .filter(|bar| names.iter().any(|name| bar.label.starts_with(name)))
         {
             let is_real = |piece| downtimes.iter().any(|time| is_drawn_as(*time, piece));
             if !bar.pieces.iter().all(is_real) {
@@ -57,16 +78,25 @@ pub fn check_bars(scenario: &Scenario) -> Result<u64, String> {
             checked += 1;
         }
     }
-    // With many sends, the charts are plots.
-    if !drawing.markup.contains("chart-row") {
-        return Ok(checked);
-    }
+    Ok(checked)
+}
+
+fn check_lag_bars(
+    views: &ViewInputs,
+    lags: &Lags,
+    bars: &[Bar],
+    is_drawn_as: IsDrawnAs<'_>,
+) -> Result<u64, String> {
+    let mut checked = 0;
     for broker in views.run.scenario.all_replicas() {
         let name = format!("Broker {broker}: HW");
         let own = bars.iter().filter(|bar| bar.label.starts_with(&name));
-        let pieces = Vec::from_iter(own.flat_map(|bar| &bar.pieces));
+        let pieces: Vec<_> = own.flat_map(|bar| &bar.pieces).collect();
         let own = lags.periods.iter().filter(|lag| lag.broker == broker);
-        let times = Vec::from_iter(own.map(|lag| (lag.start, lag.end.unwrap_or(views.run.end))));
+        let times: Vec<_> = own
+            .map(|lag| (lag.start, lag.end.unwrap_or(views.run.end)))
+            .collect();
+
         let is_drawn = |time: &_| pieces.iter().any(|piece| is_drawn_as(*time, piece));
         if pieces.len() != times.len() || !times.iter().all(is_drawn) {
             return Err(format!(
@@ -75,10 +105,19 @@ pub fn check_bars(scenario: &Scenario) -> Result<u64, String> {
         }
         checked += times.len() as u64;
     }
+    Ok(checked)
+}
+
+fn check_send_bars(
+    views: &ViewInputs,
+    bars: &[Bar],
+    is_drawn_as: IsDrawnAs<'_>,
+) -> Result<u64, String> {
+    let mut checked = 0;
     for record in &views.verdict.records {
         for (chart, (end, words)) in [
-            ("Producer acks", ack_wait(&views, record)),
-            ("Consumer visibility", read_wait(&views, record)),
+            ("Producer acks", ack_wait(views, record)),
+            ("Consumer visibility", read_wait(views, record)),
         ] {
             let mut own = bars.iter().filter(|bar| bar.chart == chart);
             let bar = own.find(|bar| names_record(&bar.label, record.record));
@@ -110,6 +149,7 @@ fn ack_wait(views: &ViewInputs, record: &RecordVerdict) -> (Millis, String) {
         EventKind::DeliveryTimedOut { send } if send == record.send => Some((event.at, None)),
         _ => None,
     });
+
     let end = ending.map_or(views.run.end, |(at, _)| at);
     let length = duration(end.since(record.sent.at));
     match ending.map(|(_, outcome)| outcome) {
@@ -122,10 +162,12 @@ fn ack_wait(views: &ViewInputs, record: &RecordVerdict) -> (Millis, String) {
 
 /// When a record became readable or was discarded, and how its label must end.
 fn read_wait(views: &ViewInputs, record: &RecordVerdict) -> (Millis, String) {
-    let (sent, write) = (record.sent.at, views.impact.record(record.record));
+    let sent = record.sent.at;
+    let write = views.impact.record(record.record);
     let hidden = write.and_then(|write| write.hidden.as_ref());
     let length = |end: Millis| duration(end.since(sent));
     let is_in_flight = || ack_wait(views, record).1.contains("still waiting");
+
     if let Some(end) = hidden.and_then(|wait| wait.end) {
         (end, format!(": {}", length(end)))
     } else if let Some(end) = write.and_then(|write| write.discarded_at()) {
@@ -140,9 +182,11 @@ fn read_wait(views: &ViewInputs, record: &RecordVerdict) -> (Millis, String) {
 
 /// The periods in which a broker is down.
 fn downtimes(views: &ViewInputs, id: BrokerId) -> Vec<(Millis, Millis)> {
-    let (run, mut periods) = (&views.run, Vec::new());
+    let run = &views.run;
+    let mut periods = Vec::new();
     let is_down_at_first = views.summary.index.status_after_events(0).down.contains(id);
     let mut since = is_down_at_first.then_some(Millis(0));
+
     for event in &run.events {
         match event.kind {
             EventKind::BrokerStopped { broker, .. } if broker == id && since.is_none() => {
@@ -165,29 +209,33 @@ fn names_record(label: &str, record: u64) -> bool {
     let names = label.split(':').next().unwrap_or(label);
     let (first, last) = names.split_once('–').unwrap_or((names, names));
     let number = |name: &str| name.strip_prefix('m')?.parse::<u64>().ok();
-    (number(first).zip(number(last))).is_some_and(|(first, last)| (first..=last).contains(&record))
+    number(first)
+        .zip(number(last))
+        .is_some_and(|(first, last)| (first..=last).contains(&record))
 }
 
 /// A fault's bar follows its label in the markup, and a row's bar precedes it.
 fn read_bars(markup: &str) -> Vec<Bar> {
-    let (mut bars, mut chart, mut pieces) = (Vec::<Bar>::new(), String::new(), Vec::new());
+    let mut bars: Vec<Bar> = Vec::new();
+    let mut chart = String::new();
+    let mut pieces = Vec::new();
     let mut is_outage = false;
+
     for element in markup.split('<') {
         let (tag, text) = element.split_once('>').unwrap_or_default();
         let label = text.replace('\u{a0}', " ");
         if tag.contains("chart-title") {
             chart = label;
         } else if tag.contains("chart-row") || (tag.contains("chart-text") && chart.is_empty()) {
-            let (chart, pieces) = (chart.clone(), std::mem::take(&mut pieces));
             bars.push(Bar {
-                chart,
+                chart: chart.clone(),
                 label,
-                pieces,
+                pieces: std::mem::take(&mut pieces),
             });
         } else if tag.contains("chart-bar") && !is_outage {
-            match bars.last_mut().filter(|_| chart.is_empty()) {
-                Some(fault) => fault.pieces.extend(read_pieces(tag)),
-                None => pieces.extend(read_pieces(tag)),
+            match bars.last_mut() {
+                Some(fault) if chart.is_empty() => fault.pieces.extend(read_pieces(tag)),
+                _ => pieces.extend(read_pieces(tag)),
             }
         }
         // The shading of an outage is followed by its solid edge, which is no bar.

@@ -27,6 +27,7 @@ pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
     if run.cut_off {
         return Ok(0);
     }
+
     let views = ViewInputs::of(run);
     let steps = steps_of(&views, None);
     let whole_charts = chart_labels(&views, None);
@@ -42,33 +43,39 @@ pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
         lag.start.0 + lag.caught_up.unwrap_or(views.run.end).0
     }) / 2;
     for range in [(Millis(0), Millis(middle)), (Millis(middle), views.run.end)] {
-        let story = views.cropped_story(Some(range));
-        // A cropped story's first row may have begun earlier, so only the lengths of its lags are compared.
-        for (broker, label) in story
-            .rows
-            .iter()
-            .flat_map(|row| story.brokers.iter().zip(&row.replicas))
-            .filter_map(|(id, cell)| Some((*id, &cell.lag.as_ref()?.text)))
-        {
-            check_lag_label(
-                &plain(label),
-                lags.waits.iter().filter(|lag| lag.broker == broker),
-            )?;
-        }
-        let whole: Vec<_> = step_labels(&steps)
-            .map(|(_, lane, label)| (lane, label))
-            .collect();
-        for (_, lane, label) in step_labels(&steps_of(&views, Some(range))) {
-            if label.contains(" for ") && !whole.contains(&(lane, label.clone())) {
-                return Err(format!("cropping changes a label of Steps to {label:?}"));
-            }
-        }
+        check_cropped_story(&views.cropped_story(Some(range)), &lags.waits)?;
+        check_cropped_steps(&steps_of(&views, Some(range)), &steps)?;
         checked += check_charts(&chart_labels(&views, Some(range)), &steps, &lags)?;
     }
     Ok(checked)
 }
 
-fn plain(label: &str) -> String {
+/// A cropped story's first row may have begun earlier, so only the lengths of lags are compared.
+fn check_cropped_story(story: &Story, waits: &[Lag]) -> Result<(), String> {
+    for row in &story.rows {
+        for (&broker, cell) in story.brokers.iter().zip(&row.replicas) {
+            if let Some(bar) = &cell.lag {
+                let own = waits.iter().filter(|wait| wait.broker == broker);
+                check_lag_label(&with_plain_spaces(&bar.text), own)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+fn check_cropped_steps(cropped: &Steps, whole: &Steps) -> Result<(), String> {
+    let known: Vec<_> = step_labels(whole)
+        .map(|(_, lane, label)| (lane, label))
+        .collect();
+    for (_, lane, label) in step_labels(cropped) {
+        if label.contains(" for ") && !known.contains(&(lane, label.clone())) {
+            return Err(format!("cropping changes a label of Steps to {label:?}"));
+        }
+    }
+    Ok(())
+}
+
+fn with_plain_spaces(label: &str) -> String {
     label.replace('\u{a0}', " ")
 }
 
@@ -92,9 +99,9 @@ fn check_lag_label<'a>(label: &str, lags: impl Iterator<Item = &'a Lag>) -> Resu
 fn check_hw_waits(views: &ViewInputs, waits: &[Lag]) -> Result<u64, String> {
     for broker in views.run.scenario.all_replicas() {
         let found = views.timeline.hw_waits(broker);
-        let found = Vec::from_iter(found.map(|wait| (wait.start, wait.duration())));
+        let found: Vec<_> = found.map(|wait| (wait.start, wait.duration())).collect();
         let own = waits.iter().filter(|wait| wait.broker == broker);
-        let expected = Vec::from_iter(own.map(|wait| (wait.start, wait.duration())));
+        let expected: Vec<_> = own.map(|wait| (wait.start, wait.duration())).collect();
         if found != expected {
             return Err(format!(
                 "a follower learns its HWs at other times than the timeline says: {expected:?}, not {found:?}"
@@ -106,18 +113,21 @@ fn check_hw_waits(views: &ViewInputs, waits: &[Lag]) -> Result<u64, String> {
 
 /// Checks that each label gives the follower's longest wait for a HW of that scene.
 fn check_story_lags(story: &Story, run: &Run, waits: &[Lag]) -> Result<u64, String> {
-    let (mut checked, mut previous_end) = (0, Millis(0));
+    let mut checked = 0;
+    let mut previous_end = Millis(0);
     let length = |wait: &Lag| wait.end.map_or(u64::MAX, |end| end.since(wait.start).0);
     for row in &story.rows {
         for (&broker, cell) in story.brokers.iter().zip(&row.replicas) {
             let Some(bar) = &cell.lag else { continue };
             let times = previous_end..=row.end.at;
-            let own =
-                (waits.iter()).filter(|wait| wait.broker == broker && times.contains(&wait.start));
+            let own = waits
+                .iter()
+                .filter(|wait| wait.broker == broker && times.contains(&wait.start));
             // A wait that begins at the edge of a row may belong to its neighbour.
             let inside = own
                 .clone()
                 .filter(|wait| (row.start.at..row.end.at).contains(&wait.start));
+
             // An amber bar shows the wait that led to a loss instead, so the follower must truncate afterwards.
             let longest = if !bar.contributes_to_loss {
                 inside.map(length).max()
@@ -129,7 +139,7 @@ fn check_story_lags(story: &Story, run: &Run, waits: &[Lag]) -> Result<u64, Stri
                 ));
             };
             check_lag_label(
-                &plain(&bar.text),
+                &with_plain_spaces(&bar.text),
                 own.filter(|wait| Some(length(wait)) >= longest),
             )?;
             checked += 1;
@@ -162,7 +172,8 @@ fn ack_latencies(run: &Run) -> Vec<(Millis, Millis)> {
 
 /// Checks that "acked in 4 ms" holds for every ack of a row, and that "acked within 4 ms" gives the longest latency.
 fn check_story_acks(story: &Story, run: &Run) -> Result<u64, String> {
-    let (acks, mut checked) = (ack_latencies(run), 0);
+    let acks = ack_latencies(run);
+    let mut checked = 0;
     let starts: Vec<Millis> = story.rows.iter().map(|row| row.start.at).collect();
     for row in &story.rows {
         let own = acks
@@ -172,10 +183,16 @@ fn check_story_acks(story: &Story, run: &Run) -> Result<u64, String> {
         if own.clone().any(|(at, _)| starts.contains(at)) {
             continue;
         }
+
         let latencies = own.map(|(_, latency)| *latency);
         let [shortest, longest] =
             [latencies.clone().min(), latencies.max()].map(|time| time.map(duration));
-        for label in row.producer.labels.iter().map(|label| plain(&label.text())) {
+        for label in row
+            .producer
+            .labels
+            .iter()
+            .map(|label| with_plain_spaces(&label.text()))
+        {
             let is_right = match label
                 .split_once(" acked ")
                 .and_then(|(_, rest)| rest.split_once(' '))
@@ -207,7 +224,7 @@ fn step_labels(steps: &Steps) -> impl Iterator<Item = (Millis, Lane, String)> {
     steps.rows().flat_map(|row| {
         row.sides[0].cells.iter().flat_map(|cell| {
             let labels = cell.labels.iter().map(Label::text);
-            labels.map(|label| (row.at, cell.lane, plain(&label)))
+            labels.map(|label| (row.at, cell.lane, with_plain_spaces(&label)))
         })
     })
 }
@@ -242,7 +259,8 @@ fn ends_fault(state: &str, id: BrokerId, event: &Event) -> bool {
 
 /// Checks that the ending event of each of a broker's states comes that long after its row, and the latency of each ack.
 fn check_steps(steps: &Steps, run: &Run, lags: &[Lag]) -> Result<u64, String> {
-    let (acks, mut checked) = (ack_latencies(run), 0);
+    let acks = ack_latencies(run);
+    let mut checked = 0;
     for (at, lane, label) in step_labels(steps) {
         let is_right = match (
             lane,
@@ -257,12 +275,14 @@ fn check_steps(steps: &Steps, run: &Run, lags: &[Lag]) -> Result<u64, String> {
                         .filter(|lag| lag.broker == id && lag.start <= at);
                     own.filter_map(|lag| lag.caught_up).any(is_that_long)
                 } else {
-                    (run.events.iter())
+                    run.events
+                        .iter()
                         .any(|event| ends_fault(state, id, event) && is_that_long(event.at))
                 }
             }
             (Lane::Producer, _, Some((_, range))) => range.split('–').all(|length| {
-                (acks.iter()).any(|(time, latency)| *time == at && duration(*latency) == length)
+                acks.iter()
+                    .any(|(time, latency)| *time == at && duration(*latency) == length)
             }),
             _ => continue,
         };
@@ -286,7 +306,15 @@ fn chart_labels(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Vec<Stri
     let markup = charts.svg(0, 1_000).markup;
     let elements = markup.split_terminator("</text>");
     let texts = elements.filter_map(|element| element.rsplit_once('>'));
-    texts.map(|(_, text)| plain(text)).collect()
+    texts.map(|(_, text)| with_plain_spaces(text)).collect()
+}
+
+/// Whether a broker's label in Charts is one like "down for 9 s", which Steps must have too.
+fn is_fault_with_duration(state: &str) -> bool {
+    state.ends_with('s')
+        && !state.ends_with("records")
+        && !state.starts_with("holds")
+        && !state.starts_with("shutting")
 }
 
 fn without_count(label: &str) -> &str {
@@ -303,17 +331,14 @@ fn check_charts(labels: &[String], steps: &Steps, lags: &Lags) -> Result<u64, St
         let Some((id, state)) = parts else { continue };
         let broker = BrokerId(id.parse().map_err(|_| format!("no broker in {label:?}"))?);
         let state = state.trim_start_matches("crashed, ");
+
         if state.starts_with("HW ") {
             let own = lags.periods.iter().filter(|lag| lag.broker == broker);
             check_lag_label(
                 state,
                 own.map(|lag| lags.longest_wait_in(lag).unwrap_or(lag)),
             )?;
-        } else if !state.ends_with('s')
-            || state.ends_with("records")
-            || state.starts_with("holds")
-            || state.starts_with("shutting")
-        {
+        } else if !is_fault_with_duration(state) {
             continue;
         } else if !step_labels(steps)
             .any(|(_, lane, other)| lane == Lane::Broker(broker) && other == state)
@@ -327,7 +352,8 @@ fn check_charts(labels: &[String], steps: &Steps, lags: &Lags) -> Result<u64, St
 
 /// Checks that Charts names the longest outage of the answer, and no outage that the run lacks.
 fn check_outages(labels: &[String], views: &ViewInputs) -> Result<u64, String> {
-    let (answer, outages) = (&views.summary.answer, &views.summary.outages);
+    let answer = &views.summary.answer;
+    let outages = &views.summary.outages;
     let mut checked = 0;
     for (name, availability, outages) in [
         ("writes ", answer.writes, &outages.writes),
@@ -339,6 +365,7 @@ fn check_outages(labels: &[String], views: &ViewInputs) -> Result<u64, String> {
         let shown: Vec<Option<String>> = own
             .map(|words| Some(words.split_once(" for ")?.1.to_owned()))
             .collect();
+
         let longest = availability
             .longest_outage
             .map(|period| period.duration().map(duration));

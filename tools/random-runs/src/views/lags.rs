@@ -17,7 +17,8 @@ impl Lags {
     /// The longest wait during one of the `periods`. `None` if the follower did not catch up.
     pub fn longest_wait_in(&self, period: &Lag) -> Option<&Lag> {
         let times = period.start..period.caught_up?;
-        (self.waits.iter())
+        self.waits
+            .iter()
             .filter(|wait| wait.broker == period.broker && times.contains(&wait.start))
             .max_by_key(|wait| wait.duration())
     }
@@ -50,7 +51,9 @@ impl HwState {
         let cluster = &simulation.cluster;
         let partition = &cluster.controller.partition;
         let leader = partition.leader.and_then(|id| cluster.broker(id));
-        let followers = (cluster.brokers.iter())
+        let followers = cluster
+            .brokers
+            .iter()
             .filter(|b| b.is_up() && b.leader().is_none() && partition.replicas.contains(&b.id));
         HwState {
             at: simulation.now,
@@ -103,6 +106,7 @@ fn find_lags(states: &[HwState], run: &Run) -> Vec<Lag> {
                 });
             }
         }
+
         lags.extend(open.map(|(start, _)| Lag {
             broker,
             start,
@@ -127,6 +131,7 @@ fn find_waits(states: &[HwState], run: &Run) -> Vec<Lag> {
             if earlier.take_while(|it| *it >= hw).any(|it| it == hw) {
                 continue;
             }
+
             let knows = |state: &&HwState| state.hws(broker).is_some_and(|(own, _)| own >= hw);
             let end = states[index..]
                 .iter()

@@ -10,7 +10,7 @@ use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::release::Feature;
 use highwater_core::scenario::{Action, Scenario};
 use highwater_core::sim::impact::Delivery;
-use highwater_core::sim::{self, Instant};
+use highwater_core::sim::{self, Instant, Run};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, SendState};
 use highwater_diagram::marks::RecordMark;
 use highwater_diagram::story::LogBlock;
@@ -37,6 +37,32 @@ fn entry_at(broker: &Broker, offset: Offset) -> Option<Batch> {
     batch.starting_at(offset)?.up_to(offset.plus(1))
 }
 
+/// Runs a scenario, and notes the entries below each HW. `None` if a log or the run is too long.
+fn run_with_passed_entries(scenario: &Scenario) -> Option<(Run, Vec<Passed>)> {
+    let mut passed = Vec::new();
+    let mut last_seen = Map::<BrokerId, (Offset, bool)>::new();
+    let mut is_long = false;
+
+    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, events| {
+        for broker in &simulation.cluster.brokers {
+            is_long |= broker.leo() > LONGEST_LOG;
+            let by_leader = broker.leader().is_some();
+            let state = (broker.hw(), by_leader);
+            if is_long || last_seen.insert(broker.id, state) == Some(state) {
+                continue;
+            }
+
+            let entries = (0..broker.hw().0).filter_map(|offset| entry_at(broker, Offset(offset)));
+            passed.extend(entries.map(|entry| Passed {
+                entry,
+                events: events.len(),
+                by_leader,
+            }));
+        }
+    });
+    (!is_long && !run.cut_off).then_some((run, passed))
+}
+
 /// Checks each record of Story and of the cluster view at the end of each scene. It is "not committed" only if no leader's HW
 /// has passed it, "committed" only if some HW has, and "differs" if the leader has another record there or lacks this
 /// committed one. Only a release whose logs have epochs shows them. Returns the number of marks checked.
@@ -45,39 +71,26 @@ fn entry_at(broker: &Broker, offset: Offset) -> Option<Batch> {
 ///
 /// Fails at the first wrong mark.
 pub fn check_record_marks(scenario: &Scenario) -> Result<u64, String> {
-    let (mut passed, mut hws, mut is_long) =
-        (Vec::new(), Map::<BrokerId, (Offset, bool)>::new(), false);
-    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, events| {
-        for broker in &simulation.cluster.brokers {
-            is_long |= broker.leo() > LONGEST_LOG;
-            let now = (broker.hw(), broker.leader().is_some());
-            if !is_long && hws.insert(broker.id, now) != Some(now) {
-                let entries =
-                    (0..broker.hw().0).filter_map(|offset| entry_at(broker, Offset(offset)));
-                passed.extend(entries.map(|entry| Passed {
-                    entry,
-                    events: events.len(),
-                    by_leader: now.1,
-                }));
-            }
-        }
-    });
-    if is_long || run.cut_off {
+    let Some((run, passed)) = run_with_passed_entries(scenario) else {
         return Ok(0);
-    }
+    };
     let has_epochs = scenario.settings.release().has(Feature::LeaderEpochs);
     let views = ViewInputs::of(run);
-    let (run, story, mut checked) = (&views.run, views.story(), 0);
+    let run = &views.run;
+    let story = views.story();
+
+    let mut checked = 0;
     for row in &story.rows {
         let state = run.at(row.end);
         let oracle = Oracle {
             cluster: state.cluster(),
             passed: &passed,
             // The row's instant may lie within a state transition, all of which the views show.
-            events: [row.end, Instant::end_of(row.end.at)]
-                .map(|instant| run.events_before(instant)),
+            fewest_events: run.events_before(row.end),
+            most_events: run.events_before(Instant::end_of(row.end.at)),
             has_epochs,
         };
+
         for (&id, cell) in story.brokers.iter().zip(&row.replicas) {
             let Some(broker) = oracle.cluster.broker(id) else {
                 continue;
@@ -93,6 +106,7 @@ pub fn check_record_marks(scenario: &Scenario) -> Result<u64, String> {
                 }
             }
         }
+
         for replica in ClusterSnapshot::new(run, row.end, COLUMNS).brokers {
             let Some(broker) = oracle.cluster.broker(replica.id) else {
                 continue;
@@ -121,11 +135,13 @@ fn entry_count(block: &LogBlock) -> usize {
     }
 }
 
+/// Decides from the simulator's state which marks a record may have at one instant.
 struct Oracle<'a> {
     cluster: &'a Cluster,
     passed: &'a [Passed],
     /// The fewest and the most events that may have led to `cluster`.
-    events: [usize; 2],
+    fewest_events: usize,
+    most_events: usize,
     has_epochs: bool,
 }
 
@@ -147,18 +163,21 @@ impl Oracle<'_> {
         if shows_epoch && !self.has_epochs {
             return Err(format!("{view} shows an epoch in a log that has none"));
         }
-        let Some(entry) =
-            entry_at(broker, offset).filter(|_| broker.is_up() && offset >= broker.log.log_start())
-        else {
+        if !broker.is_up() || offset < broker.log.log_start() {
+            return Ok(());
+        }
+        let Some(entry) = entry_at(broker, offset) else {
             return Ok(());
         };
+
         let leader = self
             .cluster
             .controller
             .partition
             .leader
             .and_then(|id| self.cluster.broker(id));
-        let differs = (leader.filter(|leader| offset >= leader.log.log_start()))
+        let differs = leader
+            .filter(|leader| offset >= leader.log.log_start())
             .and_then(|leader| entry_at(leader, offset))
             .is_some_and(|other| !self.is_same(entry, other));
         let mut passes = self
@@ -168,17 +187,18 @@ impl Oracle<'_> {
         let shorter_leader = leader.filter(|leader| leader.leo() <= offset);
         let is_lost =
             offset < broker.hw() && shorter_leader.is_some_and(|it| it.leader().is_some());
+
         let is_right = match mark {
             _ if differs || is_lost => mark == RecordMark::Diverged,
             RecordMark::Diverged => {
-                shorter_leader.is_some() && passes.any(|pass| pass.events <= self.events[1])
+                shorter_leader.is_some() && passes.any(|pass| pass.events <= self.most_events)
             }
             RecordMark::Uncommitted => {
-                !passes.any(|pass| pass.by_leader && pass.events <= self.events[0])
+                !passes.any(|pass| pass.by_leader && pass.events <= self.fewest_events)
             }
             RecordMark::Committed => offset < broker.hw(),
             RecordMark::CommittedElsewhere => {
-                offset >= broker.hw() && passes.any(|pass| pass.events <= self.events[1])
+                offset >= broker.hw() && passes.any(|pass| pass.events <= self.most_events)
             }
             _ => true,
         };
@@ -205,6 +225,7 @@ pub fn check_rejections(scenario: &Scenario) -> Result<u64, String> {
     if actions.any(|action| matches!(action, Action::Produce(call) if call.retry_of.is_some())) {
         return Ok(0);
     }
+
     let views = ViewInputs::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
     let sends = views
         .timeline
@@ -223,6 +244,7 @@ pub fn check_rejections(scenario: &Scenario) -> Result<u64, String> {
             ))
         }
     };
+
     for record in &views.verdict.records {
         let line = record_line(&Text::english(), record, &views.impact);
         if !record.appended.is_empty() || line.contains("failed with") {
@@ -232,6 +254,7 @@ pub fn check_rejections(scenario: &Scenario) -> Result<u64, String> {
             agrees("the record list", record.record, true)?;
         }
     }
+
     for send in &views.timeline.sends {
         let write = views.impact.record(send.records.first);
         let is_unsent = write.is_some_and(|write| {
@@ -245,6 +268,7 @@ pub fn check_rejections(scenario: &Scenario) -> Result<u64, String> {
             ));
         }
     }
+
     let full = &views.summary.answer.full;
     for finding in full.title.iter().chain(&full.details) {
         if let Finding::Failed {
@@ -253,15 +277,17 @@ pub fn check_rejections(scenario: &Scenario) -> Result<u64, String> {
             ..
         } = finding
         {
-            records
-                .iter()
-                .try_for_each(|record| agrees("the verdict", *record, *is_rejected))?;
+            for record in records {
+                agrees("the verdict", *record, *is_rejected)?;
+            }
         }
     }
+
     for sent in ClusterSnapshot::new(&views.run, views.run.end(), COLUMNS).sends {
         let is_rejected = sent.state == SendState::Failed(SendFailure::Rejected);
-        (sent.records.first.iter())
-            .try_for_each(|first| agrees("the cluster", *first, is_rejected))?;
+        if let Some(first) = sent.records.first {
+            agrees("the cluster", first, is_rejected)?;
+        }
     }
     Ok(rejected.len() as u64)
 }

@@ -1,0 +1,167 @@
+//! Checks that Story shows every loss, duplicate and long outage of a run, and no others.
+
+use std::collections::BTreeSet;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::scenario::Scenario;
+use highwater_core::sim;
+use highwater_diagram::steps::Label;
+use highwater_diagram::story::{Role, Story, StoryRow};
+use highwater_i18n::impact::duration;
+use highwater_summary::ServiceOutage;
+use highwater_summary::answer::Data;
+
+use super::ViewInputs;
+use crate::MOST_EVENTS;
+
+/// Checks that the Story view shows exactly the run's lost records, duplicates, and outages of 1 s or more. Returns how
+/// many it shows, or 0 if the run is cut off or the story omits scenes.
+///
+/// # Errors
+///
+/// Fails at the first difference between the story and the run.
+pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
+    let views = ViewInputs::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
+    let story = views.story();
+    if views.run.cut_off || story.rows.iter().any(|row| row.omitted > 0) {
+        return Ok(0);
+    }
+
+    let all: Vec<String> = story
+        .rows
+        .iter()
+        .flat_map(|row| client_labels(row))
+        .collect();
+    let is_loss = |label: &String| label.contains(" lost") || label.ends_with(" gone");
+    let lost = views.summary.answer.data.lost_records().iter().copied();
+    check_records_in_labels("losses", all.iter().filter(|label| is_loss(label)), lost)?;
+
+    let duplicated = views
+        .verdict
+        .records
+        .iter()
+        .filter(|record| record.duplicated);
+    let duplicates = all.iter().filter(|label| label.ends_with(" duplicated"));
+    check_records_in_labels(
+        "duplicates",
+        duplicates,
+        duplicated.map(|record| record.record),
+    )?;
+
+    let initial = all.iter().filter(|label| label.starts_with("✕ #"));
+    if initial.count() != views.verdict.lost_initial.len() {
+        return Err(format!(
+            "the story has other losses of earlier records: {all:?}"
+        ));
+    }
+
+    let has_marker = all
+        .iter()
+        .any(|label| ["✕ COMMIT lost", "✕ ABORT lost"].contains(&&**label));
+    match views.summary.answer.data {
+        // `Data::Lost` does not say whether a transaction marker was lost too, so the story may show one or not.
+        Data::Lost { .. } => {}
+        ref data if has_marker == matches!(data, Data::MarkerLost { .. }) => {}
+        ref data => return Err(format!("the story disagrees on a lost marker: {data:?}")),
+    }
+    for row in &story.rows {
+        if (row.heading.role == Role::Loss) != client_labels(row).any(|label| is_loss(&label)) {
+            return Err(format!(
+                "the colour of row {} contradicts it",
+                row.heading.number
+            ));
+        }
+    }
+
+    let outages = &views.summary.outages;
+    let writes = check_story_shows_outages(&story, "writes", &outages.writes)?;
+    let reads = check_story_shows_outages(&story, "reads", &outages.reads)?;
+    let problems = all
+        .iter()
+        .filter(|label| is_loss(label) || label.ends_with(" duplicated"));
+    Ok(writes + reads + problems.count() as u64)
+}
+
+/// Checks the story's outages of `name` ("writes" or "reads") against the `outages` of 1 s or more, by first row, last row
+/// and duration. Returns the number of outages shown.
+fn check_story_shows_outages(
+    story: &Story,
+    name: &str,
+    outages: &[ServiceOutage],
+) -> Result<u64, String> {
+    let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
+    let long = outages
+        .iter()
+        .filter(|outage| outage.length() >= Millis(1_000));
+    let expected = long.map(|ServiceOutage { period, .. }| {
+        let end = period
+            .end
+            .map(|end| (number_at(end), duration(end.since(period.start))));
+        (number_at(period.start), end)
+    });
+    let expected: Vec<_> = expected.collect();
+
+    let mut shown = Vec::new();
+    for row in &story.rows {
+        for label in client_labels(row).map(|label| label.replace('\u{a0}', " ")) {
+            let is_outage = |words: &&str| words.contains("stop") || words.contains("resume");
+            let Some(words) = label.strip_prefix(name).filter(is_outage) else {
+                continue;
+            };
+
+            let length = words.split_once(" for ").or(words.split_once(" after "));
+            let end = length.map(|(_, length)| (row.heading.number, length.to_owned()));
+            let continues = words.contains("resume") || words.contains("still");
+            // "writes stay stopped" can be the first label of an outage that never ends, or a later one.
+            match shown.last_mut() {
+                Some((_, open @ None)) if continues || words.contains("stay") => *open = end,
+                _ if !continues => shown.push((row.heading.number, end)),
+                _ => {
+                    return Err(format!(
+                        "a row continues an outage that none began: {label}"
+                    ));
+                }
+            }
+        }
+    }
+
+    if shown == expected {
+        Ok(shown.len() as u64)
+    } else {
+        Err(format!(
+            "the story has other outages of {name}: {shown:?}, not {expected:?}"
+        ))
+    }
+}
+
+fn client_labels(row: &StoryRow) -> impl Iterator<Item = String> {
+    let both = row.producer.labels.iter().chain(&row.consumer.labels);
+    both.map(Label::text)
+}
+
+/// Checks that `labels` list the `expected` records: "m1, m3–m5" lists 1, 3, 4 and 5. A list shortened with "more" may omit some.
+fn check_records_in_labels<'a>(
+    kind: &str,
+    labels: impl Iterator<Item = &'a String>,
+    expected: impl Iterator<Item = u64>,
+) -> Result<(), String> {
+    let mut named = BTreeSet::new();
+    let mut is_shortened = false;
+    for word in labels.flat_map(|label| label.split([' ', ','])) {
+        let number = |name: &str| name.strip_prefix('m')?.parse::<u64>().ok();
+        let (first, last) = word.split_once('–').unwrap_or((word, word));
+        if let (Some(first), Some(last)) = (number(first), number(last)) {
+            named.extend(first..=last);
+        }
+        is_shortened |= word == "more";
+    }
+
+    let expected: BTreeSet<u64> = expected.collect();
+    if named == expected || (is_shortened && named.is_subset(&expected)) {
+        Ok(())
+    } else {
+        Err(format!(
+            "the story has other {kind}: {named:?}, not {expected:?}"
+        ))
+    }
+}
