@@ -16,7 +16,7 @@ use highwater_core::sim::impact::Blocker;
 
 pub(crate) use clients::{explain_consumer_fetch_wait, explain_read_outage};
 pub use eligibility::{Exclusion, ExclusionReason};
-pub(crate) use ranking::{causes_of, insert_by_share, is_major_share};
+pub(crate) use ranking::{causes_of, insert_by_duration, is_major_part};
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::Facts;
@@ -146,7 +146,7 @@ pub struct WaitCause {
     /// The timeout that ended the blocking condition, or that will end it after the run.
     pub limit: Option<Limit>,
     /// How long this cause blocked the client. `None` if it is reported as the cause of the whole wait.
-    pub share: Option<Millis>,
+    pub duration: Option<Millis>,
 }
 
 impl WaitReason {
@@ -167,7 +167,7 @@ impl WaitReason {
         WaitCause {
             cause: self,
             limit: limit.into(),
-            share: None,
+            duration: None,
         }
     }
 }

@@ -6,8 +6,8 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
 
 use crate::cause::{
-    WaitCause, WaitReason, causes_of, explain, explain_consumer_fetch_wait, insert_by_share,
-    is_major_share,
+    WaitCause, WaitReason, causes_of, explain, explain_consumer_fetch_wait, insert_by_duration,
+    is_major_part,
 };
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period, merge_preferring_first, subtract_intervals};
@@ -134,7 +134,7 @@ impl RecordWait<'_> {
         let rest = subtract_intervals(&intervals, &unread);
         let mut causes = causes_of(facts, &rest, self.period, explain);
         let queue = WaitReason::ConnectionQueue(broker).into();
-        insert_by_share(
+        insert_by_duration(
             &mut causes,
             queue,
             total_length(&unread),
@@ -172,7 +172,7 @@ impl RecordWait<'_> {
                     break;
                 }
                 EventKind::ProduceCompleted { broker, .. } if broker == leader => {
-                    if !is_major_share(event.at.since(since), total) {
+                    if !is_major_part(event.at.since(since), total) {
                         unread.push(interval(since, Some(event.at)));
                     }
                     since = event.at;
@@ -180,7 +180,7 @@ impl RecordWait<'_> {
                 _ => {}
             }
         }
-        is_major_share(total_length(&unread), total).then_some((leader, unread))
+        is_major_part(total_length(&unread), total).then_some((leader, unread))
     }
 
     /// Whether this wait for an ack would be shorter if the model batched sends. A real producer merges what it has queued, so
@@ -248,10 +248,10 @@ impl RecordWait<'_> {
             return vec![cause];
         }
 
-        if let Some(delivery) = delivery.filter(|part| is_major_share(part.length(), total))
+        if let Some(delivery) = delivery.filter(|part| is_major_part(part.length(), total))
             && let Some(cause) = explain_delivery_delay(facts, outages, &delivery)
         {
-            insert_by_share(&mut causes, cause, delivery.length(), total);
+            insert_by_duration(&mut causes, cause, delivery.length(), total);
         }
         causes
     }

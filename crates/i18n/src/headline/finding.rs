@@ -191,15 +191,15 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::Unbatched => say!(text, StallUnbatched),
         Finding::Because(found) => {
             let cause = cause_clause(text, found);
-            match found.share {
-                Some(share) => say!(text, CausePart, time = duration(share), cause),
+            match found.duration {
+                Some(time) => say!(text, CausePart, time = duration(time), cause),
                 None => say!(text, CauseWhole, cause),
             }
         }
         Finding::ReadDelayCause(found) => {
             let cause = read_delay_clause(text, found);
-            match found.share {
-                Some(share) => say!(text, CauseOfReadDelayPart, time = duration(share), cause),
+            match found.duration {
+                Some(time) => say!(text, CauseOfReadDelayPart, time = duration(time), cause),
                 None => say!(text, CauseOfReadDelay, cause),
             }
         }

@@ -214,7 +214,7 @@ fn cause_findings(part: Part, causes: &[WaitCause], period: Period) -> Vec<Findi
     let mut rest = rounded(period.length());
     let mut findings = Vec::new();
     for cause in causes {
-        rest = rest.since(rounded(cause.share.unwrap_or(period.length())));
+        rest = rest.since(rounded(cause.duration.unwrap_or(period.length())));
         findings.push(Finding::of_delay(part, cause.clone()));
     }
 

@@ -224,13 +224,13 @@ fn main_causes(causes: &[WaitCause], total: Millis, max_causes: usize) -> Vec<Wa
     let significant = LONG_WAIT.max(Millis(total.0 / 10));
     let needs_second = causes
         .get(1)
-        .is_some_and(|cause| cause.names_setting() && cause.share >= Some(significant));
+        .is_some_and(|cause| cause.names_setting() && cause.duration >= Some(significant));
 
     if !needs_second
         && let Some(main) = causes.first_mut()
-        && main.share.is_none_or(|share| share.0 >= total.0 / 4 * 3)
+        && main.duration.is_none_or(|time| time.0 >= total.0 / 4 * 3)
     {
-        main.share = None;
+        main.duration = None;
         causes.truncate(1);
     }
     causes
@@ -246,7 +246,7 @@ fn second_reason(facts: Facts<'_>, only: &WaitCause, other: &ServiceDelays<'_>) 
         && main.limit != only.limit
     {
         let cause = WaitCause {
-            share: None,
+            duration: None,
             ..main.clone()
         };
         return Some(Finding::of_delay(other.part, cause));

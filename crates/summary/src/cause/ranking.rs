@@ -16,9 +16,9 @@ const WHOLE_WAIT_TWENTIETHS: u64 = 19;
 const TIMEOUT_TOLERANCE_DIVISOR: u64 = 4;
 
 /// A cause shorter than [`LONG_WAIT`] is reported if it took at least the wait divided by this.
-const MAJOR_SHARE_DIVISOR: u64 = 4;
+const MAJOR_PART_DIVISOR: u64 = 4;
 
-/// Returns the causes of a wait that are worth reporting (see [`is_major_share`]), the most important first. A client timeout
+/// Returns the causes of a wait that are worth reporting (see [`is_major_part`]), the most important first. A client timeout
 /// that ranks first and roughly equals the wait is the only cause. A wait that outlasts the run gets only its last cause.
 pub fn causes_of(
     facts: Facts<'_>,
@@ -42,7 +42,7 @@ pub fn causes_of(
         {
             found.limit = None;
         }
-        found.share = Some(time);
+        found.duration = Some(time);
         add_or_merge(&mut causes, found);
     }
     rank(causes, total)
@@ -77,14 +77,14 @@ fn follows_within(gap: Millis, first: &Interval, second: &Interval) -> bool {
     (end..end.plus(gap)).contains(&second.start)
 }
 
-/// Adds the share of `found` to a cause of the same kind, if there is one.
+/// Adds the duration of `found` to a cause of the same kind, if there is one.
 fn add_or_merge(causes: &mut Vec<WaitCause>, found: WaitCause) {
-    let time = found.share.unwrap_or_default();
+    let time = found.duration.unwrap_or_default();
     // A moment's wait is no reason to blame another broker.
     if time >= NOTICEABLE {
         for known in causes.iter_mut() {
             if known.limit == found.limit && merge_brokers(&mut known.cause, &found.cause) {
-                known.share = known.share.map(|share| share.plus(time));
+                known.duration = known.duration.map(|sum| sum.plus(time));
                 return;
             }
         }
@@ -137,28 +137,28 @@ fn merge_brokers(known: &mut WaitReason, other: &WaitReason) -> bool {
 
 /// Keeps the longest cause and the other major ones, the most important first.
 fn rank(mut causes: Vec<WaitCause>, total: Millis) -> Vec<WaitCause> {
-    let share = |found: &WaitCause| found.share.unwrap_or(total);
-    let longest = causes.iter().map(share).max();
-    causes.retain(|found| found.share == longest || is_major_share(share(found), total));
+    let duration = |found: &WaitCause| found.duration.unwrap_or(total);
+    let longest = causes.iter().map(duration).max();
+    causes.retain(|found| found.duration == longest || is_major_part(duration(found), total));
 
     // A client's timeout runs concurrently with the leader's session timeout, so rank it by the sum of both durations.
     let elections = causes
         .iter()
         .filter(|found| matches!(found.cause, WaitReason::LeaderSession { .. }));
-    let election = elections.map(share).max().unwrap_or_default();
+    let election = elections.map(duration).max().unwrap_or_default();
     causes.sort_by_key(|found| match found.client_timeout() {
-        Some(_) => Reverse(share(found).plus(election)),
-        None => Reverse(share(found)),
+        Some(_) => Reverse(duration(found).plus(election)),
+        None => Reverse(duration(found)),
     });
 
     let is_only = causes.len() == 1;
     if let Some(first) = causes.first_mut() {
-        let fills_wait = is_only && share(first).0 >= total.0 / 20 * WHOLE_WAIT_TWENTIETHS;
+        let fills_wait = is_only && duration(first).0 >= total.0 / 20 * WHOLE_WAIT_TWENTIETHS;
         let is_deciding_timeout = first
             .client_timeout()
             .is_some_and(|timer| timer.0.abs_diff(total.0) <= total.0 / TIMEOUT_TOLERANCE_DIVISOR);
         if fills_wait || is_deciding_timeout {
-            first.share = None;
+            first.duration = None;
             causes.truncate(1);
         }
     }
@@ -166,23 +166,23 @@ fn rank(mut causes: Vec<WaitCause>, total: Millis) -> Vec<WaitCause> {
 }
 
 /// Adds a cause that took `time` of the `total` wait to the ranked `causes` of the rest.
-pub fn insert_by_share(
+pub fn insert_by_duration(
     causes: &mut Vec<WaitCause>,
     mut cause: WaitCause,
     time: Millis,
     total: Millis,
 ) {
-    let share = |found: &WaitCause| found.share.unwrap_or(total);
-    causes.retain(|found| is_major_share(share(found), total));
+    let duration = |found: &WaitCause| found.duration.unwrap_or(total);
+    causes.retain(|found| is_major_part(duration(found), total));
 
-    cause.share = (!causes.is_empty()).then_some(time);
-    let place = causes.partition_point(|found| share(found) >= time);
+    cause.duration = (!causes.is_empty()).then_some(time);
+    let place = causes.partition_point(|found| duration(found) >= time);
     causes.insert(place, cause);
 }
 
 /// Whether a cause that lasted `time` is worth reporting: it took at least 1 s, or at least 25 % of the `total` wait.
-pub fn is_major_share(time: Millis, total: Millis) -> bool {
-    time >= LONG_WAIT.min(Millis(total.0 / MAJOR_SHARE_DIVISOR))
+pub fn is_major_part(time: Millis, total: Millis) -> bool {
+    time >= LONG_WAIT.min(Millis(total.0 / MAJOR_PART_DIVISOR))
 }
 
 /// Attributes each part of a wait to the blocker that decided its length, which may not be the recorded one.
@@ -231,7 +231,7 @@ fn had_no_successor(facts: Facts<'_>, previous: &Interval, next: &Interval) -> b
         )
 }
 
-/// Whether `next` continues a wait for a candidate. A wait for a timer, or one that a new disk caused, keeps its own share.
+/// Whether `next` continues a wait for a candidate. A wait for a timer, or one that a new disk caused, keeps its own duration.
 fn have_candidates_changed(facts: Facts<'_>, previous: &Interval, next: &Interval) -> bool {
     previous.end == Some(next.start)
         && matches!(

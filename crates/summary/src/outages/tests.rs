@@ -190,7 +190,7 @@ fn a_follower_that_catches_up_before_a_slower_one_is_no_cause() {
         WaitCause {
             cause: WaitReason::Followers { brokers, .. },
             limit: Some(limit),
-            share: None,
+            duration: None,
         },
     ] = &causes[..]
     else {

@@ -21,7 +21,7 @@ pub fn is_supported(history: &History<'_>, found: &WaitCause, periods: &[Period]
     }
 
     for period in periods {
-        let fits = found.share.is_none_or(|time| time <= period.length());
+        let fits = found.duration.is_none_or(|time| time <= period.length());
         if fits && applied_in(&Window::new(history, *period), &found.cause)? {
             return Some(true);
         }
