@@ -108,12 +108,12 @@ fn describe_lack_of_safeguards(text: &Text, harm: &Harm) -> String {
     }
 }
 
-/// The line of the safeguards, followed by that of the trades if there are any.
+/// The line of the safeguards, followed by that of the trade-offs if there are any.
 pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLine<'a>> {
-    let first_trade = prevention
+    let first_trade_off = prevention
         .remedies
         .partition_point(|remedy| !remedy.is_trade);
-    let (safeguards, trades) = prevention.remedies.split_at(first_trade);
+    let (safeguards, trade_offs) = prevention.remedies.split_at(first_trade_off);
 
     let heading = safeguards_heading(text, &prevention.harm);
     let (heading, note) = match (safeguards.is_empty(), prevention.is_complete) {
@@ -131,14 +131,14 @@ pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLi
         note,
     }];
 
-    if !trades.is_empty() {
+    if !trade_offs.is_empty() {
         let heading = match prevention.harm {
             Harm::Stall { writes: true, .. } => say!(text, TradeForWrites, list = ""),
             _ => say!(text, TradeForReads, list = ""),
         };
         lines.push(RemedyLine {
             heading,
-            remedies: trades,
+            remedies: trade_offs,
             note: None,
         });
     }

@@ -106,7 +106,7 @@ pub enum WaitReason {
     /// The producer waited before a retry.
     RetryBackoff,
     /// The consumer kept polling this broker, which did not know that it had been replaced as leader.
-    ConsumerAtDeposed(BrokerId),
+    ConsumerAtStaleLeader(BrokerId),
     /// The consumer's fetch to this broker got no response.
     ConsumerUnanswered { broker: BrokerId, timed_out: bool },
     /// The consumer could not reach this leader.
@@ -191,7 +191,7 @@ impl WaitCause {
                 | WaitReason::Connecting(_)
                 | WaitReason::ConsumerUnanswered { .. }
                 | WaitReason::ConsumerConnecting(_)
-                | WaitReason::ConsumerAtDeposed(_)
+                | WaitReason::ConsumerAtStaleLeader(_)
         );
         is_client.then_some(self.limit?.value)
     }

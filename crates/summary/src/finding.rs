@@ -79,9 +79,9 @@ pub enum Finding {
     /// A fenced or replaced leader went on acknowledging these records.
     KeptAcknowledging { broker: BrokerId, records: Records },
     /// With `acks=1`, a leader that had already been replaced acknowledged these records, which were never committed.
-    DeposedLeaderAck { broker: BrokerId, records: Records },
+    StaleLeaderAck { broker: BrokerId, records: Records },
     /// A leader that had already been replaced appended these records, which were lost without an ack.
-    DeposedLeaderAppend { broker: BrokerId, records: Records },
+    StaleLeaderAppend { broker: BrokerId, records: Records },
     /// An unclean election chose a broker without these lost records. The `initial` ones predate the first step.
     UncleanLoss {
         broker: BrokerId,
@@ -159,7 +159,7 @@ pub enum Finding {
     OngoingOutageCause(Part, WaitCause),
     /// An outage that outlasts the run ends when the controller's periodic check elects the preferred leader.
     EndsAtRebalance(Limit),
-    /// This deposed leader serves `traffic` when the run ends, but the next metadata refresh begins an endless outage.
+    /// This stale leader serves `traffic` when the run ends, but the next metadata refresh begins an endless outage.
     OutageAtRefresh {
         broker: BrokerId,
         traffic: Traffic,

@@ -2,9 +2,9 @@
 //! which the producer can get no ack, or the consumer no committed record. Unlike a partition outage (the core's
 //! `Outage`), it can occur while the partition has a working leader.
 
-mod deposed;
 mod reads;
 mod sequence_gap;
+mod stale_leader;
 #[cfg(test)]
 mod tests;
 mod writes;
@@ -14,7 +14,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
 
-pub(crate) use deposed::last_leader_before_outage;
+pub(crate) use stale_leader::last_leader_before_outage;
 
 use crate::cause::{WaitCause, causes_of};
 use crate::facts::{Facts, LONG_WAIT};

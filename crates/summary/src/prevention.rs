@@ -45,7 +45,7 @@ const MAX_SEARCH_EVENTS: usize = 600_000;
 pub struct Prevention {
     /// The worst damage that remains when the original run ends.
     pub harm: Harm,
-    /// The smallest changes of settings that prevent the damage. Safeguards come before trades, and within each
+    /// The smallest changes of settings that prevent the damage. Safeguards come before trade-offs, and within each
     /// the one with the mildest side effects is first.
     pub remedies: Vec<Remedy>,
     /// False if an event limit left a trial undecided or ended the search early, in which case more remedies may exist.

@@ -136,7 +136,7 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
                 ack.broker == *broker && history.partition_at(ack.sent).leader != Some(*broker)
             })
         }),
-        Finding::DeposedLeaderAck { broker, records } => each(records, &|record| {
+        Finding::StaleLeaderAck { broker, records } => each(records, &|record| {
             history.acks_of(record).any(|ack| {
                 ack.broker == *broker
                     && ack.acks == Acks::Leader
@@ -188,7 +188,7 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::UnconfirmedNotReplicated(records) => {
             each(records, &|record| history.later_leader_lacked(record))
         }
-        Finding::DeposedLeaderAppend { broker, records } => each(records, &|record| {
+        Finding::StaleLeaderAppend { broker, records } => each(records, &|record| {
             history.appends_of(record).any(|append| {
                 append.broker == *broker && history.was_replaced(*broker, append.event)
             })

@@ -165,7 +165,7 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
             say!(text, CauseProducerAtSilentBroker, broker)
         }
         WaitReason::SequenceGap => say!(text, CauseSequenceGap),
-        WaitReason::ConsumerAtDeposed(broker) => say!(text, CauseConsumerAtDeposed, broker),
+        WaitReason::ConsumerAtStaleLeader(broker) => say!(text, CauseConsumerAtDeposed, broker),
         &WaitReason::ConsumerUnanswered {
             broker,
             timed_out: true,

@@ -63,10 +63,10 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::KeptAcknowledging { broker, records } => {
             say!(text, KeptAcknowledging, broker, records = names(records))
         }
-        Finding::DeposedLeaderAck { broker, records } => {
+        Finding::StaleLeaderAck { broker, records } => {
             say!(text, LossDeposed, broker, records = names(records))
         }
-        Finding::DeposedLeaderAppend { broker, records } => {
+        Finding::StaleLeaderAppend { broker, records } => {
             say!(text, LossDeposedAppend, broker, records = names(records))
         }
         Finding::UncleanLoss {

@@ -20,7 +20,7 @@ pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
 
     let is_named = |record: &RecordVerdict| {
         causes.iter().any(|cause| match cause {
-            Finding::DeposedLeaderAck { records, .. } => {
+            Finding::StaleLeaderAck { records, .. } => {
                 records.binary_search(&record.record).is_ok()
             }
             _ => false,
@@ -78,7 +78,7 @@ fn explain_unacknowledged_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Find
                 has_vanished(r) || (r.lost.is_some() && r.acknowledged.is_none());
             is_lost_without_ack && replaced_appender(facts, r) == Some(broker)
         });
-        causes.extend(records.map(|records| Finding::DeposedLeaderAppend { broker, records }));
+        causes.extend(records.map(|records| Finding::StaleLeaderAppend { broker, records }));
     }
     causes
 }
@@ -192,7 +192,7 @@ fn explain_uncommitted_losses(facts: Facts<'_>) -> Vec<Finding> {
         });
     }
     for (broker, records) in by_replaced_leader {
-        causes.push(Finding::DeposedLeaderAck { broker, records });
+        causes.push(Finding::StaleLeaderAck { broker, records });
     }
     causes
 }

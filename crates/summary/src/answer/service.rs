@@ -24,7 +24,7 @@ pub struct Availability {
     /// Whether the longest outage, or else a record's wait for the consumer, outlasts the run but then ends without repair.
     /// If neither this nor `endless` is set, nothing is known.
     pub ends_by_itself: bool,
-    /// The deposed leader that still serves the client when the run ends, if the next metadata refresh begins an endless outage.
+    /// The stale leader that still serves the client when the run ends, if the next metadata refresh begins an endless outage.
     pub stale_leader: Option<BrokerId>,
     /// What would have happened to a send during the longest outage. `None` for reads, or if a real send was in progress.
     pub hypothetical: Option<HypotheticalSend>,

@@ -76,7 +76,7 @@ pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<Wait
                 .end
                 .is_none_or(|end| facts.index.at(end).replaced.contains(broker));
             let limit = ends_at_refresh.then_some(Limit::METADATA_MAX_AGE);
-            Some(WaitReason::ConsumerAtDeposed(broker).limited_by(limit))
+            Some(WaitReason::ConsumerAtStaleLeader(broker).limited_by(limit))
         }
         _ => explain(facts, interval),
     }

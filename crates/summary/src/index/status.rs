@@ -117,7 +117,7 @@ impl ClusterStatus {
     }
 
     /// The brokers that still act as leader, although the controller has chosen another or none.
-    pub(crate) fn deposed_leaders(&self) -> impl Iterator<Item = BrokerId> {
+    pub(crate) fn stale_leaders(&self) -> impl Iterator<Item = BrokerId> {
         self.leaders
             .iter()
             .filter(|id| self.role_of(*id) == ReplicaRole::Deposed)

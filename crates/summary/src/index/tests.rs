@@ -61,7 +61,7 @@ fn releasing_held_messages_does_not_heal_a_link() {
 }
 
 #[test]
-fn an_isolated_leader_is_deposed_until_it_is_healed() {
+fn an_isolated_leader_is_stale_until_it_is_healed() {
     let index = index("at 1s isolate 1 / at 20s heal 1");
     let (early, late) = (index.at(Millis(2_000)), index.at(Millis(19_000)));
     assert_eq!(early.fault_of(BrokerId(1)), Some(BrokerFault::Isolated));

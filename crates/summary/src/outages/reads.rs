@@ -7,7 +7,7 @@ use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::{Blocker, OutageKind};
 
-use super::{Service, ServiceOutage, deposed, push_endless};
+use super::{Service, ServiceOutage, push_endless, stale_leader};
 use crate::cause::{HangingTransaction, WaitReason, explain_read_outage};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::index::StatusSpan;
@@ -30,7 +30,7 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
 
     let reads = &facts.index.read_times;
     let blocked = remove_overlaps([leaderless, waits].concat());
-    let blocked = subtract_intervals(&blocked, &deposed::serving_reads(facts));
+    let blocked = subtract_intervals(&blocked, &stale_leader::serving_reads(facts));
 
     let gaps = Gap::from_intervals(&blocked, reads);
     let mut outages: Vec<ServiceOutage> = gaps

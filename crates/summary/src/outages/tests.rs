@@ -100,7 +100,7 @@ fn a_second_fault_does_not_shorten_an_outage_of_reads() {
 }
 
 #[test]
-fn a_deposed_leader_serves_for_good_if_no_broker_has_newer_metadata() {
+fn a_stale_leader_serves_for_good_if_no_broker_has_newer_metadata() {
     for script in [
         "set acks=0 rf=2 / at 1s isolate 1 / at 15s produce / at 16s kill-controller / at 17s kill 2",
         "set acks=0 rf=2 / at 1s isolate 1 / at 15s produce / at 16s kill-controller / at 17s freeze 2",
@@ -112,7 +112,7 @@ fn a_deposed_leader_serves_for_good_if_no_broker_has_newer_metadata() {
 }
 
 #[test]
-fn a_deposed_leader_serves_until_the_clients_refresh_their_metadata() {
+fn a_stale_leader_serves_until_the_clients_refresh_their_metadata() {
     for steps in [
         "at 6m check",
         "at 15s produce / at 20m check",

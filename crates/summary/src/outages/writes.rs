@@ -8,7 +8,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode, ProducerMetadata};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
-use super::{HypotheticalSend, Service, ServiceOutage, deposed, push_endless, sequence_gap};
+use super::{HypotheticalSend, Service, ServiceOutage, push_endless, sequence_gap, stale_leader};
 use crate::cause::explain;
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
 use crate::index::ClusterStatus;
@@ -64,7 +64,7 @@ fn send_period(facts: Facts<'_>, write: &Write) -> Period {
 fn outage_gaps(facts: Facts<'_>, writes: &[&Write], stalls: &[Interval]) -> Vec<Gap> {
     let unavailable = unavailable_partition_intervals(facts);
     let blocked = blocked_producer_intervals(facts, writes, &unavailable, stalls);
-    let unserved = subtract_intervals(&blocked, &deposed::serving_writes(facts));
+    let unserved = subtract_intervals(&blocked, &stale_leader::serving_writes(facts));
 
     let acks = ack_times(writes);
     let mut gaps = Gap::from_intervals(&unserved, &acks);
@@ -93,7 +93,7 @@ fn blocked_producer_intervals(
     let by_priority = [
         waits_with_fault,
         unreachable_leader_intervals(facts),
-        deposed::sending_to_silent_broker(facts),
+        stale_leader::sending_to_silent_broker(facts),
         intervals_blocked_by_failed_sends(facts, writes),
         follower_faults_that_block_sends(facts, stalls),
         other_waits,
@@ -323,13 +323,13 @@ fn hypothetical_send(facts: Facts<'_>, gap: &Gap, stalls: &[Interval]) -> Hypoth
     let status = facts.index.at(end);
     let has_stalled_follower = stalls.iter().any(|stall| stall.period().contains(end));
     // Require `replaced` too, to leave out a broker that has restarted since and claims to lead from outdated metadata.
-    let has_deposed_leader = status
-        .deposed_leaders()
+    let has_stale_leader = status
+        .stale_leaders()
         .any(|id| status.replaced.contains(id));
     // `blockers` names only the controller while it is down, so look up an unresponsive leader in the cluster status too.
     let first = facts.index.at(gap.period().start.plus(Millis(1)));
 
-    if has_deposed_leader
+    if has_stale_leader
         || first
             .partition
             .leader

@@ -52,15 +52,15 @@ impl Candidate {
     }
 }
 
-/// The safeguards against `harm`, alone and then together, followed by the trades in the same order. If a `config` step would
+/// The safeguards against `harm`, alone and then together, followed by the trade-offs in the same order. If a `config` step would
 /// undo a change, the change is tried a second time with that step edited.
 pub(super) fn against_harm(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Candidate> {
     let script = original.script;
     let safeguards = combinations(&safeguards(original, harm), false);
-    let trades = combinations(&trades(script, harm), true);
+    let trade_offs = combinations(&trade_offs(script, harm), true);
 
     let mut all = Vec::new();
-    for candidate in safeguards.into_iter().chain(trades) {
+    for candidate in safeguards.into_iter().chain(trade_offs) {
         if config_steps::override_any(script, &candidate.change) {
             let edited = Candidate {
                 edits_config_steps: true,
@@ -151,7 +151,7 @@ fn safeguards(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Measure> {
 }
 
 /// The weaker settings that can end an outage at the risk of a loss. `acks=0` is not one, because it only hides failures.
-fn trades(script: &Script, harm: &Harm) -> Vec<Measure> {
+fn trade_offs(script: &Script, harm: &Harm) -> Vec<Measure> {
     if !harm.is_outage() {
         return Vec::new();
     }

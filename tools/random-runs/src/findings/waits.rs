@@ -103,7 +103,7 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             window.was_not_leader(broker)
                 && (!timed_out || window.has_rule(Rule::ProducerRequestTimeout))
         }
-        WaitReason::ConsumerAtDeposed(broker) => window.at_some_point(|partition, next| {
+        WaitReason::ConsumerAtStaleLeader(broker) => window.at_some_point(|partition, next| {
             partition.leader != Some(broker) && history.had_led(broker, next)
         }),
         WaitReason::ProducerAtSilentBroker(broker) | WaitReason::Connecting(broker) => {

@@ -77,9 +77,9 @@ fn check_story(views: &ViewInputs, story: &Story) -> Result<(), String> {
             let (is_down, leads) = state.is_down_and_is_leader(id);
             check_shown_role("Story", id, row.end.at, shown, (is_down, leads))?;
 
-            // A deposed leader has a leader's line, so only its label tells it from the elected one.
-            let is_deposed = leads && state.elected != Some(id);
-            let wrong_label = if is_deposed {
+            // A stale leader has a leader's line, so only its label tells it from the elected one.
+            let is_stale = leads && state.elected != Some(id);
+            let wrong_label = if is_stale {
                 "leader"
             } else {
                 "thinks it still leads"

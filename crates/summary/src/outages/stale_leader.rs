@@ -17,7 +17,7 @@ use crate::interval::{Interval, remove_overlaps};
 /// Tells whether a record that was sent during a term was served. `None` if the record does not count.
 type IsServed<'a> = &'a dyn Fn(&RecordVerdict, &Interval) -> Option<bool>;
 
-/// The times in which a deposed leader completed sends at once, or would have.
+/// The times in which a stale leader completed sends at once, or would have.
 pub fn serving_writes(facts: Facts<'_>) -> Vec<Interval> {
     let waits_for_isr = facts.uses_acks_all();
     serving(facts, Service::Writes, &|record, _| {
@@ -31,7 +31,7 @@ pub fn serving_writes(facts: Facts<'_>) -> Vec<Interval> {
     })
 }
 
-/// The times in which the consumer received the records that a deposed leader took, or would have.
+/// The times in which the consumer received the records that a stale leader took, or would have.
 pub fn serving_reads(facts: Facts<'_>) -> Vec<Interval> {
     let received = facts.received_records();
     let reads = &facts.index.read_times;
@@ -70,7 +70,7 @@ pub fn sending_to_silent_broker(facts: Facts<'_>) -> Vec<Interval> {
     remove_overlaps(intervals)
 }
 
-/// The deposed leader that the client uses when the run ends, if its next metadata refresh leaves it without service for good.
+/// The stale leader that the client uses when the run ends, if its next metadata refresh leaves it without service for good.
 pub fn last_leader_before_outage(facts: Facts<'_>, service: Service) -> Option<BrokerId> {
     let cluster = facts.final_cluster();
     let broker = cached_leader(cluster, service)?;
