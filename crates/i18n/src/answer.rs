@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::answer::{Availability, Data, Period};
-pub use highwater_summary::{Answer, AnswerJson, Limit, Part, Severity};
+pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
 use highwater_summary::{HypotheticalSend, SendFailure, ServiceOutage};
 
 use crate::arg::{Arg, broker_list, record_range};

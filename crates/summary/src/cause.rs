@@ -21,7 +21,7 @@ pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::Facts;
 use crate::interval::Interval;
-use crate::limit::Limit;
+use crate::timeout::Timeout;
 
 /// The condition that kept a client waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -144,7 +144,7 @@ pub enum FollowerFault {
 pub struct WaitCause {
     pub cause: WaitReason,
     /// The timeout that ended the blocking condition, or that will end it after the run.
-    pub limit: Option<Limit>,
+    pub limit: Option<Timeout>,
     /// How long this cause blocked the client. `None` if it is reported as the cause of the whole wait.
     pub duration: Option<Millis>,
 }
@@ -163,7 +163,7 @@ impl WaitReason {
         )
     }
 
-    pub(crate) fn limited_by(self, limit: impl Into<Option<Limit>>) -> WaitCause {
+    pub(crate) fn limited_by(self, limit: impl Into<Option<Timeout>>) -> WaitCause {
         WaitCause {
             cause: self,
             limit: limit.into(),
@@ -250,7 +250,7 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
         }
         Blocker::Unreachable(broker) => WaitReason::Unreachable(*broker).into(),
         &Blocker::Connecting(broker) => {
-            WaitReason::Connecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT)
+            WaitReason::Connecting(broker).limited_by(Timeout::CONNECTION_SETUP_TIMEOUT)
         }
         Blocker::PreviousTransaction(number) => WaitReason::PreviousTransaction(*number).into(),
         Blocker::Network => WaitReason::Network.into(),

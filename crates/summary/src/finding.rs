@@ -13,9 +13,9 @@ use crate::answer::{Data, Part};
 use crate::cause::{Exclusion, WaitCause};
 use crate::consumer_reset::ConsumerReset;
 use crate::interval::Period;
-use crate::limit::Limit;
 use crate::outages::HypotheticalSend;
 use crate::prevention::Traffic;
+use crate::timeout::Timeout;
 
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
@@ -158,12 +158,12 @@ pub enum Finding {
     /// Why writes or reads (the `Part`) are still stopped when the run ends.
     OngoingOutageCause(Part, WaitCause),
     /// An outage that outlasts the run ends when the controller's periodic check elects the preferred leader.
-    EndsAtRebalance(Limit),
+    EndsAtRebalance(Timeout),
     /// This stale leader serves `traffic` when the run ends, but the next metadata refresh begins an endless outage.
     OutageAtRefresh {
         broker: BrokerId,
         traffic: Traffic,
-        limit: Limit,
+        limit: Timeout,
     },
     /// A timer will remove the present cause of an outage of writes, but this condition then keeps them stopped.
     WritesStayBlocked(Blocker),
@@ -173,7 +173,7 @@ pub enum Finding {
     LeaderLostContact {
         broker: BrokerId,
         at: Millis,
-        limit: Limit,
+        limit: Timeout,
     },
     /// The replaced leader could not reach these in-sync followers either, so its HW could not advance.
     CutOffFromFollowers(BrokerSet),
@@ -272,7 +272,7 @@ impl Finding {
     }
 
     /// The timeout that this finding names as the cause of a wait.
-    pub fn limit(&self) -> Option<Limit> {
+    pub fn limit(&self) -> Option<Timeout> {
         self.wait_cause()?.limit
     }
 }

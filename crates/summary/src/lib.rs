@@ -11,7 +11,6 @@ mod facts;
 mod finding;
 mod index;
 mod interval;
-mod limit;
 pub mod losses;
 mod outages;
 pub mod prevention;
@@ -19,6 +18,7 @@ mod prominence;
 pub mod scenes;
 mod send_failure;
 pub mod setting_names;
+mod timeout;
 pub mod trial;
 
 use highwater_core::kafka::ids::EventId;
@@ -31,11 +31,11 @@ use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};
 pub use finding::{Finding, IsrShortfall, Records, Severity};
 pub use index::{BrokerFault, ClusterStatus, ReplicaRole, RunIndex, StatusSpan};
-pub use limit::Limit;
 use losses::UnnamedLoss;
 pub use outages::{HypotheticalSend, Service, ServiceOutage, ServiceOutages};
 pub use prominence::Prominence;
 pub use send_failure::SendFailure;
+pub use timeout::Timeout;
 
 /// Everything that is derived from a run's events, before any view is built.
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! A/B: choosing run B, and where it first differs from run A.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_i18n::answer::Limit;
+use highwater_i18n::answer::Timeout;
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Key, say};
 use highwater_lab::difference::summarize;
@@ -81,7 +81,7 @@ fn TimeoutComparisonRows() -> impl IntoView {
         .filter_map(|reason| reason.limit())
         .filter(|limit| !limit.is_fixed);
 
-    let row = |limit: Limit| {
+    let row = |limit: Timeout| {
         let others = [limit.value.0 / 2, limit.value.0.saturating_mul(2)].map(|ms| {
             let overrides = SettingsChange::of(limit.setting, ms);
             view! {

@@ -9,7 +9,7 @@ use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::answer::{Availability, Period};
-use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit};
+use highwater_summary::{HypotheticalSend, LONG_WAIT, Timeout};
 
 use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
@@ -338,7 +338,7 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
 
     let mut compared = 0;
     for limit in answer.reasons.iter().filter_map(|reason| reason.limit()) {
-        let Limit { setting, value, .. } = limit;
+        let Timeout { setting, value, .. } = limit;
         let with = |value: u64| {
             let mut changed = scenario.clone();
             names::set(&mut changed.settings, setting, &value.to_string()).ok()?;

@@ -1,7 +1,9 @@
 //! Describes why the partition was unavailable or why writes or reads were delayed.
 
 use highwater_core::kafka::ids::BrokerSet;
-use highwater_summary::{Exclusion, ExclusionReason, FollowerFault, Limit, WaitCause, WaitReason};
+use highwater_summary::{
+    Exclusion, ExclusionReason, FollowerFault, Timeout, WaitCause, WaitReason,
+};
 
 use crate::arg::{broker_list, either};
 use crate::impact::duration;
@@ -29,7 +31,7 @@ pub fn read_delay_clause(text: &Text, found: &WaitCause) -> String {
     with_limit(text, cause, found.limit)
 }
 
-fn with_limit(text: &Text, cause: String, limit: Option<Limit>) -> String {
+fn with_limit(text: &Text, cause: String, limit: Option<Timeout>) -> String {
     match &limit {
         Some(found) => say!(
             text,
@@ -43,7 +45,7 @@ fn with_limit(text: &Text, cause: String, limit: Option<Limit>) -> String {
 
 /// Formats a timeout, such as "broker.session.timeout.ms = 9 s from the last heartbeat". A suffix such as "from the last
 /// heartbeat" tells the user why the actual wait can differ from the value.
-pub fn describe_limit(text: &Text, limit: &Limit) -> String {
+pub fn describe_limit(text: &Text, limit: &Timeout) -> String {
     let setting = kafka_names::name(text, limit.setting);
     let value = duration(limit.value);
     let mut words = if limit.is_fixed {

@@ -10,7 +10,7 @@ use super::ack::Ack;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
 use crate::index::{ClusterStatus, ReplicaRole};
-use crate::limit::Limit;
+use crate::timeout::Timeout;
 
 /// Whether the outage was only a wait, shorter than [`NOTICEABLE`], for the new leader to learn of its election.
 fn is_brief_leader_change(outage: &Outage) -> bool {
@@ -94,7 +94,7 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut findings = vec![Finding::LeaderLostContact {
         broker,
         at,
-        limit: Limit::session_timeout(facts.settings()),
+        limit: Timeout::session_timeout(facts.settings()),
     }];
     if !cut_off.is_empty() {
         findings.push(Finding::CutOffFromFollowers(cut_off));

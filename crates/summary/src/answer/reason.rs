@@ -17,7 +17,7 @@ use super::{Data, Part};
 use crate::cause::{WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
-use crate::limit::Limit;
+use crate::timeout::Timeout;
 
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 const MAX_CAUSES: usize = 2;
@@ -146,7 +146,7 @@ pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<F
         |of: Availability| of.has_ongoing_outage() && of.ends_by_itself && of.limit.is_none();
     if (lacks_timer(writes) || lacks_timer(reads)) && facts.run.outlook().is_rebalanced {
         let interval = facts.settings().leader_imbalance_check_interval;
-        let timer = Limit::new("leader.imbalance.check.interval.seconds", interval);
+        let timer = Timeout::new("leader.imbalance.check.interval.seconds", interval);
         return Some(Finding::EndsAtRebalance(timer));
     }
     None

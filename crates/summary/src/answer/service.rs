@@ -9,9 +9,9 @@ use crate::delay::{self, RecordWait};
 use crate::facts::{Facts, LONG_WAIT, SHORTEST_STALL};
 use crate::finding::Finding;
 use crate::interval::Period;
-use crate::limit::Limit;
 use crate::outages::{self, HypotheticalSend, Service, ServiceOutage};
 use crate::prevention::Traffic;
+use crate::timeout::Timeout;
 use crate::trial::RelativeOutcome;
 
 /// The interruptions and delays of either writes or reads.
@@ -35,7 +35,7 @@ pub struct Availability {
     /// Whether the longest wait is that long only because the model makes a batch of each send.
     pub is_wait_unbatched: bool,
     /// The timeout behind the longest outage or, if there was no outage, behind [`Availability::wait_longer_than_outage`].
-    pub limit: Option<Limit>,
+    pub limit: Option<Timeout>,
 }
 
 impl Availability {
@@ -83,7 +83,7 @@ pub(super) fn outage_ahead_finding(writes: Availability, reads: Availability) ->
     Some(Finding::OutageAtRefresh {
         broker,
         traffic,
-        limit: Limit::METADATA_MAX_AGE,
+        limit: Timeout::METADATA_MAX_AGE,
     })
 }
 

@@ -9,7 +9,7 @@ use highwater_core::sim::impact::Blocker;
 use super::{WaitCause, WaitReason, explain};
 use crate::facts::Facts;
 use crate::interval::Interval;
-use crate::limit::Limit;
+use crate::timeout::Timeout;
 
 pub fn explain_send_to_former_leader(
     facts: Facts<'_>,
@@ -22,9 +22,9 @@ pub fn explain_send_to_former_leader(
     if timeout.is_none() && facts.expects_no_acks() && is_silent_at(interval.middle()) {
         let ends_at_refresh = interval
             .end
-            .is_none_or(|end| end.0.is_multiple_of(Limit::METADATA_MAX_AGE.value.0));
+            .is_none_or(|end| end.0.is_multiple_of(Timeout::METADATA_MAX_AGE.value.0));
         return WaitReason::ProducerAtSilentBroker(broker)
-            .limited_by(ends_at_refresh.then_some(Limit::METADATA_MAX_AGE));
+            .limited_by(ends_at_refresh.then_some(Timeout::METADATA_MAX_AGE));
     }
 
     // Blame `request.timeout.ms` only if the request used that value, because a script's produce step can override it.
@@ -35,7 +35,7 @@ pub fn explain_send_to_former_leader(
     };
     let limit = timeout
         .filter(uses_setting)
-        .map(|_| Limit::new("request.timeout.ms", setting));
+        .map(|_| Timeout::new("request.timeout.ms", setting));
     let timed_out = timeout.is_some();
     WaitReason::WrongLeader { broker, timed_out }.limited_by(limit)
 }
@@ -57,9 +57,9 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
     let limit = match backoff {
         None => return WaitReason::ProducerQueue.into(),
         Some(time) if time == settings.retry_backoff_max && time != settings.retry_backoff => {
-            Limit::new("retry.backoff.max.ms", time)
+            Timeout::new("retry.backoff.max.ms", time)
         }
-        Some(_) => Limit::new("retry.backoff.ms", settings.retry_backoff),
+        Some(_) => Timeout::new("retry.backoff.ms", settings.retry_backoff),
     };
     WaitReason::RetryBackoff.limited_by(limit)
 }
@@ -75,7 +75,7 @@ pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<Wait
             let ends_at_refresh = interval
                 .end
                 .is_none_or(|end| facts.index.at(end).replaced.contains(broker));
-            let limit = ends_at_refresh.then_some(Limit::METADATA_MAX_AGE);
+            let limit = ends_at_refresh.then_some(Timeout::METADATA_MAX_AGE);
             Some(WaitReason::ConsumerAtStaleLeader(broker).limited_by(limit))
         }
         _ => explain(facts, interval),
@@ -103,7 +103,8 @@ fn explain_missing_response(facts: Facts<'_>, interval: &Interval, broker: Broke
         return WaitReason::ConsumerEpochAhead.into();
     }
     if let Some(broker) = consumer.connecting_to() {
-        return WaitReason::ConsumerConnecting(broker).limited_by(Limit::CONNECTION_SETUP_TIMEOUT);
+        return WaitReason::ConsumerConnecting(broker)
+            .limited_by(Timeout::CONNECTION_SETUP_TIMEOUT);
     }
 
     let timed_out = events
@@ -111,7 +112,7 @@ fn explain_missing_response(facts: Facts<'_>, interval: &Interval, broker: Broke
         .any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);
     let timeout = facts.settings().consumer_request_timeout;
     let limit = (timed_out || interval.end.is_none())
-        .then(|| Limit::new("consumer.request.timeout.ms", timeout));
+        .then(|| Timeout::new("consumer.request.timeout.ms", timeout));
     WaitReason::ConsumerUnanswered { broker, timed_out }.limited_by(limit)
 }
 
@@ -141,8 +142,8 @@ pub fn explain_consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Opt
         .then(|| WaitReason::ConsumerFetchWait.limited_by(limit))
 }
 
-pub(super) fn fetch_wait_limit(facts: Facts<'_>) -> Limit {
-    Limit::new(
+pub(super) fn fetch_wait_limit(facts: Facts<'_>) -> Timeout {
+    Timeout::new(
         "fetch.max.wait.ms",
         facts.settings().consumer_fetch_wait_max,
     )

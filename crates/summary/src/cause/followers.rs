@@ -11,7 +11,7 @@ use super::leader::{session_limit, waited_for_session};
 use super::{FollowerFault, WaitCause, WaitReason};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::Interval;
-use crate::limit::Limit;
+use crate::timeout::Timeout;
 
 /// Explains an interval in which `brokers` held the leader's HW back.
 pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet) -> WaitCause {
@@ -41,7 +41,7 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
         _ if !interval.end.is_some_and(are_outside_isr) => None,
         Some(Rule::LagMessages) => return WaitReason::TooFarBehind(brokers).into(),
         _ if waited_for_session(facts, interval) => Some(session_limit(facts, interval)),
-        Some(_) => Some(Limit::replica_lag_time(settings)),
+        Some(_) => Some(Timeout::replica_lag_time(settings)),
         None => None,
     };
     let limit = removal_timeout.or_else(|| {
@@ -86,7 +86,7 @@ pub fn explain_stale_follower_hw(
 ) -> WaitCause {
     let timeout = timeout_that_delayed_fetch(facts, interval, broker);
     if timeout.is_none() && ends_when_read_replica_expires(facts, interval) {
-        return WaitReason::ConsumerAtStalledFollower(broker).limited_by(Limit::METADATA_MAX_AGE);
+        return WaitReason::ConsumerAtStalledFollower(broker).limited_by(Timeout::METADATA_MAX_AGE);
     }
     WaitReason::FollowerHw(broker).limited_by(timeout)
 }
@@ -156,15 +156,15 @@ fn timeout_that_delayed_fetch(
     facts: Facts<'_>,
     interval: &Interval,
     follower: BrokerId,
-) -> Option<Limit> {
+) -> Option<Timeout> {
     let settings = facts.settings();
-    let wait = Limit::new("replica.fetch.wait.max.ms", settings.replica_fetch_wait_max);
+    let wait = Timeout::new("replica.fetch.wait.max.ms", settings.replica_fetch_wait_max);
     if wait.can_explain(interval) && has_fetch_wait_expired(facts, interval, Node::Broker(follower))
     {
         return Some(wait);
     }
 
-    let backoff = Limit::new("replica.fetch.backoff.ms", settings.replica_fetch_backoff);
+    let backoff = Timeout::new("replica.fetch.backoff.ms", settings.replica_fetch_backoff);
     (backoff.can_explain(interval) && waited_out_backoff(facts, interval, follower))
         .then_some(backoff)
 }

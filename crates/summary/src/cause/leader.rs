@@ -9,7 +9,7 @@ use highwater_core::kafka::message::Node;
 use super::{Exclusion, WaitCause, WaitReason};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::Interval;
-use crate::limit::Limit;
+use crate::timeout::Timeout;
 
 /// Explains an interval in which the leader `broker` was down (if `dead`) or unresponsive.
 pub fn explain_unavailable_leader(
@@ -35,13 +35,13 @@ pub fn explain_unavailable_leader(
 
 /// The session timeout that ended an interval. It counts from the last heartbeat, unless a KRaft controller started
 /// during the interval, which restarts every session.
-pub fn session_limit(facts: Facts<'_>, interval: &Interval) -> Limit {
+pub fn session_limit(facts: Facts<'_>, interval: &Interval) -> Timeout {
     let mut events = facts.events_during(interval).iter();
     let is_restarted =
         !facts.uses_zookeeper() && events.any(|event| event.kind == EventKind::ControllerStarted);
-    Limit {
+    Timeout {
         from_heartbeat: !is_restarted,
-        ..Limit::session_timeout(facts.settings())
+        ..Timeout::session_timeout(facts.settings())
     }
 }
 
@@ -54,9 +54,9 @@ pub fn controller_election_time(facts: Facts<'_>, interval: &Interval) -> Option
 /// Tells the brief election of a new active controller from an outage of the controller or quorum.
 pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause {
     if controller_election_time(facts, interval).is_some()
-        && Limit::QUORUM_FETCH_TIMEOUT.can_explain(interval)
+        && Timeout::QUORUM_FETCH_TIMEOUT.can_explain(interval)
     {
-        return WaitReason::ControllerElection.limited_by(Limit::QUORUM_FETCH_TIMEOUT);
+        return WaitReason::ControllerElection.limited_by(Timeout::QUORUM_FETCH_TIMEOUT);
     }
     let quorum = !facts.uses_zookeeper();
     WaitReason::NoController { quorum }.into()
@@ -113,7 +113,7 @@ pub fn explain_no_candidate(
         is_unclean && !active.is_empty() && settings.rules.retries_unclean_election();
     let timer_decides = facts.events_during(interval).iter().any(is_timed_election)
         || (timer_can_elect && interval.end.is_none());
-    let timer = timer_decides.then_some(Limit::new(
+    let timer = timer_decides.then_some(Timeout::new(
         "unclean.leader.election.interval.ms",
         settings.unclean_election_interval,
     ));

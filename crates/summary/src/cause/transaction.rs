@@ -9,7 +9,7 @@ use highwater_core::sim::{Recovery, Run};
 use super::{WaitCause, WaitReason};
 use crate::facts::Facts;
 use crate::interval::{FOREVER, Interval};
-use crate::limit::Limit;
+use crate::timeout::Timeout;
 
 /// A transaction that has ended, but still holds the LSO at the end of the run because no marker will close it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,7 +88,7 @@ pub fn explain_held_lso(
         // The marker of the producer's next transaction will close this one too.
         let is_next_open = facts.run.last().simulation.progress.transaction.is_some();
         return hanging
-            .limited_by(is_next_open.then(|| Limit::transaction_timeout(facts.settings())));
+            .limited_by(is_next_open.then(|| Timeout::transaction_timeout(facts.settings())));
     }
     if let Some(lost) = find_lost_marker(facts.run, number, offset, interval.middle()) {
         return lost.cause();
@@ -101,7 +101,8 @@ pub fn explain_held_lso(
         event.cause.rule == Rule::TransactionTimeout
             && matches!(event.kind, EventKind::TransactionChanged { transaction, .. } if transaction == number)
     });
-    let limit = (timed_out || open.is_some()).then(|| Limit::transaction_timeout(facts.settings()));
+    let limit =
+        (timed_out || open.is_some()).then(|| Timeout::transaction_timeout(facts.settings()));
     let cause = WaitReason::Transaction {
         number,
         offset,

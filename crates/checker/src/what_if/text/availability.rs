@@ -7,7 +7,7 @@ use highwater_core::sim::QUORUM_FETCH_TIMEOUT;
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, answer, headline, other_clients, say};
 use highwater_summary::answer::Availability;
-use highwater_summary::{Limit, Part, Severity};
+use highwater_summary::{Part, Severity, Timeout};
 
 use super::CellText;
 use crate::what_if::{Interruption, SimulatedRun};
@@ -99,7 +99,7 @@ fn lasting_harm_cell(
 
 /// Describes the timeout that decides a duration. A newly elected controller restarts every broker's session, so after a
 /// controller failover the text names the election as well as the session timeout.
-fn describe_timeout(text: &Text, run: &SimulatedRun, limit: Limit) -> String {
+fn describe_timeout(text: &Text, run: &SimulatedRun, limit: Timeout) -> String {
     let words = headline::describe_limit(text, &limit);
     let mut steps = run.run.scenario.steps.iter();
     let has_election = steps.any(|step| step.action == Action::CONTROLLER_FAILOVER);

@@ -10,7 +10,7 @@ use crate::interval::Interval;
 
 /// A timeout, back-off or timer interval that decided how long a wait lasted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Limit {
+pub struct Timeout {
     /// The name of the setting, as a script writes it.
     pub setting: &'static str,
     /// The setting's value in this run.
@@ -23,18 +23,18 @@ pub struct Limit {
     pub is_fixed: bool,
 }
 
-impl Limit {
-    pub(crate) const METADATA_MAX_AGE: Limit =
-        Limit::fixed("metadata.max.age.ms", METADATA_MAX_AGE);
-    pub(crate) const CONNECTION_SETUP_TIMEOUT: Limit = Limit::fixed(
+impl Timeout {
+    pub(crate) const METADATA_MAX_AGE: Timeout =
+        Timeout::fixed("metadata.max.age.ms", METADATA_MAX_AGE);
+    pub(crate) const CONNECTION_SETUP_TIMEOUT: Timeout = Timeout::fixed(
         "socket.connection.setup.timeout.ms",
         CONNECTION_SETUP_TIMEOUT,
     );
-    pub(crate) const QUORUM_FETCH_TIMEOUT: Limit =
-        Limit::fixed("controller.quorum.fetch.timeout.ms", QUORUM_FETCH_TIMEOUT);
+    pub(crate) const QUORUM_FETCH_TIMEOUT: Timeout =
+        Timeout::fixed("controller.quorum.fetch.timeout.ms", QUORUM_FETCH_TIMEOUT);
 
-    pub(crate) const fn new(setting: &'static str, value: Millis) -> Limit {
-        Limit {
+    pub(crate) const fn new(setting: &'static str, value: Millis) -> Timeout {
+        Timeout {
             setting,
             value,
             checked_every: None,
@@ -43,10 +43,10 @@ impl Limit {
         }
     }
 
-    const fn fixed(setting: &'static str, value: Millis) -> Limit {
-        Limit {
+    const fn fixed(setting: &'static str, value: Millis) -> Timeout {
+        Timeout {
             is_fixed: true,
-            ..Limit::new(setting, value)
+            ..Timeout::new(setting, value)
         }
     }
 
@@ -55,7 +55,7 @@ impl Limit {
         interval.length().0 / 2 <= self.value.0
     }
 
-    pub(crate) fn session_timeout(settings: &Settings) -> Limit {
+    pub(crate) fn session_timeout(settings: &Settings) -> Timeout {
         let (setting, checked_every) = match settings.rules.controller {
             ControllerKind::ZooKeeper => ("zookeeper.session.timeout.ms", None),
             _ => (
@@ -63,24 +63,24 @@ impl Limit {
                 Some(settings.session_check_period()),
             ),
         };
-        Limit {
+        Timeout {
             checked_every,
             from_heartbeat: true,
-            ..Limit::new(setting, settings.session_timeout)
+            ..Timeout::new(setting, settings.session_timeout)
         }
     }
 
-    pub(crate) fn replica_lag_time(settings: &Settings) -> Limit {
-        Limit {
+    pub(crate) fn replica_lag_time(settings: &Settings) -> Timeout {
+        Timeout {
             checked_every: Some(settings.lag_check_period()),
-            ..Limit::new("replica.lag.time.max.ms", settings.replica_lag_time_max)
+            ..Timeout::new("replica.lag.time.max.ms", settings.replica_lag_time_max)
         }
     }
 
-    pub(crate) fn transaction_timeout(settings: &Settings) -> Limit {
-        Limit {
+    pub(crate) fn transaction_timeout(settings: &Settings) -> Timeout {
+        Timeout {
             checked_every: Some(settings.transaction_cleanup_interval),
-            ..Limit::new("transaction.timeout.ms", settings.transaction_timeout)
+            ..Timeout::new("transaction.timeout.ms", settings.transaction_timeout)
         }
     }
 }
