@@ -153,3 +153,15 @@ fn a_new_disk_is_not_blamed_for_the_time_before_its_broker_returned() {
          any of them to return.",
     );
 }
+
+#[test]
+fn a_replica_that_never_joined_the_isr_is_not_said_to_be_removed() {
+    assert_cause(
+        "set rule.leader.epoch.bump.on.isr.shrink=on brokers=1,2,3,4 settle=100ms / after 6.659s kill 1 / after 11ms \
+         start 1 / then kill 3 / then produce 3 seq=3 / then pause-fetch 1 / after 1ms produce 2 / after 10.499s \
+         reassign 2,1,3,4",
+        "For 8.9 s, broker 3 was down, and held the HW back until it was removed from the ISR. For 1.6 s, the ISR \
+         lacked brokers 1 and 3, which left it below min.insync.replicas=2. m1–m3 failed with NOT_LEADER_OR_FOLLOWER. \
+         No retries were left for m1–m3 (retries=0).",
+    );
+}

@@ -16,10 +16,14 @@ use crate::timeout::Timeout;
 /// Explains an interval in which `brokers` held the leader's HW back.
 pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet) -> WaitCause {
     let settings = facts.settings();
-    let are_outside_isr = |at| brokers.minus(&facts.index.at(at).partition.isr) == brokers;
-    if are_outside_isr(interval.start) {
+    let outside_isr = brokers.minus(&facts.index.at(interval.start).partition.isr);
+    if outside_isr == brokers {
         return WaitReason::JoiningFollowers(brokers).into();
     }
+
+    // The other causes speak of members of the ISR, so they must name no other replica.
+    let brokers = brokers.minus(&outside_isr);
+    let are_outside_isr = |at| brokers.minus(&facts.index.at(at).partition.isr) == brokers;
     if let Some(broker) = leader_with_expired_session(facts, interval) {
         let cause = WaitReason::LeaderSession {
             brokers: [broker].into_iter().collect(),
