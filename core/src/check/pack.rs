@@ -38,6 +38,30 @@ const PHASES: [Phase; 5] = [
 /// the HW that the follower ignored in a diverging fetch response.
 const PASSED_OVER: u8 = 3;
 
+// The bits of a broker's flag byte.
+const UP: u8 = 1;
+const CLEAN_SHUTDOWN: u8 = 2;
+
+// A broker's role.
+const NO_ROLE: u8 = 0;
+const FOLLOWER: u8 = 1;
+const LEADER: u8 = 2;
+
+// A leader's pending ISR change.
+const NO_CHANGE: u8 = 0;
+const SHRINK: u8 = 1;
+const EXPAND: u8 = 2;
+
+// The broker epoch that a leader holds for a follower. The same byte has the `FETCHED` bit.
+const EPOCH_UNKNOWN: u8 = 0;
+const EPOCH_CURRENT: u8 = 1;
+const EPOCH_OUTDATED: u8 = 2;
+const FETCHED: u8 = 4;
+
+fn flag(bit: u8, is_set: bool) -> u8 {
+    if is_set { bit } else { 0 }
+}
+
 /// Converts an offset to a `u8`. It fits, because the search's bounds on records and retries keep logs short.
 pub(super) fn offset_byte(offset: Offset) -> u8 {
     u8::try_from(offset.0).unwrap_or(u8::MAX)
@@ -54,9 +78,30 @@ fn epoch(byte: u8) -> LeaderEpoch {
 /// Encodes the broker state that matters between events as bytes in `to`.
 pub(super) fn pack(settings: &Settings, ids: &ReplicaIds, broker: &Broker, to: &mut Vec<u8>) {
     to.push(ids.index_of(broker.id));
-    to.push(u8::from(broker.is_up()) | u8::from(broker.clean_shutdown.is_some()) << 1);
+    to.push(flag(UP, broker.is_up()) | flag(CLEAN_SHUTDOWN, broker.clean_shutdown.is_some()));
+
     let log = &broker.log;
+    pack_log(log, to);
+    if !broker.is_up() {
+        to.push(offset_byte(broker.checkpoint.written().min(log.leo())));
+    }
+
+    match &broker.role {
+        Role::None => to.push(NO_ROLE),
+        Role::Follower(follower) => {
+            to.push(FOLLOWER);
+            pack_follower(ids, follower, to);
+        }
+        Role::Leader(leader) => {
+            to.push(LEADER);
+            pack_leader(settings, ids, leader, to);
+        }
+    }
+}
+
+fn pack_log(log: &Log, to: &mut Vec<u8>) {
     to.push(offset_byte(log.hw().min(log.leo())));
+
     to.push(log.batches().len() as u8);
     for batch in log.batches() {
         let number = match batch.payload {
@@ -65,28 +110,20 @@ pub(super) fn pack(settings: &Settings, ids: &ReplicaIds, broker: &Broker, to: &
         };
         to.extend([number, batch.epoch.0 as u8]);
     }
+
     to.push(log.epochs().entries().len() as u8);
     for (epoch, start) in log.epochs().entries() {
         to.extend([epoch.0 as u8, offset_byte(*start)]);
     }
-    if !broker.is_up() {
-        to.push(offset_byte(broker.checkpoint.written().min(log.leo())));
-    }
-    match &broker.role {
-        Role::None => to.push(0),
-        Role::Follower(follower) => {
-            let phase = PHASES.iter().position(|phase| *phase == follower.phase);
-            let leader = follower.leader.map_or(0, |id| ids.index_of(id) + 1);
-            let passed_over = follower.passed_over_hw.map(offset_byte);
-            let phase = phase.unwrap_or(0) as u8 | u8::from(passed_over.is_some()) << PASSED_OVER;
-            to.extend([1, leader, follower.epoch.0 as u8, phase]);
-            to.extend(passed_over);
-        }
-        Role::Leader(leader) => {
-            to.push(2);
-            pack_leader(settings, ids, leader, to);
-        }
-    }
+}
+
+fn pack_follower(ids: &ReplicaIds, follower: &Follower, to: &mut Vec<u8>) {
+    let phase = PHASES.iter().position(|phase| *phase == follower.phase);
+    let leader = follower.leader.map_or(0, |id| ids.index_of(id) + 1);
+    let passed_over = follower.passed_over_hw.map(offset_byte);
+    let phase = phase.unwrap_or(0) as u8 | u8::from(passed_over.is_some()) << PASSED_OVER;
+    to.extend([leader, follower.epoch.0 as u8, phase]);
+    to.extend(passed_over);
 }
 
 fn pack_leader(settings: &Settings, ids: &ReplicaIds, leader: &Leader, to: &mut Vec<u8>) {
@@ -96,22 +133,27 @@ fn pack_leader(settings: &Settings, ids: &ReplicaIds, leader: &Leader, to: &mut 
         ids.mask(&leader.committed_isr),
     ]);
     match &leader.pending {
-        None => to.push(0),
+        None => to.push(NO_CHANGE),
         Some(pending) => {
-            let change = 1 + u8::from(pending.change == IsrChange::Expand);
+            let change = match pending.change {
+                IsrChange::Shrink => SHRINK,
+                IsrChange::Expand => EXPAND,
+            };
             to.extend([change, ids.mask(&pending.isr)]);
         }
     }
+
     for (&id, state) in &leader.followers {
         let registration = match state.broker_epoch {
-            None => 0,
-            Some(epoch) if epoch == current_epoch(id) => 1,
-            Some(_) => 2,
+            None => EPOCH_UNKNOWN,
+            Some(epoch) if epoch == current_epoch(id) => EPOCH_CURRENT,
+            Some(_) => EPOCH_OUTDATED,
         };
         let fetched = state.fetched || !settings.rules.broker_epoch_check;
         to.push(state.leo.map_or(0, |leo| offset_byte(leo) + 1));
-        to.push(registration | u8::from(fetched) << 2);
+        to.push(registration | flag(FETCHED, fetched));
     }
+
     to.push(leader.parked.len() as u8);
     for parked in &leader.parked {
         let send = parked.send.0 as u8;
@@ -135,8 +177,13 @@ pub(super) fn unpack(settings: &Settings, ids: &ReplicaIds, packed: &[u8]) -> Br
     let id = ids.at(index);
     let mut broker = Broker::new(id, current_epoch(id));
     let flags = from.byte();
-    let up = flags & 1 == 1;
-    broker.clean_shutdown = broker.epoch.filter(|_| flags & 2 == 2);
+    let up = flags & UP != 0;
+    broker.clean_shutdown = if flags & CLEAN_SHUTDOWN != 0 {
+        broker.epoch
+    } else {
+        None
+    };
+
     broker.log = unpack_log(settings, &mut from);
     if up {
         broker.metadata = baseline::image(settings, baseline::blank_partition(settings));
@@ -145,32 +192,36 @@ pub(super) fn unpack(settings: &Settings, ids: &ReplicaIds, packed: &[u8]) -> Br
         broker.metadata = MetadataImage::default();
         broker.checkpoint = HwCheckpoint::of(offset(from.byte()));
     }
+
     broker.role = match from.byte() {
-        1 => {
-            let leader = from.byte().checked_sub(1).map(|index| ids.at(index));
-            let epoch = epoch(from.byte());
-            let bits = from.byte();
-            let phase = PHASES.get(usize::from(bits & !(1 << PASSED_OVER))).copied();
-            let passed_over = bits >> PASSED_OVER == 1;
-            Role::Follower(Follower {
-                leader,
-                epoch,
-                partition_epoch: BASE_PARTITION_EPOCH,
-                phase: phase.unwrap_or(Phase::Idle),
-                in_flight: None,
-                generation: 0,
-                // Set the fetcher's back-off as already expired, so that the follower can fetch at once.
-                backoff_until: Some(Millis(0)),
-                passed_over_hw: passed_over.then(|| offset(from.byte())),
-                // The checker does not model delays.
-                keeps_delay: false,
-                answered: true,
-            })
-        }
-        2 => Role::Leader(Box::new(unpack_leader(settings, ids, id, &mut from))),
+        FOLLOWER => Role::Follower(unpack_follower(ids, &mut from)),
+        LEADER => Role::Leader(Box::new(unpack_leader(settings, ids, id, &mut from))),
         _ => Role::None,
     };
     broker
+}
+
+fn unpack_follower(ids: &ReplicaIds, from: &mut Reader<'_>) -> Follower {
+    let leader = from.byte().checked_sub(1).map(|index| ids.at(index));
+    let epoch = epoch(from.byte());
+    let bits = from.byte();
+    let phase = PHASES.get(usize::from(bits & !(1 << PASSED_OVER))).copied();
+    let passed_over = bits >> PASSED_OVER == 1;
+
+    Follower {
+        leader,
+        epoch,
+        partition_epoch: BASE_PARTITION_EPOCH,
+        phase: phase.unwrap_or(Phase::Idle),
+        in_flight: None,
+        generation: 0,
+        // Set the fetcher's back-off as already expired, so that the follower can fetch at once.
+        backoff_until: Some(Millis(0)),
+        passed_over_hw: passed_over.then(|| offset(from.byte())),
+        // The checker does not model delays.
+        keeps_delay: false,
+        answered: true,
+    }
 }
 
 fn unpack_log(settings: &Settings, from: &mut Reader<'_>) -> Log {
@@ -191,6 +242,7 @@ fn unpack_log(settings: &Settings, from: &mut Reader<'_>) -> Log {
         })
         .collect();
     let mut log = Log::load(batches, EpochCache::default(), hw);
+
     // `Log::load` drops an epoch that begins at the LEO, but a running leader keeps it. Restore the
     // cache separately.
     log.clear_epochs();
@@ -211,9 +263,9 @@ fn unpack_leader(
     let epoch_start = offset(from.byte());
     let committed_isr = ids.set(from.byte());
     let pending = match from.byte() {
-        0 => None,
+        NO_CHANGE => None,
         change => Some(PendingIsr {
-            change: if change == 2 {
+            change: if change == EXPAND {
                 IsrChange::Expand
             } else {
                 IsrChange::Shrink
@@ -223,39 +275,14 @@ fn unpack_leader(
             stuck: true,
         }),
     };
+
     let followers = ids
         .iter()
         .filter(|id| **id != own)
-        .map(|&id| {
-            let leo = from.byte().checked_sub(1).map(offset);
-            let bits = from.byte();
-            let state = FollowerState {
-                leo,
-                fetched: bits & 4 == 4,
-                broker_epoch: match bits & 3 {
-                    0 => None,
-                    1 => Some(current_epoch(id)),
-                    _ => Some(OLD_EPOCH),
-                },
-                ..FollowerState::default()
-            };
-            (id, state)
-        })
+        .map(|&id| (id, unpack_follower_state(id, from)))
         .collect();
-    let parked = (0..from.byte())
-        .map(|_| {
-            let send = SendId(u32::from(from.byte()));
-            ParkedProduce {
-                request: MessageId(send.0),
-                send,
-                attempt: 1,
-                base: offset(from.byte()),
-                required: offset(from.byte()),
-                until: Millis(u64::MAX),
-                status: PartitionStatus::after_append(None),
-            }
-        })
-        .collect();
+    let parked = (0..from.byte()).map(|_| unpack_parked(from)).collect();
+
     Leader {
         epoch: leader_epoch,
         epoch_start,
@@ -266,6 +293,34 @@ fn unpack_leader(
         recovery: Recovery::Recovered,
         followers,
         parked,
+    }
+}
+
+fn unpack_follower_state(id: BrokerId, from: &mut Reader<'_>) -> FollowerState {
+    let leo = from.byte().checked_sub(1).map(offset);
+    let bits = from.byte();
+    FollowerState {
+        leo,
+        fetched: bits & FETCHED != 0,
+        broker_epoch: match bits & !FETCHED {
+            EPOCH_UNKNOWN => None,
+            EPOCH_CURRENT => Some(current_epoch(id)),
+            _ => Some(OLD_EPOCH),
+        },
+        ..FollowerState::default()
+    }
+}
+
+fn unpack_parked(from: &mut Reader<'_>) -> ParkedProduce {
+    let send = SendId(u32::from(from.byte()));
+    ParkedProduce {
+        request: MessageId(send.0),
+        send,
+        attempt: 1,
+        base: offset(from.byte()),
+        required: offset(from.byte()),
+        until: Millis(u64::MAX),
+        status: PartitionStatus::after_append(None),
     }
 }
 
