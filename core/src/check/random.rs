@@ -52,6 +52,7 @@ impl Random {
         self.pick(items).unwrap_or_default()
     }
 
+    /// Generates a value with probability `1 / times`.
     fn maybe<T>(&mut self, times: u64, value: impl FnOnce(&mut Random) -> T) -> Option<T> {
         if self.once_in(times) {
             Some(value(self))
@@ -97,6 +98,7 @@ impl Draft {
         self.random.pick(&up).unwrap_or_else(|| self.broker())
     }
 
+    /// A random subset of the replicas, in which each has a chance of two in three.
     fn replicas(&mut self) -> BrokerSet {
         let replicas = self.settings.replicas.clone();
         let random = &mut self.random;
@@ -115,6 +117,7 @@ impl Draft {
         Offset(self.random.below(self.longest.saturating_add(1)))
     }
 
+    /// A random time for the next step. `last_at` keeps the script's `at` times from decreasing.
     fn when(&mut self, last_at: &mut u64) -> When {
         match self.random.below(8) {
             0..=2 => When::Settled,
@@ -145,11 +148,13 @@ pub fn scenario(seed: u64) -> Scenario {
         down: BrokerSet::new(),
         remedies: Vec::new(),
     };
+
     let start = if draft.random.once_in(8) {
         Some(start::start(&mut draft))
     } else {
         None
     };
+
     let most = draft.random.one_of(&[4, 10, 20, 40]);
     let count = 2 + draft.random.below(most);
     let mut last_at = 0;
@@ -165,6 +170,7 @@ pub fn scenario(seed: u64) -> Scenario {
             steps.push(Step { when, action });
         }
     }
+
     Scenario {
         title: format!("Random run {seed}"),
         settings: draft.settings,

@@ -10,6 +10,7 @@ pub(super) fn incident(draft: &mut Draft) -> Action {
     {
         return remedy;
     }
+
     let broker = draft.broker();
     match draft.random.below(6) {
         0 => {

@@ -18,43 +18,45 @@ pub(super) fn settings(random: &mut Random) -> Settings {
     let version = random
         .pick(&Version::ALL[oldest as usize..])
         .unwrap_or(Version::LATEST);
-    let mut s = Settings::default().with_version(version);
-    topic(random, &mut s);
-    clocks(random, &mut s);
+    let mut settings = Settings::default().with_version(version);
+    topic(random, &mut settings);
+    timeouts(random, &mut settings);
+
     if random.once_in(3) {
-        producer(random, &mut s);
+        producer(random, &mut settings);
     }
     if random.once_in(4) {
-        sizes(random, &mut s);
+        fetching(random, &mut settings);
     }
     if random.once_in(6) {
-        switch_a_rule(random, &mut s);
+        switch_a_rule(random, &mut settings);
     }
-    s
+    settings
 }
 
-fn topic(random: &mut Random, s: &mut Settings) {
+fn topic(random: &mut Random, settings: &mut Settings) {
     let count = random.pick(&[3, 3, 3, 2, 2, 4, 5, 1]).unwrap_or(3);
     let mut replicas: Vec<BrokerId> = (1..=count).map(BrokerId).collect();
     let turn = usize::try_from(random.below(u64::from(count))).unwrap_or(0);
     replicas.rotate_left(turn);
-    s.brokers = (1..=count).map(BrokerId).collect();
+    settings.brokers = (1..=count).map(BrokerId).collect();
     if random.once_in(4) {
-        s.brokers.push(BrokerId(count + 1));
+        settings.brokers.push(BrokerId(count + 1));
     }
-    s.replicas = replicas;
-    s.min_insync_replicas = random.pick(&[1, 2, 2, 2, 3, 4]).unwrap_or(2);
-    s.acks = if random.once_in(4) {
+    settings.replicas = replicas;
+
+    settings.min_insync_replicas = random.pick(&[1, 2, 2, 2, 3, 4]).unwrap_or(2);
+    settings.acks = if random.once_in(4) {
         random.pick(ACKS).unwrap_or(Acks::All)
     } else {
         Acks::All
     };
-    s.unclean_leader_election = random.once_in(4);
-    s.elr = !random.once_in(3);
+    settings.unclean_leader_election = random.once_in(4);
+    settings.elr = !random.once_in(3);
 }
 
 /// Randomizes the timeouts, mostly below Kafka's defaults so that more happens within a run.
-fn clocks(random: &mut Random, s: &mut Settings) {
+fn timeouts(random: &mut Random, settings: &mut Settings) {
     let mut time = |usual: Millis, others: &[u64]| {
         if random.once_in(2) {
             usual
@@ -62,86 +64,91 @@ fn clocks(random: &mut Random, s: &mut Settings) {
             random.pick(others).map_or(usual, Millis)
         }
     };
-    s.session_timeout = time(s.session_timeout, &[1_000, 3_000, 500]);
-    s.heartbeat_interval = time(s.heartbeat_interval, &[200, 500, 1_000]);
-    s.replica_lag_time_max = time(s.replica_lag_time_max, &[400, 2_000, 10_000]);
-    s.isr_tick_phase = time(s.isr_tick_phase, &[1, 100, 7_000]);
-    s.replica_fetch_wait_max = time(s.replica_fetch_wait_max, &[100, 5_000, 5_000]);
-    s.replica_fetch_backoff = time(s.replica_fetch_backoff, &[10, 100, 3_000]);
-    s.hw_checkpoint_interval = time(s.hw_checkpoint_interval, &[10, 500, 60_000]);
-    s.unclean_election_interval = time(s.unclean_election_interval, &[1_000, 5_000]);
-    s.link_latency = time(s.link_latency, &[1, 2, 5, 40]);
-    s.metadata_latency = time(s.metadata_latency, &[0, 3, 30, 400]);
-    s.settle = time(s.settle, &[1, 100, 2_000]);
+
+    settings.session_timeout = time(settings.session_timeout, &[1_000, 3_000, 500]);
+    settings.heartbeat_interval = time(settings.heartbeat_interval, &[200, 500, 1_000]);
+    settings.replica_lag_time_max = time(settings.replica_lag_time_max, &[400, 2_000, 10_000]);
+    settings.isr_tick_phase = time(settings.isr_tick_phase, &[1, 100, 7_000]);
+    settings.replica_fetch_wait_max = time(settings.replica_fetch_wait_max, &[100, 5_000, 5_000]);
+    settings.replica_fetch_backoff = time(settings.replica_fetch_backoff, &[10, 100, 3_000]);
+    settings.hw_checkpoint_interval = time(settings.hw_checkpoint_interval, &[10, 500, 60_000]);
+    settings.unclean_election_interval = time(settings.unclean_election_interval, &[1_000, 5_000]);
+    settings.link_latency = time(settings.link_latency, &[1, 2, 5, 40]);
+    settings.metadata_latency = time(settings.metadata_latency, &[0, 3, 30, 400]);
+    settings.settle = time(settings.settle, &[1, 100, 2_000]);
     // A long fetch wait keeps idle polling from dominating the run.
-    s.consumer_fetch_wait_max = time(Millis(5_000), &[500, 2_000, 20_000]);
-    if s.heartbeat_interval >= s.session_timeout && !random.once_in(10) {
+    settings.consumer_fetch_wait_max = time(Millis(5_000), &[500, 2_000, 20_000]);
+
+    if settings.heartbeat_interval >= settings.session_timeout && !random.once_in(10) {
         // Heartbeats slower than the session timeout fence brokers repeatedly, so keep that case
         // rare.
-        s.heartbeat_interval = Millis(s.session_timeout.0 / 4);
+        settings.heartbeat_interval = Millis(settings.session_timeout.0 / 4);
     }
-    s.auto_leader_rebalance = random.once_in(6);
-    if s.auto_leader_rebalance {
-        s.leader_imbalance_check_interval = Millis(1_000 + random.below(20) * 1_000);
+
+    settings.auto_leader_rebalance = random.once_in(6);
+    if settings.auto_leader_rebalance {
+        settings.leader_imbalance_check_interval = Millis(1_000 + random.below(20) * 1_000);
     }
 }
 
-fn producer(random: &mut Random, s: &mut Settings) {
-    s.retries = random.pick(&[0, 1, 3, 10]).unwrap_or(0);
-    s.idempotence = !random.once_in(3);
-    s.request_timeout = random
+fn producer(random: &mut Random, settings: &mut Settings) {
+    settings.retries = random.pick(&[0, 1, 3, 10]).unwrap_or(0);
+    settings.idempotence = !random.once_in(3);
+    settings.request_timeout = random
         .pick(&[0, 200, 2_000, 30_000])
         .map_or(Millis(30_000), Millis);
-    s.delivery_timeout = random
+    settings.delivery_timeout = random
         .pick(&[0, 3_000, 20_000, 120_000])
         .map_or(Millis(120_000), Millis);
-    s.retry_backoff = random.pick(&[0, 10, 100]).map_or(Millis(100), Millis);
-    s.retry_backoff_max = random.pick(&[0, 100, 1_000]).map_or(Millis(1_000), Millis);
+    settings.retry_backoff = random.pick(&[0, 10, 100]).map_or(Millis(100), Millis);
+    settings.retry_backoff_max = random.pick(&[0, 100, 1_000]).map_or(Millis(1_000), Millis);
     if random.once_in(4) {
         // Pair unlimited retries with Kafka's default timing. Faster retries would only repeat the
         // same events.
-        s.retries = 2_147_483_647;
-        s.request_timeout = Millis(30_000);
-        s.retry_backoff = Millis(100);
+        settings.retries = 2_147_483_647;
+        settings.request_timeout = Millis(30_000);
+        settings.retry_backoff = Millis(100);
     }
-    s.max_in_flight = random.pick(&[1, 2, 5, 8]).unwrap_or(5);
+    settings.max_in_flight = random.pick(&[1, 2, 5, 8]).unwrap_or(5);
     if random.once_in(4) {
-        s.producer_metadata = ProducerMetadata::Fresh;
+        settings.producer_metadata = ProducerMetadata::Fresh;
     }
 }
 
-fn sizes(random: &mut Random, s: &mut Settings) {
-    s.replica_fetch_min_bytes = random.pick(&[1, 150, 1_000]).unwrap_or(1);
-    s.replica_fetch_max_bytes = random.pick(&[0, 100, 450, 1_048_576]).unwrap_or(1_048_576);
-    s.record_bytes = random.pick(&[1, 100, 1_000_000]).unwrap_or(100);
-    s.consumer_fetch_min_bytes = random.pick(&[1, 1, 500]).unwrap_or(1);
-    s.isolation = random
+/// Randomizes how followers and the consumer fetch: sizes, isolation, racks and waits.
+fn fetching(random: &mut Random, settings: &mut Settings) {
+    settings.replica_fetch_min_bytes = random.pick(&[1, 150, 1_000]).unwrap_or(1);
+    settings.replica_fetch_max_bytes = random.pick(&[0, 100, 450, 1_048_576]).unwrap_or(1_048_576);
+    settings.record_bytes = random.pick(&[1, 100, 1_000_000]).unwrap_or(100);
+    settings.consumer_fetch_min_bytes = random.pick(&[1, 1, 500]).unwrap_or(1);
+    settings.isolation = random
         .pick(&[Isolation::ReadUncommitted, Isolation::ReadCommitted])
         .unwrap_or(Isolation::ReadUncommitted);
-    s.consumer_reads_from = random.maybe(3, |r| r.pick(&s.replicas)).flatten();
+    settings.consumer_reads_from = random.maybe(3, |r| r.pick(&settings.replicas)).flatten();
     if random.once_in(5) {
         let racks = ["a", "b", "c"];
         let mut rack = || random.pick(&racks).unwrap_or("a").to_owned();
-        s.broker_racks = s.brokers.iter().map(|id| (*id, rack())).collect();
-        s.client_rack = rack();
+        settings.broker_racks = settings.brokers.iter().map(|id| (*id, rack())).collect();
+        settings.client_rack = rack();
     }
     if random.once_in(3) {
-        s.fetch_mode = FetchMode::Manual;
+        settings.fetch_mode = FetchMode::Manual;
     }
     if random.once_in(200) {
         // Fetches that never wait generate the most events, so keep this case rare.
-        s.replica_fetch_wait_max = Millis(0);
-        s.consumer_fetch_wait_max = Millis(0);
+        settings.replica_fetch_wait_max = Millis(0);
+        settings.consumer_fetch_wait_max = Millis(0);
     }
     if random.once_in(200) {
-        s.replica_fetch_min_bytes = 0;
-        s.consumer_fetch_min_bytes = 0;
+        settings.replica_fetch_min_bytes = 0;
+        settings.consumer_fetch_min_bytes = 0;
     }
 }
 
-fn switch_a_rule(random: &mut Random, s: &mut Settings) {
+/// Overrides one protocol rule, whatever the release.
+fn switch_a_rule(random: &mut Random, settings: &mut Settings) {
     let on = random.once_in(2);
-    let rules = &mut s.rules;
+    let rules = &mut settings.rules;
     match random.below(20) {
         0 => rules.truncation = Truncation::HighWatermark,
         1 => rules.truncation = Truncation::LeaderEpoch,

@@ -1,7 +1,7 @@
 //! Random steps of every kind, weighted towards those likely to have an effect.
 
-use super::Draft;
 use super::network_step::{control, link};
+use super::{Draft, Random};
 use crate::kafka::ids::{BrokerId, LeaderEpoch};
 use crate::kafka::settings::{Acks, Isolation};
 use crate::scenario::{Action, ConfigChange, ElectionKind, Produce};
@@ -16,7 +16,7 @@ pub(super) fn actions(draft: &mut Draft) -> Vec<Action> {
         75..=84 => vec![control(draft)],
         85..=89 => vec![admin(draft)],
         90..=92 => transaction(draft),
-        93..=95 => vec![question(draft)],
+        93..=95 => vec![consumer_request(draft)],
         96..=107 => vec![super::incident::incident(draft)],
         _ => vec![wait(draft)],
     }
@@ -41,15 +41,10 @@ fn produce(draft: &mut Draft) -> Produce {
             .maybe(10, |r| r.pick(&["x", "y"]))
             .flatten()
             .map(str::to_owned),
-        sequence: random.maybe(20, |r| {
-            u32::try_from(match r.below(3) {
-                0 => 2_147_483_647 - r.below(4),
-                _ => r.below(9),
-            })
-            .unwrap_or(0)
-        }),
+        sequence: random.maybe(20, sequence_number),
         ..Produce::default()
     };
+
     if random.once_in(12)
         && let Some((name, records)) = draft.named.last()
     {
@@ -61,11 +56,22 @@ fn produce(draft: &mut Draft) -> Produce {
         draft.named.push((name.clone(), call.records));
         call.id = Some(name);
     }
+
     draft.sent += call.records;
     draft.longest += call.records;
     call
 }
 
+/// A sequence number that is either small or about to wrap around.
+fn sequence_number(random: &mut Random) -> u32 {
+    let number = match random.below(3) {
+        0 => 2_147_483_647 - random.below(4),
+        _ => random.below(9),
+    };
+    u32::try_from(number).unwrap_or(0)
+}
+
+/// Starts or stops a broker or the controller.
 fn process(draft: &mut Draft) -> Action {
     if !draft.down.is_empty() && draft.random.once_in(2) {
         let down: Vec<BrokerId> = draft.down.iter().collect();
@@ -77,12 +83,14 @@ fn process(draft: &mut Draft) -> Action {
             wait: draft.random.once_in(2),
         };
     }
+
     let broker = if draft.random.once_in(15) {
         draft.broker()
     } else {
         draft.running()
     };
     let keep = draft.offset();
+
     match draft.random.below(16) {
         0..=3 => {
             draft.down.insert(broker);
@@ -153,20 +161,23 @@ fn admin(draft: &mut Draft) -> Action {
     }
 }
 
+/// Ends the open transaction, or begins one and writes to it.
 fn transaction(draft: &mut Draft) -> Vec<Action> {
     if draft.transaction {
         draft.transaction = false;
+        // The transaction marker takes an offset.
         draft.longest += 1;
         let commit = draft.random.once_in(2);
         return vec![Action::TransactionEnd { commit }];
     }
+
     draft.transaction = true;
     let mut call = produce(draft);
     call.transactional = true;
     vec![Action::TransactionBegin, Action::Produce(call)]
 }
 
-fn question(draft: &mut Draft) -> Action {
+fn consumer_request(draft: &mut Draft) -> Action {
     let broker = draft.broker();
     let offset = draft.offset();
     let random = &mut draft.random;
@@ -174,6 +185,7 @@ fn question(draft: &mut Draft) -> Action {
         .pick(&[Isolation::ReadUncommitted, Isolation::ReadCommitted])
         .unwrap_or(Isolation::ReadUncommitted);
     let epoch = LeaderEpoch(u32::try_from(random.below(6)).unwrap_or(0));
+
     match random.below(4) {
         0 => Action::Consume {
             offset,
