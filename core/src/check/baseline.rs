@@ -51,6 +51,7 @@ pub(super) fn blank_partition(settings: &Settings) -> PartitionState {
 /// Normalises the controller's counters and timestamps, so that equivalent states compare equal.
 pub(super) fn normalise_controller(settings: &Settings, controller: &mut Controller) {
     controller.offset = BASE_METADATA_OFFSET;
+
     let partition = &mut controller.partition;
     partition.replicas = settings.replicas.clone();
     partition.partition_epoch = BASE_PARTITION_EPOCH;
@@ -58,6 +59,7 @@ pub(super) fn normalise_controller(settings: &Settings, controller: &mut Control
     if settings.rules.last_known_leader == LastKnownLeader::Off || !settings.elr_enabled() {
         partition.last_known_elr.clear();
     }
+
     for (&id, registration) in &mut controller.brokers {
         registration.epoch = current_epoch(id);
         registration.incarnation = 0;

@@ -4,7 +4,7 @@
 use super::baseline::{self, NOW};
 use super::outbox::Outbox;
 use super::replica::{Kind, key};
-use super::world::{Decision, World};
+use super::world::{Decision, DecisionSpan, World};
 use crate::kafka::broker::Broker;
 use crate::kafka::controller::Controller;
 use crate::kafka::ids::{MessageId, Millis};
@@ -28,43 +28,48 @@ impl World {
         controller.handle(&settings.rules, settings, NOW, id, broker.id, body, outbox);
     }
 
-    /// Computes the distinct outcomes of the event `act` by running it with each replica first in the election order.
-    /// Stores them in `self.decisions`, and returns their start index and count.
+    /// Computes the distinct outcomes of the event `act` by running it with each replica first in
+    /// the election order. `act` returns false if the event is impossible.
     fn outcomes(
         &mut self,
         key: u64,
         broker: Option<u32>,
         controller: u32,
         act: impl Fn(&World, Option<&mut Broker>, &mut Controller, &mut Outbox) -> bool,
-    ) -> (u32, u32) {
+    ) -> DecisionSpan {
         if let Some(known) = self.decided.get(key) {
             return known;
         }
+
         let first = self.decisions.len();
         let before = self.controllers.get(controller).partition.leader_epoch;
         for winner in 0..self.ids.len() {
             let mut deciding = self.controllers.get(controller).clone();
+            // Moving a replica to the front makes it win the election, if it is eligible.
             deciding.partition.replicas[..=winner].rotate_right(1);
-            let mut machine = broker.map(|number| self.broker_state(number));
+            let mut process = broker.map(|number| self.broker_state(number));
             let mut outbox = Outbox::default();
-            if !act(self, machine.as_mut(), &mut deciding, &mut outbox) {
+            if !act(self, process.as_mut(), &mut deciding, &mut outbox) {
                 break;
             }
+
             let wrote = deciding.partition.partition_epoch != baseline::BASE_PARTITION_EPOCH;
             let elected = deciding.partition.leader_epoch != before;
             let decision = Decision {
-                broker: machine.map_or(0, |machine| self.intern_broker(&machine)),
+                broker: process.map_or(0, |process| self.intern_broker(&process)),
                 controller: self.intern_controller(deciding),
                 wrote,
             };
             if !self.decisions[first..].contains(&decision) {
                 self.decisions.push(decision);
             }
+
             // Replica order matters only in an election, and every election starts a leader epoch.
             if !elected {
                 break;
             }
         }
+
         let found = (first as u32, (self.decisions.len() - first) as u32);
         self.decided.insert(key, found);
         found
@@ -77,7 +82,7 @@ impl World {
         broker: u32,
         controller: u32,
         act: impl Fn(&World, &mut Broker, &mut Controller, &mut Outbox) -> bool,
-    ) -> (u32, u32) {
+    ) -> DecisionSpan {
         let key = key(kind, broker, controller, 0);
         self.outcomes(
             key,
@@ -90,7 +95,7 @@ impl World {
     }
 
     /// Expires the session of a stopped broker.
-    pub fn session_expires(&mut self, controller: u32, index: u8) -> (u32, u32) {
+    pub fn session_expires(&mut self, controller: u32, index: u8) -> DecisionSpan {
         let key = key(Kind::SessionExpires, controller, 0, index);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
             let settings = &world.settings;
@@ -104,7 +109,7 @@ impl World {
     }
 
     /// Fences a running broker.
-    pub fn fence(&mut self, controller: u32, index: u8) -> (u32, u32) {
+    pub fn fence(&mut self, controller: u32, index: u8) -> DecisionSpan {
         let key = key(Kind::Fence, controller, 0, index);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
             let settings = &world.settings;
@@ -116,21 +121,21 @@ impl World {
     }
 
     /// Unfences a running broker with its next heartbeat.
-    pub fn unfence(&mut self, broker: u32, controller: u32) -> (u32, u32) {
+    pub fn unfence(&mut self, broker: u32, controller: u32) -> DecisionSpan {
         self.broker_outcomes(
             Kind::Unfence,
             broker,
             controller,
-            |world, machine, deciding, outbox| {
-                machine.send_heartbeat(outbox);
-                world.heartbeat(machine, deciding, outbox);
+            |world, process, deciding, outbox| {
+                process.send_heartbeat(outbox);
+                world.heartbeat(process, deciding, outbox);
                 true
             },
         )
     }
 
     /// Moves leadership to the replica at `index`.
-    pub fn move_leader(&mut self, controller: u32, index: u8) -> (u32, u32) {
+    pub fn move_leader(&mut self, controller: u32, index: u8) -> DecisionSpan {
         let key = key(Kind::Move, controller, 0, index);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
             let settings = &world.settings;
@@ -143,49 +148,51 @@ impl World {
 
     /// Restarts a broker, which loads its log, registers, reads the latest metadata and is
     /// unfenced.
-    pub fn restart(&mut self, broker: u32, controller: u32) -> (u32, u32) {
+    pub fn restart(&mut self, broker: u32, controller: u32) -> DecisionSpan {
         self.broker_outcomes(
             Kind::Restart,
             broker,
             controller,
-            |world, machine, deciding, outbox| {
+            |world, process, deciding, outbox| {
                 let context = world.context();
-                machine.start(&context, None, outbox);
+                process.start(&context, None, outbox);
                 let Some((id, request)) = outbox.take() else {
                     return false;
                 };
-                world.decide(deciding, machine, id, &request.body, outbox);
+                world.decide(deciding, process, id, &request.body, outbox);
+
                 if let Some((_, answer)) = outbox.take()
                     && let Body::RegistrationResponse(response) = &answer.body
                 {
-                    machine.registration_answered(&context, Some(response), outbox);
+                    process.registration_answered(&context, Some(response), outbox);
                 }
-                machine.apply_metadata(&context, &deciding.image(), outbox);
-                world.heartbeat(machine, deciding, outbox);
-                machine.apply_metadata(&context, &deciding.image(), outbox);
+
+                process.apply_metadata(&context, &deciding.image(), outbox);
+                world.heartbeat(process, deciding, outbox);
+                process.apply_metadata(&context, &deciding.image(), outbox);
                 true
             },
         )
     }
 
     /// Runs a controlled shutdown to completion.
-    pub fn clean_shutdown(&mut self, broker: u32, controller: u32) -> (u32, u32) {
+    pub fn clean_shutdown(&mut self, broker: u32, controller: u32) -> DecisionSpan {
         self.broker_outcomes(
             Kind::Clean,
             broker,
             controller,
-            |world, machine, deciding, outbox| {
-                machine.begin_shutdown(outbox);
+            |world, process, deciding, outbox| {
+                process.begin_shutdown(outbox);
                 for _ in 0..MAX_HEARTBEATS {
-                    if !machine.is_up() {
+                    if !process.is_up() {
                         return true;
                     }
                     if outbox.peek().is_none() {
-                        machine.send_heartbeat(outbox);
+                        process.send_heartbeat(outbox);
                     }
-                    world.heartbeat(machine, deciding, outbox);
+                    world.heartbeat(process, deciding, outbox);
                 }
-                !machine.is_up()
+                !process.is_up()
             },
         )
     }
@@ -199,6 +206,7 @@ impl World {
         let Some((id, request)) = request else {
             return;
         };
+
         self.decide(controller, broker, id, &request.body, outbox);
         if let Some((_, answer)) = outbox.take()
             && let Body::HeartbeatResponse(response) = &answer.body

@@ -58,6 +58,7 @@ impl Checker {
             snapshots.push(snapshot(&world, &after));
             state = after;
         }
+
         Counterexample {
             property: found.property,
             events,
@@ -69,24 +70,27 @@ impl Checker {
     /// swap broker ids between stored states, so this finds an equivalent path on which every broker keeps its id.
     fn concrete_path(&self, world: &mut World, to: u32) -> Vec<(Choice, State)> {
         let mut symmetry = self.symmetry.clone();
-        let mut represented = self.start;
+        let mut stored = self.start;
         if let Some(symmetry) = &mut symmetry {
-            represented = symmetry.canonical(world, &represented);
+            stored = symmetry.canonical(world, &stored);
         }
+
         let mut real = self.start;
         let mut path = Vec::new();
         for choice in self.path(to) {
-            let step = successors(world, &represented)
+            let step = successors(world, &stored)
                 .into_iter()
                 .find(|(found, _)| *found == choice);
             let Some((_, mut next)) = step else { break };
             let Some(symmetry) = &mut symmetry else {
-                represented = next;
+                stored = next;
                 path.push((choice, next));
                 continue;
             };
+
+            // Take the event that leads from the real state to an equivalent of the stored one.
             next = symmetry.canonical(world, &next);
-            represented = next;
+            stored = next;
             let concrete = successors(world, &real)
                 .into_iter()
                 .find(|(_, state)| symmetry.canonical(world, state) == next);
@@ -96,6 +100,7 @@ impl Checker {
             real = state;
             path.push((choice, state));
         }
+
         path
     }
 }
@@ -133,41 +138,24 @@ fn snapshot(world: &World, state: &State) -> Snapshot {
 fn describe_choice(world: &World, before: &State, choice: Choice, after: &State) -> CheckEvent {
     let id = |index: u8| -> BrokerId { world.ids[usize::from(index)] };
     let broker = id(choice.index);
-    let change = |other: u8, lost: bool| {
-        let leader = world.view(before.brokers[usize::from(choice.index)]);
-        CheckEvent::ChangeIsr {
-            leader: broker,
-            replica: id(other),
-            joins: leader.committed >> other & 1 == 0,
-            lost,
-        }
-    };
-    let fetch = |lost: bool| {
-        let number = before.brokers[usize::from(choice.index)];
-        let leader = world.view(number).follows.unwrap_or(choice.index);
-        let mut leading = world.broker_state(before.brokers[usize::from(leader)]);
-        let mut following = world.broker_state(number);
-        let mut asked = Vec::new();
-        let outbox = &mut Outbox::default();
-        // Replay the fetch to collect its requests. It succeeded in the search, so it cannot fail.
-        let _ = world.exchange(&mut leading, &mut following, lost, &mut asked, outbox);
-        CheckEvent::Fetch {
-            broker,
-            leader: id(leader),
-            lost,
-            asked,
-        }
-    };
+
     match choice.act {
         Act::Produce => CheckEvent::Produce {
             broker,
             record: after.next - 1,
         },
         Act::Retry(record) => CheckEvent::Retry { broker, record },
-        Act::Fetch => fetch(false),
-        Act::FetchLost => fetch(true),
-        Act::ChangeIsr(other) => change(other, false),
-        Act::ChangeIsrLost(other) => change(other, true),
+        Act::Fetch => describe_fetch(world, before, choice.index, false),
+        Act::FetchLost => describe_fetch(world, before, choice.index, true),
+        Act::ChangeIsr(other) | Act::ChangeIsrLost(other) => {
+            let leader = world.view(before.brokers[usize::from(choice.index)]);
+            CheckEvent::ChangeIsr {
+                leader: broker,
+                replica: id(other),
+                joins: leader.committed >> other & 1 == 0,
+                lost: matches!(choice.act, Act::ChangeIsrLost(_)),
+            }
+        }
         Act::Learn(position) => {
             let record = before.record(position);
             CheckEvent::Learn {
@@ -193,5 +181,25 @@ fn describe_choice(world: &World, before: &State, choice: Choice, after: &State)
             broker,
             keep: Some(keep),
         },
+    }
+}
+
+/// Describes a fetch by the replica at `index`, with the requests that it sends.
+fn describe_fetch(world: &World, before: &State, index: u8, lost: bool) -> CheckEvent {
+    let follower_state = before.brokers[usize::from(index)];
+    let leader = world.view(follower_state).follows.unwrap_or(index);
+    let mut leading = world.broker_state(before.brokers[usize::from(leader)]);
+    let mut following = world.broker_state(follower_state);
+
+    // Replay the fetch to collect its requests. It succeeded in the search, so it cannot fail.
+    let mut asked = Vec::new();
+    let outbox = &mut Outbox::default();
+    let _ = world.exchange(&mut leading, &mut following, lost, &mut asked, outbox);
+
+    CheckEvent::Fetch {
+        broker: world.ids[usize::from(index)],
+        leader: world.ids[usize::from(leader)],
+        lost,
+        asked,
     }
 }

@@ -2,11 +2,13 @@
 //! the search.
 
 use super::counterexample::{Counterexample, Snapshot};
+use crate::kafka::broker::Broker;
 use crate::kafka::cluster::Cluster;
 use crate::kafka::event::{EventKind, Outcome};
 use crate::kafka::ids::{BrokerSet, Millis};
 use crate::kafka::map::{Map, Set};
 use crate::kafka::partition::PartitionState;
+use crate::kafka::record::Batch;
 use crate::kafka::settings::Settings;
 use crate::scenario::value::Scenario;
 use crate::sim::{Instant, Run};
@@ -38,6 +40,7 @@ impl Counterexample {
     pub fn difference(&self, scenario: &Scenario, run: &Run) -> Option<Difference> {
         let period = period(&scenario.settings);
         for (index, snapshot) in self.snapshots.iter().enumerate() {
+            // Compare in the last millisecond before the next event.
             let at = Millis(period.0.saturating_mul(index as u64 + 1).saturating_sub(1));
             let state = run.at(Instant::end_of(at));
             let found = state_difference(snapshot, state.cluster());
@@ -54,42 +57,58 @@ impl Counterexample {
 
 /// Describes the first difference between a search snapshot and the simulated cluster.
 fn state_difference(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
-    let compare = |what: &str, searched: String, found: String| {
-        (searched != found).then(|| format!("{what}: the search has {searched}, the lab {found}"))
-    };
-    for broker in &snapshot.brokers {
-        let id = broker.id;
-        let Some(lab) = cluster.broker(id) else {
-            return Some(format!("the lab has no broker {id}"));
+    for searched in &snapshot.brokers {
+        let Some(simulated) = cluster.broker(searched.id) else {
+            return Some(format!("the lab has no broker {}", searched.id));
         };
-        let log = |b: &crate::kafka::broker::Broker| {
-            let record = |batch: &crate::kafka::record::Batch| {
-                format!("{:?}@{}", batch.payload, batch.epoch)
-            };
-            let records: Vec<String> = b.log.batches().iter().map(record).collect();
-            records.join(" ")
-        };
-        let epochs = |b: &crate::kafka::broker::Broker| format!("{:?}", b.log.epochs().entries());
-        // After a power loss the HW can exceed the LEO until the log is reloaded, so clamp it.
-        let hw = |b: &crate::kafka::broker::Broker| b.hw().min(b.leo()).to_string();
-        let role = |b: &crate::kafka::broker::Broker| match (b.leader(), b.follower()) {
-            (Some(leader), _) => format!("leads {} with {}", leader.epoch, leader.committed_isr),
-            (_, Some(follower)) => format!("follows {:?} in {}", follower.leader, follower.epoch),
-            _ => "has no role".to_owned(),
-        };
-        let found = compare(
-            &format!("broker {id} runs"),
-            broker.is_up().to_string(),
-            lab.is_up().to_string(),
-        )
-        .or_else(|| compare(&format!("log of {id}"), log(broker), log(lab)))
-        .or_else(|| compare(&format!("epochs of {id}"), epochs(broker), epochs(lab)))
-        .or_else(|| compare(&format!("HW of {id}"), hw(broker), hw(lab)))
-        .or_else(|| compare(&format!("role of {id}"), role(broker), role(lab)));
-        if found.is_some() {
-            return found;
+        if let Some(difference) = broker_difference(searched, simulated) {
+            return Some(difference);
         }
     }
+    controller_difference(snapshot, cluster)
+}
+
+fn compare(what: &str, searched: String, found: String) -> Option<String> {
+    (searched != found).then(|| format!("{what}: the search has {searched}, the lab {found}"))
+}
+
+fn broker_difference(searched: &Broker, simulated: &Broker) -> Option<String> {
+    let id = searched.id;
+    let compare_by = |what: String, describe: fn(&Broker) -> String| {
+        compare(&what, describe(searched), describe(simulated))
+    };
+
+    compare_by(format!("broker {id} runs"), |b| b.is_up().to_string())
+        .or_else(|| compare_by(format!("log of {id}"), describe_log))
+        .or_else(|| compare_by(format!("epochs of {id}"), describe_epochs))
+        .or_else(|| compare_by(format!("HW of {id}"), describe_hw))
+        .or_else(|| compare_by(format!("role of {id}"), describe_role))
+}
+
+fn describe_log(broker: &Broker) -> String {
+    let record = |batch: &Batch| format!("{:?}@{}", batch.payload, batch.epoch);
+    let records: Vec<String> = broker.log.batches().iter().map(record).collect();
+    records.join(" ")
+}
+
+fn describe_epochs(broker: &Broker) -> String {
+    format!("{:?}", broker.log.epochs().entries())
+}
+
+fn describe_hw(broker: &Broker) -> String {
+    // After a power loss the HW can exceed the LEO until the log is reloaded, so clamp it.
+    broker.hw().min(broker.leo()).to_string()
+}
+
+fn describe_role(broker: &Broker) -> String {
+    match (broker.leader(), broker.follower()) {
+        (Some(leader), _) => format!("leads {} with {}", leader.epoch, leader.committed_isr),
+        (_, Some(follower)) => format!("follows {:?} in {}", follower.leader, follower.epoch),
+        _ => "has no role".to_owned(),
+    }
+}
+
+fn controller_difference(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
     let record = |p: &PartitionState| {
         format!(
             "leader {:?} epoch {} ISR {} ELR {}",
@@ -102,6 +121,7 @@ fn state_difference(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
         .map(|broker| broker.id)
         .filter(|id| !cluster.controller.is_active(*id))
         .collect();
+
     compare(
         "controller",
         record(&snapshot.partition),
@@ -119,23 +139,24 @@ fn state_difference(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
 /// Describes a difference, if any, between the records acknowledged in `snapshot` and those acknowledged in `run` up to
 /// the time `by`.
 fn acked_difference(snapshot: &Snapshot, run: &Run, by: Millis) -> Option<String> {
-    let mut first_of = Map::new();
+    let mut first_record_by_send = Map::new();
     let mut acked = Set::new();
     for event in run.events.iter().take_while(|event| event.at <= by) {
         match event.kind {
             EventKind::ProduceCalled {
                 send, first_record, ..
             } => {
-                first_of.insert(send, first_record);
+                first_record_by_send.insert(send, first_record);
             }
             EventKind::ProduceAnswered {
                 send,
                 outcome: Outcome::Ok(_),
                 ..
-            } => acked.extend(first_of.get(&send).copied()),
+            } => acked.extend(first_record_by_send.get(&send).copied()),
             _ => {}
         }
     }
+
     let mut searched = Set::new();
     searched.extend(snapshot.acked.iter().map(|number| u64::from(*number)));
     (searched != acked)

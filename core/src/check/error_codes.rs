@@ -15,12 +15,14 @@ pub(super) fn check(run: &Run) -> Result<(), String> {
     if settings.rules != Rules::of_release(release) {
         return Ok(());
     }
+
     let events = run.events.iter().map(|event| of_event(&event.kind));
     let responses = run.messages.iter().map(|sent| of_body(&sent.message.body));
     let steps = run.steps.iter().map(|step| match step.outcome {
         StepOutcome::Error(error) => Some(error),
         _ => None,
     });
+
     let mut errors = events.chain(responses).chain(steps).flatten();
     match errors.find(|error| !release.has_error(*error)) {
         Some(error) => Err(format!("Kafka {release} has no error {error}")),

@@ -9,6 +9,7 @@ use crate::kafka::ids::BrokerId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Act {
     Produce,
+    /// The producer resends the record with this number.
     Retry(u8),
     Fetch,
     FetchLost,
@@ -17,14 +18,19 @@ pub(super) enum Act {
     ChangeIsrLost(u8),
     /// The broker catches up on metadata: it applies the partition changes up to this index in `State::history`.
     Learn(u8),
+    /// A controlled shutdown.
     Clean,
     Crash,
+    /// A power loss that leaves this many records in the log.
     PowerLoss(u8),
     Restart,
     Fence,
     Unfence,
+    /// Leadership moves to this replica.
     Move,
+    /// A restart that the controller does not notice.
     Bounce,
+    /// An unnoticed restart that leaves this many records in the log.
     BouncePower(u8),
 }
 
@@ -38,6 +44,7 @@ pub(super) struct Choice {
 }
 
 impl Act {
+    /// Returns the action's code and argument, as [`Choice::unpack`] reads them.
     fn parts(self) -> (u16, u8) {
         match self {
             Act::Produce => (0, 0),

@@ -3,7 +3,7 @@
 use super::event::{Act, Choice};
 use super::question::Fault;
 use super::state::{CONFLICT, DUPLICATE, EPOCH_DECREASED, NO_POSITION, State, TWO_LEADERS};
-use super::world::{Effect, World};
+use super::world::{Effect, View, World};
 
 /// Records which of the search's limits kept it from exploring an event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -70,22 +70,26 @@ impl Expansion<'_> {
         for index in 0..self.world.ids.len() {
             let broker = self.state.brokers[index];
             let view = self.world.view(broker);
-            let (up, leads, follows) = (view.up, view.leads, view.follows);
+            let View {
+                up, leads, follows, ..
+            } = *view;
             let index = index as u8;
             if !up {
-                self.process(index, Act::Restart);
+                self.add_controller_event(index, Act::Restart);
                 continue;
             }
+
             if leads {
-                self.lead(index);
+                self.add_produces(index);
+                self.add_isr_changes(index);
             } else {
                 if let Some(leader) = follows {
-                    self.follow(index, leader);
+                    self.add_fetches(index, leader);
                 }
-                self.bounce(index);
+                self.add_bounces(index);
             }
-            self.learn(index);
-            self.faults(index);
+            self.add_metadata_updates(index);
+            self.add_faults_and_unfencing(index);
         }
     }
 
@@ -93,7 +97,8 @@ impl Expansion<'_> {
         self.state.faults_left > 0 && self.state.faults.allows(fault)
     }
 
-    fn lead(&mut self, index: u8) {
+    /// Adds the write of the next record, and the retry of each unacknowledged one.
+    fn add_produces(&mut self, index: u8) {
         let broker = self.state.brokers[usize::from(index)];
         let next = self.state.next;
         if let Some(effect) = self.world.produce(broker, next) {
@@ -104,6 +109,7 @@ impl Expansion<'_> {
                 self.hit.records = true;
             }
         }
+
         if self.allows(Fault::Retry) {
             for number in 1..next {
                 let acked = self.state.acked & super::outbox::bit(u32::from(number)) != 0;
@@ -113,20 +119,27 @@ impl Expansion<'_> {
                 }
             }
         }
+    }
+
+    /// Adds the leader's proposal to add or remove each other replica. A leader proposes only if it
+    /// knows the latest partition record and has no proposal pending.
+    fn add_isr_changes(&mut self, index: u8) {
+        let broker = self.state.brokers[usize::from(index)];
         let view = self.world.view(broker);
         let newest = self.state.newest();
         if self.state.positions[usize::from(index)] != newest || view.pending {
             return;
         }
+
         for other in (0..self.world.ids.len() as u8).filter(|other| *other != index) {
-            self.change_isr(index, other, false);
+            self.add_isr_change(index, other, false);
             if self.allows(Fault::LostAlterPartitionResponse) {
-                self.change_isr(index, other, true);
+                self.add_isr_change(index, other, true);
             }
         }
     }
 
-    fn change_isr(&mut self, index: u8, other: u8, lost: bool) {
+    fn add_isr_change(&mut self, index: u8, other: u8, lost: bool) {
         let broker = self.state.brokers[usize::from(index)];
         let controller = self.state.controller;
         let Some(effect) = self.world.change_isr(broker, controller, other, lost) else {
@@ -137,11 +150,13 @@ impl Expansion<'_> {
         } else {
             Act::ChangeIsr(other)
         };
+
         let record = self.world.controller_view(effect.second).record;
         if record.epoch() >= self.world.bounds.epochs {
             self.hit.epochs = true;
             return;
         }
+
         // Before Kafka 3.6, shrinking the ISR starts a new leader epoch, which the leader learns only later from
         // metadata.
         let keeps_epoch = record.epoch() == self.world.view(broker).epoch;
@@ -158,16 +173,17 @@ impl Expansion<'_> {
         self.apply_effect(index, effect);
     }
 
-    fn follow(&mut self, index: u8, leader: u8) {
+    fn add_fetches(&mut self, index: u8, leader: u8) {
         let follower = self.state.brokers[usize::from(index)];
         let leading = self.state.brokers[usize::from(leader)];
         let (own, other) = (self.world.view(follower), self.world.view(leading));
-        let fits = other.up
+        let can_serve = other.up
             && other.leads
             && (!self.world.settings.rules.epoch_fencing || own.epoch == other.epoch);
-        if !fits {
+        if !can_serve {
             return;
         }
+
         for act in [Act::Fetch, Act::FetchLost] {
             let lost = act == Act::FetchLost;
             if lost && !self.allows(Fault::LostFetchResponse) {
@@ -181,7 +197,7 @@ impl Expansion<'_> {
         }
     }
 
-    fn bounce(&mut self, index: u8) {
+    fn add_bounces(&mut self, index: u8) {
         let broker = self.state.brokers[usize::from(index)];
         let record = self.state.record(self.state.positions[usize::from(index)]);
         if self.allows(Fault::Bounce)
@@ -190,6 +206,7 @@ impl Expansion<'_> {
             self.add(index, Act::Bounce);
             self.apply_effect(index, effect);
         }
+
         if self.allows(Fault::BouncePowerLoss) {
             for keep in 0..self.world.view(broker).leo() {
                 if let Some(effect) = self.world.bounce(broker, record, Some(keep)) {
@@ -200,8 +217,10 @@ impl Expansion<'_> {
         }
     }
 
-    fn learn(&mut self, index: u8) {
+    /// Adds one successor for each later partition record that the broker can advance to.
+    fn add_metadata_updates(&mut self, index: u8) {
         let broker = self.state.brokers[usize::from(index)];
+        // Whether one of the skipped records names another leader, or none.
         let mut missed = false;
         for position in self.state.positions[usize::from(index)] + 1..self.state.length {
             let record = self.state.record(position);
@@ -210,6 +229,7 @@ impl Expansion<'_> {
             if !self.state.is_target(index, position) {
                 continue;
             }
+
             if let Some(effect) = self.world.learn(broker, record, demoted) {
                 let after = self.add(index, Act::Learn(position));
                 after.positions[usize::from(index)] = position;
@@ -218,34 +238,35 @@ impl Expansion<'_> {
         }
     }
 
-    fn faults(&mut self, index: u8) {
+    fn add_faults_and_unfencing(&mut self, index: u8) {
         if self.allows(Fault::CleanShutdown) {
-            self.process(index, Act::Clean);
+            self.add_controller_event(index, Act::Clean);
         }
         if self.allows(Fault::Crash) {
-            self.process(index, Act::Crash);
+            self.add_controller_event(index, Act::Crash);
         }
         if self.allows(Fault::PowerLoss) {
             let broker = self.state.brokers[usize::from(index)];
             for keep in 0..self.world.view(broker).leo() {
-                self.process(index, Act::PowerLoss(keep));
+                self.add_controller_event(index, Act::PowerLoss(keep));
             }
         }
+
         let view = self.world.controller_view(self.state.controller);
         if view.fenced >> index & 1 == 1 {
-            self.process(index, Act::Unfence);
+            self.add_controller_event(index, Act::Unfence);
             return;
         }
         if self.allows(Fault::Fence) {
-            self.process(index, Act::Fence);
+            self.add_controller_event(index, Act::Fence);
         }
         if self.allows(Fault::Move) {
-            self.process(index, Act::Move);
+            self.add_controller_event(index, Act::Move);
         }
     }
 
     /// Adds one successor for each outcome of an event that involves the controller.
-    fn process(&mut self, index: u8, act: Act) {
+    fn add_controller_event(&mut self, index: u8, act: Act) {
         let broker = self.state.brokers[usize::from(index)];
         let controller = self.state.controller;
         let world = &mut *self.world;
@@ -262,6 +283,7 @@ impl Expansion<'_> {
             Act::Move => world.move_leader(controller, index),
             _ => world.session_expires(controller, index),
         };
+
         for outcome in 0..count {
             let decision = self.world.decisions[(first + outcome) as usize];
             let record = self.world.controller_view(decision.controller).record;
@@ -269,6 +291,7 @@ impl Expansion<'_> {
                 self.hit.epochs = true;
                 continue;
             }
+
             let choice = Choice {
                 index,
                 act,
@@ -281,6 +304,7 @@ impl Expansion<'_> {
                 self.found.discard_last();
                 continue;
             }
+
             if act == Act::Restart {
                 after.positions[usize::from(index)] = after.newest();
             }
@@ -334,6 +358,8 @@ impl Expansion<'_> {
     }
 }
 
+/// Records that the broker at `index` has stopped: it applies no more metadata, and the broker
+/// epoch that any leader holds for it is outdated.
 fn registration_ends(world: &mut World, index: u8, after: &mut State) {
     after.positions[usize::from(index)] = NO_POSITION;
     for other in 0..world.ids.len() {
@@ -352,6 +378,7 @@ fn update_ghosts(world: &mut World, before: &State, after: &mut State) {
         if old == new {
             continue;
         }
+
         let (before, now) = (world.view(old), world.view(new));
         if before.up && now.up && now.epoch < before.epoch {
             after.flags |= EPOCH_DECREASED;
@@ -359,6 +386,7 @@ fn update_ghosts(world: &mut World, before: &State, after: &mut State) {
         if !now.leads {
             continue;
         }
+
         let same_epoch = |other: usize| {
             let view = world.view(after.brokers[other]);
             other != index && view.leads && view.epoch == now.epoch
@@ -381,6 +409,7 @@ fn expose(world: &mut World, after: &mut State, leader: u32) {
     if visible.iter().zip(exposed).any(|(a, b)| *a != b.0) {
         after.flags |= CONFLICT;
     }
+
     if exposed.len() <= visible.len() {
         return;
     }

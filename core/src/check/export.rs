@@ -33,6 +33,7 @@ impl Counterexample {
             events: 0,
             what: "no order of replicas begins with the first leader".to_owned(),
         };
+
         let first = self.snapshots.first().and_then(|s| s.partition.leader);
         for order in permutations(&question.settings.replicas) {
             if order.first().copied() != first {
@@ -57,10 +58,12 @@ impl Counterexample {
             clean: BrokerSet::new(),
             attempts: 0,
         };
+
         for &broker in &settings.brokers {
             writer.waiting.push((broker, Vec::new()));
             writer.step(Millis(0), Action::HoldMetadata(broker));
         }
+
         for (index, event) in self.events.iter().enumerate() {
             let at = Millis(writer.period.0.saturating_mul(index as u64 + 1));
             if let (Some(before), Some(after)) =
@@ -69,6 +72,7 @@ impl Counterexample {
                 writer.event(at, event, before, after);
             }
         }
+
         let end = writer.period.0.saturating_mul(self.events.len() as u64 + 1);
         writer.step(Millis(end), Action::Check);
         Scenario {
@@ -115,30 +119,35 @@ fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
 
 /// All permutations of `list`.
 fn permutations(list: &[BrokerId]) -> Vec<Vec<BrokerId>> {
-    let mut found = vec![Vec::new()];
+    let mut found: Vec<Vec<BrokerId>> = vec![Vec::new()];
     for _ in 0..list.len() {
-        found = found
-            .iter()
-            .flat_map(|order: &Vec<BrokerId>| {
-                let left = list.iter().filter(|id| !order.contains(id));
-                left.map(|id| [order.as_slice(), &[*id]].concat())
-                    .collect::<Vec<_>>()
-            })
-            .collect();
+        let mut longer = Vec::new();
+        for order in &found {
+            for id in list.iter().filter(|id| !order.contains(*id)) {
+                longer.push([order.as_slice(), &[*id]].concat());
+            }
+        }
+        found = longer;
     }
     found
 }
 
-/// The leader epoch and ISR of a metadata image that has not been delivered yet.
-type HeldImage = (LeaderEpoch, BrokerSet);
+/// A metadata image that has not been delivered yet.
+struct HeldImage {
+    epoch: LeaderEpoch,
+    isr: BrokerSet,
+}
 
+/// Turns a counterexample's events into script steps.
 struct Writer {
+    /// The time between two events.
     period: Millis,
     steps: Vec<Step>,
     /// The undelivered metadata images for each broker.
     waiting: Vec<(BrokerId, Vec<HeldImage>)>,
     /// The brokers that must report a clean shutdown when they next register.
     clean: BrokerSet,
+    /// The number of produce steps so far, which makes the id of each retry unique.
     attempts: u32,
 }
 
@@ -150,11 +159,19 @@ impl Writer {
         });
     }
 
+    fn held_images(&mut self, broker: BrokerId) -> Option<&mut Vec<HeldImage>> {
+        let (_, images) = self.waiting.iter_mut().find(|(id, _)| *id == broker)?;
+        Some(images)
+    }
+
     /// Records that the controller sent the state of `partition` to every broker. `times` is the number of updates.
     fn published(&mut self, times: usize, partition: &PartitionState) {
         for (_, waiting) in &mut self.waiting {
             for _ in 0..times {
-                waiting.push((partition.leader_epoch, partition.isr.clone()));
+                waiting.push(HeldImage {
+                    epoch: partition.leader_epoch,
+                    isr: partition.isr.clone(),
+                });
             }
         }
     }
@@ -171,20 +188,7 @@ impl Writer {
                 ..
             } => self.fetch(at, broker, lost, asked),
             CheckEvent::ChangeIsr { leader, lost, .. } => {
-                // The leader already has every partition change. Also deliver the broker registration changes that were
-                // held back, so that it knows which brokers may join the ISR.
-                self.deliver_all(Millis(at.0 - 20), leader);
-                if lost {
-                    self.step(at, Action::LoseAlterPartitionResponse(leader));
-                }
-                self.step(at, Action::ProposeIsr(partition.isr.clone()));
-                if lost {
-                    // The leader retries AlterPartition after the lost response. Let the retry through: the controller
-                    // rejects it as stale, so the leader waits for metadata.
-                    let later = Millis(at.0 + 20);
-                    self.step(later, Action::ReleaseAlterPartition(leader));
-                }
-                self.published(1, partition);
+                self.change_isr(at, leader, lost, partition)
             }
             CheckEvent::Learn {
                 broker,
@@ -217,6 +221,24 @@ impl Writer {
                 self.step(at, Action::Bounce { broker, keep });
             }
         }
+    }
+
+    fn change_isr(&mut self, at: Millis, leader: BrokerId, lost: bool, partition: &PartitionState) {
+        // The leader already has every partition change. Also deliver the broker registration
+        // changes that were held back, so that it knows which brokers may join the ISR.
+        self.deliver_all(Millis(at.0 - 20), leader);
+
+        if lost {
+            self.step(at, Action::LoseAlterPartitionResponse(leader));
+        }
+        self.step(at, Action::ProposeIsr(partition.isr.clone()));
+        if lost {
+            // The leader retries AlterPartition after the lost response. Let the retry through: the
+            // controller rejects it as stale, so the leader waits for metadata.
+            self.step(Millis(at.0 + 20), Action::ReleaseAlterPartition(leader));
+        }
+
+        self.published(1, partition);
     }
 
     fn produce(&mut self, at: Millis, broker: BrokerId, record: u8, again: bool) {
@@ -256,6 +278,7 @@ impl Writer {
         }
     }
 
+    /// Delivers a broker's held metadata, up to the image that it applied in the search.
     fn learn(
         &mut self,
         at: Millis,
@@ -265,27 +288,30 @@ impl Writer {
         before: &Snapshot,
         after: &Snapshot,
     ) {
-        let Some((_, waiting)) = self.waiting.iter_mut().find(|(id, _)| *id == broker) else {
+        let Some(waiting) = self.held_images(broker) else {
             return;
         };
+
         let leads = leader == Some(broker);
         let find = |snapshot: &Snapshot| snapshot.brokers.iter().find(|b| b.id == broker).cloned();
         let isr = find(after).map(|b| b.committed_isr()).unwrap_or_default();
-        let wanted = |image: &HeldImage| image.0 == epoch && (!leads || image.1 == isr);
+        let wanted = |image: &HeldImage| image.epoch == epoch && (!leads || image.isr == isr);
         let count = waiting
             .iter()
             .rposition(wanted)
             .map_or(0, |index| index + 1);
+
         // If the broker lost and then regained leadership in the held metadata, deliver the loss separately, so that
         // the broker steps down first.
         let led = find(before).and_then(|b| b.leader().map(|leader| leader.epoch));
         let demoted = match led {
             Some(old) if leads && old < epoch => {
                 let taken = waiting.get(..count).unwrap_or_default();
-                taken.iter().take_while(|image| image.0 < epoch).count()
+                taken.iter().take_while(|image| image.epoch < epoch).count()
             }
             _ => 0,
         };
+
         waiting.drain(..count.min(waiting.len()));
         for (later, images) in [(0, demoted), (10, count.saturating_sub(demoted))] {
             if images > 0 {
@@ -301,7 +327,7 @@ impl Writer {
     }
 
     fn deliver_all(&mut self, at: Millis, broker: BrokerId) {
-        let Some((_, waiting)) = self.waiting.iter_mut().find(|(id, _)| *id == broker) else {
+        let Some(waiting) = self.held_images(broker) else {
             return;
         };
         let count = u32::try_from(waiting.len()).unwrap_or(u32::MAX);
@@ -339,13 +365,15 @@ impl Writer {
         if how != StopKind::Clean {
             self.clean.remove(broker);
         }
+
         self.step(at, action);
-        if let Some((_, waiting)) = self.waiting.iter_mut().find(|(id, _)| *id == broker) {
+        if let Some(waiting) = self.held_images(broker) {
             waiting.clear();
         }
         self.published(usize::from(!was_fenced), &after.partition);
     }
 
+    /// Lets metadata flow while the broker starts, and holds it again before the next event.
     fn restart(&mut self, at: Millis, broker: BrokerId, partition: &PartitionState) {
         let clean = self.clean.remove(broker).then_some(true);
         self.step(
@@ -363,11 +391,12 @@ impl Writer {
                 wait: true,
             },
         );
+
         let later = Millis(at.0 + self.period.0 / 2);
         self.step(later, Action::HoldMetadata(broker));
         // The controller publishes metadata twice: when the broker registers and when it is unfenced.
         self.published(2, partition);
-        if let Some((_, waiting)) = self.waiting.iter_mut().find(|(id, _)| *id == broker) {
+        if let Some(waiting) = self.held_images(broker) {
             waiting.clear();
         }
     }

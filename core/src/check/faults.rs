@@ -11,6 +11,7 @@ use crate::kafka::cluster::Cluster;
 use crate::kafka::event::{ChangeReason, Election, Event, EventKind, Stop};
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch};
 use crate::kafka::message::Node;
+use crate::kafka::partition::PartitionState;
 use crate::kafka::rules::{ControllerKind, Rules, Truncation};
 use crate::kafka::settings::Settings;
 use crate::scenario::{Action, ConfigChange, Scenario};
@@ -65,6 +66,7 @@ pub struct Faults {
     /// A produce step set its own sequence number, so a broker may acknowledge it as a duplicate of
     /// a different batch.
     pub own_sequence: bool,
+    /// The brokers whose unclean shutdown is counted, so their registration must not count again.
     crashed: BrokerSet,
     /// Retention ran, and may have deleted the batches by which a replica recognises a retry.
     records_deleted: bool,
@@ -74,7 +76,8 @@ pub struct Faults {
 impl Faults {
     /// Creates the tracker for a run's initial state.
     pub fn new(scenario: &Scenario, cluster: &Cluster) -> Faults {
-        let (settings, partition) = (&scenario.settings, &cluster.controller.partition);
+        let settings = &scenario.settings;
+        let partition = &cluster.controller.partition;
         Faults {
             start_section: scenario.start.is_some(),
             leads_and_is_remembered: partition.leader.is_some()
@@ -131,35 +134,38 @@ impl Faults {
                 election,
                 reason,
             } => {
-                // The effective min ISR is capped at the number of replicas, which a reassignment changes.
-                let fewest = u32::try_from(before.replicas.len().min(after.replicas.len()))
-                    .unwrap_or(u32::MAX);
-                if before.replicas.len() != after.replicas.len()
-                    && fewest < scenario.settings.min_insync_replicas
-                {
-                    self.min_isr_changed = true;
-                    self.least_min_isr = self.least_min_isr.min(fewest);
-                }
+                self.note_replica_change(&scenario.settings, before, after);
                 self.isr_forced |= *reason == ChangeReason::ReassignmentCancelled
                     && !after.isr.minus(&before.isr).is_empty();
-                // A reassignment that removes ISR members deletes their copies, so a committed record may have fewer
-                // than min ISR copies.
-                if before
-                    .isr
-                    .union(&before.elr)
-                    .iter()
-                    .any(|b| !after.replicas.contains(&b))
-                {
-                    let left = u32::try_from(after.isr.len()).unwrap_or(u32::MAX);
-                    self.least_min_isr = self.least_min_isr.min(left);
-                }
-
                 self.leader = after.leader;
                 self.leader_moved |= after.leader_epoch != self.first_epoch;
                 self.unclean_election |= *election == Election::Unclean;
                 self.last_known_leader_elected |= *election == Election::LastKnownLeader;
             }
             _ => {}
+        }
+    }
+
+    /// Records how a reassignment lowers the number of copies that a committed record must have.
+    fn note_replica_change(
+        &mut self,
+        settings: &Settings,
+        before: &PartitionState,
+        after: &PartitionState,
+    ) {
+        // The effective min ISR is capped at the number of replicas.
+        let fewest =
+            u32::try_from(before.replicas.len().min(after.replicas.len())).unwrap_or(u32::MAX);
+        if before.replicas.len() != after.replicas.len() && fewest < settings.min_insync_replicas {
+            self.min_isr_changed = true;
+            self.least_min_isr = self.least_min_isr.min(fewest);
+        }
+
+        // Removing ISR or ELR members deletes their copies, which may leave fewer than min ISR.
+        let electable = before.isr.union(&before.elr);
+        if electable.iter().any(|b| !after.replicas.contains(&b)) {
+            let left = u32::try_from(after.isr.len()).unwrap_or(u32::MAX);
+            self.least_min_isr = self.least_min_isr.min(left);
         }
     }
 
@@ -228,6 +234,7 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
     ]
     .into_iter()
     .collect();
+
     if faults.start_section {
         // A script's custom initial state can have logs that Kafka could never produce, so no property of the logs is
         // guaranteed.
@@ -238,6 +245,7 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
         }
         return must;
     }
+
     if !faults.leader_moved && !faults.stopped && !faults.isr_forced {
         // With a single leader that never stopped, no release can lose or rewrite records.
         must = PropertySet::all();
@@ -258,6 +266,7 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
             must = must.union(durability_properties());
         }
     }
+
     if ghosts.acked_by_leader_alone {
         // With `acks=1`, an acknowledged record may exist only on the leader (`checker-golden.json` rows R1, R1b).
         must.remove(Property::CandidatesComplete);
@@ -326,11 +335,13 @@ fn nothing_lost(settings: &Settings, faults: &Faults) -> bool {
         // min ISR also clears the ELR (recording `min-isr-change-leaderless`).
         return false;
     }
+
     if !faults.tail_lost && !faults.lost_unnoticed {
         // Crashes lose nothing while the page cache survives (`checker-golden.json` rows R2, R4, R7c). The last known
         // leader then has every acknowledged record (R8).
         return true;
     }
+
     // ELR tolerates min ISR - 1 unclean shutdowns (`checker-golden.json` rows R7, R7b, R8), but no more (R9, R10).
     // Without ELR, one is enough to lose records (R3, R5). The guarantee requires that the HW does not advance while
     // the ISR is smaller than min ISR (R11), and that the controller notices each restart (R21). A false claim of a

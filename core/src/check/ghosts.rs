@@ -5,7 +5,7 @@ use super::intervals::Intervals;
 use crate::kafka::broker::{Broker, Role};
 use crate::kafka::cluster::Cluster;
 use crate::kafka::event::{Event, EventKind, Incident, Outcome};
-use crate::kafka::ids::{BrokerId, LeaderEpoch};
+use crate::kafka::ids::{BrokerId, LeaderEpoch, Offset, SendId};
 use crate::kafka::log::Log;
 use crate::kafka::settings::Acks;
 use std::collections::BTreeMap;
@@ -33,7 +33,9 @@ pub struct Ghosts {
     pub epoch_went_back: bool,
     /// The numbers of the records in `visible`, for detecting a record that appears twice.
     seen: Intervals,
+    /// The first leader of each epoch.
     led: BTreeMap<LeaderEpoch, BrokerId>,
+    /// Each broker's incarnation and leader epoch when it was last checked.
     epochs: BTreeMap<BrokerId, (u32, LeaderEpoch)>,
 }
 
@@ -47,28 +49,32 @@ impl Ghosts {
 
     /// Records the acknowledgement or the deletion by retention that `event` reports, if any.
     pub fn hear(&mut self, cluster: &Cluster, event: &Event) {
-        if let EventKind::Incident {
-            what: Incident::LogStartMoved(start),
-            ..
-        } = event.kind
-        {
-            let gone = self
-                .visible
-                .batches()
-                .iter()
-                .filter_map(|batch| Intervals::of_batch(&batch.up_to(start)?));
-            for (first, end) in gone {
-                self.deleted.insert(first, end);
-            }
+        match event.kind {
+            EventKind::Incident {
+                what: Incident::LogStartMoved(start),
+                ..
+            } => self.note_deletion(start),
+            EventKind::ProduceAnswered {
+                send,
+                outcome: Outcome::Ok(_),
+                ..
+            } => self.note_acknowledgement(cluster, send),
+            _ => {}
         }
-        let EventKind::ProduceAnswered {
-            send,
-            outcome: Outcome::Ok(_),
-            ..
-        } = event.kind
-        else {
-            return;
-        };
+    }
+
+    fn note_deletion(&mut self, log_start: Offset) {
+        let deleted = self
+            .visible
+            .batches()
+            .iter()
+            .filter_map(|batch| Intervals::of_batch(&batch.up_to(log_start)?));
+        for (first, end) in deleted {
+            self.deleted.insert(first, end);
+        }
+    }
+
+    fn note_acknowledgement(&mut self, cluster: &Cluster, send: SendId) {
         let Some(call) = cluster.producer.calls.get(send.0 as usize) else {
             return;
         };
@@ -103,12 +109,11 @@ impl Ghosts {
             Role::Follower(follower) => follower.epoch,
             Role::None => return,
         };
-        let known = self
-            .epochs
-            .entry(broker.id)
-            .or_insert((broker.incarnation, epoch));
-        self.epoch_went_back |= known.0 == broker.incarnation && epoch < known.1;
-        *known = (broker.incarnation, epoch);
+
+        let previous = self.epochs.insert(broker.id, (broker.incarnation, epoch));
+        if let Some((incarnation, previous_epoch)) = previous {
+            self.epoch_went_back |= incarnation == broker.incarnation && epoch < previous_epoch;
+        }
     }
 
     /// Marks a leader's records below its HW as visible.
@@ -116,13 +121,16 @@ impl Ghosts {
         if self.visible.batches().is_empty() && self.visible.leo() < log.log_start() {
             self.visible = Log::new(log.log_start());
         }
-        let (hw, end) = (log.hw(), self.visible.leo());
+
+        let hw = log.hw();
+        let end = self.visible.leo();
         self.conflict |= log
             .first_difference(&self.visible)
             .is_some_and(|at| at < hw.min(end));
         if hw <= end {
             return;
         }
+
         for batch in log.read(end, hw, u64::MAX, 1) {
             if let Some((first, end)) = Intervals::of_batch(&batch) {
                 self.duplicate |= !self.seen.insert(first, end);

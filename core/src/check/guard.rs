@@ -11,7 +11,9 @@ use crate::sim::Simulation;
 #[derive(Clone, Debug, Default)]
 pub struct Guard {
     observer: Option<Observer>,
+    /// A description of the first violated invariant.
     broken: Option<String>,
+    /// The number of events checked so far.
     seen: usize,
 }
 
@@ -22,14 +24,15 @@ impl Guard {
             None => self.observer = Some(Observer::new(simulation, events)),
             Some(observer) => observer.look(simulation, events),
         }
+
         let fresh = events.get(self.seen..).unwrap_or_default();
         if self.broken.is_none() && fresh.iter().any(may_matter) {
             // Skip the epoch cache check once a broker has lost records without the controller noticing. A leader that
             // resumes its epoch after such a loss records a second start offset for that epoch. Refetching the lost
             // records later drops older cache entries (`LeaderEpochFileCache.assign`).
-            let lost = self.observer.as_ref().map(Observer::faults);
+            let faults = self.observer.as_ref().map(Observer::faults);
             let relaxed = simulation.scenario.start.is_some()
-                || lost.is_some_and(|faults| faults.lost_unnoticed);
+                || faults.is_some_and(|faults| faults.lost_unnoticed);
             self.broken = broken_invariant(&simulation.cluster, relaxed).map(|what| {
                 format!(
                     "at {} ms, after event {}: {what}",
@@ -38,6 +41,7 @@ impl Guard {
                 )
             });
         }
+
         self.seen = events.len();
     }
 
@@ -50,6 +54,7 @@ impl Guard {
         if let Some(broken) = &self.broken {
             return Err(broken.clone());
         }
+
         let violations = self.observer.as_ref().map_or(&[][..], Observer::violations);
         match violations.iter().find(|v| !v.allowed) {
             None => Ok(violations.to_vec()),

@@ -102,6 +102,7 @@ impl<T: Hash + Eq> Interner<T> {
         if self.items.len() * 2 >= self.slots.len() {
             self.grow();
         }
+
         let mask = self.slots.len() - 1;
         let mut index = hash_of(value) as usize & mask;
         loop {

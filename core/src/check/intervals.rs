@@ -13,13 +13,18 @@ impl Intervals {
         if first >= end {
             return true;
         }
+
         // The stored ranges at indices `from..to` touch or overlap the new range.
-        let from = self.0.partition_point(|range| range.1 < first);
-        let to = self.0.partition_point(|range| range.0 <= end);
+        let from = self.0.partition_point(|&(_, high)| high < first);
+        let to = self.0.partition_point(|&(low, _)| low <= end);
         let touched = self.0.get(from..to).unwrap_or_default();
-        let fresh = touched.iter().all(|r| r.1 <= first || r.0 >= end);
-        let low = touched.first().map_or(first, |r| r.0.min(first));
-        let high = touched.last().map_or(end, |r| r.1.max(end));
+        let fresh = touched
+            .iter()
+            .all(|&(low, high)| high <= first || low >= end);
+
+        let low = touched.first().map_or(first, |&(low, _)| low.min(first));
+        let high = touched.last().map_or(end, |&(_, high)| high.max(end));
+
         self.0.splice(from..to, [(low, high)]);
         fresh
     }
@@ -56,7 +61,7 @@ impl Intervals {
     /// The first number in `wanted` that this set lacks.
     pub fn first_missing(&self, wanted: &Intervals) -> Option<u64> {
         wanted.0.iter().find_map(|&(first, end)| {
-            let index = self.0.partition_point(|range| range.1 <= first);
+            let index = self.0.partition_point(|&(_, high)| high <= first);
             match self.0.get(index) {
                 Some(&(low, high)) if low <= first => (high < end).then_some(high),
                 _ => Some(first),

@@ -34,14 +34,15 @@ fn check_partition(cluster: &Cluster, relaxed: bool) -> Option<String> {
     let overlap = partition.isr.iter().find(|b| partition.elr.contains(*b));
     // With last known leader election off, the last known ELR can have several members
     // (`useLastKnownLeaderInBalancedRecovery=false`).
-    let many_remembered = cluster.settings.rules.last_known_leader == LastKnownLeader::Off;
+    let allows_several = cluster.settings.rules.last_known_leader == LastKnownLeader::Off;
+
     first_false! {
         partition.isr.iter().all(replica) => "ISR {} is not among the replicas", partition.isr;
         partition.elr.iter().all(replica) => "ELR {} is not among the replicas", partition.elr;
         partition.leader.is_none_or(replica) => "leader {:?} is not a replica", partition.leader;
         relaxed || overlap.is_none() => "{overlap:?} is in ISR and ELR";
         relaxed || cluster.controller.elr_enabled || partition.elr.is_empty() => "ELR {} although ELR is off", partition.elr;
-        relaxed || many_remembered || partition.last_known_elr.len() <= 1 => "last known ELR {:?}", partition.last_known_elr;
+        relaxed || allows_several || partition.last_known_elr.len() <= 1 => "last known ELR {:?}", partition.last_known_elr;
         cluster.controller.brokers.len() >= partition.replicas.len() => "a replica is not registered";
     }
 }
@@ -53,6 +54,7 @@ fn check_broker(cluster: &Cluster, broker: &Broker, relaxed: bool) -> Option<Str
         Role::Follower(follower) => Some(follower.epoch),
         Role::None => None,
     };
+
     if let Some(what) = check_log(&broker.log, broker.is_up(), relaxed) {
         return Some(what);
     }
@@ -61,6 +63,7 @@ fn check_broker(cluster: &Cluster, broker: &Broker, relaxed: bool) -> Option<Str
     {
         return Some(what);
     }
+
     first_false! {
         broker.is_up() || broker.role == Role::None => "it is down and has a role";
         broker.is_up() || broker.parked_fetches.is_empty() => "it is down and has waiting fetches";
@@ -75,6 +78,7 @@ fn check_log(log: &Log, up: bool, relaxed: bool) -> Option<String> {
     let gap = batches
         .windows(2)
         .find(|pair| pair[0].end() != pair[1].base);
+
     let entries = log.epochs().entries();
     let ascending = entries
         .windows(2)
@@ -82,11 +86,13 @@ fn check_log(log: &Log, up: bool, relaxed: bool) -> Option<String> {
     let sorted = batches
         .windows(2)
         .all(|pair| pair[0].epoch <= pair[1].epoch);
+
     // Find a batch whose epoch disagrees with the epoch cache. A mismatch is valid if epochs decrease along the log,
     // which is possible without epoch fencing: the cache then drops entries, as Kafka's does.
     let mismatched = batches.iter().find(|batch| {
         batch.base >= start && log.epochs().epoch_for_offset(batch.base) != Some(batch.epoch)
     });
+
     first_false! {
         start <= leo => "log start {start} is beyond LEO {leo}";
         !up || hw <= leo => "HW {hw} is beyond LEO {leo}";
@@ -105,6 +111,7 @@ fn check_leader(broker: &Broker, leader: &Leader) -> Option<String> {
     let hw = broker.hw();
     let waiting = leader.parked.iter().find(|p| p.required <= hw);
     let beyond = leader.parked.iter().find(|p| p.required > broker.leo());
+
     first_false! {
         leader.committed_isr.iter().all(|b| leader.replicas.contains(&b)) => "its ISR {} is not among the replicas", leader.committed_isr;
         !leader.followers.contains_key(&broker.id) => "it follows itself";

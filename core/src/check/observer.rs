@@ -28,6 +28,7 @@ pub struct Violation {
 pub struct Observer {
     ghosts: Ghosts,
     faults: Faults,
+    /// The number of events checked so far.
     seen: usize,
     broken: PropertySet,
     violations: Vec<Violation>,
@@ -70,11 +71,13 @@ impl Observer {
             self.ghosts.hear(cluster, event);
         }
         self.ghosts.look(cluster);
+
         let broken = violated(cluster, &self.ghosts);
         let new = broken.minus(self.broken);
         if new.is_empty() {
             return;
         }
+
         let must = must_hold(&cluster.settings, &self.faults, &self.ghosts);
         let event = self.seen.checked_sub(1);
         for property in new.iter() {

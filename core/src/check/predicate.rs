@@ -11,6 +11,7 @@ use crate::kafka::log::Log;
 
 /// The properties that are false in this state.
 pub fn violated(cluster: &Cluster, ghosts: &Ghosts) -> PropertySet {
+    // A record that retention deleted is not lost, so every replica counts as holding it.
     let held: Vec<(&Broker, Intervals)> = replicas(cluster)
         .map(|broker| {
             let mut records = Intervals::of_log(&broker.log);
@@ -18,51 +19,57 @@ pub fn violated(cluster: &Cluster, ghosts: &Ghosts) -> PropertySet {
             (broker, records)
         })
         .collect();
+
     let mut broken = PropertySet::EMPTY;
-    let mut note = |property: Property, holds: bool| {
+    let mut require = |property: Property, holds: bool| {
         if !holds {
             broken.insert(property);
         }
     };
-    note(
+
+    require(
         Property::AckedSomewhere,
-        somewhere(&held).first_missing(&ghosts.acked).is_none(),
+        held_by_any(&held).first_missing(&ghosts.acked).is_none(),
     );
-    note(
+    require(
         Property::CandidatesComplete,
         held.iter()
             .filter(|(broker, _)| is_live_candidate(cluster, broker))
             .all(|(_, records)| records.first_missing(&ghosts.acked).is_none()),
     );
-    note(Property::ReadStable, !ghosts.conflict);
-    note(Property::NoDupVisible, !ghosts.duplicate);
-    note(Property::OneLeaderPerEpoch, !ghosts.two_leaders);
-    note(Property::EpochMonotone, !ghosts.epoch_went_back);
-    note(
+
+    require(Property::ReadStable, !ghosts.conflict);
+    require(Property::NoDupVisible, !ghosts.duplicate);
+    require(Property::OneLeaderPerEpoch, !ghosts.two_leaders);
+    require(Property::EpochMonotone, !ghosts.epoch_went_back);
+
+    require(
         Property::LogsAgreeBelowHw,
         logs_agree(held.iter().map(|(broker, _)| &broker.log)),
     );
-    note(
+    require(
         Property::LogEpochsMonotone,
         held.iter().all(|(broker, _)| epochs_ascend(&broker.log)),
     );
+
     let partition = &cluster.controller.partition;
-    note(
+    require(
         Property::LeaderInIsr,
         partition
             .leader
             .is_none_or(|leader| partition.isr.contains(leader)),
     );
+
     let acting = cluster.acting_leader();
     let records = held
         .iter()
         .find(|(broker, _)| Some(broker.id) == acting.map(|b| b.id));
-    note(
+    require(
         Property::AckedDurable,
         records.is_none_or(|(_, records)| records.first_missing(&ghosts.acked).is_none()),
     );
     if let Some(broker) = acting {
-        check_acting_leader(cluster, broker, ghosts, &mut note);
+        check_acting_leader(cluster, broker, ghosts, &mut require);
     }
     broken
 }
@@ -73,21 +80,24 @@ fn check_acting_leader(
     cluster: &Cluster,
     broker: &Broker,
     ghosts: &Ghosts,
-    note: &mut impl FnMut(Property, bool),
+    require: &mut impl FnMut(Property, bool),
 ) {
     let Some(leader) = broker.leader() else {
         return;
     };
-    let (hw, visible) = (broker.hw(), ghosts.visible.leo());
-    note(
+
+    let hw = broker.hw();
+    let visible = ghosts.visible.leo();
+    require(
         Property::VisibleSurvives,
         visible <= broker.leo() && broker.log.first_difference(&ghosts.visible).is_none(),
     );
-    note(Property::NaiveHwMonotone, hw >= visible);
-    note(
+    require(Property::NaiveHwMonotone, hw >= visible);
+    require(
         Property::AppliedHwMonotone,
         hw < leader.epoch_start || hw >= visible,
     );
+
     let context = Context {
         settings: &cluster.settings,
         now: Millis(0),
@@ -96,7 +106,7 @@ fn check_acting_leader(
     let partition = &cluster.controller.partition;
     let maximal = leader.maximal_isr(&context);
     let electable = partition.isr.union(&partition.elr);
-    note(
+    require(
         Property::EffIsrSuperset,
         leader.committed_isr.len() < min || electable.minus(&maximal).is_empty(),
     );
@@ -110,7 +120,7 @@ fn replicas(cluster: &Cluster) -> impl Iterator<Item = &Broker> {
         .filter(|broker| replicas.contains(&broker.id))
 }
 
-fn somewhere(held: &[(&Broker, Intervals)]) -> Intervals {
+fn held_by_any(held: &[(&Broker, Intervals)]) -> Intervals {
     let mut all = Intervals::default();
     for (_, records) in held {
         all.add(records);

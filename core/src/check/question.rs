@@ -73,6 +73,7 @@ impl Fault {
         short.or_else(|| Fault::ALL.into_iter().find(|fault| fault.name() == name))
     }
 
+    /// The position of this fault's four-bit count in a [`Budget`].
     pub(super) fn shift(self) -> u32 {
         self as u32 * 4
     }
@@ -242,6 +243,7 @@ impl Question {
     /// at least one property. Unbounded retries also require idempotence.
     pub fn validate(&self) -> Result<(), InvalidQuestion> {
         let wrong = |found: String, expected| Err(InvalidQuestion { found, expected });
+
         let replicas = self.settings.replicas.len();
         let mut distinct = self.settings.replicas.clone();
         distinct.sort_unstable();
@@ -249,12 +251,14 @@ impl Question {
         if !(1..=5).contains(&replicas) || distinct.len() != replicas {
             return wrong(format!("{replicas} replicas"), "1 to 5 distinct replicas");
         }
+
         if !(1..=Bounds::MOST_RECORDS).contains(&self.bounds.records) {
             return wrong(format!("{} records", self.bounds.records), "1 to 8");
         }
         if !(1..=Bounds::MOST_EPOCHS).contains(&self.bounds.epochs) {
             return wrong(format!("{} epochs", self.bounds.epochs), "1 to 15");
         }
+
         if self.settings.rules.controller != crate::kafka::rules::ControllerKind::KRaft {
             return wrong(
                 "rule.controller=zookeeper".to_owned(),

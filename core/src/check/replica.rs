@@ -65,6 +65,7 @@ impl World {
         let mut copy = self.broker_state(broker);
         let mut outbox = Outbox::default();
         act(self, &mut copy, &mut outbox);
+
         let first = self.intern_broker(&copy);
         (first != broker).then_some(Effect {
             first,
@@ -107,15 +108,16 @@ impl World {
         let key = key(Kind::Learn, broker, u32::from(record.0), u8::from(missed));
         self.memoized(key, |world| {
             let mut image = world.image(record);
-            let between = world.image(Record::new(None, record.epoch().saturating_sub(1), 0));
+            let demotion = world.image(Record::new(None, record.epoch().saturating_sub(1), 0));
             let effect = world.update_broker(broker, |world, copy, outbox| {
                 if missed {
-                    copy.apply_metadata(&world.context(), &between, outbox);
+                    copy.apply_metadata(&world.context(), &demotion, outbox);
                     image.offset.0 += 1;
                     image.partition.partition_epoch = image.partition.partition_epoch.next();
                 }
                 copy.apply_metadata(&world.context(), &image, outbox);
             });
+
             // Even if the broker's state is unchanged, the event counts: the broker has now applied this metadata
             // change.
             effect.or(Some(Effect {
@@ -171,12 +173,16 @@ impl World {
             let mut leading = world.broker_state(leader);
             let mut following = world.broker_state(follower);
             let mut outbox = Outbox::default();
-            let (leads, follows) = (&mut leading, &mut following);
-            world.exchange(leads, follows, lost, &mut Vec::new(), &mut outbox)?;
-            let (first, second) = (
-                world.intern_broker(&leading),
-                world.intern_broker(&following),
-            );
+            world.exchange(
+                &mut leading,
+                &mut following,
+                lost,
+                &mut Vec::new(),
+                &mut outbox,
+            )?;
+
+            let first = world.intern_broker(&leading);
+            let second = world.intern_broker(&following);
             ((first, second) != (leader, follower)).then_some(Effect {
                 first,
                 second,
@@ -198,6 +204,7 @@ impl World {
         let context = self.context();
         let leo = following.leo();
         following.follower_fetch_due(&context, 0, outbox);
+
         for _ in 0..MAX_EXCHANGES {
             let (id, request) = outbox.take()?;
             if let Body::FetchRequest(fetch) = &request.body {
@@ -205,9 +212,11 @@ impl World {
                     .read(fetch, &context)
                     .is_ok_and(|read| read.diverging.is_some());
                 if !diverges && following.leo() < leo {
+                    // The follower has finished truncating, which is an event of its own.
                     return (!lost).then_some(());
                 }
                 if lost && !diverges {
+                    // The leader serves the fetch, but the follower sees only a disconnect.
                     asked.push(Asked::Fetch);
                     leading.fetch(&context, id, request.from, fetch, outbox);
                     outbox.take();
@@ -215,6 +224,7 @@ impl World {
                     return Some(());
                 }
             }
+
             asked.push(match &request.body {
                 Body::OffsetsForLeaderEpochRequest(_) => Asked::EpochEnd,
                 Body::ListOffsetsRequest(_) => Asked::Offsets,
@@ -310,6 +320,7 @@ impl World {
         })
     }
 
+    /// Exchanges the AlterPartition request and response of [`World::change_isr`].
     fn propose(
         &self,
         leading: &mut Broker,
@@ -322,14 +333,16 @@ impl World {
         let replica = *self.ids.get(usize::from(index))?;
         let leader = leading.leader()?;
         let mut isr = leader.committed_isr.clone();
-        let lag = leader.out_of_sync(leading.id, leading.leo(), &context);
+        let out_of_sync = leader.out_of_sync(leading.id, leading.leo(), &context);
         let drops = isr.remove(replica);
         if !drops {
             isr.insert(replica);
         }
-        if (drops && !lag.contains(replica)) || !leading.propose_isr(&context, &isr, outbox) {
+        if (drops && !out_of_sync.contains(replica)) || !leading.propose_isr(&context, &isr, outbox)
+        {
             return None;
         }
+
         let (id, request) = outbox.take()?;
         self.decide(deciding, leading, id, &request.body, outbox);
         let (_, answer) = outbox.take()?;
@@ -339,8 +352,9 @@ impl World {
         if response.error.is_some() {
             return None;
         }
-        let heard = (!lost).then_some(response);
-        leading.alter_partition_answered(&context, id, heard, outbox);
+
+        let delivered = (!lost).then_some(response);
+        leading.alter_partition_answered(&context, id, delivered, outbox);
         Some(())
     }
 }

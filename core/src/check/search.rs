@@ -11,6 +11,9 @@ use super::store::{ChunkedVec, Fingerprints, Queue};
 use super::symmetry::Symmetry;
 use super::world::{MAX_REPLICAS, Record, World};
 
+/// The predecessor of the initial state.
+const NO_PARENT: u32 = u32::MAX;
+
 /// A violation that a search found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Found {
@@ -79,15 +82,19 @@ pub struct Checker {
     /// The index of each state's predecessor. `events` holds the event that leads from the predecessor to the state.
     parents: ChunkedVec<u32>,
     events: ChunkedVec<u16>,
+    /// The states at the current depth that are still to be expanded.
     level: Queue,
     /// The index of the next state whose successors will be generated.
     cursor: u32,
     next_level: Queue,
+    /// The number of states in `next_level`.
     next_count: u64,
     found: Vec<Found>,
+    /// The properties for which no violation has been found yet.
     missing: PropertySet,
     hit: BoundsHit,
     progress: Progress,
+    // Reusable buffers for a state's successors, their fingerprints and a serialized state.
     scratch: Successors,
     prints: Vec<u64>,
     words: Words,
@@ -101,27 +108,9 @@ impl Checker {
     /// See [`Question::validate`].
     pub fn new(question: Question) -> Result<Checker, InvalidQuestion> {
         question.validate()?;
+
         let mut world = World::new(&question);
-        let (brokers, controller) = world.start();
-        let mut state = State {
-            brokers: [0; MAX_REPLICAS],
-            controller,
-            visible: 0,
-            acked: 0,
-            faults: question.faults,
-            faults_left: question.most_faults.unwrap_or(u8::MAX),
-            next: 1,
-            flags: 0,
-            positions: [NO_POSITION; MAX_REPLICAS],
-            history: [Record::default(); MAX_HISTORY],
-            length: 0,
-        };
-        for (index, number) in brokers.into_iter().enumerate() {
-            state.brokers[index] = number;
-            state.positions[index] = 0;
-        }
-        state.push(world.controller_view(controller).record);
-        state.normalise(&world);
+        let state = initial_state(&mut world, &question);
         let symmetry = question.symmetry.then(|| Symmetry::new(&world));
         let mut checker = Checker {
             missing: question.properties,
@@ -143,10 +132,12 @@ impl Checker {
             prints: Vec::new(),
             words: Words::new(),
         };
+
+        // The initial state is visited like a successor, with a placeholder for its event.
         let mut first = Successors::default();
         first.add(Choice::unpack(0), &state);
-        checker.visit_all(&mut first, u32::MAX);
-        checker.next();
+        checker.visit_all(&mut first, NO_PARENT);
+        checker.begin_next_level();
         checker.progress.depth = 0;
         Ok(checker)
     }
@@ -156,7 +147,7 @@ impl Checker {
         let mut left = most;
         while left > 0 && !self.progress.done {
             if self.level.is_empty() {
-                self.next();
+                self.begin_next_level();
                 continue;
             }
             self.expand_one();
@@ -221,7 +212,7 @@ impl Checker {
         let mut path = Vec::new();
         let mut at = state;
         while let (Some(parent), Some(event)) = (self.parents.get(at), self.events.get(at)) {
-            if parent == u32::MAX {
+            if parent == NO_PARENT {
                 break;
             }
             path.push(Choice::unpack(event));
@@ -240,6 +231,7 @@ impl Checker {
         self.level.pop(length);
         let number = self.cursor;
         self.cursor += 1;
+
         let mut found = std::mem::take(&mut self.scratch);
         found.clear();
         Expansion {
@@ -252,6 +244,7 @@ impl Checker {
         self.progress.generated += found.found().len() as u64;
         self.visit_all(&mut found, number);
         self.scratch = found;
+
         self.progress.expanded += 1;
         self.progress.queue = self.progress.queue.saturating_sub(1);
         if self.missing.is_empty() {
@@ -269,22 +262,25 @@ impl Checker {
             if let Some(symmetry) = &mut self.symmetry {
                 *state = symmetry.canonical(&mut self.world, state);
             }
-            let print = state.fingerprint();
-            touched ^= self.seen.prefetch(print);
-            prints.push(print);
+            let fingerprint = state.fingerprint();
+            touched ^= self.seen.prefetch(fingerprint);
+            prints.push(fingerprint);
         }
+        // This keeps the compiler from removing the prefetching reads.
         std::hint::black_box(touched);
-        for ((choice, state), print) in states.found().iter().zip(&prints) {
-            self.visit(state, *print, parent, *choice);
+
+        for ((choice, state), fingerprint) in states.found().iter().zip(&prints) {
+            self.visit(state, *fingerprint, parent, *choice);
         }
         self.prints = prints;
     }
 
     /// Queues a new state and checks its properties. Ignores a state that was seen before.
-    fn visit(&mut self, state: &State, print: u64, parent: u32, event: Choice) {
-        if !self.seen.insert(print) {
+    fn visit(&mut self, state: &State, fingerprint: u64, parent: u32, event: Choice) {
+        if !self.seen.insert(fingerprint) {
             return;
         }
+
         self.words.clear();
         state.write(self.world.ids.len(), &mut self.words);
         let number = self.parents.len();
@@ -294,13 +290,14 @@ impl Checker {
         self.next_count += 1;
         self.progress.states += 1;
         self.progress.queue += 1;
+
         if self.missing.is_empty() {
             return;
         }
         let broken = violated(&self.world, state, self.missing);
         for property in broken.iter() {
             self.missing.remove(property);
-            let length = if parent == u32::MAX {
+            let length = if parent == NO_PARENT {
                 0
             } else {
                 self.progress.depth + 1
@@ -314,12 +311,13 @@ impl Checker {
     }
 
     /// Moves on to the states that are one event deeper, or finishes the search if there are none.
-    fn next(&mut self) {
+    fn begin_next_level(&mut self) {
         self.measure();
         if self.next_level.is_empty() {
             self.finish();
             return;
         }
+
         self.cursor = self.parents.len() - self.next_count as u32;
         self.progress.depth += 1;
         self.progress.widest = self.progress.widest.max(self.next_count);
@@ -342,4 +340,29 @@ impl Checker {
         self.progress.bytes = bytes;
         self.progress.peak_bytes = self.progress.peak_bytes.max(bytes);
     }
+}
+
+fn initial_state(world: &mut World, question: &Question) -> State {
+    let (brokers, controller) = world.start();
+    let mut state = State {
+        brokers: [0; MAX_REPLICAS],
+        controller,
+        visible: 0,
+        acked: 0,
+        faults: question.faults,
+        faults_left: question.most_faults.unwrap_or(u8::MAX),
+        next: 1,
+        flags: 0,
+        positions: [NO_POSITION; MAX_REPLICAS],
+        history: [Record::default(); MAX_HISTORY],
+        length: 0,
+    };
+
+    for (index, number) in brokers.into_iter().enumerate() {
+        state.brokers[index] = number;
+        state.positions[index] = 0;
+    }
+    state.push(world.controller_view(controller).record);
+    state.normalise(world);
+    state
 }

@@ -14,17 +14,19 @@ pub fn shrink(
 ) -> Scenario {
     let mut best = scenario.clone();
     let mut left = budget;
+    // Makes `candidate` the best scenario if it is valid and still fails. Returns whether it did.
     let mut attempt = |candidate: &Scenario, best: &mut Scenario| {
         if left == 0 || candidate == best || !check(candidate).is_empty() {
             return false;
         }
         left -= 1;
-        let smaller = fails(candidate);
-        if smaller {
+        let still_fails = fails(candidate);
+        if still_fails {
             *best = candidate.clone();
         }
-        smaller
+        still_fails
     };
+
     loop {
         let before = best.clone();
         drop_steps(&mut best, &mut attempt);
@@ -41,6 +43,7 @@ fn drop_steps(best: &mut Scenario, attempt: &mut impl FnMut(&Scenario, &mut Scen
     let mut without = best.clone();
     without.start = None;
     attempt(&without, best);
+
     let mut size = best.steps.len().div_ceil(2).max(1);
     loop {
         let mut from = 0;
@@ -66,10 +69,11 @@ fn drop_settings(best: &mut Scenario, attempt: &mut impl FnMut(&Scenario, &mut S
     if names::set(&mut renewed.settings, "kafka.version", &newest).is_ok() {
         attempt(&renewed, best);
     }
-    let usual = Settings::default().with_version(best.settings.version);
+
+    let defaults = Settings::default().with_version(best.settings.version);
     for (name, _) in names::entries(&best.settings.clone()) {
         let mut simpler = best.clone();
-        let value = names::get(&usual, name).unwrap_or_default();
+        let value = names::get(&defaults, name).unwrap_or_default();
         if name != "kafka.version" && names::set(&mut simpler.settings, name, &value).is_ok() {
             attempt(&simpler, best);
         }
@@ -106,6 +110,7 @@ fn simpler_steps(step: &Step) -> Vec<Step> {
             ]
         }
     };
+
     for &when in times {
         simpler.push(Step {
             when,
@@ -183,19 +188,20 @@ fn simpler_calls(call: &Produce) -> Vec<Produce> {
         ..plain.clone()
     };
     let mut simpler = vec![plain, named, one];
-    let mut less = |change: fn(&mut Produce)| {
+
+    let mut add_variant = |change: fn(&mut Produce)| {
         let mut fewer = call.clone();
         change(&mut fewer);
         simpler.push(fewer);
     };
-    less(|c| c.acks = None);
-    less(|c| c.to = None);
-    less(|c| c.timeout = None);
-    less(|c| c.producer = None);
-    less(|c| c.sequence = None);
-    less(|c| c.transactional = false);
-    less(|c| c.lose_request = false);
-    less(|c| c.lose_response = false);
-    less(|c| c.retry_of = None);
+    add_variant(|c| c.acks = None);
+    add_variant(|c| c.to = None);
+    add_variant(|c| c.timeout = None);
+    add_variant(|c| c.producer = None);
+    add_variant(|c| c.sequence = None);
+    add_variant(|c| c.transactional = false);
+    add_variant(|c| c.lose_request = false);
+    add_variant(|c| c.lose_response = false);
+    add_variant(|c| c.retry_of = None);
     simpler
 }

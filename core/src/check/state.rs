@@ -41,11 +41,15 @@ pub(super) struct State {
     pub positions: [u8; MAX_REPLICAS],
     /// The partition changes that some broker still needs, oldest first. The last is the controller's current state.
     pub history: [Record; MAX_HISTORY],
+    /// The number of entries of `history` that are in use.
     pub length: u8,
 }
 
 /// A search state serialized as 32-bit words, for the queue of states to expand.
 pub(super) type Words = Vec<u32>;
+
+/// The number of words in a serialized state before the brokers' state ids.
+const HEADER_WORDS: usize = 6;
 
 /// The seed for hashing a state into its fingerprint.
 const SEED: u64 = 0x9AE1_6A3B_2F90_404F;
@@ -99,6 +103,8 @@ impl State {
         // Entry `i + 1` is a bit mask of the partition changes that replica `i` has yet to apply. Entry 0 means "no
         // leader" and stays empty.
         let mut learnable = [0_u32; 8];
+
+        // Advance each broker to the first change that affects it, and mark the changes to keep.
         let mut wanted = 1 << newest;
         for index in 0..world.ids.len() {
             if !world.view(self.brokers[index]).up {
@@ -113,13 +119,15 @@ impl State {
             learnable[index + 1] = targets & !((2 << at) - 1);
             wanted |= 1 << at | learnable[index + 1];
         }
+
+        // Move the marked changes to the front of the history.
         let mut length = 0;
         let mut rest: u32 = wanted;
         while rest != 0 {
             let position = rest.trailing_zeros();
             rest &= rest - 1;
             let record = self.history[position as usize];
-            let by_leader = learnable[usize::from(record.0 & 7)] >> position & 1 == 1;
+            let by_leader = learnable[record.leader_slot()] >> position & 1 == 1;
             self.history[length] = if by_leader {
                 record
             } else {
@@ -131,6 +139,8 @@ impl State {
         for record in &mut self.history[length..usize::from(self.length)] {
             *record = Record::default();
         }
+
+        // A change's new position is the number of kept changes before it.
         for position in &mut self.positions[..world.ids.len()] {
             if *position != NO_POSITION {
                 *position = (wanted & ((1 << *position) - 1)).count_ones() as u8;
@@ -146,7 +156,7 @@ impl State {
         let mut led = [0_u32; 8];
         let mut before = None;
         for (position, record) in self.history[..usize::from(self.length)].iter().enumerate() {
-            led[usize::from(record.0 & 7)] |= 1 << position;
+            led[record.leader_slot()] |= 1 << position;
             if before.is_some_and(|epoch| epoch != record.epoch()) {
                 last |= 1 << (position - 1);
             }
@@ -173,6 +183,7 @@ impl State {
         mix(one ^ mix(two).rotate_left(32))
     }
 
+    /// Packs the four one-byte fields into a word.
     fn head(&self) -> u32 {
         u32::from(self.next)
             | u32::from(self.flags) << 8
@@ -224,16 +235,18 @@ impl State {
             history: [Record::default(); MAX_HISTORY],
             length: ((head >> 16) as u8).min(MAX_HISTORY as u8),
         };
-        let mut positions = word(6 + replicas);
+
+        let mut positions = word(HEADER_WORDS + replicas);
         for index in (0..replicas).rev() {
-            state.brokers[index] = word(6 + index);
+            state.brokers[index] = word(HEADER_WORDS + index);
             state.positions[index] = match (positions & 31) as u8 {
                 31 => NO_POSITION,
                 position => position,
             };
             positions >>= 5;
         }
-        let first = 7 + replicas;
+
+        let first = HEADER_WORDS + replicas + 1;
         for index in 0..usize::from(state.length) {
             let pair = word(first + index / 2);
             state.history[index] = Record((pair >> (16 * (index % 2))) as u16);

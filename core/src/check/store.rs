@@ -2,6 +2,8 @@
 
 /// The number of shards in the set of state hashes. Each shard grows independently.
 const SHARDS: usize = 64;
+/// The shift that leaves a fingerprint's top bits, which select its shard.
+const SHARD_SHIFT: u32 = u64::BITS - SHARDS.ilog2();
 
 /// The set of states seen so far, stored as 64-bit hashes (fingerprints) and kept 60 to 75% full.
 #[derive(Clone, Debug)]
@@ -30,12 +32,14 @@ impl Fingerprints {
 
     /// Adds a state's hash to the set. Returns false if it was already present.
     pub fn insert(&mut self, fingerprint: u64) -> bool {
+        // 0 marks a free slot.
         let fingerprint = fingerprint.max(1);
-        let shard = &mut self.shards[(fingerprint >> 58) as usize];
+        let shard = &mut self.shards[(fingerprint >> SHARD_SHIFT) as usize];
         let index = shard.find(fingerprint);
         if shard.slots[index] == fingerprint {
             return false;
         }
+
         shard.slots[index] = fingerprint;
         shard.used += 1;
         if shard.used * 4 >= shard.slots.len() * 3 {
@@ -47,8 +51,8 @@ impl Fingerprints {
     /// Reads the table slot where the lookup of `fingerprint` begins, to load it into the CPU cache.
     pub fn prefetch(&self, fingerprint: u64) -> u64 {
         let fingerprint = fingerprint.max(1);
-        let shard = &self.shards[(fingerprint >> 58) as usize];
-        shard.slots[shard.home(fingerprint)]
+        let shard = &self.shards[(fingerprint >> SHARD_SHIFT) as usize];
+        shard.slots[shard.first_slot(fingerprint)]
     }
 
     pub fn bytes(&self) -> usize {
@@ -62,14 +66,14 @@ impl Fingerprints {
 impl Shard {
     /// The first slot to probe. Scales the low 32 bits to the table length, which need not be a
     /// power of two.
-    fn home(&self, fingerprint: u64) -> usize {
+    fn first_slot(&self, fingerprint: u64) -> usize {
         (((fingerprint & 0xFFFF_FFFF) * self.slots.len() as u64) >> 32) as usize
     }
 
     /// The slot that holds `fingerprint`, or the free slot where it belongs.
     fn find(&self, fingerprint: u64) -> usize {
         let length = self.slots.len();
-        let mut index = self.home(fingerprint);
+        let mut index = self.first_slot(fingerprint);
         while self.slots[index] != 0 && self.slots[index] != fingerprint {
             index += 1;
             if index == length {
@@ -111,8 +115,8 @@ impl<T: Copy> ChunkedVec<T> {
     pub fn push(&mut self, value: T) {
         if self.length.is_multiple_of(CHUNK_LEN) {
             // The first chunk grows on demand, which keeps small searches small.
-            let room = if self.length == 0 { 0 } else { CHUNK_LEN };
-            self.chunks.push(Vec::with_capacity(room));
+            let capacity = if self.length == 0 { 0 } else { CHUNK_LEN };
+            self.chunks.push(Vec::with_capacity(capacity));
         }
         if let Some(last) = self.chunks.last_mut() {
             last.push(value);
@@ -151,8 +155,8 @@ impl Queue {
         let fits = |chunk: &Vec<u32>| chunk.len() + entry.len() <= CHUNK_LEN;
         if !self.chunks.back().is_some_and(fits) {
             // The first chunk grows on demand, which keeps small searches small.
-            let room = if self.chunks.is_empty() { 0 } else { CHUNK_LEN };
-            self.chunks.push_back(Vec::with_capacity(room));
+            let capacity = if self.chunks.is_empty() { 0 } else { CHUNK_LEN };
+            self.chunks.push_back(Vec::with_capacity(capacity));
         }
         if let Some(last) = self.chunks.back_mut() {
             last.extend_from_slice(entry);

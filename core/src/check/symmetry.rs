@@ -7,7 +7,7 @@
 use super::baseline::current_epoch;
 use super::intern::{Table, mix};
 use super::state::{State, Words};
-use super::world::{MAX_REPLICAS, Record, World};
+use super::world::{MAX_REPLICAS, Record, View, World};
 use crate::kafka::broker::{Broker, Role};
 use crate::kafka::controller::Controller;
 use crate::kafka::ids::{BrokerId, BrokerSet};
@@ -25,6 +25,7 @@ pub(super) struct Symmetry {
     /// For each broker state id, a cached hash of the attributes that do not depend on broker ids. 0 means that it has
     /// not been computed yet.
     colours: Vec<u64>,
+    // Reusable buffers for comparing two serialized states.
     candidate: Words,
     best: Words,
 }
@@ -45,10 +46,11 @@ impl Symmetry {
     pub fn canonical(&mut self, world: &mut World, state: &State) -> State {
         let mut places = [(0_u64, 0_u8); MAX_REPLICAS];
         let order = &mut places[..self.replicas];
-        for (index, of) in order.iter_mut().enumerate() {
-            *of = (self.colour(world, state, index), index as u8);
+        for (index, entry) in order.iter_mut().enumerate() {
+            *entry = (self.colour(world, state, index), index as u8);
         }
         order.sort_unstable();
+
         let mut best = self.renamed(world, state, &renaming(order));
         // Usually each broker has a different colour, so there is only one order to try. Serialize the best state only
         // when there is a second order to compare it with.
@@ -68,53 +70,47 @@ impl Symmetry {
         best
     }
 
+    /// Hashes the attributes of the replica at `index` that no permutation changes. As in graph
+    /// canonicalization, such a hash is called a colour.
     fn colour(&mut self, world: &World, state: &State, index: usize) -> u64 {
         let number = state.brokers[index] as usize;
         if self.colours.len() <= number {
             self.colours.resize(number + 1, 0);
         }
         if self.colours[number] == 0 {
-            let view = world.view(number as u32);
-            let mut hash = mix(u64::from(view.up)
-                | u64::from(view.leads) << 1
-                | u64::from(view.pending) << 2
-                | u64::from(view.follows.is_some()) << 3
-                | u64::from(view.epoch) << 8
-                | u64::from(view.epoch_start) << 16
-                | u64::from(view.hw) << 24
-                | u64::from(view.committed.count_ones()) << 32
-                | u64::from(view.maximal.count_ones()) << 40);
-            for (number, epoch) in &view.log {
-                hash = mix(hash ^ (u64::from(*number) << 8 | u64::from(*epoch)));
-            }
-            self.colours[number] = hash.max(1);
+            self.colours[number] = broker_colour(world.view(number as u32));
         }
+
         let controller = world.controller_view(state.controller);
         let bit = |mask: u8| u64::from(mask >> index & 1);
-        let about = bit(controller.elr)
+        let membership = bit(controller.elr)
             | bit(controller.fenced) << 1
             | bit(controller.record.isr()) << 2
             | u64::from(controller.record.leader() == Some(index as u8)) << 3
             | u64::from(state.positions[index]) << 4;
-        mix(self.colours[number] ^ about)
+        mix(self.colours[number] ^ membership)
     }
 
     fn renamed(&mut self, world: &mut World, state: &State, renaming: &Renaming) -> State {
         let mut renamed = *state;
-        if (0..)
+        let is_identity = (0..)
             .zip(&renaming[..self.replicas])
-            .all(|(old, new)| old == *new)
-        {
+            .all(|(old, new)| old == *new);
+        if is_identity {
             return renamed;
         }
+
         let code = renaming[..self.replicas]
             .iter()
             .fold(0, |code, index| code << 3 | u64::from(*index));
+        // The lowest bit is set because a `Table` key must not be 0.
+        let cache_key = |state_id: u32| u64::from(state_id) << 16 | code << 1 | 1;
+
         for index in 0..self.replicas {
             let to = usize::from(renaming[index]);
             renamed.positions[to] = state.positions[index];
             let number = state.brokers[index];
-            let key = u64::from(number) << 16 | code << 1 | 1;
+            let key = cache_key(number);
             renamed.brokers[to] = self.brokers.get(key).unwrap_or_else(|| {
                 let broker = rename_broker(world, world.broker_state(number), renaming);
                 let found = world.intern_broker(&broker);
@@ -122,13 +118,15 @@ impl Symmetry {
                 found
             });
         }
-        let key = u64::from(state.controller) << 16 | code << 1 | 1;
+
+        let key = cache_key(state.controller);
         renamed.controller = self.controllers.get(key).unwrap_or_else(|| {
             let old = world.controllers.get(state.controller);
             let found = world.intern_controller(rename_controller(world, old, renaming));
             self.controllers.insert(key, found);
             found
         });
+
         for record in &mut renamed.history[..usize::from(state.length)] {
             *record = rename_record(*record, renaming, self.replicas);
         }
@@ -138,6 +136,23 @@ impl Symmetry {
     pub fn bytes(&self) -> usize {
         self.brokers.bytes() + self.controllers.bytes() + self.colours.capacity() * 8
     }
+}
+
+/// A nonzero hash of a broker's own attributes that do not depend on broker ids.
+fn broker_colour(view: &View) -> u64 {
+    let mut hash = mix(u64::from(view.up)
+        | u64::from(view.leads) << 1
+        | u64::from(view.pending) << 2
+        | u64::from(view.follows.is_some()) << 3
+        | u64::from(view.epoch) << 8
+        | u64::from(view.epoch_start) << 16
+        | u64::from(view.hw) << 24
+        | u64::from(view.committed.count_ones()) << 32
+        | u64::from(view.maximal.count_ones()) << 40);
+    for (number, epoch) in &view.log {
+        hash = mix(hash ^ (u64::from(*number) << 8 | u64::from(*epoch)));
+    }
+    hash.max(1)
 }
 
 /// Returns the permutation that puts the brokers into `order`.
@@ -192,6 +207,7 @@ fn rename_record(record: Record, renaming: &Renaming, replicas: usize) -> Record
 fn rename_broker(world: &World, mut renamed: Broker, renaming: &Renaming) -> Broker {
     let id = |old: BrokerId| world.ids[usize::from(renaming[usize::from(world.ids.index_of(old))])];
     let set = |old: &BrokerSet| -> BrokerSet { old.iter().map(id).collect() };
+
     renamed.id = id(renamed.id);
     match &mut renamed.role {
         Role::None => {}
@@ -221,6 +237,7 @@ fn rename_controller(world: &World, controller: &Controller, renaming: &Renaming
     partition.isr = partition.isr.iter().map(id).collect();
     partition.elr = partition.elr.iter().map(id).collect();
     partition.last_known_elr = partition.last_known_elr.iter().copied().map(id).collect();
+
     renamed.brokers = controller
         .brokers
         .iter()

@@ -29,18 +29,27 @@ pub struct Trial {
 /// A description of the first failed check.
 pub fn trial(scenario: &Scenario, most_events: u32) -> Result<Trial, String> {
     check_round_trip(scenario)?;
+
     let mut watcher = Watcher::default();
-    let first = run_watched(scenario, most_events, &mut |simulation, events| {
+    let run = run_watched(scenario, most_events, &mut |simulation, events| {
         watcher.look(simulation, events)
     });
+
     let findings = watcher.guard.findings()?;
-    super::error_codes::check(&first)?;
-    check_event_order(&first)?;
-    // `Run::at` cannot reproduce a state after the run's end. If the run was cut off, its last millisecond is
-    // incomplete, so skip that too.
-    let replayable = |at| at < first.end || at == first.end && !first.cut_off;
-    for sample in watcher.samples.iter().filter(|s| replayable(s.at)) {
-        let state = first.at(first.after(sample.event));
+    super::error_codes::check(&run)?;
+    check_event_order(&run)?;
+    check_message_order(&run)?;
+    check_step_count(&run)?;
+    check_samples(&run, &watcher.samples)?;
+    Ok(Trial { run, findings })
+}
+
+fn check_samples(run: &Run, samples: &[Sample]) -> Result<(), String> {
+    // `Run::at` cannot reproduce a state after the run's end. If the run hit the simulation limit,
+    // its last millisecond is incomplete, so skip that too.
+    let replayable = |at| at < run.end || (at == run.end && !run.cut_off);
+    for sample in samples.iter().filter(|s| replayable(s.at)) {
+        let state = run.at(run.after(sample.event));
         if *state.cluster() != sample.cluster {
             return Err(format!(
                 "Run::at after event {} ({} ms) differs from the recorded state",
@@ -48,10 +57,7 @@ pub fn trial(scenario: &Scenario, most_events: u32) -> Result<Trial, String> {
             ));
         }
     }
-    Ok(Trial {
-        run: first,
-        findings,
-    })
+    Ok(())
 }
 
 fn check_round_trip(scenario: &Scenario) -> Result<(), String> {
@@ -82,14 +88,31 @@ struct Candidate {
     end_of_millisecond: Cluster,
 }
 
+impl Candidate {
+    /// Chooses between the two states, once `events` includes the next event.
+    fn into_sample(self, events: &[Event]) -> Sample {
+        let next_at = events.get(self.events).map(|event| event.at);
+        let cluster = if next_at == Some(self.at) {
+            self.just_after
+        } else {
+            self.end_of_millisecond
+        };
+        Sample {
+            event: EventId(u32::try_from(self.events - 1).unwrap_or(u32::MAX)),
+            at: self.at,
+            cluster,
+        }
+    }
+}
+
 /// The number of simulator inputs after which the cluster state is first saved, to check that `Run::at` reproduces it.
 const FIRST_SAMPLE: u64 = 3;
 
 #[derive(Default)]
 struct Watcher {
     guard: Guard,
-    seen: usize,
-    looks: u64,
+    events_seen: usize,
+    inputs_seen: u64,
     /// The number of simulator inputs after which the cluster state is next saved. `None` until it is first saved.
     next_sample: Option<u64>,
     candidate: Option<Candidate>,
@@ -100,33 +123,28 @@ impl Watcher {
     fn look(&mut self, simulation: &Simulation, events: &[Event]) {
         self.guard.look(simulation, events);
         self.sample(simulation, events);
-        self.seen = events.len();
-        self.looks += 1;
+        self.events_seen = events.len();
+        self.inputs_seen += 1;
     }
 
     /// Saves the cluster state after the simulator's 3rd, 9th, 27th input and so on. If that input produces no events,
     /// the next one that does is used.
     fn sample(&mut self, simulation: &Simulation, events: &[Event]) {
-        let grown = events.len() > self.seen;
+        let has_new_events = events.len() > self.events_seen;
         if let Some(candidate) = &mut self.candidate {
-            if !grown && simulation.now == candidate.at {
+            if !has_new_events && simulation.now == candidate.at {
                 candidate.end_of_millisecond = simulation.cluster.clone();
-            } else if grown && let Some(candidate) = self.candidate.take() {
-                let next_at = events.get(candidate.events).map(|e| e.at);
-                let cluster = if next_at == Some(candidate.at) {
-                    candidate.just_after
-                } else {
-                    candidate.end_of_millisecond
-                };
-                self.samples.push(Sample {
-                    event: EventId(u32::try_from(candidate.events - 1).unwrap_or(u32::MAX)),
-                    at: candidate.at,
-                    cluster,
-                });
+            } else if has_new_events && let Some(candidate) = self.candidate.take() {
+                self.samples.push(candidate.into_sample(events));
             }
         }
+
         let next = self.next_sample.unwrap_or(FIRST_SAMPLE);
-        if grown && self.seen > 0 && self.candidate.is_none() && self.looks >= next {
+        if has_new_events
+            && self.events_seen > 0
+            && self.candidate.is_none()
+            && self.inputs_seen >= next
+        {
             self.next_sample = Some(next.saturating_mul(3));
             self.candidate = Some(Candidate {
                 events: events.len(),
@@ -143,35 +161,44 @@ fn check_event_order(run: &Run) -> Result<(), String> {
     let mut before: Option<&Event> = None;
     for (index, event) in run.events.iter().enumerate() {
         let expected = before.map_or(0, |b| if b.at == event.at { b.sequence + 1 } else { 0 });
-        let follows = event.cause.trigger.is_none_or(|trigger| trigger < event.id);
+        let follows_trigger = event.cause.trigger.is_none_or(|trigger| trigger < event.id);
         let set_before = event
             .cause
             .numbers
             .iter()
             .all(|number| number.set_by.is_none_or(|by| by < event.id));
+
         if event.id.0 as usize != index
             || event.sequence != expected
             || before.is_some_and(|b| b.at > event.at)
             || event.at > run.end && !run.cut_off && !event.idle
-            || !follows
+            || !follows_trigger
             || !set_before
         {
             return Err(format!("event {index} is out of order: {event:?}"));
         }
         before = Some(event);
     }
+    Ok(())
+}
+
+fn check_message_order(run: &Run) -> Result<(), String> {
     for (index, message) in run.messages.iter().enumerate() {
         let sent = run.events.get(message.sent_event.0 as usize);
-        let times = message.arrived_at.is_none_or(|at| at >= message.sent_at);
-        let ends = message.end_event.is_none_or(|end| end > message.sent_event);
+        let arrives_later = message.arrived_at.is_none_or(|at| at >= message.sent_at);
+        let ends_later = message.end_event.is_none_or(|end| end > message.sent_event);
         if message.id.0 as usize != index
-            || !times
-            || !ends
+            || !arrives_later
+            || !ends_later
             || sent.is_none_or(|event| event.at != message.sent_at)
         {
             return Err(format!("message {index} is out of order: {message:?}"));
         }
     }
+    Ok(())
+}
+
+fn check_step_count(run: &Run) -> Result<(), String> {
     if run.steps.len() != run.scenario.steps.len() {
         return Err(format!(
             "{} steps have {} records",

@@ -3,6 +3,7 @@
 
 use super::baseline::{self, BASE_METADATA_OFFSET, NOW};
 use super::intern::{Interner, Table};
+use super::outbox::Outbox;
 use super::pack::{self, Packed, offset_byte};
 use super::question::{Bounds, Fault, Question};
 use super::replica_ids::ReplicaIds;
@@ -37,8 +38,11 @@ pub(super) struct View {
     pub ascending: bool,
     /// A bit mask of the records that the log contains, by record number.
     pub records: u32,
+    /// A leader's committed ISR, as a bit mask of replica indices.
     pub committed: u8,
+    /// A leader's maximal ISR, as a bit mask of replica indices.
     pub maximal: u8,
+    /// Whether a leader has an ISR proposal pending.
     pub pending: bool,
 }
 
@@ -83,6 +87,11 @@ impl Record {
     /// The leader's replica index.
     pub fn leader(self) -> Option<u8> {
         ((self.0 & 7) as u8).checked_sub(1)
+    }
+
+    /// The leader's replica index plus one, or 0 without a leader.
+    pub fn leader_slot(self) -> usize {
+        usize::from(self.0 & 7)
     }
 
     pub fn epoch(self) -> u8 {
@@ -136,6 +145,9 @@ pub(super) struct Decision {
     pub wrote: bool,
 }
 
+/// The outcomes of one event, as a start index and a count in [`World::decisions`].
+pub(super) type DecisionSpan = (u32, u32);
+
 /// The data that all states of a search share: each distinct broker and controller state, and the cached results of
 /// events.
 #[derive(Clone, Debug)]
@@ -149,10 +161,13 @@ pub(super) struct World {
     views: Vec<View>,
     pub controllers: Interner<Controller>,
     controller_views: Vec<ControllerView>,
+    /// The log prefixes that were visible to consumers, as record numbers. Id 0 is the empty one.
     pub sequences: Interner<Vec<u8>>,
+    /// The cached results of replica events.
     pub memo: Table<Effect>,
     pub decisions: Vec<Decision>,
-    pub decided: Table<(u32, u32)>,
+    /// The cached results of controller events.
+    pub decided: Table<DecisionSpan>,
 }
 
 impl World {
@@ -161,6 +176,7 @@ impl World {
         let retries = question.faults.allows(Fault::Retry);
         let stamped = question.settings.idempotence && retries;
         let settings = baseline::settings(&question.settings, stamped);
+
         let mut sequences = Interner::new();
         sequences.intern(Vec::new());
         World {
@@ -184,22 +200,15 @@ impl World {
     pub fn start(&mut self) -> (Vec<u32>, u32) {
         let mut controller = Controller::new(&self.settings, None);
         let image = controller.image();
-        let brokers = self
-            .ids
-            .0
-            .clone()
-            .into_iter()
-            .map(|id| {
-                let epoch = image.broker(id).map(|b| b.epoch).unwrap_or_default();
-                let mut broker = Broker::new(id, epoch);
-                let context = Context {
-                    settings: &self.settings,
-                    now: NOW,
-                };
-                broker.apply_metadata(&context, &image, &mut super::outbox::Outbox::default());
-                self.intern_broker(&broker)
-            })
-            .collect();
+
+        let mut brokers = Vec::new();
+        for id in self.ids.0.clone() {
+            let epoch = image.broker(id).map(|b| b.epoch).unwrap_or_default();
+            let mut broker = Broker::new(id, epoch);
+            broker.apply_metadata(&self.context(), &image, &mut Outbox::default());
+            brokers.push(self.intern_broker(&broker));
+        }
+
         controller.running = true;
         (brokers, self.intern_controller(controller))
     }
@@ -244,6 +253,7 @@ impl World {
                 .filter(|(_, id)| !controller.is_active(**id))
                 .fold(0, |mask, (index, _)| mask | 1 << index),
         };
+
         let (number, new) = self.controllers.intern(controller);
         if new {
             self.controller_views.push(view);
@@ -264,6 +274,7 @@ impl World {
     pub fn image(&self, record: Record) -> crate::kafka::message::MetadataImage {
         let mut image = baseline::image(&self.settings, baseline::blank_partition(&self.settings));
         image.offset.0 = BASE_METADATA_OFFSET.0 + 1;
+
         let partition = &mut image.partition;
         partition.leader = record
             .leader()
@@ -301,6 +312,7 @@ impl World {
             .fold(0, |word, (number, epoch)| {
                 word << 8 | u64::from(number & 15) << 4 | u64::from(epoch & 15)
             });
+
         let mut view = View {
             up: broker.is_up(),
             leads: false,
@@ -316,6 +328,7 @@ impl World {
             maximal: 0,
             pending: false,
         };
+
         match &broker.role {
             Role::None => {}
             Role::Leader(leader) => {
@@ -327,11 +340,9 @@ impl World {
                 view.pending = leader.pending.is_some();
             }
             Role::Follower(follower) => {
-                let asks = !matches!(follower.phase, Phase::Idle | Phase::Failed);
-                view.follows = follower
-                    .leader
-                    .filter(|_| asks)
-                    .map(|id| self.ids.index_of(id));
+                if !matches!(follower.phase, Phase::Idle | Phase::Failed) {
+                    view.follows = follower.leader.map(|id| self.ids.index_of(id));
+                }
                 view.epoch = follower.epoch.0 as u8;
             }
         }
