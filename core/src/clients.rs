@@ -124,6 +124,7 @@ impl Client {
             Client::KafkaGo =>      (Acks::None,   9,         false, 10_000, None,          100, 1_000),
             Client::KafkaJs =>      (Acks::All,    5,         false, 30_000, None,          300, 30_000),
         };
+
         ProducerDefaults {
             acks,
             retries,
@@ -156,6 +157,7 @@ impl Client {
     pub fn apply(self, settings: &mut Settings) {
         let defaults = self.defaults(settings.release());
         let java = Settings::kafka_defaults(settings.release());
+
         settings.acks = defaults.acks;
         settings.retries = defaults.retries;
         settings.idempotence = defaults.idempotence && settings.rules.idempotence;

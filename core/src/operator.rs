@@ -58,9 +58,11 @@ pub fn view(run: &Run, instant: Instant, topic: &Topic) -> View {
     let state = run.at(instant);
     let happened = run.events_before(instant);
     let start = run.at(Instant::default());
+
     let mut journal = Journal::of_start(topic, &start.simulation);
     let events = run.events.get(..happened).unwrap_or_default();
     journal.take(events);
+
     let first = metrics(&start.simulation, &[], &run.messages, topic);
     let now = metrics(&state.simulation, events, &run.messages, topic);
     View {

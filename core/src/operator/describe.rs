@@ -26,6 +26,7 @@ pub fn describe(simulation: &Simulation, topic: &Topic) -> Described {
     let Some(newest) = serving().max_by_key(|broker| broker.metadata.offset) else {
         return Described::NoBroker;
     };
+
     let settings = &simulation.cluster.settings;
     let kraft = settings.rules.controller == ControllerKind::KRaft;
     if kraft && !serving().any(|broker| reaches_controller(simulation, broker.id)) {
@@ -53,8 +54,10 @@ fn serving(simulation: &Simulation) -> impl Iterator<Item = &Broker> {
 }
 
 fn reaches_controller(simulation: &Simulation, broker: BrokerId) -> bool {
-    let link = (Node::Broker(broker), Node::Controller);
-    simulation.cluster.controller.running && !simulation.network.is_cut(link.0, link.1)
+    simulation.cluster.controller.running
+        && !simulation
+            .network
+            .is_cut(Node::Broker(broker), Node::Controller)
 }
 
 fn of_broker(simulation: &Simulation, broker: &Broker, topic: &Topic) -> Vec<String> {
@@ -78,10 +81,9 @@ fn topic_line(image: &MetadataImage, topic: &Topic, version: Version) -> String 
     if version >= Version::V2_8 {
         line.push_str(&format!("TopicId: {}\t", topic.id));
     }
-    let (replicas, min_isr) = (
-        image.partition.original_replicas().len(),
-        image.min_insync_replicas,
-    );
+
+    let replicas = image.partition.original_replicas().len();
+    let min_isr = image.min_insync_replicas;
     let unclean = image.unclean_leader_election;
     line.push_str(&format!(
         "PartitionCount:{gap}1\tReplicationFactor:{gap}{replicas}\t\
@@ -104,12 +106,14 @@ fn partition_line(
         None if reads_zookeeper(version) => "-1".to_owned(),
         None => "none".to_owned(),
     };
+
     let name = &topic.name;
     let mut line = format!(
         "\tTopic: {name}\tPartition: 0\tLeader: {leader}\tReplicas: {}\tIsr: {}",
         joined(&partition.replicas),
         joined(isr)
     );
+
     if partition.is_reassigning() && version >= Version::V2_4 {
         line.push_str(&format!(
             "\tAdding Replicas: {}\tRemoving Replicas: {}",
@@ -117,6 +121,7 @@ fn partition_line(
             joined(&partition.removing)
         ));
     }
+
     // `kafka-topics.sh` prints `Elr` and `LastKnownElr` since 3.8, even with ELR off (KIP-966).
     if version >= Version::V3_8 {
         line.push_str(&format!(

@@ -41,12 +41,12 @@ impl core::fmt::Display for ReadError {
 }
 
 /// The maximum number of characters quoted in an error.
-const QUOTED: usize = 60;
+const MAX_QUOTED: usize = 60;
 
-fn mistake(line: usize, found: &str, expected: &'static str) -> ReadError {
+fn read_error(line: usize, found: &str, expected: &'static str) -> ReadError {
     ReadError {
         line,
-        found: found.chars().take(QUOTED).collect(),
+        found: found.chars().take(MAX_QUOTED).collect(),
         expected,
     }
 }

@@ -54,33 +54,37 @@ fn of_broker(
         path,
         text,
     };
-    let one = |name: &str, offset: Offset| file(name.to_owned(), offsets(topic, offset));
+    let offset_file = |name: &str, offset: Offset| file(name.to_owned(), offsets(topic, offset));
+
     let mut files = Vec::new();
     if version >= Version::V0_11 {
         let path = format!("{}/leader-epoch-checkpoint", topic.partition());
         files.push(file(path, epochs(broker.log.epochs().entries())));
     }
+
     let hw = broker.checkpointed_hw(context);
-    files.push(one("replication-offset-checkpoint", hw));
+    files.push(offset_file("replication-offset-checkpoint", hw));
     let flushed = journal
         .broker_state(broker.id)
         .map_or(broker.log.log_start(), |state| state.recovery_point);
-    files.push(one("recovery-point-offset-checkpoint", flushed));
+    files.push(offset_file("recovery-point-offset-checkpoint", flushed));
     if version >= Version::V0_11 {
         files.push(match broker.log.log_start() {
             // Kafka lists a partition in this file only once its log start offset has moved past the start of its first
             // segment.
             Offset(0) => file("log-start-offset-checkpoint".to_owned(), empty_checkpoint()),
-            start => one("log-start-offset-checkpoint", start),
+            start => offset_file("log-start-offset-checkpoint", start),
         });
     }
+
     if broker.process == Process::Down
         && let Some(epoch) = broker.clean_shutdown
     {
         // `.kafka_cleanshutdown` holds the broker epoch since 3.7 (KIP-966), and was empty before.
-        let text = match version >= Version::V3_7 {
-            true => format!("{{\"version\":0,\"brokerEpoch\":{epoch}}}"),
-            false => String::new(),
+        let text = if version >= Version::V3_7 {
+            format!("{{\"version\":0,\"brokerEpoch\":{epoch}}}")
+        } else {
+            String::new()
         };
         files.push(file(".kafka_cleanshutdown".to_owned(), text));
     }

@@ -79,6 +79,7 @@ impl Journal {
             };
             (*id, registration)
         });
+
         let mut journal = Journal {
             topic: topic.clone(),
             settings: cluster.settings.clone(),
@@ -105,11 +106,11 @@ impl Journal {
             self.at = event.at;
             self.event = event.id;
             let next = events.get(place + 1);
-            let changes = next.is_some_and(|next| {
+            let changes_partition = next.is_some_and(|next| {
                 let changed = matches!(next.kind, EventKind::PartitionChanged { .. });
                 changed && next.cause.trigger == Some(event.id)
             });
-            self.log_controller_event(event, changes);
+            self.log_controller_event(event, changes_partition);
             self.log_broker_event(event);
             self.update_state(event);
         }
@@ -185,6 +186,7 @@ impl Journal {
         let Some(state) = self.brokers.get_mut(&broker) else {
             return;
         };
+
         match kind {
             EventKind::Appended { batch, .. } => {
                 state.log.append_follower(*batch);

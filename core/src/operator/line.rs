@@ -76,7 +76,8 @@ impl Line {
 
 impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (stamp, level) = (clock::stamp(self.at), self.level.name());
+        let stamp = clock::stamp(self.at);
+        let level = self.level.name();
         write!(f, "[{stamp}] {level} {} ({})", self.message, self.logger)?;
         match &self.exception {
             Some(exception) => write!(f, "\n{exception}"),

@@ -51,16 +51,18 @@ pub fn metrics(
         now: simulation.now,
     };
     let counts = Counts::of(events, messages);
-    let mut list = List::default();
+
+    let mut list = MetricList::default();
     let kraft = cluster.settings.rules.controller == ControllerKind::KRaft;
     if cluster.controller.running && kraft {
-        of_controller(cluster, &counts, &mut list);
+        add_controller_metrics(cluster, &counts, &mut list);
     }
     for broker in cluster.brokers.iter().filter(|broker| broker.is_up()) {
         list.origin = Origin::Broker(broker.id);
-        of_broker(broker, &context, topic, &mut list);
-        of_counts(broker.id, &counts, topic, &mut list);
+        add_broker_gauges(broker, &context, topic, &mut list);
+        add_broker_counters(broker.id, &counts, topic, &mut list);
     }
+
     list.metrics
         .retain(|metric| exists_in(cluster.settings.version, &metric.name));
     list.metrics
@@ -88,6 +90,7 @@ pub fn moved(before: &[Metric], after: &[Metric]) -> Vec<Moved> {
     let gone = before.iter().filter(|m| value(after, m).is_none());
     let mut all: Vec<&Metric> = after.iter().chain(gone).collect();
     all.sort_by_key(|metric| metric.origin);
+
     all.into_iter()
         .map(|metric| Moved {
             origin: metric.origin,
@@ -100,21 +103,21 @@ pub fn moved(before: &[Metric], after: &[Metric]) -> Vec<Moved> {
 }
 
 /// A list of metrics being built. Each added metric is assigned to the process in `origin`.
-struct List {
+struct MetricList {
     origin: Origin,
     metrics: Vec<Metric>,
 }
 
-impl Default for List {
-    fn default() -> List {
-        List {
+impl Default for MetricList {
+    fn default() -> MetricList {
+        MetricList {
             origin: Origin::Controller,
             metrics: Vec::new(),
         }
     }
 }
 
-impl List {
+impl MetricList {
     fn value(&mut self, bean: &str, value: u64) {
         self.add(bean, "Value", value);
     }
@@ -132,7 +135,7 @@ impl List {
     }
 }
 
-fn of_controller(cluster: &Cluster, counts: &Counts, list: &mut List) {
+fn add_controller_metrics(cluster: &Cluster, counts: &Counts, list: &mut MetricList) {
     let controller = &cluster.controller;
     let partition = &controller.partition;
     let registered = || controller.brokers.values();
@@ -157,12 +160,14 @@ fn of_controller(cluster: &Cluster, counts: &Counts, list: &mut List) {
             value,
         );
     }
+
     let version = cluster.settings.version;
     if version >= Version::V4_1 {
         let leaving = registered().filter(|r| r.in_controlled_shutdown && !r.fenced);
         let name = "kafka.controller:type=KafkaController,name=ControlledShutdownBrokerCount";
         list.value(name, leaving.count() as u64);
     }
+
     let stats = |name: &str| format!("kafka.controller:type=ControllerStats,name={name}");
     list.count(&stats("UncleanLeaderElectionsPerSec"), counts.unclean);
     if version >= Version::V4_1 {
@@ -177,21 +182,20 @@ fn of_controller(cluster: &Cluster, counts: &Counts, list: &mut List) {
     );
 }
 
-fn of_broker(broker: &Broker, context: &Context<'_>, topic: &Topic, list: &mut List) {
+fn add_broker_gauges(broker: &Broker, context: &Context<'_>, topic: &Topic, list: &mut MetricList) {
     let leader = broker.leader();
     let isr = broker.committed_isr().len() as u64;
     let replicas = leader.map_or(0, |leader| leader.replicas.len() as u64);
-    let one = |yes: bool| u64::from(leader.is_some() && yes);
-    let (under, below, at) = (
-        one(broker.is_under_replicated()),
-        one(broker.is_under_min_isr(context)),
-        one(broker.is_at_min_isr(context)),
-    );
+    let leads = leader.is_some();
+    let under_replicated = u64::from(leads && broker.is_under_replicated());
+    let under_min_isr = u64::from(leads && broker.is_under_min_isr(context));
+    let at_min_isr = u64::from(leads && broker.is_at_min_isr(context));
+
     let has_role = leader.is_some() || broker.follower().is_some();
     let manager = [
-        ("UnderReplicatedPartitions", under),
-        ("UnderMinIsrPartitionCount", below),
-        ("AtMinIsrPartitionCount", at),
+        ("UnderReplicatedPartitions", under_replicated),
+        ("UnderMinIsrPartitionCount", under_min_isr),
+        ("AtMinIsrPartitionCount", at_min_isr),
         ("LeaderCount", u64::from(leader.is_some())),
         ("PartitionCount", u64::from(has_role)),
     ];
@@ -201,11 +205,12 @@ fn of_broker(broker: &Broker, context: &Context<'_>, topic: &Topic, list: &mut L
             value,
         );
     }
+
     let behind = broker.hw().since(broker.log.lso());
     let partition = [
-        ("UnderReplicated", under),
-        ("UnderMinIsr", below),
-        ("AtMinIsr", at),
+        ("UnderReplicated", under_replicated),
+        ("UnderMinIsr", under_min_isr),
+        ("AtMinIsr", at_min_isr),
         ("InSyncReplicasCount", isr),
         ("ReplicasCount", replicas),
         (
@@ -220,6 +225,7 @@ fn of_broker(broker: &Broker, context: &Context<'_>, topic: &Topic, list: &mut L
         );
         list.value(&bean, value);
     }
+
     let parked = leader.map_or(0, |leader| leader.parked.len() as u64);
     let fetches = broker.parked_fetches.len() as u64;
     for (operation, size) in [("Produce", parked), ("Fetch", fetches)] {
@@ -230,7 +236,7 @@ fn of_broker(broker: &Broker, context: &Context<'_>, topic: &Topic, list: &mut L
     }
 }
 
-fn of_counts(broker: BrokerId, counts: &Counts, topic: &Topic, list: &mut List) {
+fn add_broker_counters(broker: BrokerId, counts: &Counts, topic: &Topic, list: &mut MetricList) {
     let counted = counts.of_broker(broker);
     let manager = [
         ("IsrShrinksPerSec", counted.isr.shrinks),
@@ -243,6 +249,7 @@ fn of_counts(broker: BrokerId, counts: &Counts, topic: &Topic, list: &mut List) 
             value,
         );
     }
+
     list.count(
         "kafka.server:type=DelayedProduceMetrics,name=ExpiresPerSec",
         counted.produce_expired,
@@ -256,6 +263,7 @@ fn of_counts(broker: BrokerId, counts: &Counts, topic: &Topic, list: &mut List) 
         );
         list.count(&bean, value);
     }
+
     if let Some((leader, lag)) = counted.lag {
         let bean = format!(
             "kafka.server:type=FetcherLagMetrics,name=ConsumerLag,clientId=ReplicaFetcherThread-0-{leader},topic={},\

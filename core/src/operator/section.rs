@@ -29,6 +29,7 @@ pub fn sections(view: &View, topic: &Topic) -> Vec<Section> {
             Described::NoBroker | Described::NoAnswer => String::new(),
         },
     }];
+
     let files = view.files.iter().map(|file| Origin::Broker(file.broker));
     let mut origins: Vec<Origin> = files
         .chain(view.lines.iter().map(|line| line.origin))
@@ -36,6 +37,7 @@ pub fn sections(view: &View, topic: &Topic) -> Vec<Section> {
         .collect();
     origins.sort_unstable();
     origins.dedup();
+
     for origin in origins {
         of_origin(view, origin, &mut sections);
     }
@@ -50,6 +52,7 @@ fn of_origin(view: &View, origin: Origin, sections: &mut Vec<Section>) {
             text,
         });
     };
+
     for name in ["controller.log", "server.log", "state-change.log"] {
         let in_file = |line: &&Line| line.origin == origin && line.file() == name;
         let lines: Vec<String> = view
@@ -65,11 +68,13 @@ fn of_origin(view: &View, origin: Origin, sections: &mut Vec<Section>) {
             );
         }
     }
+
     for file in &view.files {
         if Origin::Broker(file.broker) == origin {
             add(file.path.clone(), file.text.clone());
         }
     }
+
     let moved = view.moved.iter().filter(|moved| moved.origin == origin);
     let lines: Vec<String> = moved.map(metric).collect();
     if !lines.is_empty() {

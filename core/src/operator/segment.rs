@@ -31,27 +31,32 @@ pub fn position(log: &Log, offset: Offset) -> Option<u64> {
 fn size(batch: &Batch) -> Option<u64> {
     match batch.payload {
         Payload::Marker { .. } => Some(BATCH + MARKER),
-        Payload::Records { first } => {
-            let mut bytes = BATCH;
-            let (mut from, end) = (first, first.saturating_add(batch.count));
-            // A record's size depends only on the number of digits in its value (`m9`, `m10`), so iterate once per
-            // digit count.
-            while from < end {
-                let digits = from.checked_ilog10().unwrap_or(0) + 1;
-                let until = 10u64.checked_pow(digits).unwrap_or(u64::MAX).min(end);
-                // A record takes one byte each for its length, attributes, two deltas, null key, value length, header
-                // count and the `m`, plus the digits.
-                let each = 8 + u64::from(digits);
-                bytes = bytes.saturating_add(each.saturating_mul(until - from));
-                if until == u64::MAX {
-                    break;
-                }
-                from = until;
-            }
-            Some(bytes)
-        }
+        Payload::Records { first } => Some(data_batch_size(first, batch.count)),
         Payload::Before => None,
     }
+}
+
+/// The size in bytes of a batch of `count` records, numbered from `first`.
+fn data_batch_size(first: u64, count: u64) -> u64 {
+    let end = first.saturating_add(count);
+    let mut bytes = BATCH;
+    let mut from = first;
+
+    // A record's size depends only on the number of digits in its value (`m9`, `m10`), so iterate once per
+    // digit count.
+    while from < end {
+        let digits = from.checked_ilog10().unwrap_or(0) + 1;
+        let until = 10u64.checked_pow(digits).unwrap_or(u64::MAX).min(end);
+        // A record takes one byte each for its length, attributes, two deltas, null key, value length, header
+        // count and the `m`, plus the digits.
+        let each = 8 + u64::from(digits);
+        bytes = bytes.saturating_add(each.saturating_mul(until - from));
+        if until == u64::MAX {
+            break;
+        }
+        from = until;
+    }
+    bytes
 }
 
 #[cfg(test)]

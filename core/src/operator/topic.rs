@@ -43,6 +43,7 @@ pub fn id_of(text: &str) -> String {
     };
     let first = hash(0xcbf2_9ce4_8422_2325);
     let bits = (u128::from(first) << 64) | u128::from(hash(first.rotate_left(32)));
+
     let letter = |place: u32| {
         // 128 bits make 21 six-bit characters, plus two bits padded with zeros.
         let shifted = match 122_u32.checked_sub(place * 6) {

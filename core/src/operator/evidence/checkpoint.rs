@@ -1,6 +1,6 @@
 //! Parses Kafka's checkpoint files (`CheckpointFile`), which hold a version, an entry count and then the entries.
 
-use super::{ReadError, mistake};
+use super::{ReadError, read_error};
 use crate::kafka::ids::{LeaderEpoch, Offset};
 
 /// An entry of a file such as `replication-offset-checkpoint`.
@@ -15,7 +15,7 @@ pub struct OffsetEntry {
 }
 
 /// The maximum number of entries accepted in a file.
-const MOST: usize = 100_000;
+const MAX_ENTRIES: usize = 100_000;
 
 /// Parses a `leader-epoch-checkpoint` file into epochs and start offsets.
 ///
@@ -27,23 +27,23 @@ pub fn read_epochs(text: &str) -> Result<Vec<(LeaderEpoch, Offset)>, ReadError> 
     let mut last: Option<(LeaderEpoch, Offset)> = None;
     entries(text, |number, line| {
         let expected = "an epoch and its start offset, such as `5 120`";
-        let wrong = || mistake(number, line, expected);
         let mut words = line.split_whitespace();
         let epoch = words.next().and_then(|word| word.parse().ok());
         let start = words.next().and_then(|word| word.parse().ok());
         let (Some(epoch), Some(start), None) = (epoch, start, words.next()) else {
-            return Err(wrong());
+            return Err(read_error(number, line, expected));
         };
-        let entry = (LeaderEpoch(epoch), Offset(start));
-        if last.is_some_and(|last| entry.0 <= last.0 || entry.1 <= last.1) {
-            return Err(mistake(
+
+        let (epoch, start) = (LeaderEpoch(epoch), Offset(start));
+        if last.is_some_and(|(last_epoch, last_start)| epoch <= last_epoch || start <= last_start) {
+            return Err(read_error(
                 number,
                 line,
                 "an epoch and an offset that are larger than those of the line before",
             ));
         }
-        last = Some(entry);
-        Ok(entry)
+        last = Some((epoch, start));
+        Ok((epoch, start))
     })
 }
 
@@ -58,7 +58,7 @@ pub fn read_offsets(text: &str) -> Result<Vec<OffsetEntry>, ReadError> {
         let expected = "a topic, a partition and an offset, such as `orders 0 118`";
         let words: Vec<&str> = line.split_whitespace().collect();
         let [topic, partition, offset] = words.as_slice() else {
-            return Err(mistake(number, line, expected));
+            return Err(read_error(number, line, expected));
         };
         match (partition.parse(), offset.parse()) {
             (Ok(partition), Ok(offset)) => Ok(OffsetEntry {
@@ -66,11 +66,12 @@ pub fn read_offsets(text: &str) -> Result<Vec<OffsetEntry>, ReadError> {
                 partition,
                 offset: Offset(offset),
             }),
-            _ => Err(mistake(number, line, expected)),
+            _ => Err(read_error(number, line, expected)),
         }
     })
 }
 
+/// Checks the version and entry count, and calls `read` with each entry's line number and text.
 fn entries<T>(
     text: &str,
     mut read: impl FnMut(usize, &str) -> Result<T, ReadError>,
@@ -81,23 +82,28 @@ fn entries<T>(
         .enumerate()
         .map(|(place, line)| (place + 1, line.trim()))
         .filter(|(_, line)| !line.is_empty());
+
     match lines.next() {
         Some((_, "0")) => {}
-        Some((number, line)) => return Err(mistake(number, line, "the version of the file, `0`")),
-        None => return Err(mistake(1, "", "the version of the file, `0`")),
+        Some((number, line)) => {
+            return Err(read_error(number, line, "the version of the file, `0`"));
+        }
+        None => return Err(read_error(1, "", "the version of the file, `0`")),
     }
+
     let expected = "the number of entries that follow";
-    let (number, line) = lines.next().ok_or_else(|| mistake(2, "", expected))?;
+    let (number, line) = lines.next().ok_or_else(|| read_error(2, "", expected))?;
     let count: usize = line
         .parse()
         .ok()
-        .filter(|count| *count <= MOST)
-        .ok_or_else(|| mistake(number, line, expected))?;
+        .filter(|count| *count <= MAX_ENTRIES)
+        .ok_or_else(|| read_error(number, line, expected))?;
+
     let mut list = Vec::new();
     let mut end = number;
     for (number, line) in lines {
         if list.len() == count {
-            return Err(mistake(
+            return Err(read_error(
                 number,
                 line,
                 "no more entries than the second line says",
@@ -106,8 +112,9 @@ fn entries<T>(
         list.push(read(number, line)?);
         end = number;
     }
+
     if list.len() < count {
-        return Err(mistake(
+        return Err(read_error(
             end + 1,
             "",
             "as many entries as the second line says",

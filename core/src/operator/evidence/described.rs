@@ -1,7 +1,7 @@
 //! Parses `kafka-topics.sh --describe` lines of any version. The `Name: value` fields are separated by tabs, or by
 //! spaces when copied from a web page.
 
-use super::{ReadError, mistake};
+use super::{ReadError, read_error};
 use crate::kafka::ids::{BrokerId, BrokerSet};
 
 /// A topic line of `--describe` output.
@@ -46,21 +46,24 @@ impl PartitionLine {
     /// Lists the inconsistencies between the line's fields.
     pub fn contradictions(&self) -> Vec<Contradiction> {
         let mut found = Vec::new();
-        let stranger = |broker: BrokerId| !self.replicas.contains(&broker);
         let mut seen = BrokerSet::new();
         for replica in &self.replicas {
             if !seen.insert(*replica) {
                 found.push(Contradiction::NamedTwice(*replica));
             }
         }
+
         let elr = self.elr.clone().unwrap_or_default();
         let named = self
             .leader
             .into_iter()
             .chain(self.isr.iter())
             .chain(elr.iter());
-        let strangers: BrokerSet = named.filter(|broker| stranger(*broker)).collect();
-        found.extend(strangers.iter().map(Contradiction::NoReplica));
+        let unassigned: BrokerSet = named
+            .filter(|broker| !self.replicas.contains(broker))
+            .collect();
+        found.extend(unassigned.iter().map(Contradiction::NoReplica));
+
         if let Some(leader) = self.leader.filter(|leader| !self.isr.contains(*leader)) {
             found.push(Contradiction::LeaderOutsideIsr(leader));
         }
@@ -89,27 +92,29 @@ pub enum Contradiction {
 ///
 /// The first unrecognised line or invalid field.
 pub fn read_describe(text: &str) -> Result<(Vec<TopicLine>, Vec<PartitionLine>), ReadError> {
-    let (mut topics, mut partitions) = (Vec::new(), Vec::new());
-    for (place, line) in text.lines().enumerate() {
+    let mut topics = Vec::new();
+    let mut partitions = Vec::new();
+    for (index, line) in text.lines().enumerate() {
         if line.trim().is_empty() {
             continue;
         }
         if line.contains("PartitionCount:") {
-            topics.push(read_topic(line).map_err(|m| at(m, place))?);
+            topics.push(read_topic(line).map_err(|error| on_line(error, index))?);
         } else {
-            partitions.push(read_partition(line).map_err(|m| at(m, place))?);
+            partitions.push(read_partition(line).map_err(|error| on_line(error, index))?);
         }
     }
+
     if topics.is_empty() && partitions.is_empty() {
-        return Err(mistake(1, "", PARTITION));
+        return Err(read_error(1, "", PARTITION));
     }
     Ok((topics, partitions))
 }
 
-fn at(mistake: ReadError, place: usize) -> ReadError {
+fn on_line(error: ReadError, index: usize) -> ReadError {
     ReadError {
-        line: place + 1,
-        ..mistake
+        line: index + 1,
+        ..error
     }
 }
 
@@ -132,11 +137,12 @@ pub fn read_topic(line: &str) -> Result<TopicLine, ReadError> {
         "Configs",
     ];
     let fields = fields(line, &names, TOPIC)?;
-    let need = |name: &str| field(&fields, name).ok_or_else(|| mistake(1, line, TOPIC));
+    let need = |name: &str| field(&fields, name).ok_or_else(|| read_error(1, line, TOPIC));
     let number = |name: &str| {
         let value = need(name)?;
-        value.parse().map_err(|_| mistake(1, value, NUMBER))
+        value.parse().map_err(|_| read_error(1, value, NUMBER))
     };
+
     let configs = field(&fields, "Configs").unwrap_or_default();
     Ok(TopicLine {
         topic: need("Topic")?.to_owned(),
@@ -171,12 +177,13 @@ pub fn read_partition(line: &str) -> Result<PartitionLine, ReadError> {
         "MarkedForDeletion",
     ];
     let fields = fields(line, &names, PARTITION)?;
-    let need = |name: &str| field(&fields, name).ok_or_else(|| mistake(1, line, PARTITION));
+    let need = |name: &str| field(&fields, name).ok_or_else(|| read_error(1, line, PARTITION));
     let list = |name: &str| field(&fields, name).map_or(Ok(Vec::new()), brokers);
     let maybe = |name: &str| match field(&fields, name) {
         None | Some("N/A") => Ok(None),
         Some(value) => brokers(value).map(Some),
     };
+
     let leader = need("Leader")?;
     // Pasted lines often omit the topic and the partition.
     let partition = field(&fields, "Partition").unwrap_or("0");
@@ -184,7 +191,7 @@ pub fn read_partition(line: &str) -> Result<PartitionLine, ReadError> {
         topic: field(&fields, "Topic").unwrap_or_default().to_owned(),
         partition: partition
             .parse()
-            .map_err(|_| mistake(1, partition, NUMBER))?,
+            .map_err(|_| read_error(1, partition, NUMBER))?,
         leader: match leader {
             "none" | "-1" => None,
             id => Some(broker(id)?),
@@ -213,6 +220,7 @@ fn fields<'a>(
     names: &[&'static str],
     expected: &'static str,
 ) -> Result<Vec<Field<'a>>, ReadError> {
+    // Each entry holds the start of a field's name, the start of its value, and the name.
     let mut starts: Vec<(usize, usize, &'static str)> = Vec::new();
     for &name in names {
         for (start, _) in line.match_indices(name) {
@@ -234,8 +242,9 @@ fn fields<'a>(
         .first()
         .is_none_or(|(start, ..)| !line[..*start].trim().is_empty())
     {
-        return Err(mistake(1, line, expected));
+        return Err(read_error(1, line, expected));
     }
+
     let ends = starts
         .iter()
         .skip(1)
@@ -255,5 +264,5 @@ fn brokers(text: &str) -> Result<Vec<BrokerId>, ReadError> {
 fn broker(id: &str) -> Result<BrokerId, ReadError> {
     id.parse()
         .map(BrokerId)
-        .map_err(|_| mistake(1, id, BROKERS))
+        .map_err(|_| read_error(1, id, BROKERS))
 }

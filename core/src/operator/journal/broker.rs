@@ -81,11 +81,13 @@ impl Journal {
         else {
             return;
         };
-        let (known, previous) = self.previous_leader(broker);
+
+        let (previous_leader, previous_epoch) = self.previous_leader(broker);
         let was_leader = self.brokers.get(&broker).is_some_and(|state| state.leads);
         let recovering =
             self.partition.leader_epoch == *epoch && self.partition.recovery.name() == "RECOVERING";
-        let (partition, version) = (self.topic.partition(), self.version());
+        let partition = self.topic.partition();
+        let version = self.version();
         if recovering && self.kraft() {
             let message = format!(
                 "[Broker id={broker}] The topic partition {partition} was marked as RECOVERING. Marking the topic \
@@ -93,6 +95,7 @@ impl Journal {
             );
             self.write(Origin::Broker(broker), Level::Info, STATE, message);
         }
+
         // Kafka logs the leader's state-change line before changing role, so "(under-min-isr)" can appear in it only if
         // the broker was already the leader.
         let under = was_leader && self.is_under_min(isr);
@@ -101,23 +104,25 @@ impl Journal {
             Version::V0_10 => return,
             _ if version < Version::V2_6 => format!(
                 "[Partition {partition} broker={broker}] {partition} starts at Leader Epoch {epoch} from offset \
-                 {epoch_start}. Previous Leader Epoch was: {previous}"
+                 {epoch_start}. Previous Leader Epoch was: {previous_epoch}"
             ),
             _ if version < Version::V3_3 => format!(
                 "[Broker id={broker}] Leader {partition} starts at leader epoch {epoch} from offset {epoch_start} with \
                  high watermark {hw} ISR [{isr}] addingReplicas [] removingReplicas []. Previous leader epoch was \
-                 {previous}."
+                 {previous_epoch}."
             ),
             _ => format!(
                 "[Broker id={broker}] Leader {partition} with topic id Some({}) starts at leader epoch {epoch} from offset \
                  {epoch_start} with partition epoch {partition_epoch}, high watermark {hw}, ISR [{isr}], adding replicas \
-                 [] and removing replicas [] {note}. Previous leader {known} and previous leader epoch was {previous}.",
+                 [] and removing replicas [] {note}. Previous leader {previous_leader} and previous leader epoch was {previous_epoch}.",
                 self.topic.id
             ),
         };
-        let logger = match version {
-            _ if version < Version::V2_6 => PARTITION,
-            _ => STATE,
+
+        let logger = if version < Version::V2_6 {
+            PARTITION
+        } else {
+            STATE
         };
         self.write(Origin::Broker(broker), Level::Info, logger, message);
     }
@@ -131,31 +136,37 @@ impl Journal {
         epoch: LeaderEpoch,
         partition_epoch: PartitionEpoch,
     ) {
-        let (known, previous) = self.previous_leader(broker);
-        let (partition, version) = (self.topic.partition(), self.version());
+        let (previous_leader, previous_epoch) = self.previous_leader(broker);
+        let partition = self.topic.partition();
+        let version = self.version();
         let Some(state) = self.brokers.get(&broker) else {
             return;
         };
         let (leo, hw) = (state.log.leo(), state.log.hw());
         let no_epochs = state.log.epochs().latest().is_none();
+
         let id = leader.map_or_else(|| "-1".to_owned(), |leader| leader.to_string());
         let message = match version {
             _ if version < Version::V2_6 => None,
             _ if version < Version::V3_3 => Some(format!(
                 "[Broker id={broker}] Follower {partition} starts at leader epoch {epoch} from offset {leo} with high \
-                 watermark {hw}. Previous leader epoch was {previous}."
+                 watermark {hw}. Previous leader epoch was {previous_epoch}."
             )),
             _ => Some(format!(
                 "[Broker id={broker}] Follower {partition} starts at leader epoch {epoch} from offset {leo} with \
                  partition epoch {partition_epoch} and high watermark {hw}. Current leader is {id}. Previous leader \
-                 {known} and previous leader epoch was {previous}."
+                 {previous_leader} and previous leader epoch was {previous_epoch}."
             )),
         };
         if let Some(message) = message {
             self.write(Origin::Broker(broker), Level::Info, STATE, message);
         }
+
         let in_fetch = self.settings.rules.truncation == Truncation::InFetch;
-        if let (Some(leader), true, true) = (leader, no_epochs, in_fetch) {
+        if let Some(leader) = leader
+            && no_epochs
+            && in_fetch
+        {
             let message = format!(
                 "{} Truncating partition {partition} with TruncationState(offset={hw}, completed=true) due to local high \
                  watermark {hw}",
@@ -181,10 +192,12 @@ impl Journal {
         let Some(state) = self.brokers.get(&broker) else {
             return;
         };
+
         let leader = state.role.and_then(|(leader, _)| leader);
         // Truncation is incomplete if the follower lacks the leader's epoch and must ask again.
         let own = state.log.epochs().end_offset_for(epoch, state.log.leo());
         let completed = epoch.is_none() || own.epoch.is_none() || own.epoch == epoch;
+
         let number = |number: Option<String>| number.unwrap_or_else(|| "-1".to_owned());
         let message = format!(
             "{} Truncating partition {} with TruncationState(offset={cut}, completed={completed}) due to leader epoch and \
@@ -203,12 +216,14 @@ impl Journal {
             return;
         };
         let before = state.log.hw();
-        let (partition, version) = (self.topic.partition(), self.version());
+        let partition = self.topic.partition();
+        let version = self.version();
         let (name, logger) = log_class(version);
         if version == Version::V0_10 {
             let message = format!("Truncating log {partition} to offset {to}.");
             return self.write(Origin::Broker(broker), Level::Info, logger, message);
         }
+
         let prefix = format!("[{name} partition={partition}, dir=/var/lib/kafka]");
         if to < before && version >= Version::V2_8 {
             let message = format!(
@@ -235,6 +250,7 @@ impl Journal {
             Some(bytes) => format!("(offset={offset}, segment=[0:{bytes}])"),
             None => format!("(offset={offset}, segment=[-1:-1])"),
         };
+
         let (name, logger) = log_class(self.version());
         let message = format!(
             "[{name} partition={}, dir=/var/lib/kafka] Non-monotonic update of high watermark from {} to {}",
@@ -261,6 +277,7 @@ impl Journal {
         };
         let partition = self.topic.partition();
         let prefix = format!("[Partition {partition} broker={leader}]");
+
         let message = match change {
             IsrChange::Expand if version >= Version::V2_8 => return,
             IsrChange::Expand => format!("{prefix} Expanding ISR from {committed} to {isr}"),
@@ -294,10 +311,12 @@ impl Journal {
             _ => self.partition.partition_epoch,
         };
         let prefix = format!("[Partition {} broker={leader}]", self.topic.partition());
-        let under = match self.is_under_min(isr) {
-            true => "(under-min-isr)",
-            false => "",
+        let under = if self.is_under_min(isr) {
+            "(under-min-isr)"
+        } else {
+            ""
         };
+
         let message = match version {
             // Older releases log only the preceding "Shrinking ISR" or "Expanding ISR" line.
             _ if version < Version::V2_8 => return,
@@ -319,6 +338,7 @@ impl Journal {
         };
         let fetcher = fetcher(broker, leader.unwrap_or_default());
         let partition = self.topic.partition();
+
         let message = format!(
             "{fetcher} Partition {partition} has an older epoch ({epoch}) than the current leader. Will await the new \
              LeaderAndIsr state before resuming fetching."
@@ -340,7 +360,9 @@ impl Journal {
             "[ReplicaManager broker={broker}] Error processing append operation on partition {partition}"
         );
         self.write(Origin::Broker(broker), Level::Error, MANAGER, message);
-        let (size, min) = (isr.len(), self.settings.effective_min_isr(self.min_isr));
+
+        let size = isr.len();
+        let min = self.settings.effective_min_isr(self.min_isr);
         let members = format!("Set({})", isr.to_string().replace(',', ", "));
         let lacks = format!(
             "is insufficient to satisfy the min.isr requirement of {min} for partition {partition}"
@@ -356,6 +378,7 @@ impl Journal {
                 "The size of the current ISR : {size} {lacks}, live replica(s) broker.id are : {members}"
             )
         };
+
         let exception =
             format!("org.apache.kafka.common.errors.NotEnoughReplicasException: {reason}");
         if let Some(line) = self.lines.last_mut() {

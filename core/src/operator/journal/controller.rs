@@ -35,6 +35,7 @@ impl Journal {
         if !self.kraft() {
             return;
         }
+
         let ids: Vec<BrokerId> = self.registrations.keys().copied().collect();
         let before = self.lines.len();
         for id in ids {
@@ -45,6 +46,7 @@ impl Journal {
         // The brokers registered before the run began, so these lines appear only when a restarted controller replays
         // its log.
         self.lines.truncate(before);
+
         let message = self.created();
         self.log_replayed(REPLICATION, message);
         if !created {
@@ -52,8 +54,8 @@ impl Journal {
         }
     }
 
-    /// Writes the controller's log lines for `event`. `changes` is true if `event` triggers a partition change.
-    pub(super) fn log_controller_event(&mut self, event: &Event, changes: bool) {
+    /// Writes the controller's log lines for `event`.
+    pub(super) fn log_controller_event(&mut self, event: &Event, changes_partition: bool) {
         if !self.kraft() {
             return;
         }
@@ -61,7 +63,7 @@ impl Journal {
             EventKind::BrokerFenced {
                 broker,
                 session_expired,
-            } => self.fenced(*broker, *session_expired, changes),
+            } => self.fenced(*broker, *session_expired, changes_partition),
             EventKind::BrokerUnfenced { broker } => self.unfenced(*broker),
             EventKind::ControlledShutdownBegan { broker } => {
                 let message = format!(
@@ -101,17 +103,18 @@ impl Journal {
         }
     }
 
-    fn fenced(&mut self, broker: BrokerId, session_expired: bool, changes: bool) {
+    fn fenced(&mut self, broker: BrokerId, session_expired: bool, changes_partition: bool) {
         let Some(known) = self.registrations.get(&broker).copied() else {
             return;
         };
         if session_expired {
             let epoch = known.epoch;
-            let message = match self.version() >= Version::V4_0 {
-                true => format!(
+            let message = if self.version() >= Version::V4_0 {
+                format!(
                     "Fencing broker {broker} at epoch {epoch} because its session has timed out."
-                ),
-                false => format!("Fencing broker {broker} because its session has timed out."),
+                )
+            } else {
+                format!("Fencing broker {broker} because its session has timed out.")
             };
             self.log_info(REPLICATION, message);
         } else if !known.shutting_down {
@@ -120,7 +123,8 @@ impl Journal {
             );
             self.log_info(HEARTBEATS, message);
         }
-        if changes {
+
+        if changes_partition {
             self.log_info(
                 REPLICATION,
                 "handleBrokerFenced: changing 1 partition(s)".to_owned(),
@@ -133,7 +137,9 @@ impl Journal {
         let Some(known) = self.registrations.get_mut(&broker) else {
             return;
         };
-        let (record, fresh) = (known.record, std::mem::take(&mut known.fresh));
+        let record = known.record;
+        let fresh = std::mem::take(&mut known.fresh);
+
         if fresh && self.version() >= Version::V4_2 {
             self.registration_changed(broker, CORDONED);
         }
@@ -172,6 +178,7 @@ impl Journal {
             }
             _ => {}
         }
+
         if before.recovery != after.recovery && after.recovery.name() == "RECOVERING" {
             let message = self.unclean(before, after);
             self.log_replayed(REPLICATION, message);
@@ -182,34 +189,34 @@ impl Journal {
     /// partition.
     fn created(&self) -> String {
         let partition = &self.partition;
-        let wide = |list: String| format!("[{}]", list.replace(',', ", "));
-        let replicas = wide(joined(&partition.replicas));
+        let replicas = java_list(&joined(&partition.replicas));
         let version = self.version();
-        let directories = match version >= Version::V3_7 {
-            true => {
-                let ids = partition
-                    .replicas
-                    .iter()
-                    .map(|b| id_of(&format!("directory of {b}")));
-                format!("directories=[{}], ", ids.collect::<Vec<_>>().join(", "))
-            }
-            false => String::new(),
+        let directories = if version >= Version::V3_7 {
+            let ids = partition
+                .replicas
+                .iter()
+                .map(|b| id_of(&format!("directory of {b}")));
+            format!("directories=[{}], ", ids.collect::<Vec<_>>().join(", "))
+        } else {
+            String::new()
         };
-        let elr = match version >= Version::V4_0 {
-            true => format!(
+        let elr = if version >= Version::V4_0 {
+            format!(
                 "elr={}, lastKnownElr={}, ",
-                wide(partition.elr.to_string()),
-                wide(joined(&partition.last_known_elr))
-            ),
-            false => String::new(),
+                java_list(&partition.elr.to_string()),
+                java_list(&joined(&partition.last_known_elr))
+            )
+        } else {
+            String::new()
         };
+
         format!(
             "Replayed PartitionRecord for new partition {} with topic ID {} and PartitionRegistration(replicas={replicas}, \
              {directories}isr={}, removingReplicas=[], addingReplicas=[], {elr}leader={}, leaderRecoveryState={}, \
              leaderEpoch={}, partitionEpoch={}).",
             self.topic.partition(),
             self.topic.id,
-            wide(partition.isr.to_string()),
+            java_list(&partition.isr.to_string()),
             leader(partition.leader),
             partition.recovery.name(),
             partition.leader_epoch,
@@ -220,8 +227,8 @@ impl Journal {
     /// Formats an unclean election, listing only the changed fields
     /// (`PartitionRegistration.maybeLogPartitionChange`).
     fn unclean(&self, before: &PartitionState, after: &PartitionState) -> String {
-        let set = |set: &BrokerSet| format!("[{}]", set.to_string().replace(',', ", "));
-        let list = |list: &[BrokerId]| format!("[{}]", joined(list).replace(',', ", "));
+        let set = |set: &BrokerSet| java_list(&set.to_string());
+        let list = |list: &[BrokerId]| java_list(&joined(list));
         let pairs = [
             ("isr", set(&before.isr), set(&after.isr)),
             ("leader", leader(before.leader), leader(after.leader)),
@@ -247,6 +254,7 @@ impl Journal {
                 after.partition_epoch.to_string(),
             ),
         ];
+
         let changes: Vec<String> = pairs
             .into_iter()
             .filter(|(_, before, after)| before != after)
@@ -269,12 +277,16 @@ impl Journal {
             shutdown,
             cordoned,
         } = change;
+
         let version = self.version();
-        let directories = match (version >= Version::V4_2, version >= Version::V3_7) {
-            (true, _) if cordoned => ", logDirs=[], cordonedLogDirs=[]",
-            (true, _) => ", logDirs=[], cordonedLogDirs=null",
-            (false, true) => ", logDirs=[]",
-            (false, false) => "",
+        let directories = if version < Version::V3_7 {
+            ""
+        } else if version < Version::V4_2 {
+            ", logDirs=[]"
+        } else if cordoned {
+            ", logDirs=[], cordonedLogDirs=[]"
+        } else {
+            ", logDirs=[], cordonedLogDirs=null"
         };
         let message = format!(
             "Replayed BrokerRegistrationChangeRecord modifying the registration for broker {broker}: \
@@ -319,6 +331,11 @@ const CORDONED: Change = Change {
 };
 /// The two `BrokerRegistrationChangeRecord`s that the controller writes for a newly started broker.
 const STARTUP_CHANGES: [Change; 2] = [CORDONED, UNFENCED];
+
+/// Turns `1,2,3` into `[1, 2, 3]`, as Java prints a list.
+fn java_list(ids: &str) -> String {
+    format!("[{}]", ids.replace(',', ", "))
+}
 
 fn leader(leader: Option<BrokerId>) -> String {
     leader.map_or_else(|| "-1".to_owned(), |leader| leader.to_string())

@@ -42,7 +42,7 @@ impl Counts {
     pub fn of(events: &[Event], messages: &[MessageRecord]) -> Counts {
         let mut counts = Counts::default();
         for event in events {
-            counts.take(event, messages);
+            counts.count(event, messages);
         }
         counts
     }
@@ -52,7 +52,7 @@ impl Counts {
         self.brokers.get(&broker).cloned().unwrap_or_default()
     }
 
-    fn take(&mut self, event: &Event, messages: &[MessageRecord]) {
+    fn count(&mut self, event: &Event, messages: &[MessageRecord]) {
         match &event.kind {
             EventKind::PartitionChanged {
                 before,
@@ -70,22 +70,22 @@ impl Counts {
                 self.brokers.insert(*broker, BrokerCounts::default());
             }
             EventKind::IsrProposed { leader, .. } | EventKind::IsrAnswered { leader, .. } => {
-                self.at(*leader).isr.note(&event.kind);
+                self.broker_mut(*leader).isr.note(&event.kind);
             }
             EventKind::ProduceCompleted {
                 broker,
                 timed_out: true,
                 ..
-            } => self.at(*broker).produce_expired += 1,
+            } => self.broker_mut(*broker).produce_expired += 1,
             EventKind::FetchServed { broker, by, .. }
                 if event.cause.rule == Rule::DelayedFetchExpired =>
             {
                 match by {
-                    Node::Broker(_) => self.at(*broker).follower_fetch_expired += 1,
-                    _ => self.at(*broker).consumer_fetch_expired += 1,
+                    Node::Broker(_) => self.broker_mut(*broker).follower_fetch_expired += 1,
+                    _ => self.broker_mut(*broker).consumer_fetch_expired += 1,
                 }
             }
-            EventKind::BecameLeader { broker, .. } => self.at(*broker).lag = None,
+            EventKind::BecameLeader { broker, .. } => self.broker_mut(*broker).lag = None,
             _ => {}
         }
     }
@@ -101,13 +101,13 @@ impl Counts {
             {
                 let records: u64 = answer.batches.iter().map(|batch| batch.count).sum();
                 let next = answer.fetch_offset.plus(records);
-                self.at(broker).lag = Some((leader, answer.high_watermark.since(next)));
+                self.broker_mut(broker).lag = Some((leader, answer.high_watermark.since(next)));
             }
             _ => {}
         }
     }
 
-    fn at(&mut self, broker: BrokerId) -> &mut BrokerCounts {
+    fn broker_mut(&mut self, broker: BrokerId) -> &mut BrokerCounts {
         self.brokers.entry(broker).or_default()
     }
 }
