@@ -18,7 +18,7 @@ use super::error::{Counted, Expected, ScriptError};
 use super::form::{Form, Kind, Syntax, Value};
 use super::json_item::{Item, JsonError, Read, Segment, as_text, document};
 use super::parser::{MAX_BYTES, MAX_ERRORS, with_records};
-use super::value::{Scenario, Step, When};
+use super::value::{Scenario, Start, Step, When};
 use super::verbs::{self, BROKER_LINE, START, VERBS, Verb};
 use super::words::nearest;
 use super::{names, normalize};
@@ -26,21 +26,22 @@ use super::{names, normalize};
 /// Reads a scenario. Errors have line, column and the path in the document.
 pub fn from_json(text: &str) -> Result<Scenario, Vec<ScriptError>> {
     document(text, MAX_BYTES, |root| {
-        let mut faults = Vec::new();
-        let scenario = scenario(root, &mut faults).map_err(|wrong| vec![wrong])?;
-        if faults.is_empty() {
+        let mut errors = Vec::new();
+        let scenario = scenario(root, &mut errors).map_err(|error| vec![error])?;
+        if errors.is_empty() {
             let list = check(&scenario).into_iter().take(MAX_ERRORS);
-            faults.extend(list.map(|fault| JsonError {
+            errors.extend(list.map(|fault| JsonError {
                 path: path_of(fault.place),
                 found: fault.found,
                 expected: fault.expected,
                 instead: None,
             }));
         }
-        if faults.is_empty() {
+
+        if errors.is_empty() {
             Ok(scenario)
         } else {
-            Err(faults)
+            Err(errors)
         }
     })
 }
@@ -68,22 +69,24 @@ fn path_of(place: Place) -> Vec<Segment> {
     }
 }
 
-fn scenario(root: &Item<'_>, faults: &mut Vec<JsonError>) -> Read<Scenario> {
-    root.only(&["title", "settings", "start", "steps"])?;
+fn scenario(root: &Item<'_>, errors: &mut Vec<JsonError>) -> Read<Scenario> {
+    root.allow_only(&["title", "settings", "start", "steps"])?;
+
     let mut scenario = Scenario::default();
-    if let Some(title) = root.maybe("title") {
+    if let Some(title) = root.field("title") {
         scenario.title = title.text()?.replace(['\u{2028}', '\u{2029}'], " ");
     }
-    if let Some(settings) = root.maybe("settings") {
-        read_settings(&settings, &mut scenario, faults)?;
+    if let Some(settings) = root.field("settings") {
+        read_settings(&settings, &mut scenario, errors)?;
     }
-    if let Some(start) = root.maybe("start") {
+    if let Some(start) = root.field("start") {
         scenario.start = Some(read_start(&start)?);
     }
-    let steps = root.maybe("steps").map(|steps| steps.list()).transpose()?;
+
+    let steps = root.field("steps").map(|steps| steps.list()).transpose()?;
     for step in steps.unwrap_or_default() {
         if scenario.steps.len() >= MAX_STEPS {
-            return Err(step.wrong(Expected::AtMost {
+            return Err(step.error(Expected::AtMost {
                 what: Counted::Steps,
                 max: MAX_STEPS as u64,
             }));
@@ -97,12 +100,12 @@ fn scenario(root: &Item<'_>, faults: &mut Vec<JsonError>) -> Read<Scenario> {
 fn read_settings(
     item: &Item<'_>,
     scenario: &mut Scenario,
-    faults: &mut Vec<JsonError>,
+    errors: &mut Vec<JsonError>,
 ) -> Read<()> {
     let entries = item.entries()?;
     let mut texts = Vec::new();
     for (name, value) in &entries {
-        let text = as_text(value.value, ':').ok_or_else(|| value.wrong(Expected::NameAndValue))?;
+        let text = as_text(value.value, ':').ok_or_else(|| value.error(Expected::NameAndValue))?;
         let name = normalize::keyword(name);
         // Rack names are case-sensitive.
         let text = if name.ends_with("rack") {
@@ -112,14 +115,16 @@ fn read_settings(
         };
         texts.push((name, text));
     }
+
     let pairs: Vec<(&str, &str)> = texts
         .iter()
         .map(|(n, v)| (n.as_str(), v.as_str()))
         .collect();
-    for (place, error) in names::set_all(&mut scenario.settings, &pairs)
+    let invalid = names::set_all(&mut scenario.settings, &pairs)
         .err()
-        .unwrap_or_default()
-    {
+        .unwrap_or_default();
+
+    for (place, error) in invalid {
         let path = entries.get(place).map(|(_, item)| item.path.clone());
         let expected = match error.expected {
             Expected::SettingName if names::is_voters_setting(&error.found) => {
@@ -127,7 +132,7 @@ fn read_settings(
             }
             expected => expected,
         };
-        faults.push(JsonError {
+        errors.push(JsonError {
             path: path.unwrap_or_default(),
             found: error.found,
             expected,
@@ -140,12 +145,13 @@ fn read_settings(
 /// Reads an action's arguments from a JSON object, ignoring the keys in `others`.
 fn arguments(verb: &'static Verb, item: &Item<'_>, others: &[&'static str]) -> Read<Form> {
     let known: Vec<&'static str> = verb.params.iter().map(|p| p.name).collect();
-    item.only(&[&known, others].concat())?;
+    item.allow_only(&[&known, others].concat())?;
+
     let mut form = Form::default();
     for param in verb.params {
-        match item.maybe(param.name) {
+        match item.field(param.name) {
             Some(item) if param.kind == Kind::Flag => {
-                form = form.with_flag(param.name, item.truth()?);
+                form = form.with_flag(param.name, item.boolean()?);
             }
             Some(item) => form = form.with(param.name, item.value(param.kind)?),
             None if matches!(param.syntax, Syntax::Required | Syntax::RequiredNamed) => {
@@ -157,9 +163,9 @@ fn arguments(verb: &'static Verb, item: &Item<'_>, others: &[&'static str]) -> R
     Ok(form)
 }
 
-fn read_start(item: &Item<'_>) -> Read<super::value::Start> {
+fn read_start(item: &Item<'_>) -> Read<Start> {
     let mut start = start_of(&arguments(&START, item, &["brokers"])?);
-    let brokers = item.maybe("brokers").map(|list| list.list()).transpose()?;
+    let brokers = item.field("brokers").map(|list| list.list()).transpose()?;
     for broker in brokers.unwrap_or_default() {
         let replica = replica_of(&arguments(&BROKER_LINE, &broker, &[])?);
         start.replicas.push(replica);
@@ -172,20 +178,22 @@ fn read_step(item: &Item<'_>, before: &[Step]) -> Read<Step> {
     let word = what.text()?;
     let verb = verbs::find(&normalize::keyword(word)).ok_or_else(|| JsonError {
         instead: nearest(word, VERBS.iter().map(|v| v.word)).map(str::to_owned),
-        ..what.wrong(Expected::Action)
+        ..what.error(Expected::Action)
     })?;
     let form = arguments(verb, item, &["at", "after", "do"])?;
+
     let time = |item: Item<'_>| match item.value(Kind::Time(0))? {
         Value::Time(time) => Ok(time),
-        _ => Err(item.wrong(Kind::Time(0).expected())),
+        _ => Err(item.error(Kind::Time(0).expected())),
     };
-    let when = match (item.maybe("at"), item.maybe("after")) {
+    let when = match (item.field("at"), item.field("after")) {
         (Some(at), None) => When::At(time(at)?),
         (None, Some(after)) => When::After(time(after)?),
         (None, None) => When::Settled,
-        (Some(_), Some(after)) => return Err(after.wrong(Expected::Words(vec!["at", "after"]))),
+        (Some(_), Some(after)) => return Err(after.error(Expected::Words(vec!["at", "after"]))),
     };
-    let action = action_of(verb.word, &form).map_err(|expected| item.wrong(expected))?;
+
+    let action = action_of(verb.word, &form).map_err(|expected| item.error(expected))?;
     let action = with_records(before, action, form.get("records").is_some());
     Ok(Step { when, action })
 }
@@ -196,6 +204,7 @@ pub fn to_json(scenario: &Scenario) -> String {
     if !scenario.title.is_empty() {
         parts.push(format!("\"title\":{}", quote(&scenario.title)));
     }
+
     let settings: Vec<String> = names::entries(&scenario.settings)
         .into_iter()
         .map(|(name, value)| format!("{}:{}", quote(name), quote(&value)))
@@ -203,24 +212,26 @@ pub fn to_json(scenario: &Scenario) -> String {
     if !settings.is_empty() {
         parts.push(format!("\"settings\":{{{}}}", settings.join(",")));
     }
+
     if let Some(start) = &scenario.start {
-        let mut fields = print_form(&START, &form_of_start(start));
-        let brokers: Vec<String> = start
-            .replicas
-            .iter()
-            .map(|r| {
-                format!(
-                    "{{{}}}",
-                    print_form(&BROKER_LINE, &form_of_replica(r)).join(",")
-                )
-            })
-            .collect();
-        fields.push(format!("\"brokers\":[{}]", brokers.join(",")));
-        parts.push(format!("\"start\":{{{}}}", fields.join(",")));
+        parts.push(format!("\"start\":{}", print_start(start)));
     }
+
     let steps: Vec<String> = scenario.steps.iter().map(print_step).collect();
     parts.push(format!("\"steps\":[\n{}\n]", steps.join(",\n")));
     format!("{{{}}}", parts.join(",\n"))
+}
+
+fn print_start(start: &Start) -> String {
+    let mut brokers = Vec::new();
+    for replica in &start.replicas {
+        let fields = print_form(&BROKER_LINE, &form_of_replica(replica));
+        brokers.push(format!("{{{}}}", fields.join(",")));
+    }
+
+    let mut fields = print_form(&START, &form_of_start(start));
+    fields.push(format!("\"brokers\":[{}]", brokers.join(",")));
+    format!("{{{}}}", fields.join(","))
 }
 
 fn print_step(step: &Step) -> String {
@@ -253,7 +264,7 @@ fn print_value(value: &Value, kind: Option<Kind>) -> String {
     match value {
         Value::Number(number) => number.to_string(),
         Value::Time(time) => time.to_string(),
-        Value::Bool(truth) => truth.to_string(),
+        Value::Bool(value) => value.to_string(),
         Value::Word("none") if kind == Some(Kind::Leader) => "null".to_owned(),
         Value::Word(word) => quote(word),
         Value::Name(name) => quote(name),

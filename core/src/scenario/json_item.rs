@@ -42,37 +42,44 @@ pub(crate) fn document<T>(
     if text.len() > max {
         return Err(vec![too_long(text.len(), max)]);
     }
+
     let text = &super::json_repair::repair(text);
-    let value: Json = serde_json::from_str(text).map_err(|error| {
-        let words = error.to_string();
-        let words = words.split(" at line ").next().unwrap_or("").to_owned();
-        let place = |n: usize| u32::try_from(n.max(1)).unwrap_or(u32::MAX);
-        // serde_json counts columns in bytes.
-        let line = text
-            .lines()
-            .nth(error.line().saturating_sub(1))
-            .unwrap_or("");
-        let column = line
-            .char_indices()
-            .take_while(|(at, _)| *at < error.column())
-            .count();
-        let mark = Mark {
-            line: place(error.line()),
-            column: place(column),
-            length: 0,
-        };
-        vec![mark.error("", Expected::JsonSyntax(words))]
-    })?;
+    let value: Json =
+        serde_json::from_str(text).map_err(|error| vec![syntax_error(text, &error)])?;
     let root = Item {
         value: &value,
         path: Vec::new(),
     };
-    read(&root).map_err(|list| list.into_iter().map(|w| w.placed(text)).collect())
+    read(&root).map_err(|errors| errors.into_iter().map(|e| e.locate(text)).collect())
+}
+
+fn syntax_error(text: &str, error: &serde_json::Error) -> ScriptError {
+    // The position is reported separately, so drop it from the message.
+    let message = error.to_string();
+    let message = message.split(" at line ").next().unwrap_or("").to_owned();
+
+    let place = |n: usize| u32::try_from(n.max(1)).unwrap_or(u32::MAX);
+    // serde_json counts columns in bytes.
+    let line = text
+        .lines()
+        .nth(error.line().saturating_sub(1))
+        .unwrap_or("");
+    let column = line
+        .char_indices()
+        .take_while(|(at, _)| *at < error.column())
+        .count();
+
+    let mark = Mark {
+        line: place(error.line()),
+        column: place(column),
+        length: 0,
+    };
+    mark.error("", Expected::JsonSyntax(message))
 }
 
 impl JsonError {
     /// Resolves the error's path to a line and column in `text`.
-    fn placed(self, text: &str) -> ScriptError {
+    fn locate(self, text: &str) -> ScriptError {
         let offset = find(text, &self.path);
         let mut mark = position_after(text.get(..offset).unwrap_or(""));
         mark.length = 0;
@@ -103,7 +110,7 @@ pub(crate) fn print(path: &[Segment]) -> String {
 
 impl<'a> Item<'a> {
     /// Creates an error for this value.
-    pub(crate) fn wrong(&self, expected: Expected) -> JsonError {
+    pub(crate) fn error(&self, expected: Expected) -> JsonError {
         let found = match self.value {
             Json::String(text) => text.clone(),
             Json::Array(_) => "an array".to_owned(),
@@ -125,14 +132,14 @@ impl<'a> Item<'a> {
     }
 
     /// The value of an optional key.
-    pub(crate) fn maybe(&self, key: &str) -> Option<Item<'a>> {
+    pub(crate) fn field(&self, key: &str) -> Option<Item<'a>> {
         let value = self.value.as_object()?.get(key)?;
         Some(self.at(Segment::Key(key.to_owned()), value))
     }
 
     /// The value of a required key.
     pub(crate) fn required_field(&self, key: &'static str) -> Read<Item<'a>> {
-        self.maybe(key).ok_or_else(|| JsonError {
+        self.field(key).ok_or_else(|| JsonError {
             path: self.path.clone(),
             found: String::new(),
             expected: Expected::Argument(key),
@@ -143,7 +150,7 @@ impl<'a> Item<'a> {
     /// All keys with their values, in alphabetical order.
     pub(crate) fn entries(&self) -> Read<Vec<(&'a str, Item<'a>)>> {
         let object = self.value.as_object();
-        let object = object.ok_or_else(|| self.wrong(Expected::Json("an object")))?;
+        let object = object.ok_or_else(|| self.error(Expected::Json("an object")))?;
         let entry = |(key, value): (&'a String, &'a Json)| {
             (key.as_str(), self.at(Segment::Key(key.clone()), value))
         };
@@ -151,7 +158,7 @@ impl<'a> Item<'a> {
     }
 
     /// Fails if the object has a key that is not in `known`.
-    pub(crate) fn only(&self, known: &[&'static str]) -> Read<()> {
+    pub(crate) fn allow_only(&self, known: &[&'static str]) -> Read<()> {
         for (key, item) in self.entries()? {
             if !known.contains(&key) {
                 return Err(JsonError {
@@ -168,7 +175,7 @@ impl<'a> Item<'a> {
     /// Reads the elements of a JSON array.
     pub(crate) fn list(&self) -> Read<Vec<Item<'a>>> {
         let list = self.value.as_array();
-        let list = list.ok_or_else(|| self.wrong(Expected::Json("an array")))?;
+        let list = list.ok_or_else(|| self.error(Expected::Json("an array")))?;
         let member = |(index, value)| self.at(Segment::Index(index), value);
         Ok(list.iter().enumerate().map(member).collect())
     }
@@ -176,19 +183,19 @@ impl<'a> Item<'a> {
     /// Reads a string.
     pub(crate) fn text(&self) -> Read<&'a str> {
         let text = self.value.as_str();
-        text.ok_or_else(|| self.wrong(Expected::Json("a string")))
+        text.ok_or_else(|| self.error(Expected::Json("a string")))
     }
 
     /// Reads a boolean.
-    pub(crate) fn truth(&self) -> Read<bool> {
-        let truth = self.value.as_bool();
-        truth.ok_or_else(|| self.wrong(Expected::Json("true or false")))
+    pub(crate) fn boolean(&self) -> Read<bool> {
+        let value = self.value.as_bool();
+        value.ok_or_else(|| self.error(Expected::Json("true or false")))
     }
 
     /// Reads a non-negative integer that is at most `max`.
     pub(crate) fn number(&self, max: u64) -> Read<u64> {
         let number = self.value.as_u64().filter(|n| *n <= max);
-        number.ok_or_else(|| self.wrong(Expected::Number { min: 0, max }))
+        number.ok_or_else(|| self.error(Expected::Number { min: 0, max }))
     }
 
     /// Reads an argument of type `kind`, given either as native JSON or as a string in script
@@ -196,10 +203,10 @@ impl<'a> Item<'a> {
     pub(crate) fn value(&self, kind: Kind) -> Read<Value> {
         let mark = if kind == Kind::Starts { '@' } else { ':' };
         let text = as_text(self.value, mark);
-        let text = text.ok_or_else(|| self.wrong(kind.expected()))?;
+        let text = text.ok_or_else(|| self.error(kind.expected()))?;
         kind.read(&text)
             .or_else(|_| kind.read(&super::normalize::keyword(&text)))
-            .map_err(|expected| self.wrong(expected))
+            .map_err(|expected| self.error(expected))
     }
 }
 
@@ -208,7 +215,7 @@ impl<'a> Item<'a> {
 pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
     let scalar = |value: &Json| match value {
         Json::Null => Some("none".to_owned()),
-        Json::Bool(truth) => Some(truth.to_string()),
+        Json::Bool(value) => Some(value.to_string()),
         Json::Number(number) => Some(number.to_string()),
         Json::String(text) => Some(text.clone()),
         _ => None,
@@ -216,6 +223,7 @@ pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
     let Json::Array(list) = value else {
         return scalar(value);
     };
+
     let member = |value: &Json| match value {
         Json::Array(pair) => match pair.as_slice() {
             [a, b] => Some(format!("{}{mark}{}", scalar(a)?, scalar(b)?)),
@@ -237,35 +245,36 @@ pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
 
 /// The byte offset of the key or array element at `path`, or of its deepest existing ancestor.
 fn find(text: &str, path: &[Segment]) -> usize {
-    let mut place = space(text.as_bytes(), 0);
+    let mut place = skip_space(text.as_bytes(), 0);
     let _ = walk(text, path, &mut place);
     place
 }
 
+/// Follows `path` from the value at byte `place`, and moves `place` to each key or element that it
+/// finds. The text is scanned because `serde_json::Value` keeps no positions.
 fn walk(text: &str, path: &[Segment], place: &mut usize) -> Option<()> {
     let bytes = text.as_bytes();
     let mut at = *place;
     for segment in path {
-        at = space(bytes, at + 1);
+        // Step inside the `[` or `{`.
+        at = skip_space(bytes, at + 1);
         match segment {
             Segment::Index(index) => {
                 for _ in 0..*index {
-                    at = space(bytes, skip(bytes, at)?);
-                    at = space(bytes, at + 1);
+                    at = next_item(bytes, at)?;
                 }
                 *place = at;
             }
             Segment::Key(key) => loop {
-                let end = skip(bytes, at)?;
+                let end = skip_value(bytes, at)?;
                 let name: String = serde_json::from_str(text.get(at..end)?).ok()?;
-                let value = space(bytes, space(bytes, end) + 1);
+                let value = next_item(bytes, at)?;
                 if name == *key {
                     *place = at;
                     at = value;
                     break;
                 }
-                at = space(bytes, skip(bytes, value)?);
-                at = space(bytes, at + 1);
+                at = next_item(bytes, value)?;
             },
         }
     }
@@ -278,25 +287,32 @@ pub(crate) fn duplicate_keys(text: &str, object: &str) -> Option<Vec<ScriptError
         .ok()?
         .get(object)?
         .as_object()?;
+
     let bytes = text.as_bytes();
-    // Skips a key or a value, and the `:`, `,` or `}` after it.
-    let next = |at| Some(space(bytes, space(bytes, skip(bytes, at)?) + 1));
-    let mut at = space(
-        bytes,
-        next(find(text, &[Segment::Key(object.to_owned())]))? + 1,
-    );
-    let (mut seen, mut duplicates) = (std::collections::BTreeSet::new(), Vec::new());
+    let object_key = find(text, &[Segment::Key(object.to_owned())]);
+    let opening_brace = next_item(bytes, object_key)?;
+    let mut at = skip_space(bytes, opening_brace + 1);
+
+    let mut seen = std::collections::BTreeSet::new();
+    let mut duplicates = Vec::new();
     while bytes.get(at) == Some(&b'"') && duplicates.len() < super::parser::MAX_ERRORS {
-        let key: String = serde_json::from_str(text.get(at..skip(bytes, at)?)?).ok()?;
+        let key: String = serde_json::from_str(text.get(at..skip_value(bytes, at)?)?).ok()?;
         if let Some(key) = seen.replace(key) {
             duplicates.push(position_after(text.get(..at)?).error(&key, Expected::Once));
         }
-        at = next(next(at)?)?;
+        let value = next_item(bytes, at)?;
+        at = next_item(bytes, value)?;
     }
     Some(duplicates)
 }
 
-fn space(bytes: &[u8], mut at: usize) -> usize {
+/// Skips the key or value at byte `at`, and the `:`, `,` or closing bracket after it.
+fn next_item(bytes: &[u8], at: usize) -> Option<usize> {
+    let separator = skip_space(bytes, skip_value(bytes, at)?);
+    Some(skip_space(bytes, separator + 1))
+}
+
+fn skip_space(bytes: &[u8], mut at: usize) -> usize {
     while bytes.get(at).is_some_and(u8::is_ascii_whitespace) {
         at += 1;
     }
@@ -304,8 +320,9 @@ fn space(bytes: &[u8], mut at: usize) -> usize {
 }
 
 /// Returns the byte offset just after the JSON value that begins at byte `at`.
-fn skip(bytes: &[u8], mut at: usize) -> Option<usize> {
-    let (mut depth, mut quoted) = (0usize, false);
+fn skip_value(bytes: &[u8], mut at: usize) -> Option<usize> {
+    let mut depth = 0usize;
+    let mut quoted = false;
     let start = at;
     while let Some(byte) = bytes.get(at) {
         match (quoted, byte) {
@@ -319,6 +336,7 @@ fn skip(bytes: &[u8], mut at: usize) -> Option<usize> {
             (false, byte) if depth == 0 && byte.is_ascii_whitespace() => return Some(at),
             _ => {}
         }
+
         at += 1;
         let complete = matches!(bytes.get(at - 1), Some(b'"' | b'}' | b']'));
         if depth == 0 && !quoted && complete {

@@ -9,9 +9,12 @@ pub(super) fn repair(text: &str) -> String {
     if serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok() {
         return text.to_owned();
     }
+
     let text = normalize::line_ends(text.trim_start_matches('\u{feff}'));
     let mut letters: Vec<char> = text.chars().collect();
-    let (mut at, mut comma) = (0, None);
+    let mut at = 0;
+    // The position of a comma that only spaces and comments have followed so far.
+    let mut comma = None;
     while let Some(&typed) = letters.get(at) {
         let rest = &mut letters[at..];
         if let Some(length) = comment_length(rest) {
@@ -22,13 +25,16 @@ pub(super) fn repair(text: &str) -> String {
             at += length;
             continue;
         }
+
         let c = normalize::character(typed).unwrap_or(' ');
+        // Outside strings, lower case turns `True` or `NULL` into valid JSON.
         rest[0] = c.to_ascii_lowercase();
         let length = if matches!(c, '"' | '\'') {
             requote(rest, typed != c)
         } else {
             1
         };
+
         if let (']' | '}', Some(trailing)) = (c, comma) {
             letters[trailing] = ' ';
         }

@@ -165,77 +165,65 @@ impl Trace {
 
     /// Builds the scenario's initial state, or returns `None` if the recording begins with a healthy, empty cluster.
     fn start_section(&self) -> Option<Start> {
-        let seen = &self.start;
+        let observed = &self.start;
         let settings = &self.settings;
         let down = |broker: &BrokerId| {
-            seen.running
+            observed
+                .running
                 .as_ref()
                 .is_some_and(|up| !up.contains(*broker))
         };
         let start = Start {
-            leader: match seen.leader {
-                Some(leader) => leader,
-                None => settings.replicas.first().copied(),
-            },
-            leader_epoch: seen.leader_epoch.unwrap_or_default(),
-            partition_epoch: seen.partition_epoch.unwrap_or_default(),
-            isr: match &seen.isr {
+            leader: observed
+                .leader
+                .unwrap_or(settings.replicas.first().copied()),
+            leader_epoch: observed.leader_epoch.unwrap_or_default(),
+            partition_epoch: observed.partition_epoch.unwrap_or_default(),
+            isr: match &observed.isr {
                 Some(isr) => isr.clone(),
                 None => settings.replicas.iter().copied().collect(),
             },
-            elr: seen.elr.clone().unwrap_or_default(),
-            last_known_elr: seen.last_known_elr.clone().unwrap_or_default(),
-            recovery: seen.recovery.unwrap_or_default(),
+            elr: observed.elr.clone().unwrap_or_default(),
+            last_known_elr: observed.last_known_elr.clone().unwrap_or_default(),
+            recovery: observed.recovery.unwrap_or_default(),
             replicas: settings
                 .brokers
                 .iter()
                 .map(|broker| self.start_replica(*broker, down(broker)))
-                .filter(|replica| {
-                    let bare = StartReplica {
-                        broker: replica.broker,
-                        ..StartReplica::default()
-                    };
-                    *replica != bare
-                })
+                .filter(|replica| !is_running_and_empty(replica))
                 .collect(),
             open_transaction: None,
         };
-        let new = Start {
+
+        let healthy = Start {
             leader: settings.replicas.first().copied(),
             isr: settings.replicas.iter().copied().collect(),
             ..Start::default()
         };
-        (start != new).then_some(start)
+        (start != healthy).then_some(start)
     }
 
     fn start_replica(&self, broker: BrokerId, down: bool) -> StartReplica {
-        let seen = &self.start;
-        let leo = seen.leo.get(&broker).copied().unwrap_or_default();
-        let hw = seen.hw.get(&broker).copied().unwrap_or_default();
-        let epochs = seen.epochs.get(&broker).cloned().unwrap_or_default();
-        let entries = seen
+        let observed = &self.start;
+        let leo = observed.leo.get(&broker).copied().unwrap_or_default();
+        let hw = observed.hw.get(&broker).copied().unwrap_or_default();
+        let epochs = observed.epochs.get(&broker).cloned().unwrap_or_default();
+        let entries = observed
             .logs
             .get(&broker)
             .map(Vec::as_slice)
             .unwrap_or_default();
-        let mut log: Vec<(LeaderEpoch, u64)> = Vec::new();
-        for entry in entries {
-            let epoch = entry.epoch.unwrap_or_default();
-            match log.last_mut() {
-                Some((last, count)) if *last == epoch => *count += 1,
-                _ => log.push((epoch, 1)),
-            }
-        }
+
+        let mut log = ranges_of_entries(entries);
         if log.is_empty() && leo.0 > 0 {
-            log = ranges(&epochs, leo);
+            log = ranges_of_epoch_cache(&epochs, leo);
         }
-        let mut from_log = Vec::new();
-        let mut at = Offset(0);
-        for (epoch, count) in &log {
-            from_log.push((*epoch, at));
-            at = at.plus(*count);
-        }
-        let own_epochs = seen.epochs.contains_key(&broker) && !log.is_empty() && epochs != from_log;
+
+        // The epoch cache is given only if the log does not imply it.
+        let own_epochs = observed.epochs.contains_key(&broker)
+            && !log.is_empty()
+            && epochs != epoch_starts(&log);
+
         StartReplica {
             broker,
             log,
@@ -248,8 +236,41 @@ impl Trace {
     }
 }
 
+/// Whether a replica is in the default state, so that a start section need not list it.
+fn is_running_and_empty(replica: &StartReplica) -> bool {
+    let default = StartReplica {
+        broker: replica.broker,
+        ..StartReplica::default()
+    };
+    *replica == default
+}
+
+/// Groups a log's records into pairs of leader epoch and record count.
+fn ranges_of_entries(entries: &[LogEntry]) -> Vec<(LeaderEpoch, u64)> {
+    let mut ranges: Vec<(LeaderEpoch, u64)> = Vec::new();
+    for entry in entries {
+        let epoch = entry.epoch.unwrap_or_default();
+        match ranges.last_mut() {
+            Some((last, count)) if *last == epoch => *count += 1,
+            _ => ranges.push((epoch, 1)),
+        }
+    }
+    ranges
+}
+
+/// The start offset of each range of a log that begins at offset 0.
+fn epoch_starts(ranges: &[(LeaderEpoch, u64)]) -> Vec<(LeaderEpoch, Offset)> {
+    let mut starts = Vec::new();
+    let mut offset = Offset(0);
+    for (epoch, count) in ranges {
+        starts.push((*epoch, offset));
+        offset = offset.plus(*count);
+    }
+    starts
+}
+
 /// Splits a log of `leo` records into ranges by its epoch cache. Without a cache, all have epoch 0.
-fn ranges(epochs: &[(LeaderEpoch, Offset)], leo: Offset) -> Vec<(LeaderEpoch, u64)> {
+fn ranges_of_epoch_cache(epochs: &[(LeaderEpoch, Offset)], leo: Offset) -> Vec<(LeaderEpoch, u64)> {
     let ends = epochs.iter().skip(1).map(|(_, start)| *start).chain([leo]);
     let list: Vec<(LeaderEpoch, u64)> = epochs
         .iter()

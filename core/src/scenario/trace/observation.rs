@@ -99,6 +99,7 @@ impl Observation {
         fn each<K: Ord + Clone, V: Clone>(to: &mut BTreeMap<K, V>, from: &BTreeMap<K, V>) {
             to.extend(from.iter().map(|(k, v)| (k.clone(), v.clone())));
         }
+
         take(&mut self.leader, &difference.leader);
         take(&mut self.leader_epoch, &difference.leader_epoch);
         take(&mut self.partition_epoch, &difference.partition_epoch);
@@ -138,6 +139,7 @@ impl Observation {
         .filter(|(_, given)| *given)
         .map(|(name, _)| name.to_owned())
         .collect();
+
         let mut each = |name: &str, keys: Vec<String>| {
             names.extend(keys.into_iter().map(|key| format!("{name}/{key}")));
         };

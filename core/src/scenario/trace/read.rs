@@ -3,7 +3,7 @@
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 use crate::kafka::settings::{Acks, FetchMode, ProducerMetadata, Settings};
 
-use super::super::check::{Place, check};
+use super::super::check::{Fault, Place, check};
 use super::super::error::ScriptError;
 use super::super::form::Kind;
 use super::super::json_item::{Item, JsonError, Read, Segment, as_text, document};
@@ -18,21 +18,36 @@ use super::{Observation, Trace, TraceStep};
 /// The maximum size of a recording file in bytes.
 pub const MAX_BYTES: usize = 10_000_000;
 
+/// The keys of a recording's `config`, each with the name of its setting.
+const CONFIG_KEYS: &[(&str, &str)] = &[
+    ("replicas", "replicas"),
+    ("min_insync_replicas", "min.insync.replicas"),
+    (
+        "unclean_leader_election_enable",
+        "unclean.leader.election.enable",
+    ),
+    ("elr", "eligible.leader.replicas"),
+    ("replica_lag_time_max_ms", "replica.lag.time.max.ms"),
+    ("broker_session_timeout_ms", "broker.session.timeout.ms"),
+    ("fetch", "fetch"),
+];
+
 /// Reads the file of a recording and converts every step. An unknown key, step or value is an error with its position.
 pub fn read(text: &str) -> Result<Trace, Vec<ScriptError>> {
     document(text, MAX_BYTES, |root| {
-        let trace = read_trace(root).map_err(|wrong| vec![wrong])?;
+        let trace = read_trace(root).map_err(|error| vec![error])?;
         let list = check(&trace.scenario());
         if list.is_empty() {
             return Ok(trace);
         }
-        let wrong = |fault: super::super::check::Fault| JsonError {
+
+        let locate = |fault: Fault| JsonError {
             path: path_of(&trace, fault.place),
             found: fault.found,
             expected: fault.expected,
             instead: None,
         };
-        Err(list.into_iter().take(MAX_ERRORS).map(wrong).collect())
+        Err(list.into_iter().take(MAX_ERRORS).map(locate).collect())
     })
 }
 
@@ -53,10 +68,11 @@ fn path_of(trace: &Trace, place: Place) -> Vec<Segment> {
 }
 
 fn read_trace(root: &Item<'_>) -> Read<Trace> {
-    if root.maybe("script").is_some() {
+    if root.field("script").is_some() {
         return read_scripted(root);
     }
-    root.only(&[
+
+    root.allow_only(&[
         "id",
         "title",
         "kafka",
@@ -68,9 +84,10 @@ fn read_trace(root: &Item<'_>) -> Read<Trace> {
         "hw_not_recorded",
     ])?;
     let list = |name: &str| -> Read<Vec<Item<'_>>> {
-        let items = root.maybe(name).map(|item| item.list()).transpose()?;
+        let items = root.field(name).map(|item| item.list()).transpose()?;
         Ok(items.unwrap_or_default())
     };
+
     let kafka = root.required_field("kafka")?;
     let start = observation(&root.required_field("start")?)?;
     let mut settings = read_settings(root, &kafka, &start)?;
@@ -78,14 +95,15 @@ fn read_trace(root: &Item<'_>) -> Read<Trace> {
     let steps = root.required_field("steps")?.list()?;
     let mut steps = steps.iter().map(read_step).collect::<Read<Vec<_>>>()?;
     acks_as_setting(&mut settings, &mut steps);
+
     Ok(Trace {
         id: root.required_field("id")?.text()?.to_owned(),
-        title: match root.maybe("title") {
+        title: match root.field("title") {
             Some(title) => title.text()?.trim().to_owned(),
             None => String::new(),
         },
         kafka: kafka.text()?.to_owned(),
-        recorded: match root.maybe("recorded") {
+        recorded: match root.field("recorded") {
             Some(count) => count.number(INT_MAX)?,
             None => 1,
         },
@@ -117,33 +135,23 @@ fn read_settings(root: &Item<'_>, kafka: &Item<'_>, start: &Observation) -> Read
     };
     let version = kafka.text()?;
     names::set(&mut settings, "kafka.version", version)
-        .map_err(|error| kafka.wrong(error.expected))?;
-    const NAMES: &[(&str, &str)] = &[
-        ("replicas", "replicas"),
-        ("min_insync_replicas", "min.insync.replicas"),
-        (
-            "unclean_leader_election_enable",
-            "unclean.leader.election.enable",
-        ),
-        ("elr", "eligible.leader.replicas"),
-        ("replica_lag_time_max_ms", "replica.lag.time.max.ms"),
-        ("broker_session_timeout_ms", "broker.session.timeout.ms"),
-        ("fetch", "fetch"),
-    ];
+        .map_err(|error| kafka.error(error.expected))?;
+
     let config = root.required_field("config")?;
-    let known: Vec<&'static str> = NAMES.iter().map(|(key, _)| *key).collect();
-    config.only(&known)?;
+    let known: Vec<&'static str> = CONFIG_KEYS.iter().map(|(key, _)| *key).collect();
+    config.allow_only(&known)?;
     config.required_field("replicas")?;
-    for (key, name) in NAMES {
-        if let Some(item) = config.maybe(key) {
+    for (key, name) in CONFIG_KEYS {
+        if let Some(item) = config.field(key) {
             let text = as_text(item.value, ':').unwrap_or_default();
-            names::set(&mut settings, name, &text).map_err(|error| item.wrong(error.expected))?;
+            names::set(&mut settings, name, &text).map_err(|error| item.error(error.expected))?;
         }
     }
     settings.settle = match settings.fetch_mode {
         FetchMode::Auto => Millis(800),
         FetchMode::Manual => Millis(300),
     };
+
     // Recorded clusters have three brokers by default, even if the partition has fewer replicas.
     let three: BrokerSet = (1..=3).map(BrokerId).collect();
     let others = start.running.clone().unwrap_or(three);
@@ -152,7 +160,7 @@ fn read_settings(root: &Item<'_>, kafka: &Item<'_>, start: &Observation) -> Read
     let brokers: Vec<BrokerId> = brokers.union(&others).union(&fenced).iter().collect();
     if brokers.len() > names::MAX_BROKERS {
         let expected = Kind::Brokers.expected();
-        return Err(root.required_field("start")?.wrong(expected));
+        return Err(root.required_field("start")?.error(expected));
     }
     settings.brokers = brokers;
     Ok(settings)
@@ -175,6 +183,7 @@ fn acks_as_setting(settings: &mut Settings, steps: &mut [TraceStep]) {
     if actions().any(uses_setting) {
         return;
     }
+
     settings.acks = weakest;
     for action in steps.iter_mut().flat_map(|step| &mut step.actions) {
         if let Action::Produce(produce) = action {

@@ -9,22 +9,24 @@ use crate::scenario::json_item::{Item, JsonError, Read};
 use crate::scenario::{Scenario, parse, print_action};
 
 pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
-    root.only(&["id", "title", "kafka", "script", "start", "steps"])?;
+    root.allow_only(&["id", "title", "kafka", "script", "start", "steps"])?;
     let scenario = script(&root.required_field("script")?)?;
     let start = observation(&root.required_field("start")?)?;
     let list = root.required_field("steps")?;
     let items = list.list()?;
     if items.len() != scenario.steps.len() {
-        return Err(list.wrong(Expected::Json("one entry for each step of the script")));
+        return Err(list.error(Expected::Json("one entry for each step of the script")));
     }
+
     let mut steps: Vec<TraceStep> = Vec::new();
     for (item, step) in items.iter().zip(&scenario.steps) {
-        item.only(&["t_ms", "observed", "result"])?;
+        item.allow_only(&["t_ms", "observed", "result"])?;
         let observed = item
-            .maybe("observed")
+            .field("observed")
             .map(|state| observation(&state))
             .transpose()?
             .unwrap_or_default();
+
         // In this format each observation lists the whole state, so a missing value is unknown rather than unchanged.
         let present: std::collections::BTreeSet<String> = observed.names().into_iter().collect();
         let mut varies = steps
@@ -32,6 +34,7 @@ pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
             .map_or(&start, |previous| &previous.observed)
             .names();
         varies.retain(|name| !present.contains(name));
+
         steps.push(TraceStep {
             index: steps.len() as u64,
             word: print_action(&step.action).split(' ').take(1).collect(),
@@ -40,13 +43,14 @@ pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
             observed,
             varies,
             result: item
-                .maybe("result")
+                .field("result")
                 .map(|name| error_name(&name))
                 .transpose()?
                 .map(StepResult::Done),
             rounds_possible: None,
         });
     }
+
     Ok(Trace {
         id: root.required_field("id")?.text()?.to_owned(),
         title: root.required_field("title")?.text()?.to_owned(),
@@ -68,6 +72,7 @@ fn script(item: &Item<'_>) -> Read<Scenario> {
         .map(Item::text)
         .collect::<Read<Vec<_>>>()?
         .join("\n");
+
     parse(&text).map_err(|mut errors| {
         let error = errors.swap_remove(0);
         let line = lines
@@ -75,7 +80,7 @@ fn script(item: &Item<'_>) -> Read<Scenario> {
             .unwrap_or(item);
         JsonError {
             found: error.found,
-            ..line.wrong(error.expected)
+            ..line.error(error.expected)
         }
     })
 }

@@ -73,35 +73,37 @@ pub(super) fn read_step(item: &Item<'_>) -> Read<TraceStep> {
         .find(|s| s.word == word)
         .ok_or_else(|| JsonError {
             instead: nearest(word, words()).map(str::to_owned),
-            ..what.wrong(Expected::Words(words().collect()))
+            ..what.error(Expected::Words(words().collect()))
         })?;
-    item.only(&[EVERY_STEP, shape.keys].concat())?;
-    let mut varies: Vec<String> = match item.maybe("varies") {
+    item.allow_only(&[EVERY_STEP, shape.keys].concat())?;
+
+    let mut varies: Vec<String> = match item.field("varies") {
         Some(list) => {
             let text = |item: &Item<'_>| item.text().map(str::to_owned);
             list.list()?.iter().map(text).collect::<Read<_>>()?
         }
         None => Vec::new(),
     };
-    if let Some(observed) = item.maybe("observed") {
+    if let Some(observed) = item.field("observed") {
         varies.extend(not_recorded(&observed)?);
     }
+
     Ok(TraceStep {
         index: item.required_field("step")?.number(INT_MAX)?,
         word: word.to_owned(),
         actions: actions(item, word)?,
-        at: match item.maybe("t_ms") {
+        at: match item.field("t_ms") {
             Some(at) => Millis(at.number(OFFSET_MAX)?),
             None => Millis(0),
         },
-        observed: match item.maybe("observed") {
+        observed: match item.field("observed") {
             Some(observed) => observation(&observed)?,
             None => super::Observation::default(),
         },
         varies,
-        result: item.maybe("result").map(|r| result(&r, word)).transpose()?,
-        rounds_possible: match item.maybe("times_possible") {
-            Some(rounds) => Some(narrow(rounds.number(MAX_ROUNDS)?)),
+        result: item.field("result").map(|r| result(&r, word)).transpose()?,
+        rounds_possible: match item.field("times_possible") {
+            Some(rounds) => Some(saturating_u32(rounds.number(MAX_ROUNDS)?)),
             None => None,
         },
     })
@@ -115,14 +117,14 @@ fn not_recorded(observed: &Item<'_>) -> Read<Vec<String>> {
     Ok(names.map(|(name, _)| name.to_owned()).collect())
 }
 
-fn narrow(number: u64) -> u32 {
+fn saturating_u32(number: u64) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
-fn flag(item: &Item<'_>, name: &str, missing: bool) -> Read<bool> {
-    match item.maybe(name) {
-        Some(item) => item.truth(),
-        None => Ok(missing),
+fn flag(item: &Item<'_>, name: &str, default: bool) -> Read<bool> {
+    match item.field(name) {
+        Some(item) => item.boolean(),
+        None => Ok(default),
     }
 }
 
@@ -131,14 +133,15 @@ fn millis(item: &Item<'_>) -> Read<Millis> {
 }
 
 fn isolation(item: &Item<'_>) -> Read<Isolation> {
-    Ok(match flag(item, "read_committed", false)? {
-        true => Isolation::ReadCommitted,
-        false => Isolation::ReadUncommitted,
-    })
+    if flag(item, "read_committed", false)? {
+        Ok(Isolation::ReadCommitted)
+    } else {
+        Ok(Isolation::ReadUncommitted)
+    }
 }
 
 fn maybe_broker(item: &Item<'_>, name: &str) -> Read<Option<BrokerId>> {
-    item.maybe(name).map(|item| broker(&item)).transpose()
+    item.field(name).map(|item| broker(&item)).transpose()
 }
 
 fn actions(item: &Item<'_>, word: &str) -> Read<Vec<Action>> {
@@ -160,8 +163,8 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
         }),
         "follower_fetch" => Action::Fetch {
             broker: broker()?,
-            rounds: match item.maybe("times") {
-                Some(times) => narrow(times.number(MAX_ROUNDS)?),
+            rounds: match item.field("times") {
+                Some(times) => saturating_u32(times.number(MAX_ROUNDS)?),
                 None => 1,
             },
             lose_response: !flag(item, "deliver_response", true)?,
@@ -198,8 +201,8 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
         "consume" => Action::Consume {
             offset: offset(&item.required_field("offset")?)?,
             from: maybe_broker(item, "from_broker")?,
-            leader_epoch: match item.maybe("leader_epoch") {
-                Some(epoch) => Some(LeaderEpoch(narrow(epoch.number(INT_MAX)?))),
+            leader_epoch: match item.field("leader_epoch") {
+                Some(epoch) => Some(LeaderEpoch(saturating_u32(epoch.number(INT_MAX)?))),
                 None => None,
             },
             isolation: isolation(item)?,
@@ -208,12 +211,14 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
             isolation: isolation(item)?,
         },
         "end_offset_for_epoch" => Action::EpochEnd {
-            epoch: LeaderEpoch(narrow(item.required_field("epoch")?.number(INT_MAX)?)),
+            epoch: LeaderEpoch(saturating_u32(
+                item.required_field("epoch")?.number(INT_MAX)?,
+            )),
             broker: maybe_broker(item, "broker")?,
         },
         "txn_begin" => Action::TransactionBegin,
         "txn_end" => Action::TransactionEnd {
-            commit: item.required_field("commit")?.truth()?,
+            commit: item.required_field("commit")?.boolean()?,
         },
         // The step must be `check`: every other kind of step in `SHAPES` is matched above.
         _ => Action::Check,
@@ -221,7 +226,7 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
 }
 
 fn records(item: &Item<'_>) -> Read<u64> {
-    match item.maybe("n") {
+    match item.field("n") {
         Some(count) => match count.value(Kind::Number(1, MAX_RECORDS))? {
             Value::Number(count) => Ok(count),
             _ => Ok(1),
@@ -232,10 +237,10 @@ fn records(item: &Item<'_>) -> Read<u64> {
 
 fn produce(item: &Item<'_>) -> Read<Produce> {
     let name = |key: &str| -> Read<Option<String>> {
-        let item = item.maybe(key);
+        let item = item.field(key);
         item.map(|item| item.text().map(str::to_owned)).transpose()
     };
-    let acks = match item.maybe("acks") {
+    let acks = match item.field("acks") {
         Some(acks) => match acks.value(Kind::Acks)? {
             Value::Word("1") => Some(Acks::Leader),
             Value::Word("0") => Some(Acks::None),
@@ -243,15 +248,16 @@ fn produce(item: &Item<'_>) -> Read<Produce> {
         },
         None => None,
     };
+
     Ok(Produce {
         records: records(item)?,
         acks,
         to: maybe_broker(item, "to_broker")?,
-        timeout: item.maybe("timeout_ms").map(|ms| millis(&ms)).transpose()?,
+        timeout: item.field("timeout_ms").map(|ms| millis(&ms)).transpose()?,
         id: name("id")?,
         producer: name("producer")?,
-        sequence: match item.maybe("seq") {
-            Some(sequence) => Some(narrow(sequence.number(INT_MAX)?)),
+        sequence: match item.field("seq") {
+            Some(sequence) => Some(saturating_u32(sequence.number(INT_MAX)?)),
             None => None,
         },
         retry_of: name("retry_of")?,
@@ -269,7 +275,7 @@ fn election(item: &Item<'_>) -> Read<ElectionKind> {
     match kind.text()? {
         "preferred" => Ok(ElectionKind::Preferred),
         "unclean" => Ok(ElectionKind::Unclean),
-        _ => Err(kind.wrong(Expected::OneOf(&["preferred", "unclean"]))),
+        _ => Err(kind.error(Expected::OneOf(&["preferred", "unclean"]))),
     }
 }
 
@@ -278,7 +284,7 @@ fn config_changes(item: &Item<'_>) -> Read<Vec<Action>> {
     for (name, value) in item.entries()? {
         let change = match find_setting(name).map(|setting| setting.name) {
             Some("min.insync.replicas") => match value.value(Kind::Number(1, INT_MAX))? {
-                Value::Number(min) => ConfigChange::MinInsyncReplicas(narrow(min)),
+                Value::Number(min) => ConfigChange::MinInsyncReplicas(saturating_u32(min)),
                 _ => continue,
             },
             Some("unclean.leader.election.enable") => match value.value(Kind::Bool)? {
@@ -289,20 +295,21 @@ fn config_changes(item: &Item<'_>) -> Read<Vec<Action>> {
                 let known = &["min.insync.replicas", "unclean.leader.election.enable"];
                 return Err(JsonError {
                     found: name.to_owned(),
-                    ..value.wrong(Expected::OneOf(known))
+                    ..value.error(Expected::OneOf(known))
                 });
             }
         };
         changes.push(Action::SetConfig(change));
     }
+
     if changes.is_empty() {
-        return Err(item.wrong(Expected::Json("an object with the config that changes")));
+        return Err(item.error(Expected::Json("an object with the config that changes")));
     }
     Ok(changes)
 }
 
 /// Reads an optional number. Returns `None` if it is absent or -1, Kafka's value for unknown.
-fn known(item: Option<Item<'_>>) -> Read<Option<u64>> {
+fn optional_number(item: Option<Item<'_>>) -> Read<Option<u64>> {
     match item {
         Some(item) if item.value.as_i64() == Some(-1) => Ok(None),
         Some(item) => item.number(OFFSET_MAX).map(Some),
@@ -317,34 +324,37 @@ fn result(item: &Item<'_>, word: &str) -> Read<StepResult> {
     if item.value.is_string() {
         return error_name(item).map(StepResult::Done);
     }
+
     let error = error_name(&item.required_field("error")?)?;
     let epoch = |item: &Item<'_>| -> Read<Option<LeaderEpoch>> {
-        Ok(known(item.maybe("epoch"))?.map(|epoch| LeaderEpoch(narrow(epoch))))
+        Ok(optional_number(item.field("epoch"))?.map(|epoch| LeaderEpoch(saturating_u32(epoch))))
     };
-    let offset = |name: &str| -> Read<Option<Offset>> { Ok(known(item.maybe(name))?.map(Offset)) };
+    let offset =
+        |name: &str| -> Read<Option<Offset>> { Ok(optional_number(item.field(name))?.map(Offset)) };
+
     match word {
         "txn_produce" => {
-            item.only(&["error", "base_offset"])?;
+            item.allow_only(&["error", "base_offset"])?;
             Ok(StepResult::Produced {
                 error,
                 base_offset: offset("base_offset")?,
             })
         }
         "consume" => {
-            item.only(&["error", "hw", "lso", "aborted", "values"])?;
+            item.allow_only(&["error", "hw", "lso", "aborted", "values"])?;
             Ok(StepResult::Consumed {
                 error,
                 hw: offset("hw")?,
                 lso: offset("lso")?,
-                aborted: known(item.maybe("aborted"))?.unwrap_or(0),
-                values: match item.maybe("values") {
+                aborted: optional_number(item.field("aborted"))?.unwrap_or(0),
+                values: match item.field("values") {
                     Some(values) => entries(&values)?,
                     None => Vec::new(),
                 },
             })
         }
         "list_offset_latest" => {
-            item.only(&["error", "offset", "epoch"])?;
+            item.allow_only(&["error", "offset", "epoch"])?;
             Ok(StepResult::Listed {
                 error,
                 offset: offset("offset")?,
@@ -352,7 +362,7 @@ fn result(item: &Item<'_>, word: &str) -> Read<StepResult> {
             })
         }
         "end_offset_for_epoch" => {
-            item.only(&["error", "epoch", "end_offset"])?;
+            item.allow_only(&["error", "epoch", "end_offset"])?;
             let end_offset = offset("end_offset")?;
             Ok(StepResult::EpochEnd {
                 error,
@@ -360,6 +370,6 @@ fn result(item: &Item<'_>, word: &str) -> Read<StepResult> {
                 end_offset,
             })
         }
-        _ => Err(item.wrong(Expected::Json("the name of a Kafka error"))),
+        _ => Err(item.error(Expected::Json("the name of a Kafka error"))),
     }
 }

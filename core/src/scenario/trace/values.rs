@@ -31,7 +31,7 @@ fn brokers(item: &Item<'_>) -> Read<Vec<BrokerId>> {
     for member in item.list()? {
         let id = broker(&member)?;
         if list.contains(&id) {
-            return Err(member.wrong(Expected::Once));
+            return Err(member.error(Expected::Once));
         }
         list.push(id);
     }
@@ -56,7 +56,7 @@ pub(super) fn error_name(item: &Item<'_>) -> Read<Option<KafkaError>> {
         "NONE" => Ok(None),
         name => match KafkaError::from_name(name) {
             Some(error) => Ok(Some(error)),
-            None => Err(item.wrong(Expected::Json("the name of a Kafka error"))),
+            None => Err(item.error(Expected::Json("the name of a Kafka error"))),
         },
     }
 }
@@ -65,12 +65,12 @@ fn recovery(item: &Item<'_>) -> Read<Recovery> {
     match item.text()? {
         "RECOVERED" => Ok(Recovery::Recovered),
         "RECOVERING" => Ok(Recovery::Recovering),
-        _ => Err(item.wrong(Expected::OneOf(&["RECOVERED", "RECOVERING"]))),
+        _ => Err(item.error(Expected::OneOf(&["RECOVERED", "RECOVERING"]))),
     }
 }
 
 pub(super) fn partition_record(item: &Item<'_>) -> Read<PartitionRecord> {
-    item.only(&[
+    item.allow_only(&[
         "record",
         "leader",
         "leader_epoch",
@@ -94,7 +94,7 @@ pub(super) fn partition_record(item: &Item<'_>) -> Read<PartitionRecord> {
 
 /// Reads a whole state, or the changes since the previous one. `null` counts as missing.
 pub(super) fn observation(item: &Item<'_>) -> Read<Observation> {
-    item.only(&[
+    item.allow_only(&[
         "leader",
         "leader_epoch",
         "partition_epoch",
@@ -113,32 +113,25 @@ pub(super) fn observation(item: &Item<'_>) -> Read<Observation> {
         "acks",
         "consumed",
     ])?;
-    fn maybe<T>(
-        item: &Item<'_>,
-        name: &str,
-        read: impl FnOnce(&Item<'_>) -> Read<T>,
-    ) -> Read<Option<T>> {
-        let given = item.maybe(name).filter(|item| !item.value.is_null());
-        given.map(|item| read(&item)).transpose()
-    }
+
     Ok(Observation {
-        leader: maybe(item, "leader", leader)?,
-        leader_epoch: maybe(item, "leader_epoch", epoch_number)?.map(LeaderEpoch),
-        partition_epoch: maybe(item, "partition_epoch", epoch_number)?.map(PartitionEpoch),
-        isr: maybe(item, "isr", broker_set)?,
-        elr: maybe(item, "elr", broker_set)?,
-        last_known_elr: maybe(item, "last_known_elr", brokers)?,
-        recovery: maybe(item, "recovery", recovery)?,
+        leader: optional(item, "leader", leader)?,
+        leader_epoch: optional(item, "leader_epoch", epoch_number)?.map(LeaderEpoch),
+        partition_epoch: optional(item, "partition_epoch", epoch_number)?.map(PartitionEpoch),
+        isr: optional(item, "isr", broker_set)?,
+        elr: optional(item, "elr", broker_set)?,
+        last_known_elr: optional(item, "last_known_elr", brokers)?,
+        recovery: optional(item, "recovery", recovery)?,
         leo: by_broker(item, "leo", offset)?,
         hw: by_broker(item, "hw", offset)?,
         epochs: by_broker(item, "epochs", epochs)?,
         logs: by_broker(item, "logs", entries)?,
-        fenced: maybe(item, "fenced", broker_set)?,
-        running: maybe(item, "running", broker_set)?,
-        consumer_end: maybe(item, "consumer_end", end)?,
-        read_committed_end: maybe(item, "read_committed_end", end)?,
-        consumed: maybe(item, "consumed", entries)?,
-        acks: match item.maybe("acks") {
+        fenced: optional(item, "fenced", broker_set)?,
+        running: optional(item, "running", broker_set)?,
+        consumer_end: optional(item, "consumer_end", end)?,
+        read_committed_end: optional(item, "read_committed_end", end)?,
+        consumed: optional(item, "consumed", entries)?,
+        acks: match item.field("acks") {
             Some(acks) => acks
                 .entries()?
                 .iter()
@@ -149,19 +142,30 @@ pub(super) fn observation(item: &Item<'_>) -> Read<Observation> {
     })
 }
 
+/// Reads the field `name`, unless it is missing or `null`.
+fn optional<T>(
+    item: &Item<'_>,
+    name: &str,
+    read: impl FnOnce(&Item<'_>) -> Read<T>,
+) -> Read<Option<T>> {
+    let given = item.field(name).filter(|item| !item.value.is_null());
+    given.map(|item| read(&item)).transpose()
+}
+
+/// Reads the field `name` as an object whose keys are broker ids. A missing field is empty.
 fn by_broker<T>(
     item: &Item<'_>,
     name: &str,
     read: impl Fn(&Item<'_>) -> Read<T>,
 ) -> Read<BTreeMap<BrokerId, T>> {
-    let Some(item) = item.maybe(name) else {
+    let Some(item) = item.field(name) else {
         return Ok(BTreeMap::new());
     };
     let mut map = BTreeMap::new();
     for (key, value) in item.entries()? {
         let broker = read_broker(key).ok_or_else(|| JsonError {
             found: key.to_owned(),
-            ..value.wrong(Expected::BrokerId)
+            ..value.error(Expected::BrokerId)
         })?;
         map.insert(broker, read(&value)?);
     }
@@ -171,7 +175,7 @@ fn by_broker<T>(
 fn epochs(item: &Item<'_>) -> Read<Vec<(LeaderEpoch, Offset)>> {
     let entry = |item: &Item<'_>| match item.list()?.as_slice() {
         [epoch, start] => Ok((LeaderEpoch(epoch_number(epoch)?), offset(start)?)),
-        _ => Err(item.wrong(Expected::Json("a pair of epoch and start offset"))),
+        _ => Err(item.error(Expected::Json("a pair of epoch and start offset"))),
     };
     item.list()?.iter().map(entry).collect()
 }
@@ -183,26 +187,28 @@ pub(super) fn entries(item: &Item<'_>) -> Read<Vec<LogEntry>> {
 
 fn entry(item: &Item<'_>) -> Read<LogEntry> {
     let text = item.text()?;
-    let wrong = || item.wrong(Expected::Json("a record such as m1@0 or marker@0"));
+    let invalid = || item.error(Expected::Json("a record such as m1@0 or marker@0"));
     let (value, epoch) = match text.split_once('@') {
         Some((value, epoch)) => (value, Some(epoch)),
         None => (text, None),
     };
+
     let epoch = match epoch {
         Some(epoch) => {
             let number = read_number(epoch).filter(|n| *n <= INT_MAX);
             let number = number.and_then(|n| u32::try_from(n).ok());
-            Some(LeaderEpoch(number.ok_or_else(wrong)?))
+            Some(LeaderEpoch(number.ok_or_else(invalid)?))
         }
         None => None,
     };
+
     let record = match value {
         "marker" => None,
         value => Some(
             value
                 .strip_prefix('m')
                 .and_then(read_number)
-                .ok_or_else(wrong)?,
+                .ok_or_else(invalid)?,
         ),
     };
     Ok(LogEntry { record, epoch })
@@ -215,7 +221,7 @@ fn end(item: &Item<'_>) -> Read<End> {
         Some("no answer") => Ok(End::NoAnswer),
         Some(_) => match error_name(item)? {
             Some(error) => Ok(End::Error(error)),
-            None => Err(item.wrong(Expected::Json(
+            None => Err(item.error(Expected::Json(
                 "an offset, an error, `no leader` or `no answer`",
             ))),
         },
@@ -229,8 +235,9 @@ fn ack(item: &Item<'_>) -> Read<Ack> {
         let expected = Expected::Json("a base offset after NONE@");
         return base
             .map(|n| Ack::Success(Offset(n)))
-            .ok_or_else(|| item.wrong(expected));
+            .ok_or_else(|| item.error(expected));
     }
+
     Ok(match text {
         "pending" => Ack::Pending,
         "no answer expected" => Ack::NoneExpected,
@@ -239,7 +246,7 @@ fn ack(item: &Item<'_>) -> Read<Ack> {
         "no leader" => Ack::NoLeader,
         _ => match error_name(item)? {
             Some(error) => Ack::Error(error),
-            None => return Err(item.wrong(Expected::Json("NONE@ with the base offset"))),
+            None => return Err(item.error(Expected::Json("NONE@ with the base offset"))),
         },
     })
 }
