@@ -55,12 +55,14 @@ impl Expander {
         quorum
             .down
             .extend(down.map(|replica| Host::Broker(replica.broker)));
+
         let is_kraft = scenario.settings.rules.controller == ControllerKind::KRaft;
         if is_kraft {
             quorum.active = placement.active_voter().map(|place| quorum.voters()[place]);
             // The voter marked `:active` may be down from the start. Pick its successor now, so that no failover is simulated.
             quorum.replace_active(&quorum.majority());
         }
+
         Expander {
             placement,
             quorum,
@@ -91,7 +93,10 @@ impl Expander {
     /// Returns the active controller's index among the voters. `None` with ZooKeeper, if the script marks no voter as
     /// `:active`, or if the controller is down.
     pub fn active_voter(&self) -> Option<usize> {
-        let active = self.quorum.active.filter(|_| !self.controller_down)?;
+        if self.controller_down {
+            return None;
+        }
+        let active = self.quorum.active?;
         self.quorum
             .voters()
             .iter()
@@ -100,21 +105,19 @@ impl Expander {
 
     /// Expands a line into at least one action. `scenario` holds the steps before that line.
     pub fn expand(&mut self, line: &StepLine, scenario: &Scenario) -> Vec<Action> {
-        if line
-            .targets
-            .iter()
-            .any(|target| affected_broker(target.action()).is_some())
-        {
+        let affects_broker = |target: &Target| affected_broker(target.action()).is_some();
+        if line.targets.iter().any(affects_broker) {
             // Without a simulation, assume that the shutdowns of earlier lines have ended.
             self.quorum.stopping = Default::default();
             self.confirm_voter_states(line.when, scenario);
         }
+
         for target in &line.targets {
             if line.restarts {
                 self.stop_for_restart(target, scenario);
                 // A shutdown hangs without a controller, and a voter that is still registering may exit in the meantime.
                 if self.controller_down && !self.actions.is_empty() {
-                    let stopped = with_actions(scenario, line.when, &self.actions);
+                    let stopped = with_actions(scenario, line.when, self.actions.clone());
                     self.confirm_voter_states(IMMEDIATELY, &stopped);
                 }
             }
@@ -123,6 +126,7 @@ impl Expander {
                 Target::Zone { name, action, each } => self.expand_zone_action(name, action, each),
             }
         }
+
         self.reinstate_previous_controller(line.when, scenario);
         self.sync_controller_with_quorum();
         if self.actions.is_empty() {
@@ -134,22 +138,26 @@ impl Expander {
 
     /// Stops the target's running hosts, as the first half of a `restart`.
     fn stop_for_restart(&mut self, target: &Target, scenario: &Scenario) {
-        let running = |actions: &[Action]| {
-            let brokers = actions.iter().filter_map(affected_broker);
-            Vec::from_iter(
-                brokers
-                    .filter(|broker| !leaves_down(scenario, *broker))
-                    .map(Action::Stop),
-            )
+        let stop_running = |starts: &[Action]| -> Vec<Action> {
+            starts
+                .iter()
+                .filter_map(affected_broker)
+                .filter(|broker| !leaves_down(scenario, *broker))
+                .map(Action::Stop)
+                .collect()
         };
         match target {
             Target::Single(start) => {
-                for stop in running(std::slice::from_ref(start)) {
+                for stop in stop_running(std::slice::from_ref(start)) {
                     self.expand_action(stop);
                 }
             }
             Target::Zone { name, each, .. } => {
-                self.expand_zone_action(name, &Action::Stop(BrokerId::default()), &running(each));
+                self.expand_zone_action(
+                    name,
+                    &Action::Stop(BrokerId::default()),
+                    &stop_running(each),
+                );
                 self.sync_controller_with_quorum();
             }
         }
@@ -171,19 +179,26 @@ impl Expander {
         let controllers = inside
             .iter()
             .filter(|host| matches!(host, Host::Controller(_)));
+
         match action {
             Action::Isolate(_) => self.isolate_zone(&inside, &outside),
             Action::Heal(_) => self.heal_zone(&inside, action),
             // Start the controllers first and stop them last, because brokers need them in order to start and to stop cleanly.
             Action::Start { .. } => {
-                controllers.for_each(|host| self.quorum.apply(action, *host));
-                each.iter()
-                    .for_each(|action| self.expand_action(action.clone()));
+                for host in controllers {
+                    self.quorum.apply(action, *host);
+                }
+                for action in each {
+                    self.expand_action(action.clone());
+                }
             }
             _ => {
-                each.iter()
-                    .for_each(|action| self.expand_action(action.clone()));
-                controllers.for_each(|host| self.quorum.apply(action, *host));
+                for action in each {
+                    self.expand_action(action.clone());
+                }
+                for host in controllers {
+                    self.quorum.apply(action, *host);
+                }
             }
         }
     }
@@ -192,17 +207,23 @@ impl Expander {
         for (a, b) in cartesian_product(inside, outside) {
             self.quorum.set_cut(a, b, true);
         }
-        let (own, majority) = (broker_ids(inside), self.quorum.majority());
+
+        // One `isolate` step suffices if the zone's only broker loses the controller too.
+        let own = broker_ids(inside);
+        let majority = self.quorum.majority();
         if let [broker] = own[..]
             && !self.quorum.reaches(broker, &majority)
         {
             self.controller_cuts.insert(broker);
-            return self.actions.push(Action::Isolate(broker));
+            self.actions.push(Action::Isolate(broker));
+            return;
         }
+
         let cuts = cartesian_product(&own, &broker_ids(outside)).into_iter();
         self.actions
             .extend(cuts.map(|(a, b)| Action::Cut(Node::Broker(a), Node::Broker(b))));
         if self.quorum.voters().is_empty() {
+            // Without voters the controller is in no zone, so it is outside this one.
             self.actions
                 .extend(own.into_iter().map(Action::CutController));
         }
@@ -219,6 +240,7 @@ impl Expander {
                 Host::Controller(_) => self.quorum.apply(heal, *host),
             }
         }
+
         for link in kept {
             match link {
                 (Host::Broker(a), Host::Broker(b)) => {
@@ -238,12 +260,14 @@ impl Expander {
             self.quorum.heal_all();
         }
         if self.quorum.voters().is_empty() {
-            return self.actions.push(action);
+            self.actions.push(action);
+            return;
         }
+
         match &mut action {
             // Only record the request, because `sync_controller_with_quorum` decides whether the controller runs.
-            Action::KillController => return self.is_killed_by_script = true,
-            Action::StartController => return self.is_killed_by_script = false,
+            Action::KillController => self.is_killed_by_script = true,
+            Action::StartController => self.is_killed_by_script = false,
             Action::CutController(broker)
             | Action::Cut(Node::Broker(broker), Node::Controller)
             | Action::Cut(Node::Controller, Node::Broker(broker)) => {
@@ -251,46 +275,56 @@ impl Expander {
                 if self.controller_cuts.insert(*broker) {
                     self.actions.push(action);
                 }
-                return;
             }
             Action::HealController(broker)
             | Action::HealLink(Node::Broker(broker), Node::Controller)
             | Action::HealLink(Node::Controller, Node::Broker(broker)) => {
-                return self.heal_controller_link(*broker);
+                self.heal_controller_link(*broker);
             }
             Action::Isolate(broker) => {
                 self.controller_cuts.insert(*broker);
+                self.actions.push(action);
             }
             Action::Heal(broker) => {
                 self.controller_cuts.remove(*broker);
                 self.cut_by_script.remove(*broker);
+                self.actions.push(action);
             }
-            Action::HealAll => (self.controller_cuts, self.cut_by_script) = Default::default(),
+            Action::HealAll => {
+                self.controller_cuts = BrokerSet::new();
+                self.cut_by_script = BrokerSet::new();
+                self.actions.push(action);
+            }
             Action::Start { broker, wait, .. } => {
                 self.unconfirmed.insert(*broker);
                 self.sync_controller_with_quorum();
                 // Do not wait for the broker to be unfenced while the controller is down: the next step may be the one
                 // that restores the majority.
                 *wait &= !self.controller_down;
+                self.actions.push(action);
             }
             Action::Stop(broker) => {
-                let host = Host::Broker(*broker);
-                let was_running =
-                    self.unconfirmed.insert(*broker) && self.quorum.stopped_cleanly.contains(&host);
-                // Without a controller, the controlled shutdown hangs. This holds until a simulation shows otherwise.
-                if was_running
-                    && self.controller_down
-                    && self.is_kraft
-                    && self.quorum.voters().contains(&host)
-                {
-                    self.quorum.stopping.insert(host);
-                }
+                self.note_shutdown(*broker);
                 self.actions.push(action);
-                return self.sync_controller_with_quorum();
+                self.sync_controller_with_quorum();
             }
-            _ => {}
+            _ => self.actions.push(action),
         }
-        self.actions.push(action);
+    }
+
+    /// Records that a controlled shutdown has begun. Without a controller, a voter's shutdown is
+    /// assumed to hang until a simulation shows otherwise.
+    fn note_shutdown(&mut self, broker: BrokerId) {
+        let host = Host::Broker(broker);
+        let was_confirmed = self.unconfirmed.insert(broker);
+        let was_running = was_confirmed && self.quorum.stopped_cleanly.contains(&host);
+        if was_running
+            && self.controller_down
+            && self.is_kraft
+            && self.quorum.voters().contains(&host)
+        {
+            self.quorum.stopping.insert(host);
+        }
     }
 
     /// Records that a broker's links to the controller and to the dedicated voters are healed. `sync_controller_with_quorum` adds
@@ -309,27 +343,22 @@ impl Expander {
         if self.quorum.voters().is_empty() {
             return;
         }
+
         let majority = self.quorum.majority();
         let lost = self.quorum.replace_active(&majority);
         if !majority.is_empty() || self.writes_to_zookeeper {
-            for &broker in &self.placement.brokers {
-                if self.cut_by_script.contains(broker) || !self.quorum.reaches(broker, &majority) {
-                    if self.controller_cuts.insert(broker) {
-                        self.actions.push(Action::CutController(broker));
-                    }
-                } else if self.controller_cuts.remove(broker) {
-                    self.actions.push(Action::HealController(broker));
-                }
-            }
+            self.sync_controller_links(&majority);
         }
+
         let is_down = majority.is_empty() || self.is_killed_by_script;
-        if std::mem::replace(&mut self.controller_down, is_down) != is_down {
+        if self.controller_down != is_down {
+            self.controller_down = is_down;
             self.actions.push(if is_down {
                 Action::KillController
             } else {
                 Action::StartController
             });
-        } else if let Some(lost) = lost.filter(|_| !is_down) {
+        } else if !is_down && let Some(lost) = lost {
             self.previous_active = Some(lost);
             self.actions.push(Action::CONTROLLER_FAILOVER);
             // A controller that stops cleanly resigns, so the voters elect its successor at once.
@@ -339,10 +368,25 @@ impl Expander {
         }
     }
 
+    /// Adds an action for each broker that has lost or regained its link to the controller.
+    fn sync_controller_links(&mut self, majority: &[Host]) {
+        for &broker in &self.placement.brokers {
+            if self.cut_by_script.contains(broker) || !self.quorum.reaches(broker, majority) {
+                if self.controller_cuts.insert(broker) {
+                    self.actions.push(Action::CutController(broker));
+                }
+            } else if self.controller_cuts.remove(broker) {
+                self.actions.push(Action::HealController(broker));
+            }
+        }
+    }
+
     /// Cancels a failover if the former active controller rejoins the majority at `when`, before its successor is elected.
     fn reinstate_previous_controller(&mut self, when: When, scenario: &Scenario) {
+        // A controller whose process has stopped cannot resume its role.
         self.previous_active
             .take_if(|host| self.quorum.down.contains(host));
+
         let is_back = |host: &mut Host| self.quorum.majority().contains(host);
         if let Some(host) = self.previous_active.take_if(is_back)
             && let Some(state) = self.simulate_until(when, scenario)
@@ -363,12 +407,15 @@ impl Expander {
             return None;
         }
         self.simulation_count += 1;
-        let probe = with_actions(scenario, when, &[Action::Check]);
+
+        let probe = with_actions(scenario, when, vec![Action::Check]);
         if !check(&probe).is_empty() {
             return None;
         }
+
         let run = sim::run(&probe);
         let Some(at) = run.steps.last().and_then(|step| step.began) else {
+            // The run ended before this step, so it would not reach a later one either.
             self.simulation_count = MAX_SIMULATIONS;
             return None;
         };
@@ -379,13 +426,14 @@ impl Expander {
     /// node exits if it cannot register within a minute, and cannot start while it is shutting down.
     fn confirm_voter_states(&mut self, when: When, scenario: &Scenario) {
         let is_voter = |broker: &BrokerId| self.quorum.voters().contains(&Host::Broker(*broker));
-        let voters = Vec::from_iter(self.unconfirmed.iter().filter(is_voter));
+        let voters: Vec<BrokerId> = self.unconfirmed.iter().filter(is_voter).collect();
         if voters.is_empty() || !self.is_kraft {
             return;
         }
         let Some(state) = self.simulate_until(when, scenario) else {
             return;
         };
+
         self.quorum.stopping = Default::default();
         for broker in voters {
             let host = Host::Broker(broker);
@@ -404,13 +452,22 @@ impl Expander {
     }
 }
 
-/// Appends `actions` to a copy of `scenario`. The first runs at `when`, and each later one right after the previous.
-fn with_actions(scenario: &Scenario, mut when: When, actions: &[Action]) -> Scenario {
+/// Turns one line's actions into steps. The first runs at `when`, and each later one right after
+/// the previous.
+pub(super) fn consecutive_steps(when: When, actions: Vec<Action>) -> impl Iterator<Item = Step> {
+    actions
+        .into_iter()
+        .enumerate()
+        .map(move |(index, action)| Step {
+            when: if index == 0 { when } else { IMMEDIATELY },
+            action,
+        })
+}
+
+/// Appends `actions` to a copy of `scenario`, as [`consecutive_steps`].
+fn with_actions(scenario: &Scenario, when: When, actions: Vec<Action>) -> Scenario {
     let mut longer = scenario.clone();
-    longer.steps.extend(actions.iter().map(|action| Step {
-        when: std::mem::replace(&mut when, IMMEDIATELY),
-        action: action.clone(),
-    }));
+    longer.steps.extend(consecutive_steps(when, actions));
     longer
 }
 

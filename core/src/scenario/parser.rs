@@ -6,7 +6,7 @@ use super::arguments::{arguments, option_words};
 use super::check::{MAX_STEPS, Place, check, valid_title};
 use super::convert::{replica_of, start_of};
 use super::error::{Counted, Expected, ScriptError};
-use super::expand::Expander;
+use super::expand::{Expander, consecutive_steps};
 use super::lexer::{Mark, Token, words};
 use super::names;
 use super::placement::ZONE_PREFIX;
@@ -51,17 +51,18 @@ pub fn decode(bytes: &[u8]) -> Result<String, ScriptError> {
     if let Some(text) = normalize::utf16(bytes) {
         return Ok(text);
     }
-    let (mut text, mut in_comment) = (String::new(), false);
-    for chunk in bytes
-        .strip_prefix(b"\xef\xbb\xbf")
-        .unwrap_or(bytes)
-        .utf8_chunks()
-    {
+
+    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
+    let mut text = String::new();
+    let mut in_comment = false;
+    for chunk in bytes.utf8_chunks() {
         text += chunk.valid();
         let Some(byte) = chunk.invalid().first() else {
             break;
         };
+
         let line = chunk.valid().rsplit(['\n', '\r']).next().unwrap_or("");
+        // A comment continues from the previous chunk only if no line has ended since.
         in_comment &= line.len() == chunk.valid().len();
         in_comment |= line
             .split_whitespace()
@@ -114,33 +115,28 @@ pub(super) fn parse_script(text: &str) -> Result<Script, Vec<ScriptError>> {
     parse_exact(&text).or_else(|_| parse_informal(&text))
 }
 
+/// Rewrites each line into the exact syntax and parses the result. Errors point at the original.
 fn parse_informal(text: &str) -> Result<Script, Vec<ScriptError>> {
     let mut lines: Vec<informal::Word> = Vec::new();
     let mut exact = String::new();
-    let (mut in_steps, mut aliases) = (false, 0);
+    let mut in_steps = false;
+    let mut aliases = 0;
     for line in text.lines() {
         let mut words = informal::rewrite(line, in_steps);
         in_steps |= informal::verb_index(&words).is_some();
-        if let Some(index) =
-            leader_alias::position(&words).filter(|_| aliases < leader_alias::MAX_USES)
+        if aliases < leader_alias::MAX_USES
+            && let Some(index) = leader_alias::position(&words)
         {
             aliases += 1;
-            let no_op = leader_alias::no_op_step(&words);
-            match parse_exact(&format!("{exact}{no_op}")) {
-                Ok(before) => {
-                    if let Some(leader) = leader_alias::resolve(&words, before.scenario()) {
-                        words[index] = words[index].replaced(&leader);
-                    }
-                }
-                // The leader is unknown because an earlier line is invalid. Replace `leader` with an arbitrary broker
-                // id to avoid a second error.
-                Err(_) => words[index] = words[index].replaced("1"),
+            if let Some(leader) = leader_at_step(&exact, &words) {
+                words[index] = words[index].replaced(&leader);
             }
         }
         let line = informal::join(&words);
         exact.extend([&line.text, "\n"]);
         lines.push(line);
     }
+
     parse_exact(&exact).map_err(|mut errors| {
         for error in &mut errors {
             if let Some(line) = lines.get(error.line.saturating_sub(1) as usize) {
@@ -155,12 +151,22 @@ fn parse_informal(text: &str) -> Result<Script, Vec<ScriptError>> {
     })
 }
 
+/// Returns the broker id that `leader` means in the step `words`, which follows `earlier_lines`.
+fn leader_at_step(earlier_lines: &str, words: &[informal::Word]) -> Option<String> {
+    let no_op = leader_alias::no_op_step(words);
+    match parse_exact(&format!("{earlier_lines}{no_op}")) {
+        Ok(before) => leader_alias::resolve(words, before.scenario()),
+        // An earlier line is invalid, so the leader is unknown. Any id avoids a second error.
+        Err(_) => Some("1".to_owned()),
+    }
+}
+
 fn parse_exact(text: &str) -> Result<Script, Vec<ScriptError>> {
     let mut parser = Parser::default();
     // Parse the settings first, because they define the zones that other lines refer to.
-    parser.parse_lines(text, |kind| kind == LineKind::Settings);
+    parser.parse_lines(text, LineKind::Settings);
     parser.apply_settings();
-    parser.parse_lines(text, |kind| kind == LineKind::Other);
+    parser.parse_lines(text, LineKind::Other);
     parser.validate();
     parser.finish(text.into())
 }
@@ -173,7 +179,7 @@ pub(super) fn reparse_with_setup(
     let mut parser = Parser::default();
     parser.parsed.scenario.settings = setup.settings.clone();
     parser.setup = setup;
-    parser.parse_lines(source, |kind| kind == LineKind::Other);
+    parser.parse_lines(source, LineKind::Other);
     parser.finish(Arc::clone(source))
 }
 
@@ -203,19 +209,20 @@ struct Parser {
     expander: Option<Expander>,
     statements: Vec<Statement>,
     mentions_zones: bool,
+    /// Source positions for [`check`]'s errors. An empty argument name means the line's keyword.
     marks: Vec<(Place, Mark)>,
     has_title: bool,
     /// Whether the parser has seen a line with a script step, even an invalid one.
     has_steps: bool,
-    full: bool,
+    hit_step_limit: bool,
     errors: Vec<ScriptError>,
 }
 
-type Line<T> = Result<T, ScriptError>;
+type LineResult<T> = Result<T, ScriptError>;
 
 impl Parser {
     /// Parses the lines whose kind is `wanted`, and collects their errors. Stops at [`MAX_ERRORS`] or at the step limit.
-    fn parse_lines(&mut self, text: &str, wanted: impl Fn(LineKind) -> bool) {
+    fn parse_lines(&mut self, text: &str, wanted: LineKind) {
         let mut in_header = true;
         for (line, number) in text.lines().zip(1u32..) {
             let first = line.split_whitespace().next().unwrap_or_default();
@@ -225,27 +232,29 @@ impl Parser {
             } else {
                 LineKind::Other
             };
-            if !wanted(kind) {
+            if kind != wanted {
                 continue;
             }
+
             if let Err(error) = self.line(line, number)
                 && !(self.has_invalid_setting && error.found.starts_with(ZONE_PREFIX))
             {
                 self.errors.push(error);
             }
-            if self.errors.len() >= MAX_ERRORS || self.full {
+            if self.errors.len() >= MAX_ERRORS || self.hit_step_limit {
                 break;
             }
         }
     }
 
-    fn line(&mut self, line: &str, number: u32) -> Line<()> {
+    fn line(&mut self, line: &str, number: u32) -> LineResult<()> {
         let trimmed = line.trim();
         if let Some(rest) = trimmed.strip_prefix("title")
             && rest.chars().next().is_none_or(char::is_whitespace)
         {
             return self.title(line, rest.trim(), number);
         }
+
         let (tokens, end) = words(line, number)?;
         let Some((first, rest)) = tokens.split_first() else {
             return Ok(());
@@ -260,7 +269,7 @@ impl Parser {
         }
     }
 
-    fn title(&mut self, line: &str, title: &str, number: u32) -> Line<()> {
+    fn title(&mut self, line: &str, title: &str, number: u32) -> LineResult<()> {
         let before = line.len() - line.trim_start().len();
         let indent = line.get(..before).unwrap_or("").chars().count();
         let mark = Mark {
@@ -268,6 +277,7 @@ impl Parser {
             column: u32::try_from(indent + 1).unwrap_or(u32::MAX),
             length: 5,
         };
+
         self.before_steps(mark, "title")?;
         if core::mem::replace(&mut self.has_title, true) {
             return Err(mark.error("title", Expected::Once));
@@ -279,21 +289,23 @@ impl Parser {
         Ok(())
     }
 
-    fn before_steps(&self, mark: Mark, word: &str) -> Line<()> {
+    fn before_steps(&self, mark: Mark, word: &str) -> LineResult<()> {
         if self.has_steps {
             return Err(mark.error(word, Expected::BeforeSteps));
         }
         Ok(())
     }
 
-    fn settings(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> Line<()> {
+    fn settings(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> LineResult<()> {
         self.before_steps(first.mark, first.text)?;
         if rest.is_empty() {
             return Err(end.error("", Expected::NameAndValue));
         }
+
         for token in rest {
             let Some(name) = token.key else {
                 let mut error = token.mark.error(token.text, Expected::NameAndValue);
+                // For `set acks all`, suggest `set acks=all`.
                 if let ([name, value], Some(setting)) = (rest, names::find(token.text))
                     && name.mark == token.mark
                 {
@@ -301,6 +313,7 @@ impl Parser {
                 }
                 return Err(error);
             };
+
             let key_length = u32::try_from(name.chars().count()).unwrap_or(u32::MAX);
             self.pairs.push(Pair {
                 name: name.to_owned(),
@@ -315,7 +328,7 @@ impl Parser {
         Ok(())
     }
 
-    fn start(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> Line<()> {
+    fn start(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> LineResult<()> {
         self.before_steps(first.mark, first.text)?;
         // A line such as `start 1` is meant to start a broker but lacks a time, so suggest `then start 1`.
         if let [token, ..] = rest
@@ -326,9 +339,11 @@ impl Parser {
             error.instead = Some(format!("then start {}", token.text));
             return Err(error);
         }
+
         if self.parsed.scenario.start.is_some() {
             return Err(first.mark.error(first.text, Expected::Once));
         }
+        // The placeholder keeps an invalid `start` line from causing errors in the `broker` lines.
         self.parsed.scenario.start = Some(Start::default());
         self.marks.push((Place::Start(""), first.mark));
         self.mentions_zones |= rest.iter().any(|token| token.value.contains(ZONE_PREFIX));
@@ -341,11 +356,12 @@ impl Parser {
         Ok(())
     }
 
-    fn replica(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> Line<()> {
+    fn replica(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> LineResult<()> {
         self.before_steps(first.mark, first.text)?;
         let Some(start) = &mut self.parsed.scenario.start else {
             return Err(first.mark.error(first.text, Expected::AfterStart));
         };
+
         let index = start.replicas.len();
         let (form, marks) = arguments(&BROKER_LINE, rest, end)?;
         start.replicas.push(replica_of(&form));
@@ -356,14 +372,15 @@ impl Parser {
         Ok(())
     }
 
-    fn repeat(&mut self, tokens: &[Token<'_>], end: Mark) -> Line<()> {
+    fn repeat(&mut self, tokens: &[Token<'_>], end: Mark) -> LineResult<()> {
         self.has_steps = true;
         let word = |index: usize| tokens.get(index).map_or(("", end), |t| (t.text, t.mark));
         let (text, mark) = word(0);
         let count = shorthand::repeat_count(text, mark)?;
+
         match tokens {
             [number, first, rest @ ..] if TIMES.contains(&first.text) => {
-                self.require_room(count, number)?;
+                self.check_step_limit(count, number)?;
                 let line = StepLine::read(first, rest, end, &self.setup.placement)?;
                 (0..count).try_for_each(|_| self.add_steps(&line, number))
             }
@@ -374,16 +391,16 @@ impl Parser {
         }
     }
 
-    fn step(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> Line<()> {
+    fn step(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> LineResult<()> {
         self.has_steps = true;
         let line = StepLine::read(first, rest, end, &self.setup.placement)?;
         self.add_steps(&line, first)
     }
 
     /// Stops parsing with an error at `token` if adding `steps` steps would exceed the script's step limit.
-    fn require_room(&mut self, steps: usize, token: &Token<'_>) -> Line<()> {
-        self.full = steps > MAX_STEPS - self.parsed.scenario.steps.len();
-        if self.full {
+    fn check_step_limit(&mut self, steps: usize, token: &Token<'_>) -> LineResult<()> {
+        self.hit_step_limit = steps > MAX_STEPS - self.parsed.scenario.steps.len();
+        if self.hit_step_limit {
             return Err(token.mark.error(token.text, shorthand::STEP_LIMIT));
         }
         Ok(())
@@ -391,7 +408,7 @@ impl Parser {
 
     /// Adds the steps that one line expands to. The first runs at the written time, and each later one right after the
     /// previous.
-    fn add_steps(&mut self, line: &StepLine, token: &Token<'_>) -> Line<()> {
+    fn add_steps(&mut self, line: &StepLine, token: &Token<'_>) -> LineResult<()> {
         let mut expander = match self.expander.take() {
             Some(expander) => expander,
             None => {
@@ -402,8 +419,10 @@ impl Parser {
             }
         };
         let actions = expander.expand(line, &self.parsed.scenario);
-        let (failed_voters, active_voter) = (expander.failed_voters(), expander.active_voter());
+        let failed_voters = expander.failed_voters();
+        let active_voter = expander.active_voter();
         self.expander = Some(expander);
+
         let first = self.parsed.scenario.steps.len();
         self.push_steps(line.when, actions, line, token)?;
         self.mentions_zones |= line.text.contains(ZONE_PREFIX);
@@ -425,14 +444,14 @@ impl Parser {
 
     fn push_steps(
         &mut self,
-        mut when: When,
+        when: When,
         actions: Vec<Action>,
         line: &StepLine,
         token: &Token<'_>,
-    ) -> Line<()> {
+    ) -> LineResult<()> {
         let has_records = line.marks.iter().any(|(name, _)| *name == "records");
-        for action in actions {
-            self.require_room(1, token)?;
+        for Step { when, action } in consecutive_steps(when, actions) {
+            self.check_step_limit(1, token)?;
             let steps = &mut self.parsed.scenario.steps;
             for &(name, mark) in &line.marks {
                 self.marks.push((Place::Step(steps.len(), name), mark));
@@ -440,7 +459,6 @@ impl Parser {
             let action = with_records(steps, action, has_records);
             steps.push(Step { when, action });
             self.parsed.step_lines.push(token.mark.line);
-            when = When::After(Millis(0));
         }
         Ok(())
     }
@@ -453,6 +471,7 @@ impl Parser {
             .collect();
         let (setup, errors) = ScriptSetup::read(&pairs);
         self.setup = setup;
+
         for (place, error) in errors {
             let Some(pair) = self.pairs.get(place) else {
                 continue;
@@ -466,23 +485,27 @@ impl Parser {
                 ..mark.error(&error.found, error.expected)
             });
         }
+
         self.has_invalid_setting = !self.errors.is_empty();
         self.parsed.scenario.settings = self.setup.settings.clone();
     }
 
     /// Runs [`check`] on the whole scenario. Skipped after a parse error, because the scenario is then incomplete.
     fn validate(&mut self) {
-        if self.errors.is_empty() {
-            let mut faults = check(&self.parsed.scenario);
-            let lines = &self.parsed.step_lines;
-            faults.dedup_by(|a, b| match (a.place, b.place) {
-                (Place::Step(a, _), Place::Step(b, _)) => a != b && lines.get(a) == lines.get(b),
-                _ => false,
-            });
-            for fault in faults.into_iter().take(MAX_ERRORS) {
-                let mark = self.mark(fault.place);
-                self.errors.push(mark.error(&fault.found, fault.expected));
-            }
+        if !self.errors.is_empty() {
+            return;
+        }
+
+        // A line that expands to several steps would otherwise repeat its error for each.
+        let mut faults = check(&self.parsed.scenario);
+        let lines = &self.parsed.step_lines;
+        faults.dedup_by(|a, b| match (a.place, b.place) {
+            (Place::Step(a, _), Place::Step(b, _)) => a != b && lines.get(a) == lines.get(b),
+            _ => false,
+        });
+        for fault in faults.into_iter().take(MAX_ERRORS) {
+            let mark = self.mark(fault.place);
+            self.errors.push(mark.error(&fault.found, fault.expected));
         }
     }
 
@@ -496,6 +519,7 @@ impl Parser {
                 mentions_zones: self.mentions_zones,
             });
         }
+
         self.errors.sort_by_key(|error| (error.line, error.column));
         self.errors.dedup_by_key(|error| error.line);
         self.errors.truncate(MAX_ERRORS);

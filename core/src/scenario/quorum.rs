@@ -28,7 +28,7 @@ pub(super) struct Quorum {
     /// The active controller. `None` with ZooKeeper, or if the script marks no voter as `:active`.
     pub active: Option<Host>,
     frozen: Set<Host>,
-    silent: Set<Host>,
+    blackholed: Set<Host>,
     /// Both directions of every link that is cut.
     cuts: Set<(Host, Host)>,
 }
@@ -39,7 +39,7 @@ impl Quorum {
             Voter::Broker(broker) => Host::Broker(*broker),
             Voter::Zone(_) => Host::Controller(place),
         };
-        let voters = Vec::from_iter(placement.voters().iter().enumerate().map(host));
+        let voters: Vec<Host> = placement.voters().iter().enumerate().map(host).collect();
         let brokers = placement.brokers.iter().copied().map(Host::Broker);
         let controllers = voters
             .iter()
@@ -87,7 +87,7 @@ impl Quorum {
                 self.frozen.remove(&host);
             }
             Action::Blackhole(_) => {
-                self.silent.insert(host);
+                self.blackholed.insert(host);
             }
             Action::Isolate(_) | Action::Heal(_) => {
                 let is_cut = matches!(action, Action::Isolate(_));
@@ -95,7 +95,7 @@ impl Quorum {
                     self.set_cut(host, other, is_cut);
                 }
                 if !is_cut {
-                    self.silent.remove(&host);
+                    self.blackholed.remove(&host);
                 }
             }
             Action::Cut(_, Node::Broker(other)) => self.set_cut(host, Host::Broker(*other), true),
@@ -107,7 +107,8 @@ impl Quorum {
     }
 
     pub fn heal_all(&mut self) {
-        (self.cuts, self.silent) = Default::default();
+        self.cuts = Set::new();
+        self.blackholed = Set::new();
     }
 
     pub fn set_cut(&mut self, a: Host, b: Host, is_cut: bool) {
@@ -126,7 +127,7 @@ impl Quorum {
 
     /// Whether a host is neither down, frozen nor blackholed. Ignores cut links.
     pub fn is_live(&self, host: Host) -> bool {
-        let faults = [&self.down, &self.frozen, &self.silent];
+        let faults = [&self.down, &self.frozen, &self.blackholed];
         faults.iter().all(|hosts| !hosts.contains(&host))
     }
 
@@ -142,11 +143,14 @@ impl Quorum {
 
     /// Whether `voter` and some of the `candidates` form a group of `size` hosts that are all connected to each other.
     fn has_connected_group(&self, voter: Host, candidates: &[Host], size: usize) -> bool {
+        if size <= 1 {
+            return true;
+        }
+
         let mut peers = candidates.to_vec();
         peers.retain(|peer| *peer != voter && !self.is_cut(voter, *peer));
-        size <= 1
-            || (0..peers.len())
-                .any(|place| self.has_connected_group(peers[place], &peers[place + 1..], size - 1))
+        (0..peers.len())
+            .any(|index| self.has_connected_group(peers[index], &peers[index + 1..], size - 1))
     }
 
     /// Replaces an active controller that has left `majority` with the next voter in `majority`, wrapping around. Returns the
@@ -155,7 +159,9 @@ impl Quorum {
         let lost = self.active.filter(|active| !majority.contains(active))?;
         let mut later = self.voters.iter().skip_while(|voter| **voter != lost);
         let next = later.find(|voter| majority.contains(voter));
-        self.active.replace(*next.or(majority.first())?)
+        let successor = *next.or(majority.first())?;
+        self.active = Some(successor);
+        Some(lost)
     }
 
     /// Whether a broker has a link to the active controller. If `majority` holds no active controller, a link to any of
