@@ -36,38 +36,16 @@ pub(super) fn arguments(
         .params
         .iter()
         .filter(|p| matches!(p.syntax, Syntax::Required | Syntax::Optional));
+
     for token in tokens {
-        let flag = |p: &&Param| {
-            p.kind == Kind::Flag && token.key.is_none() && !token.quoted && p.name == token.text
-        };
-        let (param, value, mark) = if let Some(param) = verb.params.iter().find(flag) {
-            (param, Value::Bool(true), token.mark)
-        } else if let Some(key) = token.key {
-            let named = |p: &&Param| p.name == key && p.kind != Kind::Flag;
-            let Some(param) = verb.params.iter().find(named) else {
-                return Err(unknown_option(verb, token));
-            };
-            let value = param.kind.read(&token.value);
-            let mark = token.value_mark;
-            let wrong = |expected| mark.error(&token.value, expected);
-            (param, value.map_err(wrong)?, mark)
-        } else {
-            let Some(param) = positions.next() else {
-                return Err(unknown_option(verb, token));
-            };
-            let wrong = |expected| token.mark.error(&token.value, expected);
-            (
-                param,
-                param.kind.read(&token.value).map_err(wrong)?,
-                token.mark,
-            )
-        };
+        let (param, value, mark) = read_argument(verb, token, &mut positions)?;
         if form.get(param.name).is_some() {
             return Err(token.mark.error(token.text, Expected::Once));
         }
         form = form.with(param.name, value);
         marks.push((param.name, mark));
     }
+
     let missing = verb.params.iter().find(|p| {
         matches!(p.syntax, Syntax::Required | Syntax::RequiredNamed) && form.get(p.name).is_none()
     });
@@ -75,6 +53,35 @@ pub(super) fn arguments(
         Some(param) => Err(end.error("", missing_argument(param))),
         None => Ok((form, marks)),
     }
+}
+
+/// Reads a flag, a `name=value` pair, or the value of the next parameter in `positions`.
+fn read_argument(
+    verb: &'static Verb,
+    token: &Token<'_>,
+    positions: &mut impl Iterator<Item = &'static Param>,
+) -> Result<(&'static Param, Value, Mark), ScriptError> {
+    let is_flag = |p: &&Param| {
+        p.kind == Kind::Flag && token.key.is_none() && !token.quoted && p.name == token.text
+    };
+    if let Some(param) = verb.params.iter().find(is_flag) {
+        return Ok((param, Value::Bool(true), token.mark));
+    }
+
+    let (param, mark) = match token.key {
+        Some(key) => {
+            let is_named = |p: &&Param| p.name == key && p.kind != Kind::Flag;
+            (verb.params.iter().find(is_named), token.value_mark)
+        }
+        None => (positions.next(), token.mark),
+    };
+    let param = param.ok_or_else(|| unknown_option(verb, token))?;
+
+    let value = param
+        .kind
+        .read(&token.value)
+        .map_err(|expected| mark.error(&token.value, expected))?;
+    Ok((param, value, mark))
 }
 
 fn missing_argument(param: &Param) -> Expected {
@@ -89,6 +96,7 @@ fn unknown_option(verb: &Verb, token: &Token<'_>) -> ScriptError {
     if verb.word == "config" && unmodelled::find(word).is_some() {
         return token.mark.error(word, Expected::SettingName);
     }
+
     let mut error = token.mark.error(token.text, option_words(verb));
     error.instead = nearest(word, verb.params.iter().map(|p| p.name)).map(|name| match token.key {
         Some(_) => format!("{name}={}", token.value),

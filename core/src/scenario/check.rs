@@ -8,7 +8,7 @@ use crate::kafka::settings::Settings;
 
 use super::convert::{form_of, form_of_replica, form_of_start};
 use super::error::{Counted, Expected, shorten};
-use super::form::{Form, MAX_RANGES, OFFSET_MAX, Value, valid_name, valid_pairs};
+use super::form::{Form, MAX_RANGES, OFFSET_MAX, PairList, Value, valid_name};
 use super::names::MAX_REPLICAS;
 use super::time;
 use super::value::{Action, ElectionKind, Produce, Scenario, Start, StartReplica, When};
@@ -58,11 +58,12 @@ pub fn check(scenario: &Scenario) -> Vec<Fault> {
         replicas: scenario.settings.replicas.clone(),
         faults: Vec::new(),
     };
+
     if !valid_title(&scenario.title) {
-        checker.fault(Place::Title, &scenario.title, Expected::Title);
+        checker.report(Place::Title, &scenario.title, Expected::Title);
     }
     if let Some(start) = &scenario.start {
-        checker.start(start);
+        checker.check_start(start);
     }
     if scenario.steps.len() > MAX_STEPS {
         let expected = Expected::AtMost {
@@ -70,15 +71,18 @@ pub fn check(scenario: &Scenario) -> Vec<Fault> {
             max: MAX_STEPS as u64,
         };
         let found = scenario.steps.len().to_string();
-        checker.fault(Place::Step(MAX_STEPS, "when"), &found, expected);
+        checker.report(Place::Step(MAX_STEPS, "when"), &found, expected);
         return checker.faults;
     }
+
+    // Unlike the start section, steps may also name the replicas that a reassignment adds.
     checker.replicas = scenario.all_replicas();
-    checker.times(scenario);
-    checker.calls(scenario);
+    checker.check_times(scenario);
+    checker.check_calls(scenario);
     for (index, step) in scenario.steps.iter().enumerate() {
-        checker.step(index, &step.action);
+        checker.check_step(index, &step.action);
     }
+
     checker.faults.sort_by_key(|fault| fault.place);
     checker.faults
 }
@@ -92,7 +96,7 @@ pub(crate) fn valid_title(title: &str) -> bool {
 }
 
 impl Checker<'_> {
-    fn fault(&mut self, place: Place, found: &str, expected: Expected) {
+    fn report(&mut self, place: Place, found: &str, expected: Expected) {
         self.faults.push(Fault {
             place,
             found: shorten(found),
@@ -102,115 +106,125 @@ impl Checker<'_> {
 
     /// Checks that every argument is well formed and in range, so that it can be printed and parsed
     /// again.
-    fn form(&mut self, verb: &Verb, form: &Form, place: impl Fn(&'static str) -> Place) {
+    fn check_form(&mut self, verb: &Verb, form: &Form, place: impl Fn(&'static str) -> Place) {
         for (name, value) in &form.0 {
             let Some(param) = verb.params.iter().find(|p| p.name == *name) else {
                 continue;
             };
             let fits = match value {
                 Value::Name(name) => valid_name(name),
-                Value::Ranges(pairs) => valid_pairs(pairs, false),
-                Value::Starts(pairs) => valid_pairs(pairs, true),
+                Value::Ranges(pairs) => PairList::Ranges.is_valid(pairs),
+                Value::Starts(pairs) => PairList::Starts.is_valid(pairs),
                 Value::Bool(_) => true,
                 other => param.kind.read(&other.print()).is_ok(),
             };
             if !fits {
-                self.fault(place(name), &value.print(), param.kind.expected());
+                self.report(place(name), &value.print(), param.kind.expected());
             }
         }
     }
 
-    fn replicas(&mut self, place: Place, brokers: &BrokerSet) {
+    fn require_replicas(&mut self, place: Place, brokers: &BrokerSet) {
         for broker in brokers.iter() {
-            self.replica(place, broker);
+            self.require_replica(place, broker);
         }
     }
 
-    fn replica(&mut self, place: Place, broker: BrokerId) {
+    fn require_replica(&mut self, place: Place, broker: BrokerId) {
         if !self.replicas.contains(&broker) {
             let replicas = self.replicas.clone();
-            self.fault(place, &broker.to_string(), Expected::ReplicaOf(replicas));
+            self.report(place, &broker.to_string(), Expected::ReplicaOf(replicas));
         }
     }
 
-    fn broker(&mut self, place: Place, broker: BrokerId) {
+    fn require_broker(&mut self, place: Place, broker: BrokerId) {
         if !self.settings.brokers.contains(&broker) {
             let brokers = self.settings.brokers.clone();
-            self.fault(place, &broker.to_string(), Expected::BrokerOf(brokers));
+            self.report(place, &broker.to_string(), Expected::BrokerOf(brokers));
         }
     }
 
-    fn start(&mut self, start: &Start) {
-        self.form(&START, &form_of_start(start), Place::Start);
-        self.replicas(Place::Start("isr"), &start.isr);
-        self.replicas(Place::Start("elr"), &start.elr);
-        self.replicas(
+    fn check_start(&mut self, start: &Start) {
+        self.check_form(&START, &form_of_start(start), Place::Start);
+        self.require_replicas(Place::Start("isr"), &start.isr);
+        self.require_replicas(Place::Start("elr"), &start.elr);
+        self.require_replicas(
             Place::Start("last-known-elr"),
             &start.last_known_elr.iter().copied().collect(),
         );
+
         if let Some(both) = start.elr.iter().find(|b| start.isr.contains(*b)) {
-            self.fault(Place::Start("elr"), &both.to_string(), Expected::NotInIsr);
+            self.report(Place::Start("elr"), &both.to_string(), Expected::NotInIsr);
         }
         if let Some(leader) = start.leader {
-            self.replica(Place::Start("leader"), leader);
+            self.require_replica(Place::Start("leader"), leader);
             if !start.isr.contains(leader) {
                 let place = Place::Start("leader");
-                self.fault(place, &leader.to_string(), Expected::LeaderInIsr);
+                self.report(place, &leader.to_string(), Expected::LeaderInIsr);
             }
         }
+
         for (index, replica) in start.replicas.iter().enumerate() {
-            let earlier = start.replicas.iter().take(index);
-            if earlier.into_iter().any(|r| r.broker == replica.broker) {
+            let mut earlier = start.replicas.iter().take(index);
+            if earlier.any(|r| r.broker == replica.broker) {
                 let found = replica.broker.to_string();
-                self.fault(Place::Replica(index, "broker"), &found, Expected::Once);
+                self.report(Place::Replica(index, "broker"), &found, Expected::Once);
             }
-            self.start_replica(start, index, replica);
+            self.check_start_replica(start, index, replica);
         }
+
         if let Some(offset) = start.open_transaction {
             let longest = longest_log(start);
             if offset.0 > longest {
                 let place = Place::Start("open-transaction");
-                self.fault(place, &offset.to_string(), Expected::OffsetUpTo(longest));
+                self.report(place, &offset.to_string(), Expected::OffsetUpTo(longest));
             }
         }
     }
 
-    fn start_replica(&mut self, start: &Start, index: usize, replica: &StartReplica) {
+    fn check_start_replica(&mut self, start: &Start, index: usize, replica: &StartReplica) {
         let place = move |name| Place::Replica(index, name);
-        self.form(&BROKER_LINE, &form_of_replica(replica), place);
-        self.broker(place("broker"), replica.broker);
+        self.check_form(&BROKER_LINE, &form_of_replica(replica), place);
+        self.require_broker(place("broker"), replica.broker);
+        // A broker without a replica may be listed, but cannot have a log.
         let bare = replica.log.is_empty() && replica.hw.0 == 0 && replica.log_start.0 == 0;
         if !bare || replica.epochs.is_some() {
-            self.replica(place("broker"), replica.broker);
+            self.require_replica(place("broker"), replica.broker);
         }
+
         let end = log_end(replica);
         if end > OFFSET_MAX {
             let found = end.to_string();
-            self.fault(place("log"), &found, Expected::OffsetUpTo(OFFSET_MAX));
+            self.report(place("log"), &found, Expected::OffsetUpTo(OFFSET_MAX));
         }
         if replica.hw.0 > end {
             let found = replica.hw.to_string();
-            self.fault(place("hw"), &found, Expected::OffsetUpTo(end));
+            self.report(place("hw"), &found, Expected::OffsetUpTo(end));
         }
         let epochs = replica.epochs.iter().flatten();
         if let Some((_, offset)) = epochs.clone().find(|(_, offset)| offset.0 > end) {
             let found = offset.to_string();
-            self.fault(place("epochs"), &found, Expected::OffsetUpTo(end));
+            self.report(place("epochs"), &found, Expected::OffsetUpTo(end));
         }
+
         let known = replica.log.iter().map(|(epoch, _)| ("log", *epoch));
         let known = known.chain(epochs.map(|(epoch, _)| ("epochs", *epoch)));
         if let Some((name, epoch)) = known.into_iter().find(|(_, e)| *e > start.leader_epoch) {
             let expected = Expected::EpochUpTo(start.leader_epoch.0);
-            self.fault(place(name), &epoch.to_string(), expected);
+            self.report(place(name), &epoch.to_string(), expected);
         }
+
         if replica.clean && !replica.down {
-            self.fault(place("clean"), "clean", Expected::Down);
+            self.report(place("clean"), "clean", Expected::Down);
         }
     }
 
     /// Checks that step times never decrease and that the script lasts at most a day.
-    fn times(&mut self, scenario: &Scenario) {
-        let (mut earliest, mut total) = (Millis(0), Millis(0));
+    fn check_times(&mut self, scenario: &Scenario) {
+        // `total` also counts `wait` steps. `earliest` does not, because an `at` step may
+        // interrupt a wait.
+        let mut earliest = Millis(0);
+        let mut total = Millis(0);
         for (index, step) in scenario.steps.iter().enumerate() {
             let place = Place::Step(index, "when");
             let time = match step.when {
@@ -222,11 +236,12 @@ impl Checker<'_> {
                     min: Millis(0),
                     max: time::LONGEST,
                 };
-                self.fault(place, &time::print(time), expected);
+                self.report(place, &time::print(time), expected);
             }
+
             match step.when {
                 When::At(time) if time < earliest => {
-                    self.fault(place, &time::print(time), Expected::NotBefore(earliest));
+                    self.report(place, &time::print(time), Expected::NotBefore(earliest));
                 }
                 When::At(time) => {
                     earliest = time;
@@ -241,12 +256,13 @@ impl Checker<'_> {
             if let Action::Wait(time) = step.action {
                 total = total.plus(time);
             }
+
             if total > time::LONGEST && time <= time::LONGEST {
                 let expected = Expected::AtMost {
                     what: Counted::Duration,
                     max: time::LONGEST.0,
                 };
-                self.fault(place, &time::print(total), expected);
+                self.report(place, &time::print(total), expected);
                 return;
             }
         }
@@ -254,103 +270,117 @@ impl Checker<'_> {
 
     /// Checks that the total record count is within the limit, that produce ids are unique and defined before use, and
     /// that no `keep` offset exceeds the longest possible log.
-    fn calls(&mut self, scenario: &Scenario) {
+    fn check_calls(&mut self, scenario: &Scenario) {
         let mut names: Map<&str, u64> = Map::new();
         let mut sent = 0u64;
         // Automatic retries can append duplicates, so the script then gives no bound on log length.
-        let known = scenario.settings.retries == 0;
+        let is_bounded = scenario.settings.retries == 0;
         let mut longest = scenario.start.as_ref().map_or(0, longest_log);
+
         for (index, step) in scenario.steps.iter().enumerate() {
             match &step.action {
                 Action::Produce(call) => {
-                    self.call(index, call, &names);
+                    self.check_call(index, call, &names);
                     sent = sent.saturating_add(call.records);
                     longest = longest.saturating_add(call.records);
+                    // Only the step that crosses the limit is reported.
                     if sent > MAX_RECORDS && sent - call.records <= MAX_RECORDS {
                         let expected = Expected::AtMost {
                             what: Counted::Records,
                             max: MAX_RECORDS,
                         };
                         let place = Place::Step(index, "records");
-                        self.fault(place, &sent.to_string(), expected);
+                        self.report(place, &sent.to_string(), expected);
                     }
                     if let Some(id) = &call.id {
                         names.insert(id, call.records);
                     }
                 }
                 Action::TransactionEnd { .. } => longest = longest.saturating_add(1),
-                Action::AwaitAck(name) => self.known_call(Place::Step(index, "id"), name, &names),
+                Action::AwaitAck(name) => {
+                    self.require_earlier_call(Place::Step(index, "id"), name, &names)
+                }
                 Action::PowerLoss { keep, .. }
                 | Action::Bounce {
                     keep: Some(keep), ..
-                } if known && keep.0 > longest => {
+                } if is_bounded && keep.0 > longest => {
                     let place = Place::Step(index, "keep");
-                    self.fault(place, &keep.to_string(), Expected::OffsetUpTo(longest));
+                    self.report(place, &keep.to_string(), Expected::OffsetUpTo(longest));
                 }
                 _ => {}
             }
         }
     }
 
-    fn known_call(&mut self, place: Place, name: &str, names: &Map<&str, u64>) {
+    fn require_earlier_call(&mut self, place: Place, name: &str, names: &Map<&str, u64>) {
         if !names.contains_key(name) {
             let known = names.keys().take(8).map(|n| (*n).to_owned()).collect();
-            self.fault(place, name, Expected::EarlierCall(known));
+            self.report(place, name, Expected::EarlierCall(known));
         }
     }
 
-    fn call(&mut self, index: usize, call: &Produce, names: &Map<&str, u64>) {
+    fn check_call(&mut self, index: usize, call: &Produce, names: &Map<&str, u64>) {
         if let Some(id) = &call.id
             && names.contains_key(id.as_str())
         {
-            self.fault(Place::Step(index, "id"), id, Expected::UnusedName);
+            self.report(Place::Step(index, "id"), id, Expected::UnusedName);
         }
-        // Check the record count here, because a retry has no count argument for `form` to range-check.
+
+        // Check the record count here, because a retry has no count argument for `check_form` to range-check.
         if !(1..=MAX_RECORDS).contains(&call.records) {
             let expected = Expected::Number {
                 min: 1,
                 max: MAX_RECORDS,
             };
             let place = Place::Step(index, "records");
-            self.fault(place, &call.records.to_string(), expected);
+            self.report(place, &call.records.to_string(), expected);
         }
+
         let Some(retried) = &call.retry_of else {
             return;
         };
-        self.known_call(Place::Step(index, "retry-of"), retried, names);
+        self.require_earlier_call(Place::Step(index, "retry-of"), retried, names);
         if let Some(records) = names.get(retried.as_str())
             && *records != call.records
         {
             let place = Place::Step(index, "records");
             let expected = Expected::SameRecords(*records);
-            self.fault(place, &call.records.to_string(), expected);
+            self.report(place, &call.records.to_string(), expected);
         }
     }
 
-    fn step(&mut self, index: usize, action: &Action) {
+    fn check_step(&mut self, index: usize, action: &Action) {
         let place = move |name| Place::Step(index, name);
         let (word, form) = form_of(action);
         if let Some(verb) = verbs::find(word) {
-            self.form(verb, &form, place);
+            self.check_form(verb, &form, place);
         }
+
         for name in ["broker", "to", "from"] {
             match form.get(name) {
                 Some(Value::Number(_)) => {
                     if let Some(broker) = form.maybe_broker(name) {
-                        self.broker(place(name), broker);
+                        self.require_broker(place(name), broker);
                     }
                 }
-                Some(Value::Node(Node::Broker(broker))) => self.broker(place(name), *broker),
+                Some(Value::Node(Node::Broker(broker))) => {
+                    self.require_broker(place(name), *broker)
+                }
                 _ => {}
             }
         }
+
         match action {
-            Action::Elect(ElectionKind::Named(broker)) => self.replica(place("winner"), *broker),
-            Action::ProposeIsr(set) | Action::AwaitIsr(set) => self.replicas(place("isr"), set),
+            Action::Elect(ElectionKind::Named(broker)) => {
+                self.require_replica(place("winner"), *broker)
+            }
+            Action::ProposeIsr(set) | Action::AwaitIsr(set) => {
+                self.require_replicas(place("isr"), set)
+            }
             Action::Reassign(target) => {
                 if !(1..=MAX_REPLICAS).contains(&target.len()) {
                     let found = form.get("replicas").map(Value::print).unwrap_or_default();
-                    self.fault(
+                    self.report(
                         place("replicas"),
                         &found,
                         Expected::BrokerList {
@@ -360,7 +390,7 @@ impl Checker<'_> {
                     );
                 }
                 for broker in target {
-                    self.broker(place("replicas"), *broker);
+                    self.require_broker(place("replicas"), *broker);
                 }
             }
             &Action::CONTROLLER_FAILOVER | &Action::CONTROLLER_RETURN => {}
@@ -373,7 +403,7 @@ impl Checker<'_> {
                 if a == b =>
             {
                 let found = form.get("to").map(Value::print).unwrap_or_default();
-                self.fault(place("to"), &found, Expected::TwoNodes);
+                self.report(place("to"), &found, Expected::TwoNodes);
             }
             _ => {}
         }

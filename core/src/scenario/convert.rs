@@ -71,7 +71,7 @@ fn produce(form: &Form) -> Produce {
         timeout: form.time("timeout"),
         id: form.name("id"),
         producer: form.name("producer"),
-        sequence: form.small("seq"),
+        sequence: form.number_u32("seq"),
         retry_of: form.name("retry-of"),
         lose_request: matches!(form.word("lose"), "request" | "both"),
         lose_response: matches!(form.word("lose"), "response" | "both"),
@@ -82,7 +82,7 @@ fn produce(form: &Form) -> Produce {
 /// An action's verb and arguments, in the order of the verb's parameters.
 pub(crate) fn form_of(action: &Action) -> (&'static str, Form) {
     let none = Form::default;
-    let of = |broker: &BrokerId| Form::default().with_broker(*broker);
+    let on_broker = |broker: &BrokerId| Form::default().with_broker(*broker);
     let brokers = |set: &crate::kafka::ids::BrokerSet| {
         Form::default().with("isr", Value::Brokers(set.iter().collect()))
     };
@@ -91,6 +91,7 @@ pub(crate) fn form_of(action: &Action) -> (&'static str, Form) {
             .with("from", Value::Node(from))
             .with("to", Value::Node(to))
     };
+
     match action {
         Action::Produce(produce) => ("produce", produce_form(produce)),
         Action::Fetch {
@@ -99,51 +100,55 @@ pub(crate) fn form_of(action: &Action) -> (&'static str, Form) {
             lose_response,
         } => (
             "fetch",
-            of(broker)
+            on_broker(broker)
                 .maybe_number("rounds", (*rounds != 1).then_some(u64::from(*rounds)))
                 .maybe("lose", lose_response.then_some(Value::Word("response"))),
         ),
-        Action::PauseFetch(broker) => ("pause-fetch", of(broker)),
-        Action::ResumeFetch(broker) => ("resume-fetch", of(broker)),
-        Action::SlowFetch { broker, delay } => {
-            ("slow-fetch", of(broker).with("delay", Value::Time(*delay)))
-        }
-        Action::LimitFetch { broker, records } => {
-            ("limit-fetch", of(broker).maybe_number("records", *records))
-        }
-        Action::CatchUp(broker) => ("catch-up", of(broker)),
-        Action::Stop(broker) => ("stop", of(broker)),
-        Action::Kill(broker) => ("kill", of(broker)),
-        Action::PowerLoss { broker, keep } => {
-            ("power-loss", of(broker).with("keep", Value::Number(keep.0)))
-        }
+        Action::PauseFetch(broker) => ("pause-fetch", on_broker(broker)),
+        Action::ResumeFetch(broker) => ("resume-fetch", on_broker(broker)),
+        Action::SlowFetch { broker, delay } => (
+            "slow-fetch",
+            on_broker(broker).with("delay", Value::Time(*delay)),
+        ),
+        Action::LimitFetch { broker, records } => (
+            "limit-fetch",
+            on_broker(broker).maybe_number("records", *records),
+        ),
+        Action::CatchUp(broker) => ("catch-up", on_broker(broker)),
+        Action::Stop(broker) => ("stop", on_broker(broker)),
+        Action::Kill(broker) => ("kill", on_broker(broker)),
+        Action::PowerLoss { broker, keep } => (
+            "power-loss",
+            on_broker(broker).with("keep", Value::Number(keep.0)),
+        ),
         Action::Start {
             broker,
             clean,
             wait,
         } => {
             let word = clean.map(|clean| Value::Word(if clean { "clean" } else { "unclean" }));
-            let form = of(broker).maybe("registration", word);
+            let form = on_broker(broker).maybe("registration", word);
             ("start", form.with_flag("no-wait", !wait))
         }
-        Action::Bounce { broker, keep } => {
-            ("bounce", of(broker).maybe_number("keep", keep.map(|k| k.0)))
-        }
-        Action::Freeze(broker) => ("freeze", of(broker)),
-        Action::Thaw(broker) => ("thaw", of(broker)),
-        Action::Wipe(broker) => ("wipe", of(broker)),
-        Action::Blackhole(broker) => ("blackhole", of(broker)),
+        Action::Bounce { broker, keep } => (
+            "bounce",
+            on_broker(broker).maybe_number("keep", keep.map(|k| k.0)),
+        ),
+        Action::Freeze(broker) => ("freeze", on_broker(broker)),
+        Action::Thaw(broker) => ("thaw", on_broker(broker)),
+        Action::Wipe(broker) => ("wipe", on_broker(broker)),
+        Action::Blackhole(broker) => ("blackhole", on_broker(broker)),
         Action::Reassign(target) => (
             "reassign",
             none().with("replicas", Value::Brokers(target.clone())),
         ),
         Action::CancelReassignment => ("cancel-reassignment", none()),
         Action::Retention(offset) => ("retention", none().with("offset", Value::Number(offset.0))),
-        Action::Isolate(broker) => ("isolate", of(broker)),
-        Action::Heal(broker) => ("heal", of(broker)),
+        Action::Isolate(broker) => ("isolate", on_broker(broker)),
+        Action::Heal(broker) => ("heal", on_broker(broker)),
         Action::HealAll => ("heal-all", none()),
-        Action::CutController(broker) => ("cut-controller", of(broker)),
-        Action::HealController(broker) => ("heal-controller", of(broker)),
+        Action::CutController(broker) => ("cut-controller", on_broker(broker)),
+        Action::HealController(broker) => ("heal-controller", on_broker(broker)),
         Action::Cut(a, b) => ("cut", link(*a, *b)),
         Action::HealLink(a, b) => ("heal-link", link(*a, *b)),
         Action::Slow { from, to, latency } => (
@@ -158,15 +163,15 @@ pub(crate) fn form_of(action: &Action) -> (&'static str, Form) {
         Action::LoseNext { from, to } => ("lose-next", link(*from, *to)),
         Action::KillController => ("kill-controller", none()),
         Action::StartController => ("start-controller", none()),
-        Action::HoldAlterPartition(broker) => ("hold-alter-partition", of(broker)),
-        Action::ReleaseAlterPartition(broker) => ("release-alter-partition", of(broker)),
-        Action::LoseAlterPartitionResponse(broker) => ("lose-alter-partition", of(broker)),
-        Action::Fence(broker) => ("fence", of(broker)),
-        Action::Unfence(broker) => ("unfence", of(broker)),
-        Action::HoldMetadata(broker) => ("hold-metadata", of(broker)),
+        Action::HoldAlterPartition(broker) => ("hold-alter-partition", on_broker(broker)),
+        Action::ReleaseAlterPartition(broker) => ("release-alter-partition", on_broker(broker)),
+        Action::LoseAlterPartitionResponse(broker) => ("lose-alter-partition", on_broker(broker)),
+        Action::Fence(broker) => ("fence", on_broker(broker)),
+        Action::Unfence(broker) => ("unfence", on_broker(broker)),
+        Action::HoldMetadata(broker) => ("hold-metadata", on_broker(broker)),
         Action::DeliverMetadata { broker, count } => (
             "deliver-metadata",
-            of(broker).maybe_number("count", count.map(u64::from)),
+            on_broker(broker).maybe_number("count", count.map(u64::from)),
         ),
         Action::Elect(kind) => {
             let winner = match kind {
@@ -178,7 +183,7 @@ pub(crate) fn form_of(action: &Action) -> (&'static str, Form) {
         }
         Action::SetConfig(change) => ("config", config_form(*change)),
         Action::ProposeIsr(set) => ("propose-isr", brokers(set)),
-        Action::IsrCheck(broker) => ("isr-check", of(broker)),
+        Action::IsrCheck(broker) => ("isr-check", on_broker(broker)),
         Action::Consume {
             offset,
             from,
@@ -211,8 +216,8 @@ pub(crate) fn form_of(action: &Action) -> (&'static str, Form) {
         Action::TransactionBegin => ("begin-transaction", none()),
         Action::TransactionEnd { commit: true } => ("commit-transaction", none()),
         Action::TransactionEnd { commit: false } => ("abort-transaction", none()),
-        Action::AwaitFenced(broker) => ("await-fenced", of(broker)),
-        Action::AwaitUnfenced(broker) => ("await-unfenced", of(broker)),
+        Action::AwaitFenced(broker) => ("await-fenced", on_broker(broker)),
+        Action::AwaitUnfenced(broker) => ("await-unfenced", on_broker(broker)),
         Action::AwaitIsr(set) => ("await-isr", brokers(set)),
         Action::AwaitAck(name) => ("await-ack", none().with("id", Value::Name(name.clone()))),
         Action::Wait(time) => ("wait", none().with("time", Value::Time(*time))),
@@ -232,8 +237,8 @@ fn config_form(change: ConfigChange) -> Form {
 }
 
 fn config(form: &Form) -> Result<ConfigChange, Expected> {
-    let min = form.small("min.insync.replicas");
-    match (min, form.truth("unclean.leader.election.enable")) {
+    let min = form.number_u32("min.insync.replicas");
+    match (min, form.boolean("unclean.leader.election.enable")) {
         (Some(min), None) => Ok(ConfigChange::MinInsyncReplicas(min)),
         (None, Some(on)) => Ok(ConfigChange::UncleanLeaderElection(on)),
         (Some(_), Some(_)) => Err(Expected::EndOfLine),
@@ -253,7 +258,7 @@ pub(crate) fn action_of(word: &str, form: &Form) -> Result<Action, Expected> {
         "produce" => Action::Produce(produce(form)),
         "fetch" => Action::Fetch {
             broker,
-            rounds: form.small("rounds").unwrap_or(1),
+            rounds: form.number_u32("rounds").unwrap_or(1),
             lose_response: form.word("lose") == "response",
         },
         "pause-fetch" => Action::PauseFetch(broker),
@@ -309,7 +314,7 @@ pub(crate) fn action_of(word: &str, form: &Form) -> Result<Action, Expected> {
         "release" => Action::Release {
             from,
             to,
-            count: form.small("count"),
+            count: form.number_u32("count"),
         },
         "lose-next" => Action::LoseNext { from, to },
         "kill-controller" => Action::KillController,
@@ -322,7 +327,7 @@ pub(crate) fn action_of(word: &str, form: &Form) -> Result<Action, Expected> {
         "hold-metadata" => Action::HoldMetadata(broker),
         "deliver-metadata" => Action::DeliverMetadata {
             broker,
-            count: form.small("count"),
+            count: form.number_u32("count"),
         },
         "elect" => Action::Elect(match form.word("winner") {
             "preferred" => ElectionKind::Preferred,
@@ -383,13 +388,14 @@ pub(crate) fn start_of(form: &Form) -> Start {
     Start {
         leader: form.maybe_broker("leader"),
         leader_epoch: form.epoch("epoch").unwrap_or_default(),
-        partition_epoch: PartitionEpoch(form.small("partition-epoch").unwrap_or_default()),
+        partition_epoch: PartitionEpoch(form.number_u32("partition-epoch").unwrap_or_default()),
         isr: form.set("isr"),
         elr: form.set("elr"),
         last_known_elr: form.list("last-known-elr"),
-        recovery: match form.flag("recovering") {
-            true => Recovery::Recovering,
-            false => Recovery::Recovered,
+        recovery: if form.flag("recovering") {
+            Recovery::Recovering
+        } else {
+            Recovery::Recovered
         },
         replicas: Vec::new(),
         open_transaction: form.offset("open-transaction"),

@@ -125,7 +125,11 @@ pub enum Expected {
 impl Expected {
     /// If a setting's name was expected, looks up `found` among the Kafka settings that are not modelled.
     pub fn unmodelled(&self, found: &str) -> Option<Unmodelled> {
-        unmodelled::find(found).filter(|_| *self == Expected::SettingName)
+        if *self == Expected::SettingName {
+            unmodelled::find(found)
+        } else {
+            None
+        }
     }
 }
 
@@ -198,6 +202,7 @@ pub(crate) fn shorten(text: &str) -> String {
     short
 }
 
+/// Writes alternatives as `a, b or c`.
 fn list<T: fmt::Display>(f: &mut fmt::Formatter<'_>, items: &[T]) -> fmt::Result {
     for (place, item) in items.iter().enumerate() {
         let before = match place {
@@ -333,6 +338,7 @@ fn found_expected(
     } else {
         write!(f, "found `{found}`, expected {expected}")?;
     }
+
     match instead {
         Some(word) => write!(f, "; write `{word}`?"),
         None => Ok(()),

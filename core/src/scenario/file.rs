@@ -28,11 +28,13 @@ pub fn read(bytes: &[u8]) -> Result<File, Vec<ScriptError>> {
     if bytes.len() > MAX_BYTES {
         return Err(vec![too_long(bytes.len(), MAX_BYTES)]);
     }
+
     let typed = parser::decode(bytes).map_err(|error| vec![error])?;
     let text = &repair(&typed);
     if !text.trim_start().starts_with('{') {
         return Ok(File::Scenario(Box::new(parser::parse(&typed)?)));
     }
+
     if is_recording(text) {
         return trace::read(text).map(|trace| File::Trace(Box::new(trace)));
     }
@@ -49,6 +51,7 @@ pub fn read_script(bytes: &[u8]) -> Result<Script, Vec<ScriptError>> {
     if bytes.len() <= MAX_BYTES && !is_json(&text) {
         return Script::parse(&parser::decode(bytes).map_err(|error| vec![error])?);
     }
+
     let mut script = Script::from(match read(bytes)? {
         File::Scenario(scenario) => *scenario,
         File::Trace(trace) => trace.scenario(),

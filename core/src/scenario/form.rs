@@ -107,39 +107,59 @@ fn word_of(words: &[&'static str], text: &str) -> Option<Value> {
     words.iter().find(|w| **w == text).map(|w| Value::Word(w))
 }
 
-fn read_pairs(text: &str, mark: char, ascending: bool) -> Option<Vec<(u32, u64)>> {
-    if text == "none" {
-        return Some(Vec::new());
-    }
-    let mut pairs: Vec<(u32, u64)> = Vec::new();
-    for part in text.split(',') {
-        let (epoch, count) = part.split_once(mark)?;
-        let epoch = u32::try_from(read_number(epoch).filter(|n| *n <= INT_MAX)?).ok()?;
-        let count = read_number(count).filter(|n| *n <= OFFSET_MAX)?;
-        pairs.push((epoch, count));
-        if pairs.len() > MAX_RANGES {
-            return None;
+/// The two kinds of `(epoch, value)` list in a `broker` line.
+#[derive(Clone, Copy)]
+pub(crate) enum PairList {
+    /// `epoch:records`, where each count must be positive.
+    Ranges,
+    /// `epoch@offset`, where the offsets must not decrease.
+    Starts,
+}
+
+impl PairList {
+    fn separator(self) -> char {
+        match self {
+            PairList::Ranges => ':',
+            PairList::Starts => '@',
         }
     }
-    valid_pairs(&pairs, ascending).then_some(pairs)
-}
 
-/// Whether a list of `(epoch, value)` pairs has increasing epochs and at most `MAX_RANGES` entries. If `ascending` is
-/// true, the values are offsets and must not decrease; otherwise they are record counts and must be positive.
-pub(crate) fn valid_pairs(pairs: &[(u32, u64)], ascending: bool) -> bool {
-    let epochs = pairs.windows(2).all(|w| match w {
-        [a, b] => a.0 < b.0 && (!ascending || a.1 <= b.1),
-        _ => true,
-    });
-    epochs && (ascending || pairs.iter().all(|(_, count)| *count > 0)) && pairs.len() <= MAX_RANGES
-}
+    fn read(self, text: &str) -> Option<Vec<(u32, u64)>> {
+        if text == "none" {
+            return Some(Vec::new());
+        }
 
-fn print_pairs(pairs: &[(u32, u64)], mark: char) -> String {
-    let list: Vec<String> = pairs.iter().map(|(e, n)| format!("{e}{mark}{n}")).collect();
-    if list.is_empty() {
-        "none".to_owned()
-    } else {
-        list.join(",")
+        let mut pairs: Vec<(u32, u64)> = Vec::new();
+        for part in text.split(',') {
+            let (epoch, count) = part.split_once(self.separator())?;
+            let epoch = u32::try_from(read_number(epoch).filter(|n| *n <= INT_MAX)?).ok()?;
+            let count = read_number(count).filter(|n| *n <= OFFSET_MAX)?;
+            pairs.push((epoch, count));
+            if pairs.len() > MAX_RANGES {
+                return None;
+            }
+        }
+        self.is_valid(&pairs).then_some(pairs)
+    }
+
+    /// Whether `pairs` has increasing epochs, valid values and at most [`MAX_RANGES`] entries.
+    pub(crate) fn is_valid(self, pairs: &[(u32, u64)]) -> bool {
+        let epochs_increase = pairs.is_sorted_by(|(a, _), (b, _)| a < b);
+        let values_are_valid = match self {
+            PairList::Ranges => pairs.iter().all(|(_, count)| *count > 0),
+            PairList::Starts => pairs.is_sorted_by(|(_, a), (_, b)| a <= b),
+        };
+        epochs_increase && values_are_valid && pairs.len() <= MAX_RANGES
+    }
+
+    fn print(self, pairs: &[(u32, u64)]) -> String {
+        let mark = self.separator();
+        let list: Vec<String> = pairs.iter().map(|(e, n)| format!("{e}{mark}{n}")).collect();
+        if list.is_empty() {
+            "none".to_owned()
+        } else {
+            list.join(",")
+        }
     }
 }
 
@@ -195,8 +215,8 @@ impl Kind {
                 "false" | "off" => Some(Value::Bool(false)),
                 _ => None,
             },
-            Kind::Ranges => read_pairs(text, ':', false).map(Value::Ranges),
-            Kind::Starts => read_pairs(text, '@', true).map(Value::Starts),
+            Kind::Ranges => PairList::Ranges.read(text).map(Value::Ranges),
+            Kind::Starts => PairList::Starts.read(text).map(Value::Starts),
         };
         value.ok_or_else(|| self.expected())
     }
@@ -237,9 +257,9 @@ impl Value {
             Value::Name(name) => print_name(name),
             Value::Brokers(list) => print_brokers(list.iter().copied()),
             Value::Node(node) => print_node(*node),
-            Value::Bool(truth) => truth.to_string(),
-            Value::Ranges(pairs) => print_pairs(pairs, ':'),
-            Value::Starts(pairs) => print_pairs(pairs, '@'),
+            Value::Bool(value) => value.to_string(),
+            Value::Ranges(pairs) => PairList::Ranges.print(pairs),
+            Value::Starts(pairs) => PairList::Starts.print(pairs),
         }
     }
 }
@@ -269,12 +289,12 @@ impl Form {
         }
     }
 
-    pub(crate) fn small(&self, name: &str) -> Option<u32> {
+    pub(crate) fn number_u32(&self, name: &str) -> Option<u32> {
         self.number(name).and_then(|n| u32::try_from(n).ok())
     }
 
     pub(crate) fn maybe_broker(&self, name: &str) -> Option<BrokerId> {
-        self.small(name).map(BrokerId)
+        self.number_u32(name).map(BrokerId)
     }
 
     pub(crate) fn broker(&self) -> BrokerId {
@@ -286,7 +306,7 @@ impl Form {
     }
 
     pub(crate) fn epoch(&self, name: &str) -> Option<LeaderEpoch> {
-        self.small(name).map(LeaderEpoch)
+        self.number_u32(name).map(LeaderEpoch)
     }
 
     pub(crate) fn time(&self, name: &str) -> Option<Millis> {
@@ -310,15 +330,15 @@ impl Form {
         }
     }
 
-    pub(crate) fn truth(&self, name: &str) -> Option<bool> {
+    pub(crate) fn boolean(&self, name: &str) -> Option<bool> {
         match self.get(name)? {
-            Value::Bool(truth) => Some(*truth),
+            Value::Bool(value) => Some(*value),
             _ => None,
         }
     }
 
     pub(crate) fn flag(&self, name: &str) -> bool {
-        self.truth(name) == Some(true)
+        self.boolean(name) == Some(true)
     }
 
     pub(crate) fn list(&self, name: &str) -> Vec<BrokerId> {

@@ -43,6 +43,7 @@ impl Word {
         let last = self.columns.last().copied().unwrap_or(1);
         let mut columns = self.columns.clone();
         columns.resize(text.chars().count(), last);
+        // A shorter word still ends at the original's last column.
         if let [_, .., end] = columns.as_mut_slice() {
             *end = last;
         }
@@ -65,6 +66,7 @@ impl Word {
                 .copied()
                 .unwrap_or(end)
         };
+
         let start = original(error.column);
         if error.length > 0 {
             error.length = original(error.column + error.length - 1).saturating_sub(start) + 1;
@@ -94,10 +96,13 @@ pub(super) fn rewrite(line: &str, in_steps: bool) -> Vec<Word> {
     if let Some(title) = title(line) {
         return title;
     }
+
     let mut words = merge(split(line));
     if !words.first().is_some_and(|first| first.is("repeat")) {
-        return spell_statement(words, in_steps);
+        return normalize_statement(words, in_steps);
     }
+
+    // `repeat 3 times every 1s produce` becomes `repeat 3 after 1s produce`.
     words[0] = words[0].replaced("repeat");
     let mut step = words.split_off(words.len().min(2));
     if step.first().is_some_and(|word| word.is("times")) {
@@ -106,15 +111,17 @@ pub(super) fn rewrite(line: &str, in_steps: bool) -> Vec<Word> {
     if let Some(every) = step.first_mut().filter(|word| word.is("every")) {
         *every = every.replaced("after");
     }
-    words.extend(spell_statement(step, true));
+    words.extend(normalize_statement(step, true));
     words
 }
 
-fn spell_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
+fn normalize_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
     let Some(first) = words.first_mut() else {
         return words;
     };
     *first = first.replaced(&normalize_pair(&first.text, None));
+
+    // Supply the keyword that `acks=all` or `kill 1` leaves out. `shut` begins `shut down`.
     let key = first.text.split_once('=').map(|(key, _)| key);
     if key.is_some_and(names::is_known) {
         let set = first.replaced("set");
@@ -123,6 +130,7 @@ fn spell_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
         let then = first.replaced("then");
         words.insert(0, then);
     }
+
     let (verb, arguments) = match verb_index(&words) {
         Some(index) => (normalize_step(&mut words, index), index + 1),
         None if words[0].is("start") => (Some(&verbs::START), 1),
@@ -165,23 +173,27 @@ fn title(line: &str) -> Option<Vec<Word>> {
     let mut letters = line.chars().zip(1..).peekable();
     let blank = |c: char| normalize::character(c).is_none_or(char::is_whitespace);
     let separator = |c: char| blank(c) || matches!(normalize::character(c), Some(':' | '='));
-    let (mut keyword, mut text) = (Word::default(), Word::default());
+
     while letters.next_if(|(c, _)| blank(*c)).is_some() {}
+    let mut keyword = Word::default();
     while let Some((c, column)) = letters.next_if(|(c, _)| !separator(*c)) {
         keyword.push(c, column);
     }
     if normalize::keyword(&keyword.text) != "title" {
         return None;
     }
-    letters
-        .skip_while(|(c, _)| separator(*c))
-        .for_each(|(c, column)| text.push(c, column));
+
+    let mut text = Word::default();
+    for (c, column) in letters.skip_while(|(c, _)| separator(*c)) {
+        text.push(c, column);
+    }
     Some(vec![keyword.replaced("title"), text])
 }
 
 /// Splits at spaces, unifies quotation marks, and drops comments and the brackets of lists.
 fn split(line: &str) -> Vec<Word> {
-    let (mut words, mut word) = (Vec::new(), Word::default());
+    let mut words = Vec::new();
+    let mut word = Word::default();
     let mut letters = line.chars().zip(1..).peekable();
     while let Some((typed, column)) = letters.next() {
         let next = letters.peek().and_then(|(c, _)| normalize::character(*c));
@@ -191,19 +203,7 @@ fn split(line: &str) -> Vec<Word> {
             Some('/') if word.text.is_empty() && next == Some('/') => break,
             Some(quote @ ('"' | '\'')) if word.text.is_empty() || word.text.ends_with('=') => {
                 word.push('"', column);
-                while let Some((c, column)) = letters.next() {
-                    if c == quote || (typed != quote && normalize::character(c) == Some(quote)) {
-                        word.push('"', column);
-                        break;
-                    }
-                    if c == '"' {
-                        word.push('\\', column);
-                    }
-                    word.push(c, column);
-                    if let Some((escaped, column)) = letters.next_if(|_| c == '\\') {
-                        word.push(escaped, column);
-                    }
-                }
+                copy_quoted(&mut letters, &mut word, quote, typed != quote);
             }
             // Treat the colon as `=` in `acks: all`, but not in `log=0:3` or `at 5s:`.
             Some(':') if names::is_known(&word.text) => word.push('=', column),
@@ -211,25 +211,63 @@ fn split(line: &str) -> Vec<Word> {
             Some(c) => word.push(c, column),
         }
     }
+
     words.push(word);
     words.retain(|word| !word.text.is_empty());
     words
 }
 
-/// Joins the parts of `acks = all`, `1, 2, 3` or `500 ms` into one word, and drops the punctuation after a word.
-fn merge(parts: Vec<Word>) -> Vec<Word> {
+/// Copies the rest of a string that `quote` opened into `word`, in the syntax of double quotes. If
+/// the opening mark was `typographic`, any look-alike of `quote` closes the string.
+fn copy_quoted(
+    letters: &mut impl Iterator<Item = (char, u32)>,
+    word: &mut Word,
+    quote: char,
+    typographic: bool,
+) {
+    while let Some((c, column)) = letters.next() {
+        if c == quote || (typographic && normalize::character(c) == Some(quote)) {
+            word.push('"', column);
+            return;
+        }
+
+        if c == '"' {
+            word.push('\\', column);
+        }
+        word.push(c, column);
+        if c == '\\'
+            && let Some((escaped, column)) = letters.next()
+        {
+            word.push(escaped, column);
+        }
+    }
+}
+
+/// Whether `part` belongs to the word `before`, although a space separates them.
+fn continues(before: &str, part: &str) -> bool {
     let is_digit = |c: char| c.is_ascii_digit();
+    if part.starts_with(['=', ',']) {
+        true
+    } else if before.ends_with('=') {
+        // `acks= all`
+        !part.contains('=')
+    } else if before.ends_with(',') {
+        // `1, 2` or `1, zone:a`
+        normalize_value(part).starts_with(is_digit) || strip_zone_prefix(part).is_some()
+    } else if before.ends_with(is_digit) {
+        // `500 ms`
+        unit(part.trim_end_matches([',', ':'])).is_some()
+    } else {
+        // `zone: a`
+        strip_zone_prefix(before) == Some("")
+    }
+}
+
+/// Joins the parts of `acks = all`, `1, 2, 3` or `500 ms` into one word, and drops the punctuation
+/// after a word.
+fn merge(parts: Vec<Word>) -> Vec<Word> {
     let mut words: Vec<Word> = Vec::new();
     for part in parts {
-        let continues = |before: &str| {
-            part.text.starts_with(['=', ','])
-                || (before.ends_with('=') && !part.text.contains('='))
-                || (before.ends_with(',') && normalize_value(&part.text).starts_with(is_digit))
-                || (before.ends_with(',') && strip_zone_prefix(&part.text).is_some())
-                || strip_zone_prefix(before) == Some("")
-                || (before.ends_with(is_digit)
-                    && unit(part.text.trim_end_matches([',', ':'])).is_some())
-        };
         match words.last_mut() {
             Some(before) if part.is(":") && names::is_known(&before.text) => {
                 before.append(&part.replaced("="))
@@ -238,10 +276,11 @@ fn merge(parts: Vec<Word>) -> Vec<Word> {
                 *before = before.replaced(ZONE_PREFIX);
                 before.append(&part);
             }
-            Some(before) if continues(&before.text) => before.append(&part),
+            Some(before) if continues(&before.text, &part.text) => before.append(&part),
             _ => words.push(part),
         }
     }
+
     for word in &mut words {
         if word.text.ends_with([',', ':']) {
             word.text.pop();
@@ -271,9 +310,12 @@ fn find_verb(word: &Word) -> Option<&'static Verb> {
 
 /// Normalizes a step's time and verb. The verb may be typed as two words.
 fn normalize_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> {
-    if let (2, Some(time)) = (index, words.get_mut(1)) {
+    // The verb follows either `then`, or a keyword and a time.
+    let has_time = index == 2;
+    if has_time && let Some(time) = words.get_mut(1) {
         *time = time.replaced(&normalize_value(&time.text));
     }
+
     let (count, word, verb) = [2, 1].into_iter().find_map(|count| {
         let word = join(words.get(index..index + count)?);
         let verb = find_verb(&word)?;
@@ -289,7 +331,8 @@ fn normalize_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
     let positional = params
         .iter()
         .find(|param| matches!(param.syntax, Syntax::Required | Syntax::Optional));
-    let mut spelled = Vec::new();
+
+    let mut normalized = Vec::new();
     for word in words {
         let param = match word.text.split_once('=') {
             Some((key, _)) => params
@@ -304,19 +347,19 @@ fn normalize_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
             .iter()
             .any(|filler| word.is(filler));
         if !filler || kind.is_none_or(|kind| kind == Kind::Name) {
-            spelled.push(word.replaced(&normalize_pair(&word.text, kind)));
+            normalized.push(word.replaced(&normalize_pair(&word.text, kind)));
         }
     }
-    spelled
+    normalized
 }
 
 /// Normalizes the spelling of `key=value` or a bare value. User-defined names, such as produce ids and racks, keep
 /// their case.
 fn normalize_pair(word: &str, kind: Option<Kind>) -> String {
-    let split = word
-        .find('=')
-        .filter(|_| !word.starts_with('"'))
-        .map_or(0, |at| at + 1);
+    let split = match word.find('=') {
+        Some(at) if !word.starts_with('"') => at + 1,
+        _ => 0,
+    };
     let (key, value) = word.split_at(split);
     let key = key.to_ascii_lowercase();
     if kind == Some(Kind::Name) || key.ends_with("rack=") {
@@ -326,25 +369,29 @@ fn normalize_pair(word: &str, kind: Option<Kind>) -> String {
     }
 }
 
+/// Normalizes a value's case, time unit and broker prefixes. Zone names keep their case.
 fn normalize_value(value: &str) -> String {
     if value
         .split(',')
         .any(|item| strip_zone_prefix(item).is_some())
     {
-        let item = |item| {
-            strip_zone_prefix(item).map_or_else(
-                || normalize_value(item),
-                |name| format!("{ZONE_PREFIX}{name}"),
-            )
+        let normalize_item = |item| match strip_zone_prefix(item) {
+            Some(name) => format!("{ZONE_PREFIX}{name}"),
+            None => normalize_value(item),
         };
-        return Vec::from_iter(value.split(',').map(item)).join(",");
+        let items: Vec<String> = value.split(',').map(normalize_item).collect();
+        return items.join(",");
     }
+
     let value = value.to_ascii_lowercase();
     let suffix = value.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.' || c == ',');
-    if let Some(unit) = unit(suffix).filter(|_| suffix.len() < value.len()) {
+    let starts_with_number = suffix.len() < value.len();
+    if starts_with_number && let Some(unit) = unit(suffix) {
         return value.replace(suffix, unit);
     }
-    Vec::from_iter(value.split(',').map(without_broker_prefix)).join(",")
+
+    let items: Vec<&str> = value.split(',').map(without_broker_prefix).collect();
+    items.join(",")
 }
 
 /// Turns `b1` or `broker-1` into `1`.

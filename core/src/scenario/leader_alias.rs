@@ -13,14 +13,20 @@ pub(super) const MAX_USES: usize = 32;
 /// The index of the word `leader` in a step that uses it in place of a broker id.
 pub(super) fn position(words: &[Word]) -> Option<usize> {
     // `leader` is not allowed in `repeat`: it becomes one fixed id, but the leader may change between repetitions.
-    let index = informal::verb_index(words).filter(|_| words[0].text != "repeat")?;
+    let index = informal::verb_index(words)?;
+    if words[0].text == "repeat" {
+        return None;
+    }
+
     // `start leader` is not allowed: after `kill leader`, the user would mean the former leader, not the current one.
     let verb =
         verbs::find_in_script(&words.get(index)?.text).filter(|verb| verb.word != "start")?;
+
     let takes_broker = matches!(verb.params.first()?.kind, Kind::Broker | Kind::Node);
-    words
-        .iter()
-        .position(|word| takes_broker && word.text == "leader")
+    if !takes_broker {
+        return None;
+    }
+    words.iter().position(|word| word.text == "leader")
 }
 
 /// Returns the text of a step that does nothing and has the same timing as the step in `words`.
@@ -40,6 +46,7 @@ pub(super) fn resolve(words: &[Word], scenario: &Scenario) -> Option<String> {
     {
         return None;
     }
+
     let run = sim::run(scenario);
     let state = run.at(Instant::end_of(run.steps.last()?.began?));
     Some(state.cluster().controller.partition.leader?.to_string())

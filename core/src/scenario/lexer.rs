@@ -73,12 +73,14 @@ fn count(text: &str) -> u32 {
 /// Splits a line into tokens, and also returns the position after the last.
 pub(crate) fn words(line: &str, number: u32) -> Result<(Vec<Token<'_>>, Mark), ScriptError> {
     let mut tokens = Vec::new();
-    let (mut rest, mut column) = (line, 1u32);
+    let mut rest = line;
+    let mut column = 1u32;
     let mut end = Mark {
         line: number,
         column,
         length: 0,
     };
+
     loop {
         let trimmed = rest.trim_start();
         let skipped = rest.len() - trimmed.len();
@@ -86,6 +88,7 @@ pub(crate) fn words(line: &str, number: u32) -> Result<(Vec<Token<'_>>, Mark), S
         if trimmed.is_empty() || trimmed.starts_with('#') {
             return Ok((tokens, end));
         }
+
         let here = Mark {
             line: number,
             column,
@@ -101,14 +104,16 @@ pub(crate) fn words(line: &str, number: u32) -> Result<(Vec<Token<'_>>, Mark), S
 
 /// Splits `text` into its first token and the remainder.
 fn word(text: &str, here: Mark) -> Result<(Token<'_>, &str), ScriptError> {
-    let bare = text.find(char::is_whitespace).unwrap_or(text.len());
-    let opening = text.find('"').filter(|at| *at < bare);
-    let key_end = text.find('=').filter(|at| *at < bare);
+    let unquoted_end = text.find(char::is_whitespace).unwrap_or(text.len());
+    let opening = text.find('"').filter(|at| *at < unquoted_end);
+    let key_end = text.find('=').filter(|at| *at < unquoted_end);
+    // A quotation mark counts only at the start of the word or of its value.
     let quote = match (opening, key_end) {
         (Some(0), _) => Some(0),
         (Some(at), Some(key)) if at == key + 1 => Some(at),
         _ => None,
     };
+
     let (end, value, key) = match quote {
         Some(at) => {
             let mut mark = here;
@@ -120,9 +125,14 @@ fn word(text: &str, here: Mark) -> Result<(Token<'_>, &str), ScriptError> {
         None => {
             let key = key_end.and_then(|at| text.get(..at));
             let from = key_end.map_or(0, |at| at + 1);
-            (bare, Cow::Borrowed(text.get(from..bare).unwrap_or("")), key)
+            (
+                unquoted_end,
+                Cow::Borrowed(text.get(from..unquoted_end).unwrap_or("")),
+                key,
+            )
         }
     };
+
     let (whole, after) = text.split_at_checked(end).unwrap_or((text, ""));
     let mark = Mark {
         length: count(whole),
@@ -150,26 +160,26 @@ fn word(text: &str, here: Mark) -> Result<(Token<'_>, &str), ScriptError> {
 fn unquote(text: &str, at: usize, mark: Mark) -> Result<(usize, String), ScriptError> {
     let mut value = String::new();
     let mut letters = text.char_indices().skip_while(|(i, _)| *i <= at);
-    let open = |expected| Err(mark.error(text.get(at..).unwrap_or(""), expected));
+    let fail = |expected| Err(mark.error(text.get(at..).unwrap_or(""), expected));
     while let Some((place, letter)) = letters.next() {
         match letter {
             '\\' => match letters.next() {
                 Some((_, escaped @ ('"' | '\\'))) => value.push(escaped),
                 Some((_, other)) => value.extend(['\\', other]),
-                None => return open(Expected::ClosingQuote),
+                None => return fail(Expected::ClosingQuote),
             },
             '"' => {
                 let end = place + 1;
                 let next = text.get(end..).and_then(|rest| rest.chars().next());
                 if next.is_some_and(|c| !c.is_whitespace()) {
-                    return open(Expected::EndOfLine);
+                    return fail(Expected::EndOfLine);
                 }
                 return Ok((end, value));
             }
             other => value.push(other),
         }
     }
-    open(Expected::ClosingQuote)
+    fail(Expected::ClosingQuote)
 }
 
 #[cfg(test)]

@@ -14,6 +14,7 @@ pub(crate) fn read_brokers(text: &str) -> Option<Vec<BrokerId>> {
     if text == "none" {
         return Some(Vec::new());
     }
+
     let mut list = Vec::new();
     for part in text.split(',') {
         let broker = read_broker(part)?;
@@ -27,8 +28,7 @@ pub(crate) fn read_brokers(text: &str) -> Option<Vec<BrokerId>> {
 
 /// Parses a broker id.
 pub(crate) fn read_broker(text: &str) -> Option<BrokerId> {
-    let id = read_number(text)?;
-    (id <= INT_MAX).then_some(())?;
+    let id = read_number(text).filter(|id| *id <= INT_MAX)?;
     u32::try_from(id).ok().map(BrokerId)
 }
 

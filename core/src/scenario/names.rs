@@ -35,18 +35,26 @@ enum Unit {
     Written,
 }
 
+/// How a boolean setting is printed. Both spellings are accepted as input.
+enum Spelling {
+    /// For Kafka's settings.
+    TrueFalse,
+    /// For Highwater's own settings.
+    OnOff,
+}
+
 /// A setting's value type, with the functions that get and set it.
 enum Kind {
+    /// A duration, with its minimum in milliseconds.
     Time(
         u64,
         Unit,
         fn(&Settings) -> Millis,
         fn(&mut Settings, Millis),
     ),
+    /// A number, with its minimum.
     Number(u64, fn(&Settings) -> u64, fn(&mut Settings, u64)),
-    /// A boolean, printed as `true`/`false` for Kafka's settings and `on`/`off` for Highwater's.
-    /// Both forms are accepted.
-    Switch(bool, fn(&Settings) -> bool, fn(&mut Settings, bool)),
+    Switch(Spelling, fn(&Settings) -> bool, fn(&mut Settings, bool)),
     /// One of several keywords. Each entry is the printed form, then any aliases after `|`.
     Words(
         &'static [&'static str],
@@ -72,6 +80,7 @@ pub struct Setting {
     kind: Kind,
 }
 
+/// Builds the [`Kind`] of a setting that is stored in one field of [`Settings`].
 macro_rules! field {
     (time $field:ident $min:literal $unit:ident) => {
         Kind::Time($min, Unit::$unit, |s| s.$field, |s, v| s.$field = v)
@@ -87,13 +96,13 @@ macro_rules! field {
         Kind::Number($min, |s| s.$field, |s, v| s.$field = v)
     };
     (kafka $field:ident) => {
-        Kind::Switch(true, |s| s.$field, |s, v| s.$field = v)
+        Kind::Switch(Spelling::TrueFalse, |s| s.$field, |s, v| s.$field = v)
     };
     (ours $field:ident) => {
-        Kind::Switch(false, |s| s.$field, |s, v| s.$field = v)
+        Kind::Switch(Spelling::OnOff, |s| s.$field, |s, v| s.$field = v)
     };
     (rule $field:ident) => {
-        Kind::Switch(false, |s| s.rules.$field, |s, v| s.rules.$field = v)
+        Kind::Switch(Spelling::OnOff, |s| s.rules.$field, |s, v| s.rules.$field = v)
     };
     (words $all:ident $words:ident $($field:ident).+) => {
         Kind::Words(
@@ -207,7 +216,7 @@ settings! {
     "replication.factor" / "rf" => Kind::ReplicationFactor;
     "replicas" => Kind::Replicas;
     "brokers" => Kind::Brokers;
-    "enable.idempotence" => Kind::Switch(true, |s| s.idempotence, |s, on| (s.idempotence, s.idempotence_by_default) = (on, false));
+    "enable.idempotence" => Kind::Switch(Spelling::TrueFalse, |s| s.idempotence, |s, on| (s.idempotence, s.idempotence_by_default) = (on, false));
     "acks" / "request.required.acks" => field!(words ACKS ACKS_WORDS acks);
     "min.insync.replicas" / "min.isr" => field!(u32 min_insync_replicas 1);
     "unclean.leader.election.enable" / "unclean" => field!(kafka unclean_leader_election);
@@ -288,12 +297,14 @@ pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), Setti
     if is_client_library_setting(name) {
         return set_client(settings, value);
     }
+
     let setting = find(name).ok_or_else(|| unknown_setting(name))?;
-    let baseline = matches!(
+    let changes_defaults = matches!(
         setting.name,
         "kafka.version" | "defaults" | "rule.controller" | IDEMPOTENCE
-    )
-    .then(|| settings.baseline());
+    );
+    let baseline = changes_defaults.then(|| settings.baseline());
+
     setting
         .set(settings, value)
         .map_err(|expected| SettingError {
@@ -304,6 +315,7 @@ pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), Setti
     if settings.delivery_timeout == Millis(0) && setting_name(name) == "message.timeout.ms" {
         settings.delivery_timeout = time::LONGEST;
     }
+
     if let Some(old) = baseline {
         settings.follow_baseline(&old);
     }
@@ -343,6 +355,7 @@ fn suggest_brokers(expected: &Expected, value: &str) -> Option<String> {
     {
         return None;
     }
+
     Some(if count as usize <= MAX_REPLICAS {
         format!("replication.factor={count}")
     } else {
@@ -375,6 +388,7 @@ pub fn set_all(
     pairs: &[(&str, &str)],
 ) -> Result<(), Vec<(usize, SettingError)>> {
     let mut errors = Vec::new();
+    // The rank and the index of each pair that names a known setting.
     let mut known: Vec<(usize, usize)> = Vec::new();
     for (place, (name, value)) in pairs.iter().enumerate() {
         match rank(name) {
@@ -385,12 +399,14 @@ pub fn set_all(
             None => errors.extend(set(settings, name, value).err().map(|e| (place, e))),
         }
     }
+
     known.sort();
     for (_, place) in known {
         if let Some((name, value)) = pairs.get(place) {
             errors.extend(set(settings, name, value).err().map(|e| (place, e)));
         }
     }
+
     errors.sort_by_key(|error| error.0);
     if errors.is_empty() {
         Ok(())
@@ -419,25 +435,30 @@ pub(super) fn entries_with_client_library(
     if let Some(client) = client {
         client.apply(&mut baseline);
     }
-    let usual = Settings {
+
+    // The baseline has the chosen release and defaults. Reset them, so that they are listed too.
+    let defaults = Settings {
         version: Version::LATEST,
         patch: None,
         unknown_line: None,
         defaults: Defaults::Lab,
         ..baseline
     };
+
+    // By default the cluster's brokers are the replicas.
     let mut brokers = settings.replicas.clone();
     brokers.sort();
     let of_replicas = Settings {
         brokers,
-        ..usual.clone()
+        ..defaults.clone()
     };
+
     ALL.iter()
         .filter(|setting| !matches!(setting.kind, Kind::ReplicationFactor))
         .filter_map(|setting| {
             let compared = match setting.kind {
                 Kind::Brokers => &of_replicas,
-                _ => &usual,
+                _ => &defaults,
             };
             let value = setting.get(settings);
             let explicit = setting.name == IDEMPOTENCE && !settings.same_idempotence(compared);

@@ -90,14 +90,16 @@ pub fn text(text: &str) -> String {
 pub fn keyword(text: &str) -> String {
     let plain: String = text.chars().filter_map(character).collect();
     let is_digit = |c: char| c.is_ascii_digit();
-    plain.split_whitespace().fold(String::new(), |word, part| {
-        let gap = if word.ends_with(is_digit) && part.starts_with(is_digit) {
-            " "
-        } else {
-            ""
-        };
-        word + gap + &part.to_ascii_lowercase()
-    })
+
+    let mut keyword = String::new();
+    for part in plain.split_whitespace() {
+        // `1 2` must not become `12`.
+        if keyword.ends_with(is_digit) && part.starts_with(is_digit) {
+            keyword.push(' ');
+        }
+        keyword.push_str(&part.to_ascii_lowercase());
+    }
+    keyword
 }
 
 /// Spells a setting's name in lower case with dots.

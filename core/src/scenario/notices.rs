@@ -37,36 +37,46 @@ pub struct MissingFeature {
 /// The combinations that Kafka rejects (`KafkaConfig.validateValues`, `KafkaProducer.configureDeliveryTimeout`,
 /// `ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
 pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
-    let settings = &scenario.settings;
+    let mut found = invalid_broker_configs(&scenario.settings);
+    // With `producer.metadata=fresh` the script sends protocol requests directly, so the Java
+    // producer's config checks do not apply.
+    if scenario.settings.producer_metadata != ProducerMetadata::Fresh {
+        found.append(&mut invalid_producer_configs(scenario));
+    }
+    found
+}
+
+fn invalid_broker_configs(settings: &Settings) -> Vec<InvalidConfig> {
     let mut found = Vec::new();
-    let mut require = |holds: bool, exception, setting, requires: &str| {
-        if !holds {
-            found.push(InvalidConfig {
-                exception,
-                setting,
-                requires: requires.to_owned(),
-            });
-        }
-    };
     let wait = settings.replica_fetch_wait_max;
     for (name, limit) in [
         ("replica.lag.time.max.ms", settings.replica_lag_time_max),
         ("replica.socket.timeout.ms", REPLICA_SOCKET_TIMEOUT),
     ] {
-        require(
-            wait <= limit,
-            "IllegalArgumentException",
-            "replica.fetch.wait.max.ms",
-            &format!("{name} ≥ {wait}"),
-        );
+        if wait > limit {
+            found.push(InvalidConfig {
+                exception: "IllegalArgumentException",
+                setting: "replica.fetch.wait.max.ms",
+                requires: format!("{name} ≥ {wait}"),
+            });
+        }
     }
-    // With `producer.metadata=fresh` the script sends protocol requests directly, so the Java producer's config checks
-    // do not apply.
-    if settings.producer_metadata == ProducerMetadata::Fresh {
-        return found;
-    }
-    let mut require =
-        |holds, setting, requires: &str| require(holds, "ConfigException", setting, requires);
+    found
+}
+
+fn invalid_producer_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
+    let settings = &scenario.settings;
+    let mut found = Vec::new();
+    let mut require = |holds: bool, setting, requires: &str| {
+        if !holds {
+            found.push(InvalidConfig {
+                exception: "ConfigException",
+                setting,
+                requires: requires.to_owned(),
+            });
+        }
+    };
+
     // Only an explicit `delivery.timeout.ms` can be too short: Kafka raises the default to cover `request.timeout.ms`.
     if settings.rules.delivery_timeout
         && settings.delivery_timeout != settings.baseline().delivery_timeout
@@ -77,6 +87,7 @@ pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
             &format!("delivery.timeout.ms ≥ {}", settings.request_timeout),
         );
     }
+
     let transactional = settings.rules.transactions && uses(scenario, &Action::TransactionBegin);
     let idempotent =
         settings.rules.idempotence && settings.idempotence && !settings.idempotence_by_default;
@@ -105,6 +116,7 @@ pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
             "enable.idempotence=true",
         );
     }
+
     if is_explicit || (settings.idempotence && settings.release().always_enforces_in_flight_limit())
     {
         let limit = settings.idempotent_in_flight_limit();
@@ -121,17 +133,48 @@ pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
 /// Highwater turns it on by default.
 pub fn missing_features(scenario: &Scenario) -> Vec<MissingFeature> {
     let settings = &scenario.settings;
-    let (rules, unset) = (&settings.rules, settings.baseline());
-    let unclean = settings.unclean_leader_election
-        || uses(
-            scenario,
-            &Action::SetConfig(ConfigChange::UncleanLeaderElection(true)),
-        );
+    let enable_unclean = Action::SetConfig(ConfigChange::UncleanLeaderElection(true));
+    let unclean = settings.unclean_leader_election || uses(scenario, &enable_unclean);
+    let of_settings = missing_for_settings(scenario, unclean);
+
+    let validates =
+        |step: &Step| matches!(step.action, Action::RestartConsumer { epoch: Some(_), .. });
+    let lacks_validation =
+        !settings.rules.consumer_validates_position && scenario.steps.iter().any(validates);
+    let of_consumer = lacks_validation.then_some(MissingFeature {
+        name: "restart-consumer epoch=",
+        feature: Feature::PositionValidation,
+    });
+    let of_steps = scenario
+        .steps
+        .iter()
+        .filter_map(|step| missing_for(&step.action, settings, unclean));
+
+    let mut found = Vec::new();
+    for missing in of_settings.chain(of_consumer).chain(of_steps) {
+        // A `rule.` setting may have turned off a feature that the release does have.
+        if !found.contains(&missing) && !settings.release().has(missing.feature) {
+            found.push(missing);
+        }
+    }
+    found
+}
+
+/// The settings in use that the rules ignore. `unclean` says whether the script ever enables
+/// unclean elections.
+fn missing_for_settings(
+    scenario: &Scenario,
+    unclean: bool,
+) -> impl Iterator<Item = MissingFeature> {
+    let settings = &scenario.settings;
+    let rules = &settings.rules;
+    let unset = settings.baseline();
     let idempotent = settings.idempotence
         || scenario
             .steps
             .iter()
             .any(|step| matches!(&step.action, Action::Produce(call) if call.producer.is_some()));
+
     let of_settings = [
         (
             idempotent && !rules.idempotence,
@@ -180,27 +223,9 @@ pub fn missing_features(scenario: &Scenario) -> Vec<MissingFeature> {
             Feature::KRaftUncleanElection,
         ),
     ];
-    let of_settings = of_settings
+    of_settings
         .into_iter()
-        .filter_map(|(missing, name, feature)| missing.then_some(MissingFeature { name, feature }));
-    let validates =
-        |step: &Step| matches!(step.action, Action::RestartConsumer { epoch: Some(_), .. });
-    let of_consumer = (!rules.consumer_validates_position && scenario.steps.iter().any(validates))
-        .then_some(MissingFeature {
-            name: "restart-consumer epoch=",
-            feature: Feature::PositionValidation,
-        });
-    let of_steps = scenario
-        .steps
-        .iter()
-        .filter_map(|step| missing_for(&step.action, settings, unclean));
-    let mut found = Vec::new();
-    for missing in of_settings.chain(of_consumer).chain(of_steps) {
-        if !found.contains(&missing) && !settings.release().has(missing.feature) {
-            found.push(missing);
-        }
-    }
-    found
+        .filter_map(|(missing, name, feature)| missing.then_some(MissingFeature { name, feature }))
 }
 
 /// The feature that a step needs and the release lacks. `unclean` is the topic's unclean election config.
@@ -240,7 +265,9 @@ pub fn differing_defaults(settings: &Settings) -> Vec<(&'static str, String)> {
     if settings.defaults == Defaults::Kafka {
         return Vec::new();
     }
-    let (lab, own) = (settings.baseline(), settings.release_defaults());
+
+    let lab = settings.baseline();
+    let kafka = settings.release_defaults();
     let mut changed = vec![
         "acks",
         "unclean.leader.election.enable",
@@ -250,11 +277,13 @@ pub fn differing_defaults(settings: &Settings) -> Vec<(&'static str, String)> {
     if settings.elr_enabled() {
         changed.push("eligible.leader.replicas");
     }
+
     changed
         .into_iter()
         .filter_map(|name| {
             let setting = names::find(name)?;
-            let (value, default) = (setting.get(settings), setting.get(&own));
+            let value = setting.get(settings);
+            let default = setting.get(&kafka);
             (value == setting.get(&lab) && value != default).then_some((name, default))
         })
         .collect()

@@ -79,6 +79,7 @@ impl Placement {
             .voters()
             .iter()
             .filter_map(|voter| self.zone_of_voter(voter));
+
         let mut zones = Vec::new();
         for zone in of_brokers.chain(of_voters) {
             if !zones.contains(&zone) {
@@ -117,6 +118,7 @@ impl Placement {
         if self.voters().is_empty() {
             return "none".to_owned();
         }
+
         let print = |(place, voter)| {
             let suffix = if active == Some(place) {
                 ACTIVE_SUFFIX
@@ -125,7 +127,8 @@ impl Placement {
             };
             format!("{voter}{suffix}")
         };
-        Vec::from_iter(self.voters().iter().enumerate().map(print)).join(",")
+        let voters: Vec<String> = self.voters().iter().enumerate().map(print).collect();
+        voters.join(",")
     }
 
     /// Checks that each broker named in `voters` belongs to the cluster.
@@ -151,14 +154,19 @@ impl Placement {
         if zones.contains(&name) {
             return Ok(Some(name));
         }
+
         if zones.is_empty() {
+            // Suggest one zone for each broker.
             let racks = self.brokers.iter().zip('a'..);
-            let racks = Vec::from_iter(racks.map(|(broker, zone)| format!("{broker}:{zone}")));
+            let racks: Vec<String> = racks
+                .map(|(broker, zone)| format!("{broker}:{zone}"))
+                .collect();
             return Err(SettingError {
                 instead: Some(format!("set broker.rack={}", racks.join(","))),
                 ..SettingError::new(item, Expected::BrokerOf(self.brokers.clone()))
             });
         }
+
         let words = zones
             .iter()
             .map(|zone| intern(format!("{ZONE_PREFIX}{zone}")));
@@ -190,7 +198,9 @@ pub(super) fn read_voters(text: &str) -> Result<Voters, SettingError> {
     if text == "none" {
         return Ok(Voters::default());
     }
-    let (mut voters, mut active) = (Vec::new(), None);
+
+    let mut voters = Vec::new();
+    let mut active = None;
     for written in text.split(',') {
         // `zone:active` is a zone named "active", not a voter with the `:active` suffix.
         let marked = written
@@ -199,15 +209,8 @@ pub(super) fn read_voters(text: &str) -> Result<Voters, SettingError> {
         if marked.is_some() && active.replace(voters.len()).is_some() {
             return Err(SettingError::new(ACTIVE_SUFFIX, Expected::Once));
         }
-        let item = marked.unwrap_or(written);
-        let voter = match item.strip_prefix(ZONE_PREFIX) {
-            Some(zone) => read_rack(zone).map(Voter::Zone),
-            None => read_broker(item).map(Voter::Broker),
-        };
-        let voter = voter.ok_or_else(|| SettingError {
-            instead: suggest_voter(item),
-            ..SettingError::new(item, Expected::BrokerOr("zone:NAME"))
-        })?;
+
+        let voter = read_voter(marked.unwrap_or(written))?;
         let is_repeated = matches!(voter, Voter::Broker(_)) && voters.contains(&voter);
         if is_repeated || voters.len() == MAX_BROKERS {
             let (min, max) = (1, MAX_BROKERS);
@@ -215,9 +218,21 @@ pub(super) fn read_voters(text: &str) -> Result<Voters, SettingError> {
         }
         voters.push(voter);
     }
+
     Ok(Voters {
         all: voters,
         active,
+    })
+}
+
+fn read_voter(item: &str) -> Result<Voter, SettingError> {
+    let voter = match item.strip_prefix(ZONE_PREFIX) {
+        Some(zone) => read_rack(zone).map(Voter::Zone),
+        None => read_broker(item).map(Voter::Broker),
+    };
+    voter.ok_or_else(|| SettingError {
+        instead: suggest_voter(item),
+        ..SettingError::new(item, Expected::BrokerOr("zone:NAME"))
     })
 }
 
@@ -236,6 +251,7 @@ fn suggest_voter(item: &str) -> Option<String> {
 fn intern(word: String) -> &'static str {
     const MAX_LEAKED_NAMES: usize = 4_096;
     static WORDS: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());
+
     let mut words = WORDS.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(known) = words.get(word.as_str()) {
         return known;

@@ -71,6 +71,7 @@ pub(super) fn print_header(scenario: &Scenario, settings: &[(&str, String)]) -> 
         out.push_str(&scenario.title);
         out.push('\n');
     }
+
     for (name, value) in settings {
         out.push_str("set ");
         out.push_str(name);
@@ -78,6 +79,7 @@ pub(super) fn print_header(scenario: &Scenario, settings: &[(&str, String)]) -> 
         out.push_str(value);
         out.push('\n');
     }
+
     if let Some(start) = &scenario.start {
         print_form(&mut out, &START, &form_of_start(start));
         out.push('\n');

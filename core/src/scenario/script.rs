@@ -48,6 +48,7 @@ pub struct Statement {
     pub line: u32,
     /// The indices of the scenario steps that the statement expands to. Never empty.
     pub steps: Range<usize>,
+    /// A bit mask, by voter index, for [`Statement::leaves_voter_failed`].
     pub(super) failed_voters: u16,
     pub(super) active_voter: Option<usize>,
     /// For a statement such as `kill zone:a`, the action on the zone, with a placeholder broker id.
@@ -103,7 +104,8 @@ impl Statement {
     /// Returns the verb and zone name if the first argument is a single zone, as in `kill zone:a` or `await-isr zone:a`.
     pub fn zone_action(&self) -> Option<(&str, &str)> {
         let mut words = self.action.split(' ');
-        let (verb, target) = (words.next()?, words.next()?);
+        let verb = words.next()?;
+        let target = words.next()?;
         let zone = target.strip_prefix(super::placement::ZONE_PREFIX)?;
         (!zone.contains(',')).then_some((verb, zone))
     }
@@ -268,21 +270,15 @@ impl Script {
             script.setup = setup;
             return Ok(script);
         }
+
         parser::reparse_with_setup(&self.source, setup).map_err(|mut errors| {
-            let ScriptError {
-                found,
-                expected,
-                instead,
-                ..
-            } = errors.swap_remove(0);
-            vec![(
-                blamed_pair_index(pairs),
-                SettingError {
-                    found,
-                    expected,
-                    instead,
-                },
-            )]
+            let first = errors.swap_remove(0);
+            let error = SettingError {
+                found: first.found,
+                expected: first.expected,
+                instead: first.instead,
+            };
+            vec![(blamed_pair_index(pairs), error)]
         })
     }
 }
@@ -296,9 +292,14 @@ impl Default for Script {
 impl From<Scenario> for Script {
     fn from(scenario: Scenario) -> Script {
         let source = print(&scenario);
+        // The steps are the last lines of the printed script.
         let first_line = source.lines().count() - scenario.steps.len() + 1;
         let lines = (first_line..).map(|line| u32::try_from(line).unwrap_or(u32::MAX));
-        let statements: Vec<Statement> = (scenario.steps.iter().zip(lines).enumerate())
+        let statements: Vec<Statement> = scenario
+            .steps
+            .iter()
+            .zip(lines)
+            .enumerate()
             .map(|(index, (step, line))| Statement {
                 when: step.when,
                 action: super::print_action(&step.action).into(),
@@ -310,6 +311,7 @@ impl From<Scenario> for Script {
                 targets_controller: is_controller_action(&step.action),
             })
             .collect();
+
         Script {
             source: source.into(),
             setup: ScriptSetup::new(scenario.settings.clone(), None),

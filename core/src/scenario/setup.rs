@@ -54,6 +54,7 @@ impl ScriptSetup {
     /// with the default.
     pub fn set_all(&mut self, pairs: &[(&str, &str)]) -> Result<(), SettingErrors> {
         self.apply(pairs)?;
+
         let mut named = canonical_names(pairs);
         let is_unchanged = |(name, value): &&(&str, String)| {
             names::get(&self.settings, name).as_ref() == Some(value)
@@ -65,48 +66,23 @@ impl ScriptSetup {
 
     /// Sets the values, but not `named`. Valid pairs are applied even if others are invalid.
     fn apply(&mut self, pairs: &[(&str, &str)]) -> Result<(), SettingErrors> {
-        let canonical = |name| names::find(name).map(|setting| setting.name);
-        let is_given = |name| pairs.iter().any(|pair| canonical(pair.0) == Some(name));
-        let mut rules = self.rules.clone();
-        rules.retain(|(name, _)| !is_given(name));
-        let (of_voters, places): (Vec<usize>, Vec<usize>) =
-            (0..pairs.len()).partition(|place| names::is_voters_setting(pairs[*place].0));
+        self.rules.retain(|(name, _)| !is_given(pairs, name));
 
-        let mut plain = Vec::from_iter(places.iter().map(|place| pairs[*place]));
-        if is_given("kafka.version") {
-            plain.extend(rules.iter().map(|(name, value)| (*name, value.as_str())));
-        }
-        let failed = names::set_all(&mut self.settings, &plain)
-            .err()
-            .unwrap_or_default();
-        let mut errors: SettingErrors = failed
-            .into_iter()
-            .filter_map(|(index, error)| Some((*places.get(index)?, error)))
-            .collect();
-
-        let mut voters = self.placement.voters.clone();
-        for (count, &place) in of_voters.iter().enumerate() {
-            let (name, value) = pairs[place];
-            match read_voters(value) {
-                _ if count > 0 => errors.push((place, SettingError::new(name, Expected::Once))),
-                Ok(read) => voters = read,
-                Err(error) => errors.push((place, error)),
-            }
-        }
-        self.placement = Placement::new(&self.settings, voters);
-        if let (true, Err(error)) = (errors.is_empty(), self.placement.check_voters_exist()) {
-            let place = of_voters.first().copied();
-            errors.push((place.unwrap_or_else(|| blamed_pair_index(pairs)), error));
-        }
+        let (of_voters, of_settings): (Vec<usize>, Vec<usize>) =
+            (0..pairs.len()).partition(|index| names::is_voters_setting(pairs[*index].0));
+        let mut errors = self.apply_settings(pairs, &of_settings);
+        self.update_placement(pairs, &of_voters, &mut errors);
 
         for &(name, value) in pairs {
             if names::is_client_library_setting(name) {
                 self.client = Client::from_id(value).or(self.client);
-            } else if let Some(rule) = canonical(name).filter(|name| name.starts_with("rule.")) {
-                rules.push((rule, value.to_owned()));
+            } else if let Some(setting) = names::find(name)
+                && setting.name.starts_with("rule.")
+            {
+                self.rules.push((setting.name, value.to_owned()));
             }
         }
-        self.rules = rules;
+
         errors.sort_by_key(|error| error.0);
         if errors.is_empty() {
             Ok(())
@@ -114,6 +90,64 @@ impl ScriptSetup {
             Err(errors)
         }
     }
+
+    /// Applies the pairs at `indices` to the simulator's settings.
+    fn apply_settings(&mut self, pairs: &[(&str, &str)], indices: &[usize]) -> SettingErrors {
+        let mut selected: Vec<_> = indices.iter().map(|index| pairs[*index]).collect();
+        if is_given(pairs, "kafka.version") {
+            // A release resets the rules, so the explicit ones are applied again.
+            selected.extend(
+                self.rules
+                    .iter()
+                    .map(|(name, value)| (*name, value.as_str())),
+            );
+        }
+
+        let errors = names::set_all(&mut self.settings, &selected)
+            .err()
+            .unwrap_or_default();
+        errors
+            .into_iter()
+            .filter_map(|(index, error)| Some((*indices.get(index)?, error)))
+            .collect()
+    }
+
+    /// Rebuilds the placement from the current settings and the `voters` pairs at `indices`.
+    fn update_placement(
+        &mut self,
+        pairs: &[(&str, &str)],
+        indices: &[usize],
+        errors: &mut SettingErrors,
+    ) {
+        let mut voters = self.placement.voters.clone();
+        for (count, &index) in indices.iter().enumerate() {
+            let (name, value) = pairs[index];
+            if count > 0 {
+                errors.push((index, SettingError::new(name, Expected::Once)));
+                continue;
+            }
+            match read_voters(value) {
+                Ok(read) => voters = read,
+                Err(error) => errors.push((index, error)),
+            }
+        }
+        self.placement = Placement::new(&self.settings, voters);
+
+        if errors.is_empty()
+            && let Err(error) = self.placement.check_voters_exist()
+        {
+            let index = indices.first().copied();
+            errors.push((index.unwrap_or_else(|| blamed_pair_index(pairs)), error));
+        }
+    }
+}
+
+/// Whether `pairs` has the setting `wanted`, under any of its names.
+fn is_given(pairs: &[(&str, &str)], wanted: &str) -> bool {
+    pairs
+        .iter()
+        .filter_map(|(name, _)| names::find(name))
+        .any(|setting| setting.name == wanted)
 }
 
 /// Chooses which `(name, value)` pair to report when a change of settings removes a broker or zone that the script

@@ -44,6 +44,7 @@ pub(super) fn read_broker_list<'a>(
     if !takes_broker || !is_list || first.key.is_some_and(|key| key != "broker") {
         return Ok(None);
     }
+
     let all = placement
         .expand_zones(&first.value)
         .map_err(|error| error_at_list_item(first, error))?;
@@ -53,11 +54,12 @@ pub(super) fn read_broker_list<'a>(
             .value_mark
             .error(&first.value, Expected::BrokerList { min, max }));
     }
+
     let item = |text: &'a str| {
         let zone = text.strip_prefix(ZONE_PREFIX);
         let brokers = match zone {
             Some(zone) => placement.brokers_in(zone),
-            None => Vec::from_iter(read_broker(text)),
+            None => read_broker(text).into_iter().collect(),
         };
         BrokerListItem { zone, brokers }
     };
@@ -113,6 +115,7 @@ pub(super) fn leaves_down(scenario: &Scenario, id: BrokerId) -> bool {
             Action::Start { broker, .. } => (broker == id).then_some(false),
             _ => None,
         });
+
     by_steps.unwrap_or_else(|| {
         let mut replicas = scenario.start.iter().flat_map(|start| &start.replicas);
         replicas.any(|replica| replica.broker == id && replica.down)

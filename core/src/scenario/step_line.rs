@@ -59,13 +59,14 @@ impl StepLine {
         end: Mark,
         placement: &Placement,
     ) -> Result<Self, ScriptError> {
-        let (when, when_mark, words) = when(first, rest, end)?;
+        let (when, when_mark, words) = read_when(first, rest, end)?;
         let Some((word, rest)) = words.split_first() else {
             return Err(end.error("", Expected::Action));
         };
         let verb = verbs::find_in_script(word.text).ok_or_else(|| unknown_action(word))?;
         let restarts = verb.word == RESTART.word;
         let name = if restarts { "start" } else { verb.word };
+
         let mut tokens = shorthand::expand_zones_in_lists(verb, rest, placement)?;
         let mut marks = Vec::new();
         // Parses the action for one broker of a list, so `kill 1,2` with broker 2 is read as `kill 2`. `None` means no list.
@@ -77,11 +78,13 @@ impl StepLine {
             marks = argument_marks;
             action_of(name, &form).map_err(|expected| end.error("", expected))
         };
-        let list = rest
-            .first()
-            .map(|list| shorthand::read_broker_list(verb, list, placement));
+
+        let list = match rest.first() {
+            Some(argument) => shorthand::read_broker_list(verb, argument, placement)?,
+            None => None,
+        };
         let mut targets = Vec::new();
-        for item in list.transpose()?.flatten().unwrap_or_default() {
+        for item in list.unwrap_or_default() {
             let each = item.brokers.into_iter().map(|broker| action(Some(broker)));
             let each = each.collect::<Result<Vec<_>, _>>()?;
             match item.zone {
@@ -96,12 +99,12 @@ impl StepLine {
         if targets.is_empty() {
             targets.push(Target::Single(action(None)?));
         }
+
         marks.extend([("when", when_mark), ("do", word.mark)]);
+        let texts: Vec<&str> = words.iter().map(|word| word.text).collect();
         Ok(StepLine {
             when,
-            text: Vec::from_iter(words.iter().map(|word| word.text))
-                .join(" ")
-                .into(),
+            text: texts.join(" ").into(),
             targets,
             restarts,
             marks,
@@ -109,9 +112,10 @@ impl StepLine {
     }
 }
 
+/// A step's time, its source position, and the tokens after it.
 type Timed<'t, 'a> = (When, Mark, &'t [Token<'a>]);
 
-fn when<'t, 'a>(
+fn read_when<'t, 'a>(
     first: &Token<'a>,
     rest: &'t [Token<'a>],
     end: Mark,
@@ -119,12 +123,14 @@ fn when<'t, 'a>(
     if first.text == "then" {
         return Ok((When::Settled, first.mark, rest));
     }
+
     let expected = Kind::Time(0).expected();
     let Some((token, rest)) = rest.split_first() else {
         return Err(end.error("", expected));
     };
     let time = time::read(token.text).filter(|t| *t <= time::LONGEST);
     let time = time.ok_or_else(|| token.mark.error(token.text, expected))?;
+
     let when = match first.text {
         "at" => When::At(time),
         _ => When::After(time),

@@ -19,6 +19,7 @@ pub fn read(text: &str) -> Option<Millis> {
         "h" => 3_600_000,
         _ => return None,
     };
+
     let (whole, fraction) = match number.split_once('.') {
         Some((_, "")) => return None,
         Some((whole, fraction)) => (whole, fraction.trim_end_matches('0')),
@@ -26,12 +27,12 @@ pub fn read(text: &str) -> Option<Millis> {
     };
     let mut total = whole.parse::<u64>().ok()?.checked_mul(scale)?;
     if !fraction.is_empty() {
-        let tens = 10u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
-        let parts = fraction.parse::<u64>().ok()?.checked_mul(scale)?;
-        if parts % tens != 0 {
+        let denominator = 10u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
+        let numerator = fraction.parse::<u64>().ok()?.checked_mul(scale)?;
+        if numerator % denominator != 0 {
             return None;
         }
-        total = total.checked_add(parts / tens)?;
+        total = total.checked_add(numerator / denominator)?;
     }
     Some(Millis(total))
 }
@@ -39,11 +40,8 @@ pub fn read(text: &str) -> Option<Millis> {
 /// Formats a time as `530ms` below one second, and as `5.53s` otherwise.
 pub fn print(time: Millis) -> String {
     let (seconds, rest) = (time.0 / 1_000, time.0 % 1_000);
-    if seconds == 0 && rest > 0 {
-        return format!("{rest}ms");
-    }
     if seconds == 0 {
-        return "0ms".to_owned();
+        return format!("{rest}ms");
     }
     if rest == 0 {
         return format!("{seconds}s");

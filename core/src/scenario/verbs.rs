@@ -23,7 +23,7 @@ const EPOCH: Kind = Kind::Number(0, INT_MAX);
 const ROUNDS: Kind = Kind::Number(1, MAX_ROUNDS);
 const RECORDS: Kind = Kind::Number(1, MAX_RECORDS);
 
-const fn needed(name: &'static str, kind: Kind) -> Param {
+const fn required(name: &'static str, kind: Kind) -> Param {
     Param {
         name,
         kind,
@@ -31,7 +31,7 @@ const fn needed(name: &'static str, kind: Kind) -> Param {
     }
 }
 
-const fn maybe(name: &'static str, kind: Kind) -> Param {
+const fn optional(name: &'static str, kind: Kind) -> Param {
     Param {
         name,
         kind,
@@ -39,7 +39,7 @@ const fn maybe(name: &'static str, kind: Kind) -> Param {
     }
 }
 
-const fn option(name: &'static str, kind: Kind) -> Param {
+const fn named(name: &'static str, kind: Kind) -> Param {
     Param {
         name,
         kind,
@@ -47,7 +47,7 @@ const fn option(name: &'static str, kind: Kind) -> Param {
     }
 }
 
-const fn needed_option(name: &'static str, kind: Kind) -> Param {
+const fn required_named(name: &'static str, kind: Kind) -> Param {
     Param {
         name,
         kind,
@@ -55,9 +55,9 @@ const fn needed_option(name: &'static str, kind: Kind) -> Param {
     }
 }
 
-const BROKER: Param = needed("broker", Kind::Broker);
-const FROM: Param = needed("from", Kind::Node);
-const TO: Param = needed("to", Kind::Node);
+const BROKER: Param = required("broker", Kind::Broker);
+const FROM: Param = required("from", Kind::Node);
+const TO: Param = required("to", Kind::Node);
 
 macro_rules! verbs {
     ($($word:literal: $($param:expr),*;)*) => {
@@ -67,28 +67,28 @@ macro_rules! verbs {
 
 /// The keyword and parameters of every action that a script step can perform.
 pub(crate) static VERBS: &[Verb] = verbs! {
-    "produce": maybe("records", RECORDS), option("acks", Kind::Acks), option("to", Kind::Broker),
-        option("timeout", Kind::Time(0)), option("id", Kind::Name), option("producer", Kind::Name),
-        option("seq", Kind::Number(0, INT_MAX)), option("retry-of", Kind::Name), option("lose", LOSE),
-        option("transactional", Kind::Flag);
-    "fetch": BROKER, option("rounds", ROUNDS), option("lose", Kind::Word(&["response"]));
+    "produce": optional("records", RECORDS), named("acks", Kind::Acks), named("to", Kind::Broker),
+        named("timeout", Kind::Time(0)), named("id", Kind::Name), named("producer", Kind::Name),
+        named("seq", Kind::Number(0, INT_MAX)), named("retry-of", Kind::Name), named("lose", LOSE),
+        named("transactional", Kind::Flag);
+    "fetch": BROKER, named("rounds", ROUNDS), named("lose", Kind::Word(&["response"]));
     "pause-fetch": BROKER;
     "resume-fetch": BROKER;
-    "slow-fetch": BROKER, needed("delay", Kind::Time(0));
-    "limit-fetch": BROKER, maybe("records", RECORDS);
+    "slow-fetch": BROKER, required("delay", Kind::Time(0));
+    "limit-fetch": BROKER, optional("records", RECORDS);
     "catch-up": BROKER;
     "stop": BROKER;
     "kill": BROKER;
-    "power-loss": BROKER, needed_option("keep", OFFSET);
-    "start": BROKER, option("registration", REGISTRATION), option("no-wait", Kind::Flag);
-    "bounce": BROKER, option("keep", OFFSET);
+    "power-loss": BROKER, required_named("keep", OFFSET);
+    "start": BROKER, named("registration", REGISTRATION), named("no-wait", Kind::Flag);
+    "bounce": BROKER, named("keep", OFFSET);
     "freeze": BROKER;
     "thaw": BROKER;
     "wipe": BROKER;
     "blackhole": BROKER;
-    "reassign": needed("replicas", Kind::Brokers);
+    "reassign": required("replicas", Kind::Brokers);
     "cancel-reassignment": ;
-    "retention": needed("offset", OFFSET);
+    "retention": required("offset", OFFSET);
     "isolate": BROKER;
     "heal": BROKER;
     "heal-all": ;
@@ -96,9 +96,9 @@ pub(crate) static VERBS: &[Verb] = verbs! {
     "heal-controller": BROKER;
     "cut": FROM, TO;
     "heal-link": FROM, TO;
-    "slow": FROM, TO, needed("latency", Kind::Time(1));
+    "slow": FROM, TO, required("latency", Kind::Time(1));
     "hold": FROM, TO;
-    "release": FROM, TO, option("count", ROUNDS);
+    "release": FROM, TO, named("count", ROUNDS);
     "lose-next": FROM, TO;
     "kill-controller": ;
     "start-controller": ;
@@ -108,25 +108,25 @@ pub(crate) static VERBS: &[Verb] = verbs! {
     "fence": BROKER;
     "unfence": BROKER;
     "hold-metadata": BROKER;
-    "deliver-metadata": BROKER, option("count", ROUNDS);
-    "elect": needed("winner", Kind::Winner);
-    "config": option("min.insync.replicas", Kind::Number(1, INT_MAX)),
-        option("unclean.leader.election.enable", Kind::Bool);
-    "propose-isr": needed("isr", Kind::Brokers);
+    "deliver-metadata": BROKER, named("count", ROUNDS);
+    "elect": required("winner", Kind::Winner);
+    "config": named("min.insync.replicas", Kind::Number(1, INT_MAX)),
+        named("unclean.leader.election.enable", Kind::Bool);
+    "propose-isr": required("isr", Kind::Brokers);
     "isr-check": BROKER;
-    "consume": needed("offset", OFFSET), option("from", Kind::Broker), option("epoch", EPOCH),
-        option("isolation", ISOLATION);
-    "list-offset": option("isolation", ISOLATION);
-    "epoch-end": needed("epoch", EPOCH), option("from", Kind::Broker);
-    "restart-consumer": needed("offset", OFFSET), option("epoch", EPOCH);
+    "consume": required("offset", OFFSET), named("from", Kind::Broker), named("epoch", EPOCH),
+        named("isolation", ISOLATION);
+    "list-offset": named("isolation", ISOLATION);
+    "epoch-end": required("epoch", EPOCH), named("from", Kind::Broker);
+    "restart-consumer": required("offset", OFFSET), named("epoch", EPOCH);
     "begin-transaction": ;
     "commit-transaction": ;
     "abort-transaction": ;
     "await-fenced": BROKER;
     "await-unfenced": BROKER;
-    "await-isr": needed("isr", Kind::Brokers);
-    "await-ack": needed("id", Kind::Name);
-    "wait": needed("time", Kind::Time(0));
+    "await-isr": required("isr", Kind::Brokers);
+    "await-ack": required("id", Kind::Name);
+    "wait": required("time", Kind::Time(0));
     "check": ;
 };
 
@@ -134,14 +134,14 @@ pub(crate) static VERBS: &[Verb] = verbs! {
 pub(crate) static START: Verb = Verb {
     word: "start",
     params: &[
-        option("leader", Kind::Leader),
-        option("epoch", EPOCH),
-        option("partition-epoch", EPOCH),
-        option("isr", Kind::Brokers),
-        option("elr", Kind::Brokers),
-        option("last-known-elr", Kind::Brokers),
-        option("open-transaction", OFFSET),
-        option("recovering", Kind::Flag),
+        named("leader", Kind::Leader),
+        named("epoch", EPOCH),
+        named("partition-epoch", EPOCH),
+        named("isr", Kind::Brokers),
+        named("elr", Kind::Brokers),
+        named("last-known-elr", Kind::Brokers),
+        named("open-transaction", OFFSET),
+        named("recovering", Kind::Flag),
     ],
 };
 
@@ -150,12 +150,12 @@ pub(crate) static BROKER_LINE: Verb = Verb {
     word: "broker",
     params: &[
         BROKER,
-        option("log", Kind::Ranges),
-        option("log-start", OFFSET),
-        option("epochs", Kind::Starts),
-        option("hw", OFFSET),
-        option("down", Kind::Flag),
-        option("clean", Kind::Flag),
+        named("log", Kind::Ranges),
+        named("log-start", OFFSET),
+        named("epochs", Kind::Starts),
+        named("hw", OFFSET),
+        named("down", Kind::Flag),
+        named("clean", Kind::Flag),
     ],
 };
 
@@ -167,7 +167,7 @@ pub(crate) fn find(word: &str) -> Option<&'static Verb> {
 /// The syntax of `restart`, which is shorthand for `stop` and then `start`. Only text scripts have it, not JSON.
 pub(crate) static RESTART: Verb = Verb {
     word: "restart",
-    params: &[BROKER, option("no-wait", Kind::Flag)],
+    params: &[BROKER, named("no-wait", Kind::Flag)],
 };
 
 /// Looks up an action's syntax by its keyword. Unlike [`find`], it also accepts the `restart` shorthand.

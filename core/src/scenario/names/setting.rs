@@ -8,7 +8,7 @@ use crate::kafka::settings::Settings;
 use super::super::error::Expected;
 use super::super::lists::{print_brokers, read_broker, read_brokers, read_number};
 use super::super::time;
-use super::{INT_MAX, Kind, MAX_BROKERS, MAX_REPLICAS, Setting, Unit};
+use super::{INT_MAX, Kind, MAX_BROKERS, MAX_REPLICAS, Setting, Spelling, Unit};
 
 /// The value that a script writes for a rack setting to mean "no rack".
 const NO_RACK: &str = "none";
@@ -55,7 +55,7 @@ impl Setting {
     /// Describes the setting's valid values, for an error message.
     pub fn expected(&self) -> Expected {
         match &self.kind {
-            Kind::Time(min, Unit::Seconds, ..) => Expected::Time {
+            Kind::Time(min, Unit::Seconds | Unit::Written, ..) => Expected::Time {
                 min: Millis(*min),
                 max: time::LONGEST,
             },
@@ -63,16 +63,12 @@ impl Setting {
                 min: *min,
                 max: time::LONGEST.0,
             },
-            Kind::Time(min, Unit::Written, ..) => Expected::Time {
-                min: Millis(*min),
-                max: time::LONGEST,
-            },
             Kind::Number(min, ..) => Expected::Number {
                 min: *min,
                 max: INT_MAX,
             },
-            Kind::Switch(true, ..) => Expected::OneOf(&["true", "false"]),
-            Kind::Switch(false, ..) => Expected::OneOf(&["on", "off"]),
+            Kind::Switch(Spelling::TrueFalse, ..) => Expected::OneOf(&["true", "false"]),
+            Kind::Switch(Spelling::OnOff, ..) => Expected::OneOf(&["on", "off"]),
             Kind::Words(words, ..) => {
                 Expected::Words(words.iter().filter_map(|w| w.split('|').next()).collect())
             }
@@ -108,13 +104,10 @@ impl Setting {
             }
             Kind::Time(_, _, get, _) => time::print(get(settings)),
             Kind::Number(_, get, _) => get(settings).to_string(),
-            Kind::Switch(kafka, get, _) => match (kafka, get(settings)) {
-                (true, true) => "true",
-                (true, false) => "false",
-                (false, true) => "on",
-                (false, false) => "off",
+            Kind::Switch(Spelling::TrueFalse, get, _) => get(settings).to_string(),
+            Kind::Switch(Spelling::OnOff, get, _) => {
+                if get(settings) { "on" } else { "off" }.to_owned()
             }
-            .to_owned(),
             Kind::Words(words, get, _) => words
                 .get(get(settings))
                 .and_then(|w| w.split('|').next())
@@ -140,7 +133,7 @@ impl Setting {
     }
 
     pub(super) fn set(&self, settings: &mut Settings, value: &str) -> Result<(), Expected> {
-        let wrong = || self.expected();
+        let invalid = || self.expected();
         match &self.kind {
             Kind::Time(min, unit, _, set) => {
                 let time = match unit {
@@ -151,22 +144,23 @@ impl Setting {
                     _ => time::read(value),
                 };
                 let in_range = |t: &Millis| t.0 >= *min && *t <= time::LONGEST;
-                set(settings, time.filter(in_range).ok_or_else(wrong)?);
+                set(settings, time.filter(in_range).ok_or_else(invalid)?);
             }
             Kind::Number(min, _, set) => {
                 let in_range = |n: &u64| (*min..=INT_MAX).contains(n);
                 set(
                     settings,
-                    read_number(value).filter(in_range).ok_or_else(wrong)?,
+                    read_number(value).filter(in_range).ok_or_else(invalid)?,
                 );
             }
-            Kind::Switch(_, _, set) => set(settings, read_switch(value).ok_or_else(wrong)?),
+            Kind::Switch(_, _, set) => set(settings, read_switch(value).ok_or_else(invalid)?),
             Kind::Words(words, _, set) => {
                 let place = words.iter().position(|w| w.split('|').any(|w| w == value));
-                set(settings, place.ok_or_else(wrong)?);
+                set(settings, place.ok_or_else(invalid)?);
             }
             Kind::Version => {
-                let release = Release::parse(value).ok_or_else(wrong)?;
+                let release = Release::parse(value).ok_or_else(invalid)?;
+                // A new release resets the rules, except a controller that the script chose.
                 let controller = settings.rules.controller;
                 let was_chosen = controller != Rules::of_release(settings.release()).controller;
                 *settings = settings.clone().with_release(release);
@@ -178,13 +172,13 @@ impl Setting {
                 let in_range = |n: &u64| *n <= INT_MAX;
                 settings.rules.replica_lag_max_messages = match value {
                     "off" => None,
-                    _ => Some(read_number(value).filter(in_range).ok_or_else(wrong)?),
+                    _ => Some(read_number(value).filter(in_range).ok_or_else(invalid)?),
                 };
             }
             Kind::ClientRack => {
                 settings.client_rack = match value {
                     NO_RACK => String::new(),
-                    _ => read_rack(value).ok_or_else(wrong)?,
+                    _ => read_rack(value).ok_or_else(invalid)?,
                 };
             }
             Kind::ReplicationFactor
@@ -198,13 +192,14 @@ impl Setting {
         Ok(())
     }
 
+    /// Sets one of the settings that name brokers, and keeps the others consistent with it.
     fn set_brokers(&self, settings: &mut Settings, value: &str) -> Result<(), Expected> {
-        let wrong = || self.expected();
+        let invalid = || self.expected();
         let fits = |max: usize| move |list: &Vec<BrokerId>| (1..=max).contains(&list.len());
         match &self.kind {
             Kind::ReadsFrom if value == "leader" => settings.consumer_reads_from = None,
             Kind::ReadsFrom => {
-                let broker = read_broker(value).ok_or_else(wrong)?;
+                let broker = read_broker(value).ok_or_else(invalid)?;
                 if !settings.brokers.contains(&broker) {
                     return Err(Expected::BrokerOf(settings.brokers.clone()));
                 }
@@ -213,7 +208,7 @@ impl Setting {
             Kind::BrokerRacks => {
                 let racks = match value {
                     NO_RACK => Vec::new(),
-                    _ => read_racks(value).ok_or_else(wrong)?,
+                    _ => read_racks(value).ok_or_else(invalid)?,
                 };
                 if racks.iter().any(|(id, _)| !settings.brokers.contains(id)) {
                     return Err(Expected::BrokerOf(settings.brokers.clone()));
@@ -223,7 +218,7 @@ impl Setting {
             Kind::Brokers => {
                 let mut brokers = read_brokers(value)
                     .filter(fits(MAX_BROKERS))
-                    .ok_or_else(wrong)?;
+                    .ok_or_else(invalid)?;
                 if settings.replicas.iter().any(|r| !brokers.contains(r)) {
                     return Err(Expected::AllReplicas(settings.replicas.clone()));
                 }
@@ -237,17 +232,19 @@ impl Setting {
                         let factor = read_number(value)
                             .filter(|n| (1..=most).contains(n))
                             .and_then(|n| u32::try_from(n).ok())
-                            .ok_or_else(wrong)?;
+                            .ok_or_else(invalid)?;
                         (1..=factor).map(BrokerId).collect()
                     }
                     _ => read_brokers(value)
                         .filter(fits(MAX_REPLICAS))
-                        .ok_or_else(wrong)?,
+                        .ok_or_else(invalid)?,
                 };
                 settings.brokers = settings.replicas.clone();
                 settings.brokers.sort();
             }
         }
+
+        // Drop the references to brokers that have left the cluster.
         let brokers = &settings.brokers;
         settings.broker_racks.retain(|(id, _)| brokers.contains(id));
         let reads_from = settings.consumer_reads_from;

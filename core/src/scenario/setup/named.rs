@@ -49,6 +49,7 @@ impl ScriptSetup {
         let mut setup = ScriptSetup::default();
         let errors = setup.apply(pairs).err().unwrap_or_default();
         let given = canonical_names(pairs);
+
         // Under Kafka's defaults, idempotence changes the defaults of `acks` and `retries` only in the Java client.
         if let Some(client) = setup.client.filter(|client| *client != Client::Java) {
             let own = client.defaults(setup.settings.release());
@@ -59,6 +60,7 @@ impl ScriptSetup {
                 setup.settings.retries = own.retries;
             }
         }
+
         setup.named = setup.entries_where(|name| given.contains(&name), setup.client);
         (setup, errors)
     }
@@ -72,6 +74,7 @@ impl ScriptSetup {
         if errors.is_empty() {
             return Ok(setup);
         }
+
         // A kept setting was valid before, so a pair of the change is to blame for its error.
         if errors.iter().any(|(index, _)| *index < pairs.len()) {
             errors.retain(|(index, _)| *index < pairs.len());
@@ -90,6 +93,7 @@ impl ScriptSetup {
                 names::entries_with_client_library(&self.settings, client_of(&self.named));
             entries.retain(|entry| self.default_can_move(entry.0) || differing.contains(entry));
         }
+
         if !self.placement.voters().is_empty() {
             entries.push((VOTERS, self.placement.print_voters()));
         }
@@ -104,10 +108,12 @@ impl ScriptSetup {
             ScriptSetup::read(&pairs).0.settings == self.settings
         };
         // The client library is left out if naming it would give other settings.
-        let differing = (self.client)
+        let differing = self
+            .client
             .map(|client| names::entries_with_client_library(&self.settings, Some(client)))
             .filter(reproduces)
             .unwrap_or_else(|| names::entries(&self.settings));
+
         let client = client_of(&differing);
         let is_implicit =
             |name: &str| name == "enable.idempotence" && self.settings.idempotence_by_default;
@@ -147,6 +153,7 @@ impl ScriptSetup {
         if given.contains(&CLIENT) {
             kept.retain(|(name, _)| !SET_BY_CLIENT.contains(name));
         }
+
         // Invalid pairs are skipped here, and reported when the result is read.
         let mut direct = self.settings.clone();
         let _ = names::set_all(&mut direct, pairs);
@@ -156,6 +163,7 @@ impl ScriptSetup {
                 !SET_BY_RELEASE.contains(name) || names::get(&direct, name).as_ref() == Some(value)
             });
         }
+
         if given.contains(&"replicas") || given.contains(&"brokers") {
             let cluster = self.with_cluster_of(direct, value_of(&kept, "brokers").is_some());
             for (name, value) in &mut kept {
@@ -179,6 +187,7 @@ impl ScriptSetup {
                     .filter(|id| !changed.brokers.contains(id)),
             );
         }
+
         let mut settings = Settings {
             replicas: changed.replicas.clone(),
             ..self.settings.clone()
