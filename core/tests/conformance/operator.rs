@@ -46,17 +46,19 @@ pub fn check(cases: &Path) -> Report {
         }
     };
     report.absent = files.is_empty();
+
     for file in &files {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
-        match of_file(file, &cases.join(traces::FOLDER), &name, &mut report) {
+        match compare_file(file, &cases.join(traces::FOLDER), &name, &mut report) {
             Err(why) => report.fails(&name, why),
             Ok(found) => {
                 for why in &found.left_out {
                     report.leaves_out(why, 1);
                 }
-                match found.wrong.is_empty() {
-                    true => report.passes(found.values),
-                    false => report.fails(&name, found.wrong.join("\n    ")),
+                if found.wrong.is_empty() {
+                    report.passes(found.values);
+                } else {
+                    report.fails(&name, found.wrong.join("\n    "));
                 }
             }
         }
@@ -64,7 +66,8 @@ pub fn check(cases: &Path) -> Report {
     report
 }
 
-fn of_file(
+/// Compares one file of operator output with a replay of the trace that has the same name.
+fn compare_file(
     file: &Path,
     traces: &Path,
     name: &str,
@@ -76,6 +79,7 @@ fn of_file(
     let steps = recording::read(&text(file.to_path_buf())?)?;
     let recording = trace::read(&text(traces.join(format!("{name}.json")))?)
         .map_err(|errors| format!("its trace cannot be read: {errors:?}"))?;
+
     report.kafka(&recording.kafka);
     Ok(compare(&recording, &steps, name))
 }
@@ -83,14 +87,15 @@ fn of_file(
 /// The phase of the ISR timer was not recorded (`replay_best`). Among the phases that fit the trace, this uses the one
 /// that best fits the operator output.
 fn compare(trace: &Trace, steps: &[OperatorStep], name: &str) -> Findings {
-    let half = trace.settings.lag_check_period().0;
+    let period = trace.settings.lag_check_period().0;
     let mut best: Option<Findings> = None;
-    for eighth in 0..TICK_PHASES {
-        let phase = Millis(half * eighth / TICK_PHASES);
+    for phase_index in 0..TICK_PHASES {
+        let phase = Millis(period * phase_index / TICK_PHASES);
         let (found, fits) = compare_with(trace, phase, steps, name);
         let better = best
             .as_ref()
             .is_none_or(|best| found.wrong.len() < best.wrong.len());
+        // The first phase is the fallback, even if it does not fit the trace.
         if better && (fits || best.is_none()) {
             best = Some(found);
         }
@@ -110,34 +115,44 @@ fn compare_with(
 ) -> (Findings, bool) {
     let topic = Topic::named(name);
     let mut found = Findings::default();
-    let mut comparison = lines::Comparison::new(trace, steps);
+    let mut log_lines = lines::Comparison::new(trace, steps);
     let mut journal: Option<Journal> = None;
-    let (mut events, mut lines) = (0, 0);
-    let mut said = described::Said::default();
-    let mut done = 0;
-    let comparisons = replay_watched(trace, phase, |step, simulation, recorder| {
+    let mut events_read = 0;
+    let mut lines_read = 0;
+    let mut model_output = described::Said::default();
+    let mut steps_compared = 0;
+
+    let trace_comparisons = replay_watched(trace, phase, |step, simulation, recorder| {
         let journal = journal.get_or_insert_with(|| Journal::of_start(&topic, simulation));
-        journal.take(&recorder.events[events..]);
-        events = recorder.events.len();
+        journal.take(&recorder.events[events_read..]);
+        events_read = recorder.events.len();
+
         // Operator output belongs to the latest trace step at or before it, so the output of earlier steps is complete.
-        let over = |s: &&OperatorStep| step.is_some_and(|step| s.step < step);
-        while let Some(seen) = steps.get(done).filter(over) {
-            comparison.recorded(seen);
-            described::compare(seen, &said, &mut found);
-            done += 1;
+        let is_complete = |s: &&OperatorStep| step.is_some_and(|step| s.step < step);
+        while let Some(recorded) = steps.get(steps_compared).filter(is_complete) {
+            log_lines.recorded(recorded);
+            described::compare(recorded, &model_output, &mut found);
+            steps_compared += 1;
         }
+
         if step != trace.steps.first().map(|s| s.index) {
-            comparison.end_of_step(&mut found);
+            log_lines.end_of_step(&mut found);
         }
-        comparison.ours(step, &journal.lines()[lines..]);
-        lines = journal.lines().len();
-        said = described::Said::now(simulation, &topic);
+
+        // Save the model's output, to compare it once this step's recorded output is complete.
+        log_lines.ours(step, &journal.lines()[lines_read..]);
+        lines_read = journal.lines().len();
+        model_output = described::Said::now(simulation, &topic);
     });
-    for seen in &steps[done..] {
-        comparison.recorded(seen);
-        described::compare(seen, &said, &mut found);
+
+    // The remaining output belongs to the trace's last step.
+    for recorded in &steps[steps_compared..] {
+        log_lines.recorded(recorded);
+        described::compare(recorded, &model_output, &mut found);
     }
-    comparison.end_of_step(&mut found);
-    comparison.end(&mut found);
-    (found, comparisons.iter().all(|c| c.differences.is_empty()))
+    log_lines.end_of_step(&mut found);
+    log_lines.end(&mut found);
+
+    let fits_trace = trace_comparisons.iter().all(|c| c.differences.is_empty());
+    (found, fits_trace)
 }

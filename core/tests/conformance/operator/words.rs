@@ -2,10 +2,13 @@
 
 use highwater_core::scenario::trace::Trace;
 
+/// The length of a topic or directory id.
+const UUID_LENGTH: usize = 22;
+
 /// Returns why the model never writes this recorded line, or `None` if it should write it.
 pub fn unknown(line: &str) -> Option<&'static str> {
     if line.contains("Ignoring no-op registration change for BrokerRegistration(") {
-        return Some(REPEATS);
+        return Some(NO_OP_REGISTRATION);
     }
     if line.contains("Received UNKNOWN_TOPIC_ID from the leader") {
         return Some("Kafka's log lines from a race during topic creation");
@@ -16,13 +19,14 @@ pub fn unknown(line: &str) -> Option<&'static str> {
     )
 }
 
-const REPEATS: &str = "Kafka's log lines about a broker's full registration, or the session expiry of a cleanly stopped broker";
+const NO_OP_REGISTRATION: &str = "Kafka's log lines about a broker's full registration, or the session expiry of a cleanly stopped broker";
 
 /// The reason to skip a session line, if the next line shows that it had no effect.
 pub fn repeats_for_stopped(line: &str, next: Option<&String>) -> Option<&'static str> {
     let broker = number_after(line, "Fencing broker ")?;
-    let nothing = format!("Ignoring no-op registration change for BrokerRegistration(id={broker},");
-    next.filter(|next| next.contains(&nothing)).map(|_| REPEATS)
+    let no_op = format!("Ignoring no-op registration change for BrokerRegistration(id={broker},");
+    next.filter(|next| next.contains(&no_op))
+        .map(|_| NO_OP_REGISTRATION)
 }
 
 /// Whether the recorder's "filtered to replication" filter drops such lines.
@@ -40,23 +44,20 @@ pub fn shown_by_trace(line: &str, trace: &Trace) -> bool {
             u64::from(record.partition_epoch.0) == epoch && Some(record.isr.to_string()) == isr
         });
     }
-    let epochs = (
-        number_after(line, "starts at leader epoch "),
-        number_after(line, "with partition epoch "),
-    );
-    let broker = number_after(line, "[Broker id=");
-    let leads = line.contains("] Leader ");
-    let leader = match leads {
-        true => broker,
-        false => number_after(line, "Current leader is "),
+
+    let leader = if line.contains("] Leader ") {
+        number_after(line, "[Broker id=")
+    } else if line.contains("] Follower ") {
+        number_after(line, "Current leader is ")
+    } else {
+        return false;
     };
-    let role = leads || line.contains("] Follower ");
-    role && history().any(|record| {
-        let known = (
-            Some(u64::from(record.leader_epoch.0)),
-            Some(u64::from(record.partition_epoch.0)),
-        );
-        known == epochs && record.leader.map(|leader| u64::from(leader.0)) == leader
+    let leader_epoch = number_after(line, "starts at leader epoch ");
+    let partition_epoch = number_after(line, "with partition epoch ");
+    history().any(|record| {
+        Some(u64::from(record.leader_epoch.0)) == leader_epoch
+            && Some(u64::from(record.partition_epoch.0)) == partition_epoch
+            && record.leader.map(|leader| u64::from(leader.0)) == leader
     })
 }
 
@@ -69,7 +70,7 @@ pub fn updated_isr(line: &str) -> Option<String> {
 /// The text without its partition epoch.
 pub fn without_partition_epoch(line: &str) -> String {
     let mut line = line.to_owned();
-    replace(&mut line, "partition epoch ", digits, "…");
+    elide(&mut line, "partition epoch ", number_length);
     line
 }
 
@@ -78,46 +79,45 @@ pub fn without_partition_epoch(line: &str) -> String {
 /// Sets are sorted. The date, topic and directory ids, broker epochs, offsets of registration records and caught-up
 /// times are removed. `Comparison` checks the broker epochs separately.
 pub fn comparable(line: &str) -> String {
-    let line = line.split_once("] ").map_or(line, |(_, rest)| rest);
-    let mut line = line.to_owned();
-    for (before, length) in [("topic ID ", 22), ("topic id Some(", 22)] {
-        replace(
-            &mut line,
-            before,
-            |rest| rest.char_indices().nth(length).map(|(at, _)| at),
-            "…",
-        );
+    let without_date = line.split_once("] ").map_or(line, |(_, rest)| rest);
+    let mut line = without_date.to_owned();
+
+    let uuid_length = |rest: &str| rest.char_indices().nth(UUID_LENGTH).map(|(at, _)| at);
+    for before in ["topic ID ", "topic id Some("] {
+        elide(&mut line, before, uuid_length);
     }
+
     for number in [
         " at epoch ",
         "brokerEpoch=",
         "register broker record ",
         "lastCaughtUpTimeMs: ",
     ] {
-        replace(&mut line, number, digits, "…");
+        elide(&mut line, number, number_length);
     }
+
     if let Some((_, rest)) = line.split_once("directories=[")
         && let Some((ids, _)) = rest.split_once(']')
     {
-        let count = ids.split(", ").filter(|id| id.len() == 22).count();
+        let count = ids.split(", ").filter(|id| id.len() == UUID_LENGTH).count();
         line = line.replace(ids, &format!("{count} ids"));
     }
     sorted(&line)
 }
 
-/// Replaces the text after each `before`, whose extent `length` measures.
-fn replace(line: &mut String, before: &str, length: impl Fn(&str) -> Option<usize>, with: &str) {
+/// Replaces the value after each `before` with an ellipsis. `length` measures the value in bytes.
+fn elide(line: &mut String, before: &str, length: impl Fn(&str) -> Option<usize>) {
     let mut from = 0;
     while let Some(at) = line[from..].find(before) {
         let start = from + at + before.len();
         if let Some(length) = length(&line[start..]) {
-            line.replace_range(start..start + length, with);
+            line.replace_range(start..start + length, "…");
         }
         from = start;
     }
 }
 
-fn digits(text: &str) -> Option<usize> {
+fn number_length(text: &str) -> Option<usize> {
     let length = text.bytes().take_while(u8::is_ascii_digit).count();
     (length > 0).then_some(length)
 }
@@ -125,7 +125,7 @@ fn digits(text: &str) -> Option<usize> {
 /// The number after a word.
 pub fn number_after(line: &str, before: &str) -> Option<u64> {
     let (_, rest) = line.split_once(before)?;
-    rest[..digits(rest)?].parse().ok()
+    rest[..number_length(rest)?].parse().ok()
 }
 
 /// Sorts every list of ids, such as `2,3,1`, because the order of the ISR and the ELR has no meaning. The assignment
@@ -136,12 +136,12 @@ pub fn sorted(line: &str) -> String {
     while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
         let (before, list) = rest.split_at(start);
         out.push_str(before);
-        let (ids, end) = ids(list);
+        let (mut ids, end) = leading_ids(list);
+
         let assignment = ["replicas=[", "Replicas: "]
             .iter()
             .any(|name| out.ends_with(name));
         if ids.len() > 1 && !assignment {
-            let mut ids = ids;
             ids.sort_unstable();
             let separator = if list[..end].contains(", ") {
                 ", "
@@ -159,17 +159,21 @@ pub fn sorted(line: &str) -> String {
 }
 
 /// The ids at the start of a text, and the index after them.
-fn ids(text: &str) -> (Vec<u64>, usize) {
+fn leading_ids(text: &str) -> (Vec<u64>, usize) {
     let mut ids = Vec::new();
     let mut end = 0;
     loop {
-        let start = match ids.is_empty() {
-            true => 0,
-            false if text[end..].starts_with(", ") => end + 2,
-            false if text[end..].starts_with(',') => end + 1,
-            false => return (ids, end),
+        let start = if ids.is_empty() {
+            0
+        } else if text[end..].starts_with(", ") {
+            end + 2
+        } else if text[end..].starts_with(',') {
+            end + 1
+        } else {
+            return (ids, end);
         };
-        let Some(length) = digits(&text[start..]) else {
+
+        let Some(length) = number_length(&text[start..]) else {
             return (ids, end);
         };
         let Ok(id) = text[start..start + length].parse() else {
