@@ -131,9 +131,8 @@ fn waits_match_the_verdict_and_the_states() {
                 record.visible.map(|since| since.at),
                 "seed {seed}"
             );
-            if let Some(hold) = hidden
-                .main_hold()
-                .filter(|_| record.record == write.records.start)
+            if let Some(hold) = hidden.main_hold()
+                && record.record == write.records.start
                 && let Blocker::Followers(followers) = &hold.by
                 && let Some(leader) = state_after(&run, hold.start).cluster.acting_leader()
                 && let Some(offset) = leader.log.contains_record(record.record)

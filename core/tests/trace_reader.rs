@@ -84,9 +84,12 @@ fn every_trace_is_read_and_becomes_a_scenario() {
 fn named_values(step: &serde_json::Value) -> usize {
     let each = |key: &str| matches!(key, "leo" | "hw" | "epochs" | "logs" | "acks");
     let observed = step["observed"].as_object().into_iter().flatten();
-    let count = |(key, value): (&String, &serde_json::Value)| match each(key) {
-        true => value.as_object().unwrap().len(),
-        false => usize::from(!value.is_null()),
+    let count = |(key, value): (&String, &serde_json::Value)| {
+        if each(key) {
+            value.as_object().unwrap().len()
+        } else {
+            usize::from(!value.is_null())
+        }
     };
     observed.map(count).sum()
 }

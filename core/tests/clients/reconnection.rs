@@ -49,7 +49,7 @@ fn the_wait_after_the_election_is_for_the_connection() {
         .into_iter()
         .filter(|hold| hold.length().0 > 1_000);
     assert_eq!(
-        Vec::from_iter(long.map(|hold| hold.by)),
+        long.map(|hold| hold.by).collect::<Vec<_>>(),
         [
             Blocker::LeaderUnresponsive(BrokerId(1)),
             Blocker::Connecting(BrokerId(1))

@@ -88,14 +88,14 @@ fn the_next_marker_decides_a_hanging_transaction() {
                 .replace("LOST", lost);
             let run = of(&format!("set version={version}\n{text}"));
             assert_eq!(log(&run), format!("m1 m2 m3 m4 {next}"), "{version}");
-            let received = Vec::from_iter(run.last().cluster().consumer.received());
+            let received: Vec<_> = run.last().cluster().consumer.received().collect();
             assert!(
                 received.contains(&3) && received.contains(&4) == commits,
                 "{version} {text}"
             );
             let aborted = impact(&run).writes.into_iter().map(|write| write.aborted);
             assert_eq!(
-                Vec::from_iter(aborted),
+                aborted.collect::<Vec<_>>(),
                 [false, !commits, false, !commits],
                 "{version} {text}"
             );
@@ -149,5 +149,5 @@ fn a_lagging_follower_does_not_abort_the_next_transaction() {
         .records
         .into_iter()
         .map(|record| record.visible.is_some());
-    assert_eq!(Vec::from_iter(visible), [false, true]);
+    assert_eq!(visible.collect::<Vec<_>>(), [false, true]);
 }

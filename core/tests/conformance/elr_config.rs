@@ -34,9 +34,10 @@ impl Machine for Runner {
                 self.0.enable_elr();
             }
             "alter" => {
-                let level = match op.word("level", &[("cluster", true), ("broker", false)])? {
-                    true => ConfigLevel::Cluster,
-                    false => ConfigLevel::Broker(BrokerId(op.small("broker")?)),
+                let level = if op.word("level", &[("cluster", true), ("broker", false)])? {
+                    ConfigLevel::Cluster
+                } else {
+                    ConfigLevel::Broker(BrokerId(op.small("broker")?))
                 };
                 let result = self.0.alter(level, op.maybe_small("value")?);
                 let error = result.err().map_or("NONE", KafkaError::name);

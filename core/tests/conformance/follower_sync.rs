@@ -7,7 +7,7 @@ use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::epoch_cache::EpochCache;
 use highwater_core::kafka::follower::Phase;
 use highwater_core::kafka::ids::{
-    BrokerEpoch, BrokerId, BrokerSet, LeaderEpoch, Millis, Offset, PartitionEpoch,
+    BrokerEpoch, BrokerId, LeaderEpoch, Millis, Offset, PartitionEpoch,
 };
 use highwater_core::kafka::leader::{FollowerState, Leader};
 use highwater_core::kafka::log::Log;
@@ -92,7 +92,7 @@ fn leading(epoch: LeaderEpoch) -> Role {
         epoch_start: Offset(0),
         partition_epoch: PartitionEpoch(0),
         replicas: vec![LEADER, FOLLOWER],
-        committed_isr: BrokerSet::from_iter([LEADER]),
+        committed_isr: [LEADER].into_iter().collect(),
         pending: None,
         recovery: Recovery::Recovered,
         followers: [(FOLLOWER, FollowerState::default())].into_iter().collect(),

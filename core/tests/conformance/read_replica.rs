@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
 use highwater_core::kafka::read_replica::{ReplicaView, rack_aware};
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use crate::case::Fields;
 use crate::{Answer, Machine};
@@ -36,6 +36,8 @@ pub fn start(given: &Fields) -> Result<Box<dyn Machine>, String> {
 impl Machine for Runner {
     fn apply(&mut self, op: &Fields) -> Answer {
         let chosen = rack_aware(self.leader, &self.replicas, op.text("client_rack").ok());
-        Ok(Map::from_iter([("replica".to_string(), json!(chosen.0))]))
+        Ok([("replica".to_string(), json!(chosen.0))]
+            .into_iter()
+            .collect())
     }
 }

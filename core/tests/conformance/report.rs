@@ -130,9 +130,10 @@ pub fn write(reports: &[Report]) {
     let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().unwrap();
     let text = serde_json::to_string_pretty(&data).unwrap();
     // An unoptimized build skips the large searches, so its figures must not reach the evidence page.
-    let name = match cfg!(debug_assertions) {
-        true => "checked-unoptimised.json",
-        false => "checked.json",
+    let name = if cfg!(debug_assertions) {
+        "checked-unoptimised.json"
+    } else {
+        "checked.json"
     };
     std::fs::write(target.join(name), text + "\n").unwrap();
 }

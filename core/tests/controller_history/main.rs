@@ -127,18 +127,20 @@ impl Replay {
             let now: BrokerSet = self.brokers.keys().copied().filter(is_fenced).collect();
             now == *fenced && epoch.is_none_or(|e| e == controller.partition.partition_epoch.0)
         });
-        match self.states.is_empty() {
-            true => Err(format!(
+        if self.states.is_empty() {
+            Err(format!(
                 "no state has fenced {fenced} and partition epoch {epoch:?}"
-            )),
-            false => Ok(()),
+            ))
+        } else {
+            Ok(())
         }
     }
 
     fn elect(&mut self, step: &Value) -> Result<(), String> {
-        let kind = match step["type"] == "preferred" {
-            true => ElectionKind::Preferred,
-            false => ElectionKind::Unclean,
+        let kind = if step["type"] == "preferred" {
+            ElectionKind::Preferred
+        } else {
+            ElectionKind::Unclean
         };
         let mut after = BTreeMap::new();
         let mut answers = Vec::new();
@@ -152,9 +154,10 @@ impl Replay {
             }
         }
         self.states = after;
-        match self.states.is_empty() {
-            true => Err(format!("answered {answers:?}")),
-            false => Ok(()),
+        if self.states.is_empty() {
+            Err(format!("answered {answers:?}"))
+        } else {
+            Ok(())
         }
     }
 
@@ -246,10 +249,13 @@ impl Replay {
                     after.extend(self.heartbeat(controller, *id, false));
                 }
                 Process::Stopping => after.extend(self.heartbeat(controller, *id, true)),
-                Process::Starting { clean } => match registration.incarnation == broker.starts {
-                    true => after.extend(self.heartbeat(controller, *id, false)),
-                    false => after.extend(self.register(controller, *id, clean)),
-                },
+                Process::Starting { clean } => {
+                    if registration.incarnation == broker.starts {
+                        after.extend(self.heartbeat(controller, *id, false))
+                    } else {
+                        after.extend(self.register(controller, *id, clean))
+                    }
+                }
                 _ => {}
             }
             let silent = match broker.process {
@@ -375,12 +381,13 @@ fn replay(recording: &Value) -> Result<usize, String> {
             .map_err(|error| format!("step {} ({}): {error}", step["step"], step["do"]))?;
     }
     let written = replay.states.keys().map(|(written, _)| written + 1).max();
-    match written == Some(replay.history.len()) {
-        true => Ok(replay.history.len()),
-        false => Err(format!(
+    if written == Some(replay.history.len()) {
+        Ok(replay.history.len())
+    } else {
+        Err(format!(
             "{written:?} of {} records are written",
             replay.history.len()
-        )),
+        ))
     }
 }
 

@@ -25,9 +25,10 @@ pub fn partition(record: &Value, replicas: &[BrokerId]) -> PartitionState {
         leader: (record["leader"] != -1).then(|| BrokerId(small(&record["leader"]))),
         leader_epoch: LeaderEpoch(small(&record["leader_epoch"])),
         partition_epoch: PartitionEpoch(small(&record["partition_epoch"])),
-        recovery: match record["recovery"] == "RECOVERING" {
-            true => Recovery::Recovering,
-            false => Recovery::Recovered,
+        recovery: if record["recovery"] == "RECOVERING" {
+            Recovery::Recovering
+        } else {
+            Recovery::Recovered
         },
         ..PartitionState::default()
     }

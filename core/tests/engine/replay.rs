@@ -16,8 +16,9 @@ fn compare(recording: &Value) -> Report {
 
 fn recordings() -> impl Iterator<Item = Value> {
     let folder = std::fs::read_dir("cases/cluster-traces").unwrap();
-    let names =
-        BTreeSet::from_iter(folder.map(|file| file.unwrap().file_name().into_string().unwrap()));
+    let names: BTreeSet<_> = folder
+        .map(|file| file.unwrap().file_name().into_string().unwrap())
+        .collect();
     let names = names.into_iter().filter(|name| name.ends_with(".json"));
     names.map(|name| {
         serde_json::from_str(&read(&format!("core/cases/cluster-traces/{name}"))).unwrap()
@@ -126,7 +127,9 @@ fn no_result_matches_by_default() {
     ] {
         let last = compare(&recording).steps.pop().unwrap();
         assert_eq!(
-            Vec::from_iter(last.differences().map(|value| &value.model)),
+            last.differences()
+                .map(|value| &value.model)
+                .collect::<Vec<_>>(),
             [model]
         );
     }
@@ -137,7 +140,7 @@ fn omitted_values_and_steps_are_counted() {
     let report = compare(&scripted("then check", json!({"t_ms": 0})));
     assert_eq!((report.compared(), report.unobserved_steps()), (1, 1));
     assert_eq!(
-        Vec::from_iter(report.omissions()),
+        report.omissions().collect::<Vec<_>>(),
         [(Omission::StepNotObserved, 1)]
     );
 
@@ -147,7 +150,7 @@ fn omitted_values_and_steps_are_counted() {
     ]));
     recording["hw_not_recorded"] = json!([2]);
     assert_eq!(
-        Vec::from_iter(compare(&recording).omissions()),
+        compare(&recording).omissions().collect::<Vec<_>>(),
         [
             (Omission::Unknown, 2),
             (Omission::HwNotRecorded, 3),

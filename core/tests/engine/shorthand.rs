@@ -11,7 +11,11 @@ use crate::support::{leadership, run, scenario};
 
 fn errors(script: &str) -> String {
     let errors = parse(&script.replace(" / ", "\n")).unwrap_err();
-    Vec::from_iter(errors.iter().map(ToString::to_string)).join("\n")
+    errors
+        .iter()
+        .map(ToString::to_string)
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 #[test]

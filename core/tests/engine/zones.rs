@@ -22,7 +22,8 @@ fn parsed(text: &str) -> Script {
 /// The expanded steps, without the `after 0ms` of those that follow at once.
 fn expansion(script: &Script) -> String {
     let steps = script.scenario().steps.iter().map(print_step);
-    Vec::from_iter(steps)
+    steps
+        .collect::<Vec<_>>()
         .join(" / ")
         .replace(" / after 0ms", ",")
 }
@@ -191,7 +192,11 @@ fn errors_name_the_position_and_the_expected_values() {
             "line 1, column 17: found `1`, expected brokers and their racks such as 1:a,2:b, or none",
         ),
     ] {
-        let errors = Vec::from_iter(parse(text).unwrap_err().iter().map(ToString::to_string));
+        let errors: Vec<_> = parse(text)
+            .unwrap_err()
+            .iter()
+            .map(ToString::to_string)
+            .collect();
         assert_eq!(errors, [expected]);
     }
 }
@@ -282,7 +287,9 @@ fn an_election_delays_no_later_step() {
             .statements()
             .iter()
             .map(|statement| statement.steps.start);
-        Vec::from_iter(first_steps.map(|step| run.steps[step].began))
+        first_steps
+            .map(|step| run.steps[step].began)
+            .collect::<Vec<_>>()
     };
     assert_eq!(began("1:active,2,3"), began("1,2,3"));
 }
@@ -385,7 +392,7 @@ proptest! {
     fn a_zone_step_equals_its_expansion(racks in racks(), member in 0..4usize, verb in prop::sample::select(VERBS)) {
         let zone = racks[member];
         let (inside, outside): (Vec<usize>, Vec<usize>) = (1..=4).partition(|id| racks[id - 1] == zone);
-        let each = |verb: &str| Vec::from_iter(inside.iter().map(|id| format!("{verb} {id}")));
+        let each = |verb: &str| inside.iter().map(|id| format!("{verb} {id}")).collect::<Vec<_>>();
         let steps = match verb {
             "restart" => [each("stop"), each("start")].concat(),
             "isolate" if inside.len() > 1 => {

@@ -139,10 +139,13 @@ impl Choices<'_> {
                     ];
                     self.one_of(&all).to_owned()
                 }
-                Expected::BrokerOr(word) => match self.flag() {
-                    true => self.broker().to_string(),
-                    false => word.to_owned(),
-                },
+                Expected::BrokerOr(word) => {
+                    if self.flag() {
+                        self.broker().to_string()
+                    } else {
+                        word.to_owned()
+                    }
+                }
                 Expected::Racks => {
                     let brokers = self.settings.brokers.clone();
                     let mut racks = Vec::new();
@@ -151,9 +154,10 @@ impl Choices<'_> {
                             racks.push(format!("{broker}:{}", self.one_of(&["a", "b", "rack-1"])));
                         }
                     }
-                    match racks.is_empty() {
-                        true => "none".to_owned(),
-                        false => racks.join(","),
+                    if racks.is_empty() {
+                        "none".to_owned()
+                    } else {
+                        racks.join(",")
                     }
                 }
                 Expected::Rack => self.one_of(&["none", "a", "b", "rack-1"]).to_owned(),

@@ -145,9 +145,10 @@ fn set(question: &mut Question, given: &Map<String, Value>) -> Result<(), String
             "epoch_recorded_at_election" => rules.epoch_recorded_at_election = flag(value, name)?,
             "epoch_fencing" => rules.epoch_fencing = flag(value, name)?,
             "last_known_leader" => {
-                rules.last_known_leader = match flag(value, name)? {
-                    true => LastKnownLeader::ByLeader,
-                    false => LastKnownLeader::Off,
+                rules.last_known_leader = if flag(value, name)? {
+                    LastKnownLeader::ByLeader
+                } else {
+                    LastKnownLeader::Off
                 }
             }
             "truncation" => {
@@ -233,17 +234,18 @@ impl Row {
                 wrong.push(format!("{property}: expected {expected}, found {answer:?}"));
             }
         }
-        for found in checker.found().iter().filter(|_| replay) {
-            if let Err(why) = replayed(&checker, found) {
+        for found in checker.found() {
+            if replay && let Err(why) = replayed(&checker, found) {
                 wrong.push(format!("{}: {why}", found.property));
             }
         }
-        match wrong.is_empty() {
-            true => Ok(Searched {
+        if wrong.is_empty() {
+            Ok(Searched {
                 answers: self.expect.len(),
                 states: checker.progress().states,
-            }),
-            false => Err(wrong),
+            })
+        } else {
+            Err(wrong)
         }
     }
 }

@@ -337,9 +337,10 @@ impl Writer {
             && raw.get("with_writes").is_none();
         let actions = self.actions(raw)?;
         for (place, (own, action)) in actions.into_iter().enumerate() {
-            let rest = match raw.get("t").is_some() || later_time {
-                true => When::After(Millis(0)),
-                false => When::Settled,
+            let rest = if raw.get("t").is_some() || later_time {
+                When::After(Millis(0))
+            } else {
+                When::Settled
             };
             let when = own.unwrap_or(if place == 0 { when } else { rest });
             self.push(when, action);

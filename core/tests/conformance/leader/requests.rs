@@ -229,9 +229,10 @@ impl Runner {
             current_leader_epoch: op.maybe_small("leader_epoch")?.map(LeaderEpoch),
         };
         let latest = op.word("timestamp", &[("latest", true), ("earliest", false)])?;
-        let answer: Result<Offset, KafkaError> = match latest {
-            true => self.act(|broker, context, _| broker.latest_offset(&asked, context)),
-            false => self.broker.earliest_offset(&asked),
+        let answer: Result<Offset, KafkaError> = if latest {
+            self.act(|broker, context, _| broker.latest_offset(&asked, context))
+        } else {
+            self.broker.earliest_offset(&asked)
         };
         told.insert("result".into(), json!(name(answer.err())));
         told.insert("offset".into(), or_minus_one(answer.ok().map(|o| o.0)));

@@ -21,9 +21,10 @@ pub fn answer(moment: &Moment<'_>, step: &NotationStep, wanted: &Value, findings
     let is = match step.raw["do"].as_str() {
         Some("produce" | "retry" | "txn_produce") => {
             let call = step.produce.as_deref().unwrap_or_default();
-            let answer = match wanted == "pending" {
-                true => moment.answer(call),
-                false => moment.answer_soon(call),
+            let answer = if wanted == "pending" {
+                moment.answer(call)
+            } else {
+                moment.answer_soon(call)
             };
             match (answer, offset_of(moment, call)) {
                 (Value::String(word), Some(offset)) if wanted != "ok" && word == "ok" => {
@@ -94,7 +95,7 @@ fn served(moment: &Moment<'_>, step: &NotationStep, wanted: &Value) -> Value {
         let leads = broker.leader().map(|state| state.epoch);
         let asked = moment.broker(&named("leader"));
         let other = epoch.or(leads).filter(|epoch| follows != Some(*epoch));
-        if let Some(epoch) = other.or(follows.filter(|_| asked.is_some())) {
+        if let Some(epoch) = other.or(asked.and(follows)) {
             return served_in(moment, broker, asked.or(moment.leader()), epoch);
         }
     }
@@ -102,10 +103,7 @@ fn served(moment: &Moment<'_>, step: &NotationStep, wanted: &Value) -> Value {
     let Some((fetch, error)) = last else {
         return Value::Null;
     };
-    match wanted.is_object() {
-        true => fetch,
-        false => error,
-    }
+    if wanted.is_object() { fetch } else { error }
 }
 
 /// The offset of the follower's first fetch in the step.

@@ -133,9 +133,10 @@ impl Writer {
     /// A reconnected broker is noticed at its next heartbeat, which may come after the cluster has otherwise settled.
     fn heal(&mut self, raw: &Value) -> Result<Actions, String> {
         let named = self.named(raw)?;
-        let (mut actions, healed) = match named.is_empty() {
-            true => (vec![Action::HealAll], self.settings.replicas.clone()),
-            false => (named.iter().map(|b| Action::Heal(*b)).collect(), named),
+        let (mut actions, healed) = if named.is_empty() {
+            (vec![Action::HealAll], self.settings.replicas.clone())
+        } else {
+            (named.iter().map(|b| Action::Heal(*b)).collect(), named)
         };
         let back = healed.into_iter();
         let back = back.filter(|b| self.is_isolated(*b) && !self.down.contains(b));

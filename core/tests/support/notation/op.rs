@@ -147,9 +147,10 @@ impl Writer {
     }
 
     fn query(&self, word: &str, raw: &Value) -> Result<Action, String> {
-        let isolation = match raw["read_committed"] == true {
-            true => Isolation::ReadCommitted,
-            false => Isolation::ReadUncommitted,
+        let isolation = if raw["read_committed"] == true {
+            Isolation::ReadCommitted
+        } else {
+            Isolation::ReadUncommitted
         };
         let whom = ["from_replica", "from_broker", "broker"]
             .into_iter()
@@ -276,9 +277,10 @@ impl Writer {
             None,
             Action::PauseFetch(broker(&raw["broker"], &self.brokers)?),
         )];
-        match raw["with_writes"] == true {
-            true => actions.extend(self.writes(WRITES.0 / WRITES.1, WRITES.1, "1")?),
-            false => actions.push((None, Action::Wait(Millis(WRITES.0)))),
+        if raw["with_writes"] == true {
+            actions.extend(self.writes(WRITES.0 / WRITES.1, WRITES.1, "1")?)
+        } else {
+            actions.push((None, Action::Wait(Millis(WRITES.0))))
         }
         Ok(actions)
     }

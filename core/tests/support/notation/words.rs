@@ -124,9 +124,10 @@ pub(super) fn usual<'a>(word: &'a str, raw: &Value) -> &'a str {
             return word;
         }
     }
-    match word.split('_').any(|part| BACK.contains(&part)) {
-        true => "start_controller",
-        false => "kill_controller",
+    if word.split('_').any(|part| BACK.contains(&part)) {
+        "start_controller"
+    } else {
+        "kill_controller"
     }
 }
 
