@@ -57,7 +57,7 @@ pub fn WhatIfTable(
     let caveats = Memo::new(move |_| {
         let cluster = cluster.read();
         let report = report.read();
-        let mut all = words::caveats(text, &cluster, &row_texts.read(), &report.ladder);
+        let mut all = words::caveats(text, &cluster, &row_texts.read(), &report.loss_report);
         all.insert(
             0,
             words::describe_defaults(text, &settings.read(), &cluster),
@@ -99,7 +99,7 @@ pub fn WhatIfTable(
                 {warnings}
             </div>
             <table
-                aria-label=say!(text, LadderLabel)
+                aria-label=say!(text, LossChecksLabel)
                 aria-busy=move || job.running.get().to_string()
                 tabindex="-1"
                 node_ref=table

@@ -66,7 +66,7 @@ pub fn ImportPage() -> impl IntoView {
 
     let headline = move || match report.get() {
         Some(report) => Some(words::headline(text, &report)),
-        None => job.running.get().then(|| say!(text, LadderChecking)),
+        None => job.running.get().then(|| say!(text, LossChecksChecking)),
     };
     let label = move || {
         let report = report.get()?;

@@ -1,4 +1,5 @@
-//! Lets ladders on several threads, and the trials of What if's advice, share the searches that they have in common.
+//! Lets data-loss checks on several threads, and the trials of What if's advice, share the searches
+//! that they have in common.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -14,7 +15,7 @@ type SearchKey = (Budget, Option<u32>, Settings);
 /// The result of one search. It is empty while a thread is still searching.
 type Slot = Arc<OnceLock<SearchReport>>;
 
-/// The results of finished searches, for ladders that have the same limit on states.
+/// The results of finished searches, for data-loss checks that have the same limit on states.
 #[derive(Default)]
 pub struct SharedSearches(Mutex<BTreeMap<SearchKey, Slot>>);
 

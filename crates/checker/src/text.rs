@@ -1,48 +1,48 @@
-//! The ladder's results in words, for the page and the command line.
+//! The results of the data-loss checks in words, for the page and the command line.
 
 use highwater_i18n::{Text, kafka_names, say};
 use highwater_summary::setting_names::{ELR, REPLICATION_FACTOR, VERSION};
 
 use crate::failure::Failure;
 use crate::guidance::Guidance;
-use crate::ladder::{BOUNDS, LadderReport};
+use crate::loss_checks::{BOUNDS, LossReport};
 use crate::search::{LossCondition, Outcome, SearchReport};
 
 /// The translated name of a failure.
 pub fn failure(text: &Text, failure: Failure) -> String {
     match failure {
-        Failure::OneCrash => say!(text, RungOneCrash),
-        Failure::NetworkPartition => say!(text, RungPartition),
-        Failure::TwoCrashes => say!(text, RungTwoCrashes),
-        Failure::PowerLoss => say!(text, RungPowerLoss),
-        Failure::CrashesAndPowerLoss => say!(text, RungCombined),
+        Failure::OneCrash => say!(text, FailureOneCrash),
+        Failure::NetworkPartition => say!(text, FailurePartition),
+        Failure::TwoCrashes => say!(text, FailureTwoCrashes),
+        Failure::PowerLoss => say!(text, FailurePowerLoss),
+        Failure::CrashesAndPowerLoss => say!(text, FailureCombined),
     }
 }
 
 /// The translated result of the search for one failure. `outcome` is `None` while the search is running.
 pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
     match outcome {
-        None => say!(text, LadderChecking),
-        Some(Outcome::Safe) => say!(text, RungSafe),
-        Some(Outcome::Violated { .. }) => say!(text, RungLoses),
-        Some(Outcome::Unknown(events)) => say!(text, RungUnknown, n = events),
-        Some(Outcome::NothingAcknowledged) => say!(text, RungNoWrites),
+        None => say!(text, LossChecksChecking),
+        Some(Outcome::Safe) => say!(text, CheckResultSafe),
+        Some(Outcome::Violated { .. }) => say!(text, CheckResultLoses),
+        Some(Outcome::Unknown(events)) => say!(text, CheckResultUnknown, n = events),
+        Some(Outcome::NothingAcknowledged) => say!(text, CheckResultNoWrites),
         Some(Outcome::DependsOn(names)) => {
             let names: Vec<_> = names
                 .iter()
                 .map(|name| kafka_names::name(text, name))
                 .collect();
-            say!(text, RungDependsOn, names = names.join(", "))
+            say!(text, CheckResultDependsOn, names = names.join(", "))
         }
         Some(Outcome::Unsupported(reason)) => say!(text, CheckerUnsupported, reason),
     }
 }
 
 /// The [`outcome`] of one failure in `report`, with the assumption that a "safe" rests on.
-pub fn outcome_of(text: &Text, report: &LadderReport, failure: Failure) -> String {
+pub fn outcome_of(text: &Text, report: &LossReport, failure: Failure) -> String {
     match report.search_report(failure).outcome.as_ref() {
         Some(Outcome::Safe) if report.needs_assumed_elr.contains(&failure) => {
-            say!(text, RungSafeWithElr)
+            say!(text, CheckResultSafeWithElr)
         }
         other => outcome(text, other),
     }
@@ -50,7 +50,7 @@ pub fn outcome_of(text: &Text, report: &LadderReport, failure: Failure) -> Strin
 
 /// Describes how the followers fell behind in the loss found for `failure`, such as "if both followers have already left
 /// the ISR". `None` if no loss was found, or if the loss has no [`LossCondition`].
-pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> Option<String> {
+pub fn loss_condition(text: &Text, report: &LossReport, failure: Failure) -> Option<String> {
     describe_condition(text, report.search_report(failure))
 }
 
@@ -71,27 +71,30 @@ pub fn describe_condition(text: &Text, search: &SearchReport) -> Option<String> 
 }
 
 /// Summarizes the searches: the first failure that loses a record and under what condition, or else the overall result.
-pub fn headline(text: &Text, report: &LadderReport) -> String {
+pub fn headline(text: &Text, report: &LossReport) -> String {
     let all = |outcome: Outcome| {
         report
-            .rungs
+            .checks
             .iter()
-            .all(|rung| rung.outcome.as_ref() == Some(&outcome))
+            .all(|check| check.outcome.as_ref() == Some(&outcome))
     };
     let answer = match report.first_loss() {
-        Some(_) if report.unacknowledged => say!(text, LadderUnacknowledged),
-        Some(Failure::OneCrash) => say!(text, LadderOneCrash),
-        Some(Failure::NetworkPartition) => say!(text, LadderPartition),
-        Some(Failure::TwoCrashes) => say!(text, LadderTwoCrashes),
-        Some(Failure::PowerLoss) => say!(text, LadderPowerLoss),
-        Some(Failure::CrashesAndPowerLoss) => say!(text, LadderCombined),
-        None if !report.done => say!(text, LadderChecking),
-        None if all(Outcome::Safe) => say!(text, LadderSafe),
-        None if all(Outcome::NothingAcknowledged) => say!(text, LadderNoWrites),
+        Some(_) if report.unacknowledged => say!(text, LossChecksUnacknowledged),
+        Some(Failure::OneCrash) => say!(text, LossChecksOneCrash),
+        Some(Failure::NetworkPartition) => say!(text, LossChecksPartition),
+        Some(Failure::TwoCrashes) => say!(text, LossChecksTwoCrashes),
+        Some(Failure::PowerLoss) => say!(text, LossChecksPowerLoss),
+        Some(Failure::CrashesAndPowerLoss) => say!(text, LossChecksCombined),
+        None if !report.done => say!(text, LossChecksChecking),
+        None if all(Outcome::Safe) => say!(text, LossChecksSafe),
+        None if all(Outcome::NothingAcknowledged) => say!(text, LossChecksNoWrites),
         None => {
-            let mut outcomes = report.rungs.iter().filter_map(|rung| rung.outcome.as_ref());
+            let mut outcomes = report
+                .checks
+                .iter()
+                .filter_map(|check| check.outcome.as_ref());
             match outcomes.find(|outcome| matches!(outcome, Outcome::DependsOn(_))) {
-                None => say!(text, LadderUnknown),
+                None => say!(text, LossChecksUnknown),
                 depends => outcome(text, depends),
             }
         }
@@ -100,35 +103,35 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
     let condition = report
         .first_loss()
         .and_then(|failure| loss_condition(text, report, failure))
-        .map(|condition| say!(text, LadderCondition, condition));
+        .map(|condition| say!(text, LossChecksCondition, condition));
     text.sentences([answer].into_iter().chain(condition))
 }
 
 /// Describes the change of settings that prevents the first loss, or states that no change does. `None` if there is no loss,
 /// or if the search for a fix is still running or was inconclusive. The cluster is known to have `known_brokers` brokers.
-pub fn advice(text: &Text, report: &LadderReport, known_brokers: usize) -> Option<String> {
+pub fn advice(text: &Text, report: &LossReport, known_brokers: usize) -> Option<String> {
     if !report.done {
         return None;
     }
     let loss = report.first_loss()?;
-    let rung = failure(text, loss);
+    let name = failure(text, loss);
     let Some(change) = &report.fix else {
-        return (!report.fix_unfinished).then(|| say!(text, LadderNoFix, failure = rung));
+        return (!report.fix_unfinished).then(|| say!(text, LossChecksNoFix, failure = name));
     };
 
     let settings = kafka_names::settings(text, change.pairs());
-    let mut sentences = vec![say!(text, LadderFix, failure = rung, change = settings)];
+    let mut sentences = vec![say!(text, LossChecksFix, failure = name, change = settings)];
     if let Some(factor) = change.settings_change().get(REPLICATION_FACTOR)
         && let Ok(factor) = factor.parse()
     {
         sentences.extend(brokers_needed(text, factor, known_brokers));
     }
     if report.needs_assumed_elr.contains(&loss) {
-        sentences.push(say!(text, LadderAssumesElr));
+        sentences.push(say!(text, LossChecksAssumesElr));
     }
     // Brokers of a release with ELR may still run with the metadata version of an older one.
     if change.has(ELR) && !change.has(VERSION) {
-        sentences.push(say!(text, LadderElrNeedsMetadata));
+        sentences.push(say!(text, LossChecksElrNeedsMetadata));
     }
     sentences.extend(Guidance::for_upgrade(text, change).sentences(text));
 
@@ -137,20 +140,20 @@ pub fn advice(text: &Text, report: &LadderReport, known_brokers: usize) -> Optio
 
 /// Says how many brokers an advised replication factor needs, unless the cluster is known to have them.
 pub fn brokers_needed(text: &Text, factor: usize, known_brokers: usize) -> Option<String> {
-    (known_brokers < factor).then(|| say!(text, LadderNeedsBrokers, n = factor))
+    (known_brokers < factor).then(|| say!(text, LossChecksNeedsBrokers, n = factor))
 }
 
 /// The caveats to show with the results, such as the search bounds or that ZooKeeper was modelled as KRaft.
-pub fn caveats(text: &Text, report: &LadderReport) -> String {
+pub fn caveats(text: &Text, report: &LossReport) -> String {
     if report.unacknowledged {
-        return say!(text, LadderSentRecords);
+        return say!(text, LossChecksSentRecords);
     }
-    let zookeeper = report.approximate.then(|| say!(text, LadderZooKeeper));
+    let zookeeper = report.approximate.then(|| say!(text, LossChecksZooKeeper));
     text.sentences([describe_bounds(text)].into_iter().chain(zookeeper))
 }
 
 /// States how many records and epochs each search covers.
 pub fn describe_bounds(text: &Text) -> String {
     let (records, epochs) = (u32::from(BOUNDS.records), u32::from(BOUNDS.epochs));
-    say!(text, LadderBounds, records, epochs)
+    say!(text, LossChecksBounds, records, epochs)
 }

@@ -1,6 +1,7 @@
 //! The What if table: what each failure does to data, writes and reads.
 //!
-//! The durations come from the worst of a few simulated runs, and the [`Ladder`] decides what can be lost.
+//! The durations come from the worst of a few simulated runs, and the [`LossChecks`] decide what
+//! can be lost.
 
 mod advice;
 mod defaults;
@@ -28,7 +29,7 @@ pub use simulated::SimulatedRun;
 
 use advice::AdviceSearch;
 
-use crate::ladder::{Ladder, LadderReport};
+use crate::loss_checks::{LossChecks, LossReport};
 use crate::query::{InvalidParameter, SettingOverrides};
 use crate::retell::{KillKind, simplify_replay};
 use crate::search::{Outcome, Search, SearchReport};
@@ -39,7 +40,7 @@ pub struct WhatIfReport {
     /// The finished rows, in the order of [`Incident::ALL`].
     pub rows: Vec<WhatIfRow>,
     /// The results of the searches for a lost record.
-    pub ladder: LadderReport,
+    pub loss_report: LossReport,
     /// The search for a record that one controlled shutdown loses.
     pub restart: SearchReport,
     /// The suggested changes of settings: at most one for [`AdviceGoal::Loss`], then at most one for [`AdviceGoal::Outage`].
@@ -63,8 +64,8 @@ impl WhatIfReport {
             let decides = self.restart.outcome.is_none() || self.restart.is_violated();
             return decides.then_some(&self.restart);
         }
-        let failure = incident.failure_deciding_loss(&self.ladder)?;
-        Some(self.ladder.search_report(failure))
+        let failure = incident.failure_deciding_loss(&self.loss_report)?;
+        Some(self.loss_report.search_report(failure))
     }
 }
 
@@ -74,7 +75,7 @@ pub struct WhatIf {
     cluster: Script,
     incidents: std::vec::IntoIter<Incident>,
     restart: Search,
-    ladder: Ladder,
+    loss_checks: LossChecks,
     max_states: u64,
     advice: Option<AdviceSearch>,
     report: WhatIfReport,
@@ -85,11 +86,11 @@ impl WhatIf {
     /// more replicas, and has no limit otherwise. See [`cluster`] for the default settings.
     pub fn new(query: SettingOverrides, max_states: u64) -> Result<WhatIf, InvalidParameter> {
         let cluster = cluster(&query)?;
-        let ladder = Ladder::new(cluster.clone(), max_states);
+        let loss_checks = LossChecks::new(cluster.clone(), max_states);
         Ok(WhatIf {
             incidents: Incident::possible_in(&cluster).into_iter(),
             restart: restart::search(cluster.settings(), max_states),
-            ladder: ladder.without_fix(),
+            loss_checks: loss_checks.without_fix(),
             max_states,
             advice: None,
             report: WhatIfReport::default(),
@@ -99,15 +100,19 @@ impl WhatIf {
     }
 
     /// Stores the results of the searches so far, and simplifies the script of each new counterexample where possible.
-    fn store_ladder_report(&mut self, mut ladder: LadderReport) {
-        for (new, old) in ladder.rungs.iter_mut().zip(&self.report.ladder.rungs) {
+    fn store_loss_report(&mut self, mut loss_report: LossReport) {
+        for (new, old) in loss_report
+            .checks
+            .iter_mut()
+            .zip(&self.report.loss_report.checks)
+        {
             if old.outcome.is_some() {
                 *new = old.clone();
             } else {
                 self.simplify_counterexample(new, KillKind::Crash);
             }
         }
-        self.report.ladder = ladder;
+        self.report.loss_report = loss_report;
     }
 
     fn simplify_counterexample(&self, search: &mut SearchReport, kills: KillKind) {
@@ -137,14 +142,14 @@ impl Iterator for WhatIf {
         } else if let Some(mut restart) = self.restart.next() {
             self.simplify_counterexample(&mut restart, KillKind::ControlledShutdown);
             self.report.restart = restart;
-        } else if let Some(ladder) = self.ladder.next() {
-            self.store_ladder_report(ladder);
+        } else if let Some(loss_report) = self.loss_checks.next() {
+            self.store_loss_report(loss_report);
         } else {
             let search = self.advice.get_or_insert_with(|| {
                 AdviceSearch::new(&self.query, &self.cluster, &self.report, self.max_states)
             });
             if let Some(advice) = search.advance() {
-                self.report.ladder.fix_unfinished = search.has_unfinished_search();
+                self.report.loss_report.fix_unfinished = search.has_unfinished_search();
                 self.report.advice = advice;
                 self.report.done = true;
             }

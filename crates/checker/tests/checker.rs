@@ -1,7 +1,7 @@
-//! The ladder's answers, and the page's query parameters.
+//! The answers of the data-loss checks, and the page's query parameters.
 
 use highwater_checker::{
-    Failure, Ladder, LadderReport, Outcome, Search, SettingOverrides, SharedSearches,
+    Failure, LossChecks, LossReport, Outcome, Search, SettingOverrides, SharedSearches,
 };
 use highwater_core::check::Fault;
 use highwater_core::{scenario, sim};
@@ -20,14 +20,14 @@ fn printed(query: &SettingOverrides) -> String {
     pairs.join(", ")
 }
 
-fn climb(settings: &str) -> LadderReport {
-    Ladder::new(query(settings).cluster().expect("valid settings"), 1)
+fn run_checks(settings: &str) -> LossReport {
+    LossChecks::new(query(settings).cluster().expect("valid settings"), 1)
         .last()
         .expect("a report")
 }
 
-/// One character per rung: `.` safe, `x` a loss that its script reproduces, `?` anything else.
-fn rungs(report: &LadderReport) -> String {
+/// One character per failure: `.` safe, `x` a loss that its script reproduces, `?` anything else.
+fn outcome_marks(report: &LossReport) -> String {
     let mark = |failure| match &report.search_report(failure).outcome {
         Some(Outcome::Safe) => '.',
         Some(Outcome::Violated {
@@ -49,7 +49,7 @@ fn rungs(report: &LadderReport) -> String {
 }
 
 #[test]
-fn each_weak_setting_fails_on_its_rung_and_gets_its_fix() {
+fn each_weak_setting_fails_its_check_and_gets_its_fix() {
     for (settings, expected, fix) in [
         ("", "....x", ""),
         ("acks=1", "xxxxx", "acks=all"),
@@ -86,8 +86,8 @@ fn each_weak_setting_fails_on_its_rung_and_gets_its_fix() {
             "rule.controller=kraft, kafka.version=4.1, eligible.leader.replicas=on",
         ),
     ] {
-        let report = climb(settings);
-        assert_eq!(rungs(&report), expected, "{settings}");
+        let report = run_checks(settings);
+        assert_eq!(outcome_marks(&report), expected, "{settings}");
         assert_eq!(report.approximate, settings.contains("2.8"));
         assert_eq!(printed(&report.fix.unwrap_or_default()), fix, "{settings}");
     }
@@ -95,9 +95,9 @@ fn each_weak_setting_fails_on_its_rung_and_gets_its_fix() {
 
 #[test]
 fn a_vacuous_or_unfinished_search_is_not_called_safe() {
-    let rejecting = climb("version=3.6&rf=2&min.isr=3");
+    let rejecting = run_checks("version=3.6&rf=2&min.isr=3");
     assert_eq!(
-        rejecting.rungs[0].outcome,
+        rejecting.checks[0].outcome,
         Some(Outcome::NothingAcknowledged)
     );
     assert_eq!(search("acks=0", u64::MAX), Outcome::NothingAcknowledged);
@@ -186,11 +186,11 @@ fn an_invalid_parameter_is_named() {
 #[test]
 fn a_loss_that_depends_on_an_unknown_setting_is_not_certain() {
     let cluster = query("rf=2&elr=off").cluster().expect("valid settings");
-    let report = Ladder::new(cluster, 1)
+    let report = LossChecks::new(cluster, 1)
         .with_most_durable_changes(query("elr=on"))
         .last()
         .expect("a report");
-    assert_eq!(rungs(&report), "...?x");
+    assert_eq!(outcome_marks(&report), "...?x");
     assert_eq!(
         report.search_report(Failure::PowerLoss).outcome,
         Some(Outcome::DependsOn(vec!["eligible.leader.replicas".into()]))
@@ -200,12 +200,12 @@ fn a_loss_that_depends_on_an_unknown_setting_is_not_certain() {
 #[test]
 fn shared_searches_change_no_result() {
     let shared = SharedSearches::default();
-    let results = |report: LadderReport| (report.rungs.map(|rung| rung.outcome), report.fix);
+    let results = |report: LossReport| (report.checks.map(|check| check.outcome), report.fix);
     for settings in ["rf=2&acks=1", "rf=2", "replicas=7,4&min.isr=3"] {
-        let ladder = Ladder::new(query(settings).cluster().expect("valid settings"), 1);
+        let loss_checks = LossChecks::new(query(settings).cluster().expect("valid settings"), 1);
         assert_eq!(
-            results(ladder.finish(&shared)),
-            results(climb(settings)),
+            results(loss_checks.finish(&shared)),
+            results(run_checks(settings)),
             "{settings}"
         );
     }

@@ -1,8 +1,8 @@
 //! `highwater import`: reads Kafka tool output and config files, and reports what a failure would do.
 
 mod json;
-mod ladders;
 mod lists;
+mod loss_checks;
 mod results;
 mod stop;
 mod summary;
@@ -41,8 +41,8 @@ pub struct Args {
     #[arg(long)]
     fail_on_risk: bool,
     /// Skip the searches for data loss, which take seconds and do not affect --stop
-    #[arg(long)]
-    no_ladders: bool,
+    #[arg(long = "no-ladders")]
+    no_loss_checks: bool,
     /// Leave out the topics that match; `*` is any text and `?` one character. Repeatable
     #[arg(long, value_name = "GLOB", value_delimiter = ',')]
     ignore_topic: Vec<String>,
@@ -68,7 +68,7 @@ impl Args {
             highwater_import::import_ignoring(&self.sources()?, &edits, &self.ignore_topic)
                 .map_err(input_error)?;
         let stop = stop::simulate(&self.stop, &report)?;
-        let results = ImportResults::new(report, stop, !self.no_ladders);
+        let results = ImportResults::new(report, stop, !self.no_loss_checks);
 
         if self.json {
             terminal::print_json(&json::to_json(&results))?;

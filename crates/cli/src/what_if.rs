@@ -5,7 +5,7 @@ use highwater_checker::what_if::{
     self, Advice, AdviceGoal, LaggingOutcome, SimulatedRun, WhatIf, WhatIfReport, WhatIfRow,
 };
 use highwater_checker::{
-    InvalidParameter, Outcome, SearchReport, SettingOverrides, text as ladder_words,
+    InvalidParameter, Outcome, SearchReport, SettingOverrides, text as loss_words,
 };
 use highwater_core::scenario::Script;
 use highwater_i18n::{Text, say};
@@ -57,7 +57,12 @@ impl Args {
         let mut progress = ProgressLine::start();
         let reports = WhatIf::new(query.clone(), self.states).map_err(invalid)?;
         let reports = reports.inspect(move |report| {
-            let states: u64 = report.ladder.rungs.iter().map(|rung| rung.states).sum();
+            let states: u64 = report
+                .loss_report
+                .checks
+                .iter()
+                .map(|check| check.states)
+                .sum();
             progress.update(&format!("Searching: {states} states"));
         });
         let report = reports.last().unwrap_or_default();
@@ -144,10 +149,10 @@ impl FinishedTable {
     }
 
     fn caveats(&self) -> Vec<String> {
-        let ladder = &self.report.ladder;
-        let mut caveats = words::caveats(&self.text, &self.cluster, &self.rows, ladder);
-        if !ladder.unacknowledged {
-            caveats.push(ladder_words::describe_bounds(&self.text));
+        let loss_report = &self.report.loss_report;
+        let mut caveats = words::caveats(&self.text, &self.cluster, &self.rows, loss_report);
+        if !loss_report.unacknowledged {
+            caveats.push(loss_words::describe_bounds(&self.text));
         }
         caveats
     }
@@ -237,7 +242,7 @@ fn search_json(text: &Text, search: &SearchReport) -> Value {
         Some(Outcome::NothingAcknowledged) => ("nothing_acknowledged", None),
         _ => ("unknown", None),
     };
-    let condition = ladder_words::describe_condition(text, search);
+    let condition = loss_words::describe_condition(text, search);
     json!({ "result": result, "scenario": scenario, "condition": condition })
 }
 

@@ -56,12 +56,12 @@ impl Profile {
         self.unknown.iter().any(|(other, _)| other == name)
     }
 
-    /// Returns the least durable plausible settings and the overrides that make them the most durable, for
-    /// [`highwater_checker::Ladder`]. An unknown `acks`, for example, gets the override `acks=all`. The release and unclean
-    /// election are never overridden.
+    /// Returns the least durable plausible settings and the overrides that make them the most
+    /// durable, for [`highwater_checker::LossChecks`]. An unknown `acks`, for example, gets the
+    /// override `acks=all`. The release and unclean election are never overridden.
     ///
     /// Returns `None` if the replication factor is unknown or the simulator does not support the settings.
-    pub fn ladder(&self) -> Option<(SettingOverrides, SettingOverrides)> {
+    pub fn loss_check_settings(&self) -> Option<(SettingOverrides, SettingOverrides)> {
         let mut weakest = self.query.clone();
         if self.lowest_min_isr < self.min_isr {
             weakest.set(MIN_ISR, &self.lowest_min_isr.to_string());
@@ -84,10 +84,11 @@ impl Profile {
         Some((weakest, changes.collect()))
     }
 
-    /// The settings for a link to the "What if" page: the least durable ones from [`Profile::ladder`]. `acks` and ELR are
-    /// always set explicitly, because that page has other defaults for them.
+    /// The settings for a link to the "What if" page: the least durable ones from
+    /// [`Profile::loss_check_settings`]. `acks` and ELR are always set explicitly, because that
+    /// page has other defaults for them.
     pub fn what_if_query(&self) -> Option<SettingOverrides> {
-        let (mut query, _) = self.ladder()?;
+        let (mut query, _) = self.loss_check_settings()?;
         for name in [ACKS, ELR] {
             query.set(name, &query.value(name));
         }

@@ -211,8 +211,9 @@ pub fn describe_origin(text: &Text, report: &ImportReport, name: &str, origin: O
     }
 }
 
-/// Explains why a profile has no `Ladder` (fault search results): its replication factor is unknown, or it cannot be simulated.
-pub fn no_ladder(text: &Text, profile: &Profile) -> String {
+/// Explains why a profile has no data-loss checks: its replication factor is unknown, or it cannot
+/// be simulated.
+pub fn why_unchecked(text: &Text, profile: &Profile) -> String {
     if profile.is_unknown(keys::REPLICATION_FACTOR) {
         answer::describe_unknown_setting(text, keys::REPLICATION_FACTOR)
     } else {

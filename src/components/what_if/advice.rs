@@ -39,7 +39,7 @@ pub fn AdviceList(
                 <p>{words.costs}</p>
                 <p>{words.guidance}</p>
                 <button class="btn" on:click=move |_| on_apply.run(change.clone())>
-                    {say!(text, LadderApply)}
+                    {say!(text, LossChecksApply)}
                 </button>
             </div>
         }

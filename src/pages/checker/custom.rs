@@ -108,7 +108,10 @@ fn SearchResult(outcome: Outcome, property: String) -> impl IntoView {
         ),
         Outcome::Unknown(events) => (say!(text, CustomStopped, n = events), None),
         Outcome::NothingAcknowledged => (say!(text, CustomVacuous, name = property), None),
-        Outcome::DependsOn(names) => (say!(text, RungDependsOn, names = names.join(", ")), None),
+        Outcome::DependsOn(names) => (
+            say!(text, CheckResultDependsOn, names = names.join(", ")),
+            None,
+        ),
         Outcome::Unsupported(reason) => (say!(text, CheckerUnsupported, reason), None),
     };
 

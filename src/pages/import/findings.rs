@@ -103,12 +103,12 @@ fn TopicSettingsLink(profile: Profile) -> impl IntoView {
             view! { <a href=href target="_blank">{settings}</a> }.into_any()
         }
         None => text
-            .sentences([format!("{settings}."), words::no_ladder(text, &profile)])
+            .sentences([format!("{settings}."), words::why_unchecked(text, &profile)])
             .into_any(),
     };
 
     let assumption = profile
         .assumes_elr
-        .then(|| view! { <div class="quiet">{say!(text, LadderAssumesElr)}</div> });
+        .then(|| view! { <div class="quiet">{say!(text, LossChecksAssumesElr)}</div> });
     view! { <li><strong>{topics}</strong>" "{link}{assumption}</li> }
 }

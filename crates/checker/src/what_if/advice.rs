@@ -82,7 +82,7 @@ impl AdviceSearch {
             .map(|incident| Stage::Prevent(AdviceGoal::Outage, incident));
 
         // The outage comes first, because it decides where any new replicas go.
-        let loss = table.ladder.first_loss();
+        let loss = table.loss_report.first_loss();
         let loss = loss.map(|failure| Stage::Prevent(AdviceGoal::Loss, failure.into()));
         let stages: Vec<_> = outages
             .chain([Stage::AvoidDuplicates(AdviceGoal::Outage)])

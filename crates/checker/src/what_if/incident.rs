@@ -4,7 +4,7 @@ use highwater_core::scenario::Script;
 use serde::{Deserialize, Serialize};
 
 use crate::failure::Failure;
-use crate::ladder::LadderReport;
+use crate::loss_checks::LossReport;
 use crate::search::Outcome;
 
 /// A failure that has a row in the What if table.
@@ -70,8 +70,8 @@ impl Incident {
     ///
     /// Zones have no search of their own. If one broker's failure can lose a record, so can a zone's, but a safe result for
     /// one broker proves nothing about a zone and gives `None`.
-    pub fn failure_deciding_loss(self, ladder: &LadderReport) -> Option<Failure> {
-        let rungs: &[Failure] = match self {
+    pub fn failure_deciding_loss(self, loss_report: &LossReport) -> Option<Failure> {
+        let failures: &[Failure] = match self {
             Incident::Crash | Incident::Zone => &[Failure::OneCrash],
             // A power loss comes first, because its counterexample is closer to a silent machine than a cut-off leader's is.
             Incident::Silent => &[Failure::PowerLoss, Failure::NetworkPartition],
@@ -83,17 +83,17 @@ impl Incident {
         };
 
         // From worst to best: a loss, a running search, any other result, a proof.
-        let outcome = |rung: &Failure| ladder.search_report(*rung).outcome.as_ref();
-        let worst = rungs
+        let outcome = |failure: &Failure| loss_report.search_report(*failure).outcome.as_ref();
+        let worst = failures
             .iter()
             .copied()
-            .min_by_key(|rung| match outcome(rung) {
+            .min_by_key(|failure| match outcome(failure) {
                 Some(Outcome::Violated { .. }) => 0,
                 None => 1,
                 Some(Outcome::Safe) => 3,
                 Some(_) => 2,
             });
-        worst.filter(|rung| !self.is_zone_failure() || outcome(rung) != Some(&Outcome::Safe))
+        worst.filter(|failure| !self.is_zone_failure() || outcome(failure) != Some(&Outcome::Safe))
     }
 }
 

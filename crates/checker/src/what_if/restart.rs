@@ -6,7 +6,7 @@
 use highwater_core::check::{Budget, Fault};
 use highwater_core::kafka::settings::{Acks, Settings};
 
-use crate::ladder::search_for_acknowledged_loss;
+use crate::loss_checks::search_for_acknowledged_loss;
 use crate::search::Search;
 
 /// The state limit with four or more replicas. It can be low, because a loss takes few events and

@@ -30,9 +30,9 @@ pub fn incident_name(text: &Text, incident: Incident) -> String {
         Incident::Two => say!(text, WhatIfTwo),
         Incident::Zone => say!(text, WhatIfZone),
         Incident::Split => say!(text, WhatIfSplit),
-        Incident::NetworkPartition => say!(text, RungPartition),
+        Incident::NetworkPartition => say!(text, FailurePartition),
         Incident::PowerLoss => say!(text, WhatIfPowerLoss),
-        Incident::CrashesAndPowerLoss => say!(text, RungCombined),
+        Incident::CrashesAndPowerLoss => say!(text, FailureCombined),
     }
 }
 
@@ -40,7 +40,7 @@ pub fn incident_name(text: &Text, incident: Incident) -> String {
 pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> String {
     match incident {
         Incident::Restart => say!(text, WhatIfRestartHelp, time = duration(RESTART_DOWNTIME)),
-        Incident::Crash => say!(text, RungOneCrashHelp),
+        Incident::Crash => say!(text, FailureOneCrashHelp),
         Incident::Silent => say!(text, WhatIfSilentHelp),
         Incident::Hang => say!(text, WhatIfHangHelp),
         Incident::Two => say!(text, WhatIfTwoHelp),
@@ -49,9 +49,9 @@ pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> Strin
         }
         Incident::Zone => say!(text, WhatIfZoneHelp),
         Incident::Split => say!(text, WhatIfSplitHelp),
-        Incident::NetworkPartition => say!(text, RungPartitionHelp),
-        Incident::PowerLoss => say!(text, RungPowerLossHelp),
-        Incident::CrashesAndPowerLoss => say!(text, RungCombinedHelp),
+        Incident::NetworkPartition => say!(text, FailurePartitionHelp),
+        Incident::PowerLoss => say!(text, FailurePowerLossHelp),
+        Incident::CrashesAndPowerLoss => say!(text, FailureCombinedHelp),
     }
 }
 

@@ -14,7 +14,9 @@ use crate::{SITES, TWO_AND_TWO, query, table};
 /// The table for `query` as far as its last search. A search of four or more replicas ends after its first slice.
 fn table_without_advice(query: &SettingOverrides) -> WhatIfReport {
     let mut reports = WhatIf::new(query.clone(), 1).expect("valid settings");
-    reports.find(|report| report.ladder.done).expect("a table")
+    reports
+        .find(|report| report.loss_report.done)
+        .expect("a table")
 }
 
 /// The English Data, Writes and Reads cells of a row.
@@ -107,8 +109,11 @@ fn assert_honest(given: &SettingOverrides, before: &WhatIfReport, pieces: &[Advi
     for (advice, problem, incident) in goals {
         let row = after.row(incident).expect("the row");
         if problem == AdviceGoal::Loss {
-            let rung = incident.failure_deciding_loss(&after.ladder);
-            let outcome = &after.ladder.search_report(rung.expect("a search")).outcome;
+            let failure = incident.failure_deciding_loss(&after.loss_report);
+            let outcome = &after
+                .loss_report
+                .search_report(failure.expect("a search"))
+                .outcome;
             assert_eq!(*outcome, Some(Outcome::Safe), "{advice:?}");
             assert!(!row.shows_loss(), "{advice:?}");
         } else {

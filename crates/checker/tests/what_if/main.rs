@@ -192,11 +192,11 @@ fn a_loss_is_retold_without_manual_steps() {
     ] {
         let table = table(settings);
         let mut losses = 0;
-        for rung in table.ladder.rungs.into_iter().chain([table.restart]) {
+        for check in table.loss_report.checks.into_iter().chain([table.restart]) {
             if let Some(Outcome::Violated {
                 script: Some(script),
                 ..
-            }) = rung.outcome
+            }) = check.outcome
             {
                 assert!(
                     !script.contains("manual") && !script.contains("metadata"),

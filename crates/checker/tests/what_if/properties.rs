@@ -167,8 +167,8 @@ proptest! {
         }
         // The headline comes from the searches, so no simulated run may refute one.
         for row in report.rows.iter().filter(|row| row.shows_loss()) {
-            let search = row.incident.failure_deciding_loss(&report.ladder);
-            let outcome = search.and_then(|rung| report.ladder.search_report(rung).outcome.as_ref());
+            let search = row.incident.failure_deciding_loss(&report.loss_report);
+            let outcome = search.and_then(|failure| report.loss_report.search_report(failure).outcome.as_ref());
             prop_assert_ne!(outcome, Some(&Outcome::Safe), "{}", row.script);
         }
         let cluster = what_if::cluster(&given).expect("valid settings");

@@ -1,6 +1,6 @@
 //! The words of the table.
 
-use highwater_checker::Ladder;
+use highwater_checker::LossChecks;
 use highwater_checker::text::headline;
 use highwater_checker::what_if::{self, Incident, SimulatedRun, WhatIfReport, text};
 use highwater_i18n::Text;
@@ -35,7 +35,7 @@ fn a_loss_states_its_condition_and_a_change_its_effect() {
     let english = Text::english();
     let (without, with) = (table("elr=off"), table("elr=on"));
     let condition = "if both followers have already left the ISR";
-    assert!(headline(&english, &without.ladder).contains(condition));
+    assert!(headline(&english, &without.loss_report).contains(condition));
     let cell = worded(Incident::PowerLoss, "elr=off").data(&english, &without);
     assert_eq!(cell.note, condition);
 
@@ -224,7 +224,7 @@ fn the_zone_that_stops_writes_is_named() {
 #[test]
 fn my_clusters_upgrade_warns_about_min_isr() {
     let cluster = query("version=3.1 rf=2").cluster().expect("valid settings");
-    let report = Ladder::new(cluster, 1).last().expect("a report");
+    let report = LossChecks::new(cluster, 1).last().expect("a report");
     let words = highwater_checker::text::advice(&Text::english(), &report, 2).expect("advice");
     assert!(
         words.contains("before ELR is enabled or an upgrade is finalized"),

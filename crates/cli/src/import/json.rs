@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use highwater_checker::{Failure, LadderReport, Outcome, SettingOverrides};
+use highwater_checker::{Failure, LossReport, Outcome, SettingOverrides};
 use highwater_import::json::{ImpactJson, ReportJson, impacts};
 use highwater_import::{ImportAnswer, Profile, Reason};
 use serde::Serialize;
@@ -60,8 +60,9 @@ pub fn to_json(results: &ImportResults) -> ImportJson<'_> {
     }
 }
 
-fn failure_json(failure: Failure, ladder: Option<&LadderReport>) -> Value {
-    let outcome = ladder.and_then(|ladder| ladder.search_report(failure).outcome.as_ref());
+fn failure_json(failure: Failure, loss_report: Option<&LossReport>) -> Value {
+    let outcome =
+        loss_report.and_then(|loss_report| loss_report.search_report(failure).outcome.as_ref());
     let (verdict, script) = match outcome {
         Some(Outcome::Safe) => ("safe", None),
         Some(Outcome::Violated { script, .. }) => ("loses_record", script.as_ref()),
@@ -69,21 +70,22 @@ fn failure_json(failure: Failure, ladder: Option<&LadderReport>) -> Value {
         _ => ("unknown", None),
     };
 
-    let assumes_elr = ladder.is_some_and(|ladder| ladder.needs_assumed_elr.contains(&failure));
+    let assumes_elr =
+        loss_report.is_some_and(|loss_report| loss_report.needs_assumed_elr.contains(&failure));
     json!({"failure": failure, "verdict": verdict, "scenario": script, "assumes_elr": assumes_elr})
 }
 
 /// The results of the data-loss checks for the topics that share one profile of settings.
-fn durability((profile, ladder): (&Profile, Option<&LadderReport>)) -> Value {
+fn durability((profile, loss_report): (&Profile, Option<&LossReport>)) -> Value {
     let object = |query: &SettingOverrides| json!(query.pairs().collect::<BTreeMap<_, _>>());
-    let failures = Failure::ALL.map(|failure| failure_json(failure, ladder));
-    let settings = profile.ladder().map(|(weakest, _)| weakest);
+    let failures = Failure::ALL.map(|failure| failure_json(failure, loss_report));
+    let settings = profile.loss_check_settings().map(|(weakest, _)| weakest);
     json!({
         "topics": profile.topics,
         "settings": object(settings.as_ref().unwrap_or(&profile.query)),
         "unknown": profile.unknown.iter().cloned().collect::<BTreeMap<_, _>>(),
         "failures": failures,
-        "approximate": ladder.is_some_and(|ladder| ladder.approximate),
-        "fix": ladder.and_then(|ladder| ladder.fix.as_ref()).map(object),
+        "approximate": loss_report.is_some_and(|loss_report| loss_report.approximate),
+        "fix": loss_report.and_then(|loss_report| loss_report.fix.as_ref()).map(object),
     })
 }

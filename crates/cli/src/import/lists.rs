@@ -1,6 +1,6 @@
 //! The output of `highwater import --all`.
 
-use highwater_checker::{Failure, LadderReport, Outcome, text as ladder_words};
+use highwater_checker::{Failure, LossReport, Outcome, text as loss_words};
 use highwater_i18n::{kafka_names, say};
 use highwater_import::{Outage, OutageImpact, Profile, Status, text as words};
 
@@ -44,8 +44,8 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     if !durability.is_empty() {
         writer.print_heading(summary::record_loss_question(text, results));
     }
-    for (profile, ladder) in durability {
-        writer.print_loss_searches(profile, ladder);
+    for (profile, loss_report) in durability {
+        writer.print_loss_searches(profile, loss_report);
     }
 
     writer.print_settings();
@@ -95,28 +95,28 @@ impl ReportWriter<'_> {
         }
     }
 
-    fn print_loss_searches(&mut self, profile: &Profile, ladder: Option<&LadderReport>) {
+    fn print_loss_searches(&mut self, profile: &Profile, loss_report: Option<&LossReport>) {
         let text = self.text;
         self.print_line(1, words::some_names(text, profile.topics.iter().cloned()));
         self.print_line(1, words::describe_profile(text, profile));
-        let Some(ladder) = ladder else {
-            return self.print_line(2, words::no_ladder(text, profile));
+        let Some(loss_report) = loss_report else {
+            return self.print_line(2, words::why_unchecked(text, profile));
         };
 
-        self.print_line(2, ladder_words::headline(text, ladder));
+        self.print_line(2, loss_words::headline(text, loss_report));
         for failure in Failure::ALL {
-            let outcome = ladder.search_report(failure).outcome.as_ref();
-            let name = ladder_words::failure(text, failure);
-            let result = ladder_words::outcome_of(text, ladder, failure);
+            let outcome = loss_report.search_report(failure).outcome.as_ref();
+            let name = loss_words::failure(text, failure);
+            let result = loss_words::outcome_of(text, loss_report, failure);
             self.print_line(2, format!("{name:<28}{result}"));
             if let Some(Outcome::Violated { script, .. }) = outcome {
                 self.print_link(|| script.clone());
             }
         }
 
-        let advice = ladder_words::advice(text, ladder, self.report.cluster.known_brokers);
+        let advice = loss_words::advice(text, loss_report, self.report.cluster.known_brokers);
         self.print_line(2, advice.unwrap_or_default());
-        self.print_line(2, ladder_words::caveats(text, ladder));
+        self.print_line(2, loss_words::caveats(text, loss_report));
     }
 
     fn print_settings(&mut self) {

@@ -1,33 +1,33 @@
 //! Combines an import's report with the result of `--stop` and with the model checker's searches for lost records.
 
-use highwater_checker::{Failure, LadderReport, LossCondition, Outcome};
+use highwater_checker::{Failure, LossCondition, LossReport, Outcome};
 use highwater_import::{Assessment, ImportReport, Profile, Reason, ShutdownReport};
 
-use super::ladders;
+use super::loss_checks;
 
 pub struct ImportResults {
     pub report: ImportReport,
     pub stop: Option<ShutdownReport>,
     /// The results of the searches for lost records, indexed like `report.profiles`. Empty with `--no-ladders`.
-    ladders: Vec<Option<LadderReport>>,
+    loss_reports: Vec<Option<LossReport>>,
 }
 
 impl ImportResults {
     pub fn new(
         mut report: ImportReport,
         stop: Option<ShutdownReport>,
-        with_ladders: bool,
+        with_loss_checks: bool,
     ) -> ImportResults {
-        let ladders = if with_ladders {
-            ladders::run(&report.profiles)
+        let loss_reports = if with_loss_checks {
+            loss_checks::run(&report.profiles)
         } else {
             Vec::new()
         };
 
         // The search tries every order of events, so it can find a loss that the simulated crashes miss.
-        for ladder in ladders.iter().flatten() {
+        for loss_report in loss_reports.iter().flatten() {
             for failure in [Failure::OneCrash, Failure::NetworkPartition] {
-                match &ladder.search_report(failure).outcome {
+                match &loss_report.search_report(failure).outcome {
                     Some(Outcome::Violated { .. }) => report.assessment.add(Reason::LosesRecord),
                     Some(Outcome::DependsOn(names)) if report.assessment.reasons.is_empty() => {
                         for name in names {
@@ -42,7 +42,7 @@ impl ImportResults {
         ImportResults {
             report,
             stop,
-            ladders,
+            loss_reports,
         }
     }
 
@@ -66,15 +66,15 @@ impl ImportResults {
     }
 
     /// The profile that loses a record most easily: to the mildest failure, and then with the fewest followers out of the ISR.
-    pub fn mildest_loss(&self) -> Option<(&Profile, &LadderReport, Failure)> {
-        let all = self.report.profiles.iter().zip(&self.ladders);
-        let losses = all.filter_map(|(profile, ladder)| {
-            let ladder = ladder.as_ref()?;
-            Some((profile, ladder, ladder.first_loss()?))
+    pub fn mildest_loss(&self) -> Option<(&Profile, &LossReport, Failure)> {
+        let all = self.report.profiles.iter().zip(&self.loss_reports);
+        let losses = all.filter_map(|(profile, loss_report)| {
+            let loss_report = loss_report.as_ref()?;
+            Some((profile, loss_report, loss_report.first_loss()?))
         });
 
-        losses.min_by_key(|(profile, ladder, failure)| {
-            let out_of_isr = match ladder.search_report(*failure).condition {
+        losses.min_by_key(|(profile, loss_report, failure)| {
+            let out_of_isr = match loss_report.search_report(*failure).condition {
                 Some(LossCondition::LeftIsr { count, .. }) => count,
                 _ => 0,
             };
@@ -84,12 +84,12 @@ impl ImportResults {
 
     /// Pairs each profile of topic settings with its search results. The milder the failure that loses a record, the earlier the
     /// profile comes, and those without a known loss come last. Empty with `--no-ladders`.
-    pub fn profiles_most_fragile_first(&self) -> Vec<(&Profile, Option<&LadderReport>)> {
-        let ladders = self.ladders.iter().map(Option::as_ref);
-        let mut all: Vec<_> = self.report.profiles.iter().zip(ladders).collect();
-        all.sort_by_key(|(_, ladder)| {
-            ladder
-                .and_then(LadderReport::first_loss)
+    pub fn profiles_most_fragile_first(&self) -> Vec<(&Profile, Option<&LossReport>)> {
+        let loss_reports = self.loss_reports.iter().map(Option::as_ref);
+        let mut all: Vec<_> = self.report.profiles.iter().zip(loss_reports).collect();
+        all.sort_by_key(|(_, loss_report)| {
+            loss_report
+                .and_then(LossReport::first_loss)
                 .map_or(usize::MAX, |failure| failure as usize)
         });
         all

@@ -1,6 +1,6 @@
 //! The default output of `highwater import`. Each section is shortened, so that the output has at most 30 lines.
 
-use highwater_checker::{Failure, LadderReport, Outcome, text as ladder_words};
+use highwater_checker::{Failure, LossReport, Outcome, text as loss_words};
 use highwater_i18n::{Text, say};
 use highwater_import::{
     ImportAnswer, ImportReport, ImportSummary, Outage, Reason, ShutdownReport, text as words,
@@ -230,17 +230,17 @@ pub fn record_loss_question(text: &Text, results: &ImportResults) -> String {
 
 /// Lists the failures milder than `loss` that are undecided, or safe only if ELR is on. Without
 /// them, the headline would suggest that every milder failure is harmless.
-fn describe_undecided_failures(text: &Text, ladder: &LadderReport, loss: Failure) -> String {
+fn describe_undecided_failures(text: &Text, loss_report: &LossReport, loss: Failure) -> String {
     let mut undecided = Vec::new();
     for milder in Failure::ALL.into_iter().take_while(|it| *it != loss) {
-        let outcome = ladder.search_report(milder).outcome.as_ref();
+        let outcome = loss_report.search_report(milder).outcome.as_ref();
         let is_decided = matches!(outcome, Some(Outcome::Safe | Outcome::NothingAcknowledged));
-        if is_decided && !ladder.needs_assumed_elr.contains(&milder) {
+        if is_decided && !loss_report.needs_assumed_elr.contains(&milder) {
             continue;
         }
 
-        let name = ladder_words::failure(text, milder);
-        let result = ladder_words::outcome_of(text, ladder, milder);
+        let name = loss_words::failure(text, milder);
+        let result = loss_words::outcome_of(text, loss_report, milder);
         undecided.push(format!("{name}: {result}"));
     }
     undecided.join("; ")
@@ -250,7 +250,7 @@ fn describe_undecided_failures(text: &Text, ladder: &LadderReport, loss: Failure
 /// [`print_assessment`] already reports a loss as [`Reason::LosesRecord`].
 fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     let text = writer.text;
-    let Some((profile, ladder, failure)) = results.mildest_loss() else {
+    let Some((profile, loss_report, failure)) = results.mildest_loss() else {
         return;
     };
     if results.assessment().reasons.contains(&Reason::LosesRecord) {
@@ -259,7 +259,7 @@ fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
 
     let mut sentences = vec![
         record_loss_question(text, results),
-        ladder_words::headline(text, ladder),
+        loss_words::headline(text, loss_report),
     ];
     if results.report.profiles.len() > 1 {
         let names = words::format_topics(text, &profile.topics);
@@ -268,14 +268,14 @@ fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
             profile.replicas
         ));
     }
-    if ladder.fix.is_some() {
+    if loss_report.fix.is_some() {
         let known_brokers = results.report.cluster.known_brokers;
-        sentences.extend(ladder_words::advice(text, ladder, known_brokers));
+        sentences.extend(loss_words::advice(text, loss_report, known_brokers));
     }
 
     writer.print_line(0, text.sentences(sentences));
-    writer.print_line(1, describe_undecided_failures(text, ladder, failure));
-    if let Some(Outcome::Violated { script, .. }) = &ladder.search_report(failure).outcome {
+    writer.print_line(1, describe_undecided_failures(text, loss_report, failure));
+    if let Some(Outcome::Violated { script, .. }) = &loss_report.search_report(failure).outcome {
         writer.print_link(|| script.clone());
     }
 }

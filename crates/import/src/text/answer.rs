@@ -56,7 +56,7 @@ pub fn config_only_assumptions(text: &Text, report: &ImportReport) -> Option<Str
         .iter()
         .any(|profile| profile.assumes_elr && profile.query.value(UNCLEAN) == "true");
     if rests_on_elr {
-        parts.push(say!(text, LadderAssumesElr));
+        parts.push(say!(text, LossChecksAssumesElr));
     }
     Some(text.sentences(parts))
 }

@@ -8,7 +8,7 @@ use highwater_core::scenario::Script;
 
 use super::AdviceGoal;
 use crate::failure::Failure;
-use crate::ladder::search_for_loss;
+use crate::loss_checks::search_for_loss;
 use crate::search::{Outcome, Search, SearchReport};
 use crate::shared::SharedSearches;
 use crate::what_if::lagging::zones_that_can_ack_alone;
@@ -33,7 +33,7 @@ impl Baseline {
         let searches = SharedSearches::default();
         for failure in Failure::ALL {
             let slot = searches.slot(failure.budget(), None, cluster.settings());
-            slot.get_or_init(|| table.ladder.search_report(failure).clone());
+            slot.get_or_init(|| table.loss_report.search_report(failure).clone());
         }
         Baseline {
             table,
@@ -79,12 +79,16 @@ impl Trial {
     pub fn new(cluster: Script, goals: &[Goal], baseline: &Baseline) -> Trial {
         let mut checks = VecDeque::new();
         let mut lossless = Vec::new();
-        let ladder = baseline.table.ladder.clone();
+        let loss_report = baseline.table.loss_report.clone();
         for &(problem, incident) in goals {
             if problem == AdviceGoal::Outage {
                 checks.push_back(Check::Withstands(incident));
             } else {
-                checks.extend(incident.failure_deciding_loss(&ladder).map(Check::Search));
+                checks.extend(
+                    incident
+                        .failure_deciding_loss(&loss_report)
+                        .map(Check::Search),
+                );
                 lossless.push(incident);
             }
         }
@@ -96,7 +100,7 @@ impl Trial {
         // A failure that already loses a record cannot get worse.
         let others = Failure::ALL
             .into_iter()
-            .filter(|failure| !ladder.search_report(*failure).is_violated());
+            .filter(|failure| !loss_report.search_report(*failure).is_violated());
         checks.extend(others.map(Check::Search));
         let restart = baseline.table.restart.clone();
         if !restart.is_violated() {
@@ -109,7 +113,7 @@ impl Trial {
             checks,
             search: None,
             table: WhatIfReport {
-                ladder,
+                loss_report,
                 restart,
                 ..WhatIfReport::default()
             },
@@ -151,7 +155,7 @@ impl Trial {
                 match &report.outcome {
                     None => self.checks.push_front(check),
                     Some(outcome) if !is_goal || *outcome == Outcome::Safe => {
-                        self.table.ladder.rungs[failure as usize] = report;
+                        self.table.loss_report.checks[failure as usize] = report;
                     }
                     Some(Outcome::Unknown(_)) => return Progress::Unproved,
                     Some(_) => return Progress::Missed,

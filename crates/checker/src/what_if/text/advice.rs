@@ -104,13 +104,13 @@ pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
         .advice
         .iter()
         .any(|advice| advice.problem == AdviceGoal::Loss);
-    if !report.done || has_fix || report.ladder.fix_unfinished {
+    if !report.done || has_fix || report.loss_report.fix_unfinished {
         return None;
     }
 
-    let failure = report.ladder.first_loss()?;
+    let failure = report.loss_report.first_loss()?;
     let failure = incident_name(text, failure.into());
-    Some(say!(text, LadderNoFix, failure))
+    Some(say!(text, LossChecksNoFix, failure))
 }
 
 /// The chosen client, unless it is Kafka's own.

@@ -15,7 +15,7 @@ use crate::zones::brokers_without_rack;
 
 /// Says which failure loses a record, and whether one broker can stop writes for as long as it is down.
 pub fn headline(text: &Text, cluster: &Script, report: &WhatIfReport) -> String {
-    let loss = crate::text::headline(text, &report.ladder);
+    let loss = crate::text::headline(text, &report.loss_report);
     let stop = describe_critical_broker(text, cluster, report);
     text.sentences([loss].into_iter().chain(stop))
 }
@@ -25,7 +25,7 @@ fn describe_critical_broker(
     cluster: &Script,
     report: &WhatIfReport,
 ) -> Option<String> {
-    let search = report.ladder.search_report(Failure::OneCrash);
+    let search = report.loss_report.search_report(Failure::OneCrash);
     let accepts_writes = *search.outcome.as_ref()? != Outcome::NothingAcknowledged;
     if !accepts_writes || report.row(Incident::Crash)?.harm.writes != Interruption::Endless {
         return None;

@@ -11,7 +11,7 @@ use highwater_summary::{LONG_WAIT, Part, Severity};
 
 use super::availability::availability_cell;
 use crate::search::Outcome;
-use crate::text as ladder_text;
+use crate::text as loss_text;
 use crate::what_if::{
     DataHarm, Incident, Interruption, LaggingOutcome, SimulatedRun, WhatIfReport, WhatIfRow,
 };
@@ -127,11 +127,11 @@ impl RowText {
             Some(Outcome::Safe) if self.data_harm != DataHarm::None => self.data.clone(),
             Some(Outcome::Safe) => plain(say!(text, AnswerNothingLost), Severity::Good),
             Some(Outcome::Violated { script, .. }) => CellText {
-                note: ladder_text::describe_condition(text, search).unwrap_or_default(),
+                note: loss_text::describe_condition(text, search).unwrap_or_default(),
                 script: script.clone(),
                 ..plain(say!(text, WhatIfCanLose), Severity::Loss)
             },
-            other => plain(ladder_text::outcome(text, other), Severity::Warning),
+            other => plain(loss_text::outcome(text, other), Severity::Warning),
         }
     }
 

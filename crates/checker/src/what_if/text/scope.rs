@@ -10,7 +10,7 @@ use highwater_i18n::{Text, other_clients, say};
 use highwater_summary::setting_names::{CONTROLLER, ELR, VERSION};
 
 use super::{RowText, format_setting};
-use crate::ladder::LadderReport;
+use crate::loss_checks::LossReport;
 use crate::query::SettingOverrides;
 use crate::what_if::defaults::{PRESET_DURABILITY_SETTINGS, overridden_defaults};
 use crate::zones::brokers_without_rack;
@@ -76,7 +76,7 @@ pub fn caveats(
     text: &Text,
     cluster: &Script,
     rows: &[RowText],
-    ladder: &LadderReport,
+    loss_report: &LossReport,
 ) -> Vec<String> {
     let mut all = Vec::new();
     for difference in rows.iter().flat_map(|row| &row.client) {
@@ -98,12 +98,14 @@ pub fn caveats(
     let durations = [say!(text, WhatIfDurations), controllers];
     all.push(text.sentences(durations.into_iter().chain(client)));
 
-    let searches = if ladder.unacknowledged {
-        say!(text, LadderSentRecords)
+    let searches = if loss_report.unacknowledged {
+        say!(text, LossChecksSentRecords)
     } else {
         say!(text, WhatIfSearches)
     };
-    let approximate = ladder.approximate.then(|| say!(text, LadderZooKeeper));
+    let approximate = loss_report
+        .approximate
+        .then(|| say!(text, LossChecksZooKeeper));
     all.push(text.sentences([searches].into_iter().chain(approximate)));
     all
 }

@@ -1,5 +1,5 @@
-//! Checks one set of settings against each [`Failure`], then looks for the smallest change that prevents the first loss. This
-//! series of searches is called the ladder, and the search for one failure is a rung.
+//! The data-loss checks. They test one set of settings against each [`Failure`], then look for the
+//! smallest change that prevents the first loss.
 
 use highwater_core::check::{Bounds, Budget, Property, Question};
 use highwater_core::kafka::rules::ControllerKind;
@@ -23,17 +23,19 @@ pub const BOUNDS: Bounds = Bounds {
     epochs: 6,
 };
 
-/// The results so far of a [`Ladder`]: one search for each [`Failure`], and the suggested fix.
+/// The results so far of the [`LossChecks`]: one search for each [`Failure`], and the suggested
+/// fix.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LadderReport {
+pub struct LossReport {
     /// The search for each failure, in the order of [`Failure::ALL`].
-    pub rungs: [SearchReport; Failure::ALL.len()],
-    /// A change of settings that was proved to prevent [`LadderReport::first_loss`]. Smaller changes are preferred, and
-    /// upgrading Kafka is the last resort.
+    pub checks: [SearchReport; Failure::ALL.len()],
+    /// A change of settings that was proved to prevent [`LossReport::first_loss`]. Smaller changes
+    /// are preferred, and upgrading Kafka is the last resort.
     pub fix: Option<SettingOverrides>,
     /// Whether a candidate fix was left unproved because its search hit the state limit. A fix may exist even if `fix` is `None`.
     pub fix_unfinished: bool,
-    /// The failures that were proved safe, as they are or after `fix`, only with ELR. See [`LadderReport::check_assumed_elr`].
+    /// The failures that were proved safe, as they are or after `fix`, only with ELR. See
+    /// [`LossReport::check_assumed_elr`].
     pub needs_assumed_elr: Vec<Failure>,
     /// Whether the producer uses acks=0. The searches then look for a lost sent record instead of an acknowledged one.
     pub unacknowledged: bool,
@@ -43,9 +45,9 @@ pub struct LadderReport {
     pub done: bool,
 }
 
-impl LadderReport {
+impl LossReport {
     pub fn search_report(&self, failure: Failure) -> &SearchReport {
-        &self.rungs[failure as usize]
+        &self.checks[failure as usize]
     }
 
     /// The first failure in [`Failure::ALL`] that has been found to lose a record.
@@ -96,21 +98,22 @@ impl LadderReport {
     }
 }
 
-/// Yields a [`LadderReport`] after each slice of work.
-pub struct Ladder {
+/// Yields a [`LossReport`] after each slice of work.
+pub struct LossChecks {
     cluster: Script,
     max_states: u64,
-    report: LadderReport,
+    report: LossReport,
     /// The untried candidate fixes.
     candidates: std::vec::IntoIter<SettingsChange>,
-    /// The changes that turn the cluster's settings into the most durable plausible ones. See [`Ladder::with_most_durable_changes`].
+    /// The changes that turn the cluster's settings into the most durable plausible ones. See
+    /// [`LossChecks::with_most_durable_changes`].
     most_durable_changes: SettingOverrides,
     /// A loss found with the cluster's settings. It is reported only if the most durable plausible settings lose a record too.
     unconfirmed: Option<SearchReport>,
     current: Option<(Task, Search)>,
 }
 
-/// One search of the ladder.
+/// One search of the data-loss checks.
 struct Task {
     purpose: TaskPurpose,
     failure: Failure,
@@ -143,21 +146,21 @@ enum TaskPurpose {
     UserSettings,
     /// Checks whether the most durable plausible settings also lose a record. Holds the loss to confirm.
     Confirm(SearchReport),
-    /// Checks whether this change of settings prevents [`LadderReport::first_loss`].
+    /// Checks whether this change of settings prevents [`LossReport::first_loss`].
     Fix(SettingOverrides),
 }
 
-impl Ladder {
+impl LossChecks {
     /// Prepares the searches. `max_states` applies only with four or more replicas; with fewer there is no limit on states.
-    pub fn new(cluster: Script, max_states: u64) -> Ladder {
+    pub fn new(cluster: Script, max_states: u64) -> LossChecks {
         let settings = cluster.settings();
         let unacknowledged = settings.acks == Acks::None;
-        Ladder {
-            report: LadderReport {
+        LossChecks {
+            report: LossReport {
                 unacknowledged,
                 approximate: !unacknowledged
                     && settings.rules.controller == ControllerKind::ZooKeeper,
-                ..LadderReport::default()
+                ..LossReport::default()
             },
             candidates: candidate_fixes(&cluster).into_iter(),
             most_durable_changes: SettingOverrides::default(),
@@ -168,28 +171,29 @@ impl Ladder {
         }
     }
 
-    /// Handles settings that are partly unknown. The settings given to [`Ladder::new`] count as the least durable plausible
-    /// ones, and applying `changes` to them gives the most durable.
+    /// Handles settings that are partly unknown. The settings given to [`LossChecks::new`] count as
+    /// the least durable plausible ones, and applying `changes` to them gives the most durable.
     ///
     /// A loss with the least durable settings is then reported only if one is also found with the most durable. Otherwise
     /// the result is [`Outcome::DependsOn`].
-    pub fn with_most_durable_changes(self, changes: SettingOverrides) -> Ladder {
-        Ladder {
+    pub fn with_most_durable_changes(self, changes: SettingOverrides) -> LossChecks {
+        LossChecks {
             most_durable_changes: changes,
             ..self
         }
     }
 
     /// Skips the search for a fix.
-    pub(crate) fn without_fix(self) -> Ladder {
-        Ladder {
+    pub(crate) fn without_fix(self) -> LossChecks {
+        LossChecks {
             candidates: Vec::new().into_iter(),
             ..self
         }
     }
 
-    /// Runs all the searches, reusing the results in `shared`. The ladder must not have been iterated yet.
-    pub fn finish(mut self, shared: &SharedSearches) -> LadderReport {
+    /// Runs all the searches, reusing the results in `shared`. `self` must not have been iterated
+    /// yet.
+    pub fn finish(mut self, shared: &SharedSearches) -> LossReport {
         while let Some(task) = self.next_task() {
             let search = || self.search(&task).last().unwrap_or_default();
             let mut searched_here = false;
@@ -201,14 +205,15 @@ impl Ladder {
                 })
                 .clone();
 
-            // Search again, because a counterexample from another ladder may name brokers that this cluster does not have.
+            // Search again, because a counterexample for other settings may name brokers that this
+            // cluster does not have.
             if !searched_here && task.purpose == TaskPurpose::UserSettings && result.is_violated() {
                 result = search();
             }
             self.record_result(task, result);
         }
 
-        LadderReport {
+        LossReport {
             done: true,
             ..self.report
         }
@@ -256,7 +261,7 @@ impl Ladder {
     }
 
     fn record_result(&mut self, task: Task, result: SearchReport) {
-        let rung = &mut self.report.rungs[task.failure as usize];
+        let check = &mut self.report.checks[task.failure as usize];
         let unknown: Vec<_> = self
             .most_durable_changes
             .pairs()
@@ -267,9 +272,9 @@ impl Ladder {
             TaskPurpose::UserSettings if result.is_violated() && !unknown.is_empty() => {
                 self.unconfirmed = Some(result)
             }
-            TaskPurpose::UserSettings => *rung = result,
-            TaskPurpose::Confirm(loss) if result.is_violated() => *rung = loss,
-            TaskPurpose::Confirm(_) => rung.outcome = Some(Outcome::DependsOn(unknown)),
+            TaskPurpose::UserSettings => *check = result,
+            TaskPurpose::Confirm(loss) if result.is_violated() => *check = loss,
+            TaskPurpose::Confirm(_) => check.outcome = Some(Outcome::DependsOn(unknown)),
             TaskPurpose::Fix(change) if result.outcome == Some(Outcome::Safe) => {
                 self.report.fix = Some(change)
             }
@@ -302,7 +307,7 @@ fn candidate_fixes(cluster: &Script) -> Vec<SettingsChange> {
     candidates
 }
 
-/// Prepares the search of one rung. `max_states` applies only with four or more replicas.
+/// Prepares the search for one failure. `max_states` applies only with four or more replicas.
 pub(crate) fn search_for_loss(failure: Failure, settings: Settings, max_states: u64) -> Search {
     if settings.acks == Acks::None {
         return Search::decided(unacknowledged::send_during(failure, &settings));
@@ -310,7 +315,7 @@ pub(crate) fn search_for_loss(failure: Failure, settings: Settings, max_states: 
     search_for_acknowledged_loss(failure.budget(), settings, max_states)
 }
 
-/// Prepares a search within the ladder's [`BOUNDS`]. `max_states` applies only with four or more replicas.
+/// Prepares a search within [`BOUNDS`]. `max_states` applies only with four or more replicas.
 pub(crate) fn search_for_acknowledged_loss(
     faults: Budget,
     mut settings: Settings,
@@ -339,10 +344,10 @@ fn settings_with_change(cluster: &Script, change: &SettingsChange) -> Option<Set
     Some(change.try_apply(cluster).ok()?.settings().clone())
 }
 
-impl Iterator for Ladder {
-    type Item = LadderReport;
+impl Iterator for LossChecks {
+    type Item = LossReport;
 
-    fn next(&mut self) -> Option<LadderReport> {
+    fn next(&mut self) -> Option<LossReport> {
         if self.report.done {
             return None;
         }
@@ -362,7 +367,7 @@ impl Iterator for Ladder {
             self.record_result(task, progress);
         } else {
             if !matches!(task.purpose, TaskPurpose::Fix(_)) {
-                self.report.rungs[task.failure as usize] = progress;
+                self.report.checks[task.failure as usize] = progress;
             }
             self.current = Some((task, search));
         }

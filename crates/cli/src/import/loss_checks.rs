@@ -1,11 +1,12 @@
-//! Runs a [`Ladder`], the model checker's searches for a lost record, for each [`Profile`] of topic settings in parallel.
+//! Runs the [`LossChecks`], the model checker's searches for a lost record, for each [`Profile`] of
+//! topic settings in parallel.
 
 use std::cmp::Reverse;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, OnceLock};
 use std::{fs, thread};
 
-use highwater_checker::{Ladder, LadderReport, SharedSearches};
+use highwater_checker::{LossChecks, LossReport, SharedSearches};
 use highwater_import::Profile;
 
 use crate::terminal::ProgressLine;
@@ -16,8 +17,8 @@ const MAX_STATES: u64 = 80_000;
 /// leaves room for the import report.
 const BYTES_PER_THREAD: usize = 400_000_000;
 
-/// Returns one report per profile, or `None` where it has no ladder.
-pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
+/// Returns one report per profile, or `None` where it cannot be checked.
+pub fn run(profiles: &[Profile]) -> Vec<Option<LossReport>> {
     let reports = vec![OnceLock::new(); profiles.len()];
     // The profiles with the most replicas take longest, so starting with them lets the threads finish together.
     let mut jobs: Vec<_> = profiles.iter().zip(&reports).collect();
@@ -53,11 +54,11 @@ pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
     reports.into_iter().map(OnceLock::into_inner).collect()
 }
 
-fn check(profile: &Profile, shared: &SharedSearches) -> Option<LadderReport> {
-    let (weakest, changes) = profile.ladder()?;
+fn check(profile: &Profile, shared: &SharedSearches) -> Option<LossReport> {
+    let (weakest, changes) = profile.loss_check_settings()?;
     let cluster = weakest.cluster().ok()?;
 
-    let mut report = Ladder::new(cluster.clone(), MAX_STATES)
+    let mut report = LossChecks::new(cluster.clone(), MAX_STATES)
         .with_most_durable_changes(changes)
         .finish(shared);
     if profile.assumes_elr {
