@@ -5,7 +5,7 @@ use highwater_i18n::prevention::{self, RemedyLine};
 use highwater_i18n::{kafka_names, say};
 use highwater_lab::session::playback::Progress;
 use highwater_lab::session::{Command, Session};
-use highwater_summary::prevention::{Harm, Prevention, PreventionSearch, Remedy};
+use highwater_summary::prevention::{Prevention, PreventionSearch, Problem, Remedy};
 use leptos::prelude::*;
 
 use super::remark::UNDO_BUTTON_ID;
@@ -13,8 +13,9 @@ use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
 
-/// The "Prevented by" line, which lists setting changes that would have avoided the run's [`Harm`], such as lost records.
-/// Its space is reserved during the search and during playback, so that the layout does not shift.
+/// The "Prevented by" line, which lists setting changes that would have avoided the run's
+/// [`Problem`], such as lost records. Its space is reserved during the search and during playback,
+/// so that the layout does not shift.
 #[component]
 pub fn PreventedByLine() -> impl IntoView {
     let lab = use_lab();
@@ -22,18 +23,18 @@ pub fn PreventedByLine() -> impl IntoView {
 
     let is_allowed =
         lab.select(|session| session.until().is_none() && session.compared().is_none());
-    let harm = Memo::new(move |_| lab.run.with(|run| Harm::of(run.answer(), &run.verdict)));
-    let is_shown = Memo::new(move |_| is_allowed.get() && harm.read().is_some());
+    let problem = Memo::new(move |_| lab.run.with(|run| Problem::of(run.answer(), &run.verdict)));
+    let is_shown = Memo::new(move |_| is_allowed.get() && problem.read().is_some());
     let progress = lab.select(Session::progress);
 
     let found = use_prevention_search(lab, is_shown);
-    let lines = move || match (found.get(), harm.get()) {
+    let lines = move || match (found.get(), problem.get()) {
         (Some(found), _) => {
             let lines = prevention::remedy_lines(text, &found).into_iter();
             lines.map(remedy_line).collect_view().into_any()
         }
-        (None, harm) => harm
-            .map(|harm| view! { <b>{prevention::safeguards_heading(text, &harm)}</b> })
+        (None, problem) => problem
+            .map(|problem| view! { <b>{prevention::safeguards_heading(text, &problem)}</b> })
             .into_any(),
     };
 

@@ -23,8 +23,8 @@ pub fn SettingChangeRemark() -> impl IntoView {
     let remark = lab.select(|session| session.remark().cloned());
 
     let words = move |remark| match remark {
-        ChangeRemark::Prevented(harm, costs) => view! {
-            <b>{prevention::describe_prevented_harm(text, &harm, &costs)}</b>" "
+        ChangeRemark::Prevented(problem, costs) => view! {
+            <b>{prevention::describe_prevented_problem(text, &problem, &costs)}</b>" "
             <button
                 type="button"
                 class="link"

@@ -6,9 +6,9 @@
 mod advice;
 mod defaults;
 mod effect;
-mod harm;
 mod incident;
 mod lagging;
+mod problem;
 mod restart;
 mod row;
 mod scripts;
@@ -21,9 +21,9 @@ use serde::{Deserialize, Serialize};
 pub use advice::{Advice, AdviceGoal};
 pub use defaults::cluster;
 pub use effect::{RowChange, effects};
-pub use harm::{DataHarm, Interruption, RowHarm};
 pub use incident::Incident;
 pub use lagging::LaggingOutcome;
+pub use problem::{DataProblem, Interruption, RowProblems};
 pub use row::WhatIfRow;
 pub use simulated::SimulatedRun;
 

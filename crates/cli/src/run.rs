@@ -212,7 +212,7 @@ fn print_client_notes(script: &Script, run: &sim::Run) {
 struct AnsweredRun<D> {
     #[serde(flatten)]
     document: D,
-    /// The run's effect on data, writes and reads, and what would have prevented the harm.
+    /// The run's effect on data, writes and reads, and what would have prevented the problem.
     answer: Value,
 }
 

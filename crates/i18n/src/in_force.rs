@@ -22,7 +22,8 @@ pub fn not_in_force(text: &Text, run: &Run) -> Vec<String> {
             let limit = settings.idempotent_in_flight_limit();
             sentences.push(say!(text, NoteIdempotenceInFlight, limit));
         } else if !settings.idempotence_by_default || has_duplicate() {
-            // A user who tries acks=1 needs to hear of this default only if its absence did harm.
+            // A user who tries acks=1 needs to hear of this default only if its absence caused a
+            // problem.
             sentences.push(say!(text, NoteIdempotence));
         }
     }

@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::Data;
 use highwater_summary::prevention::{
-    ChangeCost, Harm, Prevention, RemainingDelay, Remedy, Slowdown, Traffic, main_costs,
+    ChangeCost, Prevention, Problem, RemainingDelay, Remedy, Slowdown, Traffic, main_costs,
 };
 use highwater_summary::setting_names::{ELR, RETRIES, UNCLEAN};
 use highwater_summary::trial::RecordChange;
@@ -84,27 +84,27 @@ pub struct RemedyLine<'a> {
     pub note: Option<String>,
 }
 
-/// The heading of the safeguards against `harm`, up to and including its colon.
-pub fn safeguards_heading(text: &Text, harm: &Harm) -> String {
-    let harm = Arg::Said(match harm {
-        Harm::Loss(_) | Harm::LostMarker => Key::PreventedLoss,
-        Harm::Duplicate(_) => Key::PreventedDuplicate,
-        Harm::Reorder(_) => Key::PreventedReorder,
-        Harm::Skip(_) => Key::PreventedSkip,
-        Harm::Stall { .. } if harm.is_outage() => Key::PreventedOutage,
-        Harm::Stall { .. } => Key::PreventedHidden,
+/// The heading of the safeguards against `problem`, up to and including its colon.
+pub fn safeguards_heading(text: &Text, problem: &Problem) -> String {
+    let problem = Arg::Said(match problem {
+        Problem::Loss(_) | Problem::LostMarker => Key::PreventedLoss,
+        Problem::Duplicate(_) => Key::PreventedDuplicate,
+        Problem::Reorder(_) => Key::PreventedReorder,
+        Problem::Skip(_) => Key::PreventedSkip,
+        Problem::Stall { .. } if problem.is_outage() => Key::PreventedOutage,
+        Problem::Stall { .. } => Key::PreventedHidden,
     });
-    say!(text, PreventedBy, harm, list = "")
+    say!(text, PreventedBy, problem, list = "")
 }
 
-fn describe_lack_of_safeguards(text: &Text, harm: &Harm) -> String {
-    match harm {
-        Harm::Loss(_) | Harm::LostMarker => say!(text, NoSafeguardForLoss),
-        Harm::Duplicate(_) => say!(text, NoSafeguardForDuplicate),
-        Harm::Reorder(_) => say!(text, NoSafeguardForReorder),
-        Harm::Skip(_) => say!(text, NoSafeguardForSkip),
-        Harm::Stall { .. } if harm.is_outage() => say!(text, NoSafeguardForOutage),
-        Harm::Stall { .. } => say!(text, NoSafeguardForHidden),
+fn describe_lack_of_safeguards(text: &Text, problem: &Problem) -> String {
+    match problem {
+        Problem::Loss(_) | Problem::LostMarker => say!(text, NoSafeguardForLoss),
+        Problem::Duplicate(_) => say!(text, NoSafeguardForDuplicate),
+        Problem::Reorder(_) => say!(text, NoSafeguardForReorder),
+        Problem::Skip(_) => say!(text, NoSafeguardForSkip),
+        Problem::Stall { .. } if problem.is_outage() => say!(text, NoSafeguardForOutage),
+        Problem::Stall { .. } => say!(text, NoSafeguardForHidden),
     }
 }
 
@@ -115,11 +115,11 @@ pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLi
         .partition_point(|remedy| !remedy.is_trade);
     let (safeguards, trade_offs) = prevention.remedies.split_at(first_trade_off);
 
-    let heading = safeguards_heading(text, &prevention.harm);
+    let heading = safeguards_heading(text, &prevention.problem);
     let (heading, note) = match (safeguards.is_empty(), prevention.is_complete) {
         (true, true) => (
             String::new(),
-            Some(describe_lack_of_safeguards(text, &prevention.harm)),
+            Some(describe_lack_of_safeguards(text, &prevention.problem)),
         ),
         (true, false) => (heading, Some(say!(text, PreventionUnknown))),
         (false, true) => (heading, None),
@@ -132,8 +132,8 @@ pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLi
     }];
 
     if !trade_offs.is_empty() {
-        let heading = match prevention.harm {
-            Harm::Stall { writes: true, .. } => say!(text, TradeForWrites, list = ""),
+        let heading = match prevention.problem {
+            Problem::Stall { writes: true, .. } => say!(text, TradeForWrites, list = ""),
             _ => say!(text, TradeForReads, list = ""),
         };
         lines.push(RemedyLine {
@@ -163,13 +163,13 @@ pub fn format_remedy_lines(text: &Text, prevention: &Prevention) -> Vec<String> 
 
 /// Describes what a change of settings gained and cost, such as "m3 is no longer lost. The cost: 1 more send fails."
 /// A previously lost record that is now rejected or unacknowledged does not count as saved.
-pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
-    let mut saved = harm.records().to_vec();
+pub fn describe_prevented_problem(text: &Text, problem: &Problem, costs: &[ChangeCost]) -> String {
+    let mut saved = problem.records().to_vec();
     let mut not_saved = Vec::new();
     let mut others = Vec::new();
     for each in main_costs(costs) {
         let failed = each.failed_records();
-        if failed.is_empty() || !matches!(harm, Harm::Loss(_)) {
+        if failed.is_empty() || !matches!(problem, Problem::Loss(_)) {
             others.push(describe_side_effect(text, each));
             continue;
         }
@@ -185,17 +185,17 @@ pub fn describe_prevented_harm(text: &Text, harm: &Harm, costs: &[ChangeCost]) -
     }
 
     let records = Arg::RecordList(&saved);
-    let gain = match harm {
-        Harm::Loss(lost) if lost.is_empty() => Some(say!(text, RemarkNoLoss)),
-        Harm::Loss(_) if saved.is_empty() => None,
-        Harm::Loss(_) => Some(say!(text, RemarkSaved, records)),
-        Harm::LostMarker => Some(say!(text, RemarkMarkerKept)),
-        Harm::Duplicate(_) => Some(say!(text, RemarkNoDuplicate, records)),
-        Harm::Reorder(_) => Some(say!(text, RemarkNoReorder, records)),
-        Harm::Skip(_) => Some(say!(text, RemarkNoSkip, records)),
-        Harm::Stall { writes: true, .. } => Some(say!(text, RemarkWritesResume)),
-        Harm::Stall { reads: true, .. } => Some(say!(text, RemarkReadsResume)),
-        Harm::Stall { .. } => Some(say!(text, RemarkNotHidden)),
+    let gain = match problem {
+        Problem::Loss(lost) if lost.is_empty() => Some(say!(text, RemarkNoLoss)),
+        Problem::Loss(_) if saved.is_empty() => None,
+        Problem::Loss(_) => Some(say!(text, RemarkSaved, records)),
+        Problem::LostMarker => Some(say!(text, RemarkMarkerKept)),
+        Problem::Duplicate(_) => Some(say!(text, RemarkNoDuplicate, records)),
+        Problem::Reorder(_) => Some(say!(text, RemarkNoReorder, records)),
+        Problem::Skip(_) => Some(say!(text, RemarkNoSkip, records)),
+        Problem::Stall { writes: true, .. } => Some(say!(text, RemarkWritesResume)),
+        Problem::Stall { reads: true, .. } => Some(say!(text, RemarkReadsResume)),
+        Problem::Stall { .. } => Some(say!(text, RemarkNotHidden)),
     };
 
     let costs = (!others.is_empty()).then(|| say!(text, RemarkCosts, list = list(text, others)));

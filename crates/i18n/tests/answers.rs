@@ -14,7 +14,7 @@ use highwater_i18n::headline::headline;
 use highwater_i18n::transcript::{Detail, transcript};
 use highwater_i18n::{Text, every_language};
 use highwater_summary::answer::Period;
-use highwater_summary::prevention::Harm;
+use highwater_summary::prevention::Problem;
 use highwater_summary::{Part, Severity};
 
 /// Runs a file of `scenarios/` or `tests/reports/` with these settings, or a script with " / " between its lines.
@@ -179,8 +179,8 @@ fn an_outage_that_outlasts_the_run_needs_repair_or_names_the_timer_that_ends_it(
     ] {
         assert_answer(script, settings, phrases);
         let analysis = highwater_summary::Analysis::of(&run(script, settings));
-        let harm = Harm::of(&analysis.summary.answer, &analysis.verdict);
-        assert_eq!(harm.is_some(), needs_repair, "{script} {settings}");
+        let problem = Problem::of(&analysis.summary.answer, &analysis.verdict);
+        assert_eq!(problem.is_some(), needs_repair, "{script} {settings}");
     }
 }
 
@@ -244,7 +244,7 @@ fn a_rejected_marker_is_shown_and_explains_the_wait_of_the_next_transaction() {
 }
 
 #[test]
-fn the_cause_names_what_did_the_harm() {
+fn the_cause_names_what_caused_the_problem() {
     for (script, phrases) in [
         (
             "marker-lost-in-unclean-election",

@@ -271,7 +271,7 @@ fn hidden_records_get_no_trade() {
 }
 
 #[test]
-fn each_harm_gets_its_standard_cure() {
+fn each_problem_gets_its_standard_cure() {
     assert_lines(&[
         (
             "remedy-untried",
@@ -328,7 +328,7 @@ fn it_says_when_nothing_helps_and_when_it_does_not_know() {
 }
 
 #[test]
-fn a_harm_that_passes_or_that_retention_did_gets_no_line() {
+fn a_problem_that_passes_or_that_retention_caused_gets_no_line() {
     for script in [
         "then produce",
         "then produce / then kill 1 / then produce",

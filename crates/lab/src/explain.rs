@@ -6,7 +6,7 @@ use highwater_core::kafka::event::{Election, EventKind};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Run;
 use highwater_i18n::Key;
-use highwater_summary::prevention::{ChangeCost, Harm};
+use highwater_summary::prevention::{ChangeCost, Problem};
 use highwater_summary::trial::{AnswerDiff, RecordChange};
 
 use crate::session::run_result::RunResult;
@@ -16,7 +16,7 @@ use crate::toggle::Toggle;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChangeRemark {
     /// The change prevented a problem, such as a loss or an outage. The list holds the drawbacks of the change.
-    Prevented(Harm, Vec<ChangeCost>),
+    Prevented(Problem, Vec<ChangeCost>),
     /// The run's overall outcome is the same, but one record's outcome or waiting time changed.
     Record(RecordChange),
     /// The change affected neither the run's overall outcome nor any record.
@@ -31,16 +31,17 @@ pub struct NoEffect {
     pub reason: Key,
 }
 
-/// Reports that a setting change prevented the worst [`Harm`] of the run `before`, such as a lost record. `None` unless
-/// the run `after` proves it: a run that was cut off, or that damages its data in a worse way, does not count.
+/// Reports that a setting change prevented the worst [`Problem`] of the run `before`, such as a
+/// lost record. `None` unless the run `after` proves it: a run that was cut off, or that damages
+/// its data in a worse way, does not count.
 pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<ChangeRemark> {
-    let harm = Harm::of(before.answer(), &before.verdict)?;
+    let problem = Problem::of(before.answer(), &before.verdict)?;
     let runs = [before, after].map(RunResult::analyzed);
-    if !harm.is_prevented(runs) {
+    if !problem.is_prevented(runs) {
         return None;
     }
-    let costs = harm.prevention_costs(runs);
-    Some(ChangeRemark::Prevented(harm, costs))
+    let costs = problem.prevention_costs(runs);
+    Some(ChangeRemark::Prevented(problem, costs))
 }
 
 /// Explains a change of `toggle` that left the overall outcome ([`RunResult::answer`]) the same, by naming a record that

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_i18n::arg::Arg;
 use highwater_i18n::{Text, prevention, say};
-use highwater_summary::prevention::{ChangeCost, Harm};
+use highwater_summary::prevention::{ChangeCost, Problem};
 
 use crate::link;
 use crate::session::{RunResult, Session};
@@ -13,7 +13,7 @@ use crate::session::{RunResult, Session};
 #[derive(Clone, Debug)]
 pub struct Puzzle {
     start: Arc<RunResult>,
-    loss: Harm,
+    loss: Problem,
 }
 
 /// How close the reader's current settings come to solving the puzzle.
@@ -32,7 +32,7 @@ pub enum PuzzleState {
 impl Default for Puzzle {
     fn default() -> Puzzle {
         let start = Session::new(link::FRONT_PAGE_SCENARIO_ID).result().clone();
-        let loss = Harm::Loss(start.answer().data.lost_records().to_vec());
+        let loss = Problem::Loss(start.answer().data.lost_records().to_vec());
         Puzzle { start, loss }
     }
 }
@@ -70,7 +70,7 @@ impl Puzzle {
             PuzzleState::Untouched => say!(text, PuzzleTask, records),
             PuzzleState::StillLost => say!(text, PuzzleStillLost, records),
             PuzzleState::SolvedWithDrawbacks(costs) => text.sentences([
-                prevention::describe_prevented_harm(text, &self.loss, costs),
+                prevention::describe_prevented_problem(text, &self.loss, costs),
                 say!(text, PuzzleAgain, records),
             ]),
             PuzzleState::Solved => say!(text, PuzzleSolved, records),

@@ -1,10 +1,11 @@
-//! Finds the safeguards that prevent a run's worst lasting damage (its [`Harm`]), by rerunning the script with each.
+//! Finds the safeguards that prevent a run's worst lasting damage (its [`Problem`]), by rerunning
+//! the script with each.
 
 mod candidates;
 mod cost;
-mod harm;
 mod json;
 mod placement;
+mod problem;
 mod ranking;
 mod release;
 mod remaining;
@@ -18,9 +19,9 @@ use highwater_core::sim::{self, Impact, Run, Verdict};
 
 pub use candidates::against_any_loss;
 pub use cost::ChangeCost;
-pub use harm::Harm;
 pub use json::PreventionJson;
 pub use placement::reassignment;
+pub use problem::Problem;
 pub use ranking::main_costs;
 pub use remaining::RemainingDelay;
 pub use safeguards::{Safeguard, required_for_startup};
@@ -44,7 +45,7 @@ const MAX_SEARCH_EVENTS: usize = 600_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prevention {
     /// The worst damage that remains when the original run ends.
-    pub harm: Harm,
+    pub problem: Problem,
     /// The smallest changes of settings that prevent the damage. Safeguards come before trade-offs, and within each
     /// the one with the mildest side effects is first.
     pub remedies: Vec<Remedy>,
@@ -52,7 +53,7 @@ pub struct Prevention {
     pub is_complete: bool,
 }
 
-/// A change of settings that prevented the [`Harm`] when the script was rerun with it.
+/// A change of settings that prevented the [`Problem`] when the script was rerun with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
     pub change: SettingsChange,
@@ -64,7 +65,7 @@ pub struct Remedy {
     pub answer: Answer,
     /// The side effects of the change, compared with the original run. Readers see the [`main_costs`].
     pub costs: Vec<ChangeCost>,
-    /// What is left of a [`Harm::Stall`], such as the outage of a failover.
+    /// What is left of a [`Problem::Stall`], such as the outage of a failover.
     pub remaining: Vec<RemainingDelay>,
 }
 
@@ -88,12 +89,12 @@ impl Remedy {
 enum TrialFailure {
     /// The change is invalid, or its run shows that it does not help.
     Refuted,
-    /// The run was cut off before it showed the harm.
+    /// The run was cut off before it showed the problem.
     Undecided,
 }
 
 impl Prevention {
-    /// Runs the whole search. `None` if the `original` run has no [`Harm`].
+    /// Runs the whole search. `None` if the `original` run has no [`Problem`].
     pub fn of(original: AnalyzedRun<'_>) -> Option<Prevention> {
         let mut search = PreventionSearch::new(original)?;
         while search.result().is_none() {
@@ -103,7 +104,8 @@ impl Prevention {
     }
 }
 
-/// A search for the settings that prevent a [`Harm`]. It advances by one change at a time, so that a page stays responsive.
+/// A search for the settings that prevent a [`Problem`]. It advances by one change at a time, so
+/// that a page stays responsive.
 #[derive(Clone, Debug)]
 pub struct PreventionSearch {
     script: Script,
@@ -118,7 +120,7 @@ pub struct PreventionSearch {
 impl PreventionSearch {
     /// Prepares a search without running anything. See [`Prevention::of`].
     pub fn new(original: AnalyzedRun<'_>) -> Option<PreventionSearch> {
-        let harm = Harm::of(original.answer(), original.verdict)?;
+        let problem = Problem::of(original.answer(), original.verdict)?;
         Some(PreventionSearch {
             script: original.script.clone(),
             analysis: Analysis {
@@ -126,11 +128,11 @@ impl PreventionSearch {
                 impact: original.impact.clone(),
                 summary: original.summary.clone(),
             },
-            pending: candidates::against_harm(original, &harm).into(),
+            pending: candidates::against_problem(original, &problem).into(),
             has_long_runs: false,
             events_left: MAX_SEARCH_EVENTS,
             found: Prevention {
-                harm,
+                problem,
                 remedies: Vec::new(),
                 is_complete: true,
             },
@@ -174,7 +176,7 @@ impl PreventionSearch {
                 return true;
             }
 
-            next.must_end_harm = true;
+            next.must_end_problem = true;
             if remedy.leaves_loss() {
                 return true;
             }
@@ -207,11 +209,12 @@ impl PreventionSearch {
             return Err(TrialFailure::Refuted);
         }
 
-        let analysis = self.rerun_without_harm(&script, candidate, !candidate.must_end_harm)?;
+        let analysis =
+            self.rerun_without_problem(&script, candidate, !candidate.must_end_problem)?;
         let runs = [self.original(), AnalyzedRun::new(&script, &analysis)];
-        let costs = self.found.harm.prevention_costs(runs);
+        let costs = self.found.problem.prevention_costs(runs);
         let remedy = Remedy {
-            remaining: remaining::find(&self.found.harm, &analysis.summary.answer, &costs),
+            remaining: remaining::find(&self.found.problem, &analysis.summary.answer, &costs),
             costs,
             edits_config_steps: candidate.edits_config_steps,
             is_trade: candidate.is_trade,
@@ -224,7 +227,7 @@ impl PreventionSearch {
 
         for check in release::cross_checks(&base, &remedy.change) {
             let script = check.apply(&base).ok_or(TrialFailure::Refuted)?;
-            self.rerun_without_harm(&script, candidate, remedy.leaves_loss())?;
+            self.rerun_without_problem(&script, candidate, remedy.leaves_loss())?;
         }
         Ok(remedy)
     }
@@ -245,9 +248,10 @@ impl PreventionSearch {
         AnalyzedRun::new(&self.script, &self.analysis)
     }
 
-    /// Runs `script`, and returns its analysis if that proves the harm gone and no record or marker is lost instead. With
-    /// `accepts_lesser_loss`, records that were never acknowledged may be lost in place of acknowledged ones.
-    fn rerun_without_harm(
+    /// Runs `script`, and returns its analysis if that proves the problem gone and no record or
+    /// marker is lost instead. With `accepts_lesser_loss`, records that were never acknowledged may
+    /// be lost in place of acknowledged ones.
+    fn rerun_without_problem(
         &mut self,
         script: &Script,
         candidate: &Candidate,
@@ -275,9 +279,9 @@ impl PreventionSearch {
         let is_harmless = rerun.answer().data.severity() < Severity::Loss
             && self
                 .found
-                .harm
+                .problem
                 .is_absent_from(rerun.answer(), rerun.verdict);
-        let is_lesser = accepts_lesser_loss && harm::is_lesser_loss([self.original(), rerun]);
+        let is_lesser = accepts_lesser_loss && problem::is_lesser_loss([self.original(), rerun]);
         if is_harmless || is_lesser {
             Ok(analysis)
         } else {
@@ -305,7 +309,8 @@ impl PreventionSearch {
         self.run_up_to(script, limit)
     }
 
-    /// Runs `script` for at most `limit` events. Succeeds if the run finishes, and its records do not show the harm.
+    /// Runs `script` for at most `limit` events. Succeeds if the run finishes, and its records do
+    /// not show the problem.
     fn run_up_to(&mut self, script: &Script, limit: u32) -> Result<(Run, Verdict), TrialFailure> {
         let run = sim::run_watched(script.scenario(), limit, &mut |_, _| {});
         self.events_left = self.events_left.saturating_sub(run.events.len());
@@ -313,7 +318,7 @@ impl PreventionSearch {
         let verdict = sim::verdict(&run);
         // The next election could still bring a missing record back.
         let awaits_election = run.cut_off && run.last().cluster().acting_leader().is_none();
-        if !awaits_election && self.found.harm.is_evident_in(&verdict) {
+        if !awaits_election && self.found.problem.is_evident_in(&verdict) {
             Err(TrialFailure::Refuted)
         } else if run.cut_off {
             Err(TrialFailure::Undecided)

@@ -11,7 +11,7 @@ use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::AnswerJson;
-use highwater_summary::prevention::{ChangeCost, Harm, Prevention, PreventionJson, Remedy};
+use highwater_summary::prevention::{ChangeCost, Prevention, PreventionJson, Problem, Remedy};
 use highwater_summary::trial::AnalyzedRun;
 use serde_json::{Value, json};
 
@@ -38,9 +38,9 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
         impact: &before.impact,
         summary: &before.summary,
     });
-    let harm = prevention.as_ref().map(|found| &found.harm);
-    if !before.has_as_worst_problem(harm) {
-        return Err(format!("the worst harm is not {harm:?}"));
+    let problem = prevention.as_ref().map(|found| &found.problem);
+    if !before.has_as_worst_problem(problem) {
+        return Err(format!("the worst problem is not {problem:?}"));
     }
 
     let printed = json!(PreventionJson::new(answer, prevention.as_ref()));
@@ -58,7 +58,7 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
         }
 
         for (json, remedy) in listed.iter().zip(remedies) {
-            check_remedy(&script, &before, harm, remedy, json)?;
+            check_remedy(&script, &before, problem, remedy, json)?;
             checked += 1;
         }
     }
@@ -69,7 +69,7 @@ pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
 fn check_remedy(
     script: &Script,
     before: &SummarizedRun,
-    harm: Option<&Harm>,
+    problem: Option<&Problem>,
     remedy: &Remedy,
     json: &Value,
 ) -> Result<(), String> {
@@ -79,21 +79,21 @@ fn check_remedy(
         .collect();
     let changed = with_typed_settings(script, &pairs, remedy.edits_config_steps)?;
     let is_weaker = weakens_a_safeguard(script, &changed);
-    if json["trade"] != is_weaker || (is_weaker && !harm.is_some_and(Harm::is_outage)) {
+    if json["trade"] != is_weaker || (is_weaker && !problem.is_some_and(Problem::is_outage)) {
         return Err(format!(
-            "a weaker setting is not a trade against an outage: {pairs:?}, {harm:?}"
+            "a weaker setting is not a trade against an outage: {pairs:?}, {problem:?}"
         ));
     }
 
     let after = SummarizedRun::new(sim::run(changed.scenario()));
-    let leaves_harm = if after.has_lost_record() {
+    let leaves_problem = if after.has_lost_record() {
         !before.has_silent_loss() || after.has_silent_loss()
     } else {
-        harm.is_none_or(|harm| after.has_problem(harm))
+        problem.is_none_or(|problem| after.has_problem(problem))
     };
-    if after.run.cut_off || leaves_harm {
+    if after.run.cut_off || leaves_problem {
         return Err(format!(
-            "a listed change leaves the harm: {pairs:?}, {harm:?}"
+            "a listed change leaves the problem: {pairs:?}, {problem:?}"
         ));
     }
     if json!(AnswerJson::from(&after.summary.answer)) != json["answer"] {
@@ -106,7 +106,7 @@ fn check_remedy(
             remedy.costs
         ));
     }
-    if harm.is_some_and(|harm| !costs::states_remaining_delays(harm, &after, remedy)) {
+    if problem.is_some_and(|problem| !costs::states_remaining_delays(problem, &after, remedy)) {
         return Err(format!(
             "{pairs:?} misstates the delay that it leaves: {:?}",
             remedy.remaining
@@ -200,31 +200,31 @@ fn weakens_a_safeguard(before: &Script, after: &Script) -> bool {
 }
 
 impl SummarizedRun {
-    fn has_as_worst_problem(&self, harm: Option<&Harm>) -> bool {
-        match harm {
-            Some(Harm::Loss(_)) => self.has_lost_record(),
-            Some(Harm::LostMarker) => !self.has_lost_record(),
-            Some(Harm::Duplicate(_)) => !self.has_lost_record() && self.has_duplicate(),
+    fn has_as_worst_problem(&self, problem: Option<&Problem>) -> bool {
+        match problem {
+            Some(Problem::Loss(_)) => self.has_lost_record(),
+            Some(Problem::LostMarker) => !self.has_lost_record(),
+            Some(Problem::Duplicate(_)) => !self.has_lost_record() && self.has_duplicate(),
             _ => {
                 !self.has_lost_record()
                     && !self.has_duplicate()
-                    && self.has_reordering() == matches!(harm, Some(Harm::Reorder(_)))
+                    && self.has_reordering() == matches!(problem, Some(Problem::Reorder(_)))
             }
         }
     }
 
-    fn has_problem(&self, harm: &Harm) -> bool {
-        match *harm {
-            Harm::Loss(_) => self.has_lost_record(),
-            Harm::LostMarker => self.has_hanging_transaction(),
-            Harm::Duplicate(_) => self.has_duplicate(),
-            Harm::Reorder(_) => self.has_reordering(),
-            Harm::Skip(_) => self
+    fn has_problem(&self, problem: &Problem) -> bool {
+        match *problem {
+            Problem::Loss(_) => self.has_lost_record(),
+            Problem::LostMarker => self.has_hanging_transaction(),
+            Problem::Duplicate(_) => self.has_duplicate(),
+            Problem::Reorder(_) => self.has_reordering(),
+            Problem::Skip(_) => self
                 .verdict
                 .records
                 .iter()
                 .any(|record| record.skipped && record.deleted.is_none()),
-            Harm::Stall {
+            Problem::Stall {
                 writes,
                 reads,
                 hidden,

@@ -3,7 +3,9 @@
 use highwater_summary::trial::RelativeOutcome::{Better, Same, Worse};
 use serde::{Deserialize, Serialize};
 
-use super::{DataHarm, Incident, Interruption, LaggingOutcome, RowHarm, WhatIfReport, WhatIfRow};
+use super::{
+    DataProblem, Incident, Interruption, LaggingOutcome, RowProblems, WhatIfReport, WhatIfRow,
+};
 use crate::search::Outcome;
 
 /// One way in which a change of settings alters a row of the What if table. Durations within 10 % count as equal.
@@ -76,7 +78,7 @@ impl LossRisk {
         let search = table.search_deciding_loss(row.incident);
         match search.map(|search| &search.outcome) {
             Some(Some(Outcome::Violated { .. })) => LossRisk::Found,
-            _ if row.harm.data == DataHarm::Incomplete => LossRisk::Undecided,
+            _ if row.problems.data == DataProblem::Incomplete => LossRisk::Undecided,
             None | Some(Some(Outcome::Safe | Outcome::NothingAcknowledged)) => LossRisk::NoneFound,
             Some(_) => LossRisk::Undecided,
         }
@@ -92,11 +94,11 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
         };
         let changes = [
             loss_change(LossRisk::of(old, before), LossRisk::of(new, after)),
-            delivery_change(old.harm.data, new.harm.data),
+            delivery_change(old.problems.data, new.problems.data),
             lagging_change(old, new),
-            write_change(old.harm.writes, new.harm.writes),
-            failed_send_change(old.harm, new.harm),
-            read_change(old.harm.reads, new.harm.reads),
+            write_change(old.problems.writes, new.problems.writes),
+            failed_send_change(old.problems, new.problems),
+            read_change(old.problems.reads, new.problems.reads),
         ];
         for change in changes.into_iter().flatten() {
             effects.push((change, new.incident));
@@ -116,11 +118,11 @@ fn loss_change(old: LossRisk, new: LossRisk) -> Option<RowChange> {
     }
 }
 
-fn delivery_change(old: DataHarm, new: DataHarm) -> Option<RowChange> {
+fn delivery_change(old: DataProblem, new: DataProblem) -> Option<RowChange> {
     match new {
         _ if new == old => None,
-        DataHarm::Duplicated => Some(RowChange::AllowsDuplicate),
-        DataHarm::Reordered | DataHarm::Skipped => Some(RowChange::AllowsDisorder),
+        DataProblem::Duplicated => Some(RowChange::AllowsDuplicate),
+        DataProblem::Reordered | DataProblem::Skipped => Some(RowChange::AllowsDisorder),
         _ => None,
     }
 }
@@ -144,7 +146,7 @@ fn write_change(old: Interruption, new: Interruption) -> Option<RowChange> {
     })
 }
 
-fn failed_send_change(old: RowHarm, new: RowHarm) -> Option<RowChange> {
+fn failed_send_change(old: RowProblems, new: RowProblems) -> Option<RowChange> {
     let resumes = matches!(new.writes, Interruption::For(_));
     (resumes && new.sends_fail && !old.sends_fail).then_some(RowChange::SendsFail)
 }

@@ -5,20 +5,23 @@ use highwater_summary::Part;
 use highwater_summary::trial::RelativeOutcome;
 use serde::{Deserialize, Serialize};
 
-use super::{DataHarm, Incident, Interruption, LaggingOutcome, RowHarm, SimulatedRun, scripts};
+use super::{
+    DataProblem, Incident, Interruption, LaggingOutcome, RowProblems, SimulatedRun, scripts,
+};
 
 /// The table's row for one failure. It holds scripts instead of their runs, to keep the worker's message to the page small.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIfRow {
     pub incident: Incident,
-    /// The untitled script of the failure's worst run, ranked by the harm to data, then to writes, then to reads.
+    /// The untitled script of the failure's worst run, ranked by its effect on data, then on
+    /// writes, then on reads.
     pub script: String,
     /// The script that is worst for writes. `None` if it is at most 10 % worse for writes than `script`.
     pub worst_writes: Option<String>,
     /// The script that is worst for reads. `None` if it is at most 10 % worse for reads than `script`.
     pub worst_reads: Option<String>,
     /// The worst outcomes of those scripts.
-    pub harm: RowHarm,
+    pub problems: RowProblems,
     /// For [`Incident::Zone`], the zones whose loss stops writes until it is repaired.
     pub critical_zones: Vec<String>,
     /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding instead of crashing.
@@ -39,15 +42,16 @@ impl WhatIfRow {
         };
 
         let main = worst(variants.iter(), Variant::rank)?;
-        let worse_than_main = |part: fn(&RowHarm) -> Interruption| {
+        let worse_than_main = |part: fn(&RowProblems) -> Interruption| {
             let run = worst(variants.iter().chain(&partial), |run| {
-                part(&run.harm).rounded()
+                part(&run.problems).rounded()
             })?;
-            let is_worse = part(&main.harm).compare(part(&run.harm)) == RelativeOutcome::Worse;
+            let is_worse =
+                part(&main.problems).compare(part(&run.problems)) == RelativeOutcome::Worse;
             is_worse.then_some(run)
         };
-        let writes = worse_than_main(|harm| harm.writes);
-        let reads = worse_than_main(|harm| harm.reads);
+        let writes = worse_than_main(|problems| problems.writes);
+        let reads = worse_than_main(|problems| problems.reads);
 
         let mut zones = cluster.placement().zones();
         zones.retain(|zone| variants.iter().any(|run| run.stops_writes_by_losing(zone)));
@@ -57,10 +61,10 @@ impl WhatIfRow {
             script: main.script.clone(),
             worst_writes: writes.map(|run| run.script.clone()),
             worst_reads: reads.map(|run| run.script.clone()),
-            harm: RowHarm {
-                data: main.harm.data,
+            problems: RowProblems {
+                data: main.problems.data,
                 reads: reads.unwrap_or(main).shown_reads(),
-                ..writes.unwrap_or(main).harm
+                ..writes.unwrap_or(main).problems
             },
             critical_zones: zones.into_iter().map(str::to_owned).collect(),
             silent: worst(silent.iter(), Variant::rank).map(|run| run.script.clone()),
@@ -79,33 +83,38 @@ impl WhatIfRow {
 
     /// Whether one of the row's simulated runs loses a record, whatever the searches find.
     pub fn shows_loss(&self) -> bool {
-        self.harm.data == DataHarm::Lost || matches!(self.lagging, Some(LaggingOutcome::Lost(_)))
+        self.problems.data == DataProblem::Lost
+            || matches!(self.lagging, Some(LaggingOutcome::Lost(_)))
     }
 }
 
-/// One simulated script of a row, and its harm.
+/// One simulated script of a row, and its problems.
 struct Variant {
     script: String,
-    harm: RowHarm,
+    problems: RowProblems,
     has_unreadable_record: bool,
 }
 
 impl Variant {
     /// What the Reads cell shows for this run. If reads never stop, that is any record that stays hidden, even a rejected one.
     fn shown_reads(&self) -> Interruption {
-        match self.harm.reads {
+        match self.problems.reads {
             Interruption::For(0) if self.has_unreadable_record => Interruption::Hidden,
             reads => reads,
         }
     }
 
-    fn rank(&self) -> (DataHarm, Interruption, Interruption) {
-        let harm = self.harm;
-        (harm.data, harm.writes.rounded(), harm.reads.rounded())
+    fn rank(&self) -> (DataProblem, Interruption, Interruption) {
+        let problems = self.problems;
+        (
+            problems.data,
+            problems.writes.rounded(),
+            problems.reads.rounded(),
+        )
     }
 
     fn stops_writes_by_losing(&self, zone: &str) -> bool {
-        self.harm.writes == Interruption::Endless && scripts::loses_zone(&self.script, zone)
+        self.problems.writes == Interruption::Endless && scripts::loses_zone(&self.script, zone)
     }
 }
 
@@ -113,8 +122,8 @@ impl Variant {
 fn simulate(scripts: Vec<String>) -> Vec<Variant> {
     let runs = scripts.iter().filter_map(|script| SimulatedRun::of(script));
     runs.map(|run| Variant {
-        harm: RowHarm {
-            data: run.data_harm(),
+        problems: RowProblems {
+            data: run.data_problem(),
             writes: run.interruption(Part::Writes),
             sends_fail: run.answer.failed > 0,
             reads: run.interruption(Part::Reads),

@@ -1,4 +1,4 @@
-//! Simulates one script of the What if table, and measures its harm.
+//! Simulates one script of the What if table, and measures its problems.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
@@ -6,7 +6,7 @@ use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, Run, Verdict};
 use highwater_summary::{Analysis, Answer, Part};
 
-use super::harm::{DataHarm, Interruption};
+use super::problem::{DataProblem, Interruption};
 
 /// A script, its simulated run and the outcome.
 pub struct SimulatedRun {
@@ -44,8 +44,8 @@ impl SimulatedRun {
         })
     }
 
-    pub fn data_harm(&self) -> DataHarm {
-        DataHarm::from(&self.answer.data)
+    pub fn data_problem(&self) -> DataProblem {
+        DataProblem::from(&self.answer.data)
     }
 
     /// What happened to writes (for [`Part::Writes`]) or reads (otherwise).

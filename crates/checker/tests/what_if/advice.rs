@@ -117,7 +117,7 @@ fn assert_honest(given: &SettingOverrides, before: &WhatIfReport, pieces: &[Advi
             assert_eq!(*outcome, Some(Outcome::Safe), "{advice:?}");
             assert!(!row.shows_loss(), "{advice:?}");
         } else {
-            assert_ne!(row.harm.writes, Interruption::Endless, "{advice:?}");
+            assert_ne!(row.problems.writes, Interruption::Endless, "{advice:?}");
             let is_spread = row.lagging == Some(LaggingOutcome::Spread);
             assert_eq!(is_spread, incident == Incident::Zone, "{advice:?}");
         }

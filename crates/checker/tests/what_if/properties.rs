@@ -192,7 +192,7 @@ proptest! {
         let possible = Incident::possible_in(&cluster);
         for (zone, broker) in ZONE_AND_BROKER.into_iter().filter(|(zone, _)| possible.contains(zone)) {
             let [of_zone, of_broker] = [zone, broker].map(|of| WhatIfRow::new(of, &cluster).expect("a row"));
-            let (of_zone, of_broker) = (of_zone.harm, of_broker.harm);
+            let (of_zone, of_broker) = (of_zone.problems, of_broker.problems);
             prop_assert_ne!(of_broker.writes.compare(of_zone.writes), RelativeOutcome::Better, "{:?}", zone);
             prop_assert_ne!(of_broker.reads.compare(of_zone.reads), RelativeOutcome::Better, "{:?}", zone);
         }

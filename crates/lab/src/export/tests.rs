@@ -200,7 +200,7 @@ fn the_default_picture_has_the_answer_and_every_scene() {
 }
 
 #[test]
-fn a_picture_says_what_prevents_the_harm_unless_that_gives_a_question_away() {
+fn a_picture_says_what_prevents_the_problem_unless_that_gives_a_question_away() {
     let has_line = |query: &str| {
         let link = format!("?scenario=empty-disk{query}");
         draws(

@@ -5,15 +5,15 @@ use highwater_core::scenario::{Script, names};
 use highwater_core::sim::impact::OutageKind;
 
 use super::release::{self, is_upgrade};
-use super::{Harm, Safeguard, reassignment};
+use super::{Problem, Safeguard, reassignment};
 use crate::setting_names::{ACKS, MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
 use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
 
 /// The most replicas that a remedy adds.
 const MAX_ADDED_REPLICAS: usize = 3;
 
-/// One way to prevent a harm, as the changes that put it into effect, nearest to the current settings first. It is empty
-/// if the script already has it.
+/// One way to prevent a problem, as the changes that put it into effect, nearest to the current
+/// settings first. It is empty if the script already has it.
 type Measure = Vec<SettingsChange>;
 
 /// A change of settings to rerun the script with.
@@ -24,8 +24,9 @@ pub(super) struct Candidate {
     pub is_trade: bool,
     /// Whether the new values also replace those of the script's `config` steps.
     pub edits_config_steps: bool,
-    /// Whether the change is of no use unless it ends the whole harm, because a smaller one already lessens it.
-    pub must_end_harm: bool,
+    /// Whether the change is of no use unless it ends the whole problem, because a smaller one
+    /// already lessens it.
+    pub must_end_problem: bool,
     /// Whether the change is of no use unless writes and reads go on, because a smaller one works by stopping them for good.
     pub must_stay_available: bool,
     /// Whether a first trial was undecided, so that this one gets a higher event limit.
@@ -52,12 +53,13 @@ impl Candidate {
     }
 }
 
-/// The safeguards against `harm`, alone and then together, followed by the trade-offs in the same order. If a `config` step would
-/// undo a change, the change is tried a second time with that step edited.
-pub(super) fn against_harm(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Candidate> {
+/// The safeguards against `problem`, alone and then together, followed by the trade-offs in the
+/// same order. If a `config` step would undo a change, the change is tried a second time with that
+/// step edited.
+pub(super) fn against_problem(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Candidate> {
     let script = original.script;
-    let safeguards = combinations(&safeguards(original, harm), false);
-    let trade_offs = combinations(&trade_offs(script, harm), true);
+    let safeguards = combinations(&safeguards(original, problem), false);
+    let trade_offs = combinations(&trade_offs(script, problem), true);
 
     let mut all = Vec::new();
     for candidate in safeguards.into_iter().chain(trade_offs) {
@@ -115,23 +117,26 @@ fn measure(script: &Script, safeguards: impl IntoIterator<Item = Safeguard>) -> 
     changes.flatten().collect()
 }
 
-/// Kafka's safeguards against `harm`. A newer release comes last.
-fn safeguards(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Measure> {
+/// Kafka's safeguards against `problem`. A newer release comes last.
+fn safeguards(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
     let script = original.script;
     let factor = script.settings().replicas.len();
-    if matches!(harm, Harm::Duplicate(_) | Harm::Reorder(_)) {
+    if matches!(problem, Problem::Duplicate(_) | Problem::Reorder(_)) {
         return vec![measure(script, [Safeguard::Idempotence])];
     }
 
     let mut measures = vec![measure(script, [Safeguard::Elr])];
-    if !matches!(harm, Harm::Stall { hidden: false, .. }) {
+    if !matches!(problem, Problem::Stall { hidden: false, .. }) {
         measures.extend([
             measure(script, [Safeguard::AcksAll]),
             measure(script, [Safeguard::NoUncleanElection]),
             measure(script, (1..).take(factor).map(Safeguard::MinIsr)),
         ]);
     }
-    if matches!(harm, Harm::Skip(_) | Harm::Stall { hidden: true, .. }) {
+    if matches!(
+        problem,
+        Problem::Skip(_) | Problem::Stall { hidden: true, .. }
+    ) {
         measures.push(measure(script, [Safeguard::ResetToEarliest]));
     }
 
@@ -140,7 +145,7 @@ fn safeguards(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Measure> {
         .outages
         .last()
         .is_some_and(|last| last.kind == OutageKind::BelowMinIsr && last.wait.end.is_none());
-    if harm.is_outage() || (matches!(harm, Harm::Stall { .. }) && is_below_min_isr) {
+    if problem.is_outage() || (matches!(problem, Problem::Stall { .. }) && is_below_min_isr) {
         let more = (factor + 1..=names::MAX_REPLICAS).take(MAX_ADDED_REPLICAS);
         measures.push(more.map(|more| reassignment(script, more, None)).collect());
     }
@@ -151,8 +156,8 @@ fn safeguards(original: AnalyzedRun<'_>, harm: &Harm) -> Vec<Measure> {
 }
 
 /// The weaker settings that can end an outage at the risk of a loss. `acks=0` is not one, because it only hides failures.
-fn trade_offs(script: &Script, harm: &Harm) -> Vec<Measure> {
-    if !harm.is_outage() {
+fn trade_offs(script: &Script, problem: &Problem) -> Vec<Measure> {
+    if !problem.is_outage() {
         return Vec::new();
     }
 

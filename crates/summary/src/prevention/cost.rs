@@ -1,4 +1,4 @@
-//! The side effects of a change of settings that prevents a [`Harm`].
+//! The side effects of a change of settings that prevents a [`Problem`].
 
 use highwater_core::clients::Client;
 use highwater_core::kafka::settings::{Acks, Settings};
@@ -6,7 +6,7 @@ use highwater_core::scenario::Script;
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
-use super::harm::{Harm, has_unreadable_records, is_lesser_loss};
+use super::problem::{Problem, has_unreadable_records, is_lesser_loss};
 use super::slowdown::{Slowdown, Traffic, slowdowns};
 use crate::answer::{Answer, Copies, Data};
 use crate::facts::is_missing;
@@ -67,7 +67,7 @@ impl ChangeCost {
     }
 }
 
-impl Harm {
+impl Problem {
     /// Lists the side effects of a change of settings that prevents this damage. `runs` are those before and after the change.
     pub fn prevention_costs(&self, runs: [AnalyzedRun<'_>; 2]) -> Vec<ChangeCost> {
         let [original, rerun] = runs;
@@ -109,8 +109,9 @@ impl Harm {
         costs
     }
 
-    /// Sorts the harmed records that a change of settings does not save, but only stops acknowledging. A record that reaches
-    /// the final log and had no ack in the original run either is no worse off, so it is left out.
+    /// Sorts the affected records that a change of settings does not save, but only stops
+    /// acknowledging. A record that reaches the final log and had no ack in the original run either
+    /// is no worse off, so it is left out.
     fn failed_records(&self, runs @ [before, after]: [AnalyzedRun<'_>; 2]) -> Vec<ChangeCost> {
         let mut still_lost = Vec::new();
         if is_lesser_loss(runs) {
@@ -132,7 +133,7 @@ impl Harm {
                 _ if still_lost.binary_search(&record).is_ok() => {}
                 Some(new) if new.is_refused() => refused.push(record),
                 Some(new) if new.acknowledged.is_some() || (!is_missing(new) && !was_acked) => {}
-                Some(new) if matches!(self, Harm::Loss(_)) && has_failed && is_missing(new) => {
+                Some(new) if matches!(self, Problem::Loss(_)) && has_failed && is_missing(new) => {
                     reported.push(record)
                 }
                 _ => unacknowledged.push(record),
@@ -162,7 +163,7 @@ impl Harm {
             // An outage without a blocker is due to the producer's sequence numbers.
             original.answer().writes_blocked_by.is_some()
         };
-        matches!(self, Harm::Stall { writes: true, .. })
+        matches!(self, Problem::Stall { writes: true, .. })
             && before.acks == Acks::All
             && after.acks != Acks::All
             && is_hw_blocked

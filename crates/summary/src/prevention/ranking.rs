@@ -16,7 +16,7 @@ enum Rank {
     FewerCopies,
     /// Other sends fail, or another failure could lose committed records.
     OtherFailures,
-    /// The harmed records are not saved, but the producer gets no ack for them.
+    /// The affected records are not saved, but the producer gets no ack for them.
     NotSaved,
     Hidden,
     EndlessOutage,
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn harm_to_records_and_endless_outages_are_never_dropped() {
+    fn record_problems_and_endless_outages_are_never_dropped() {
         let costs = [
             ChangeCost::Refused(vec![1]),
             ChangeCost::Duplicated(vec![2]),

@@ -81,8 +81,8 @@ pub(super) fn is_upgrade(change: &SettingsChange) -> bool {
     change.get(VERSION).is_some()
 }
 
-/// Returns the variations of `change` that must also prevent the harm if it includes an upgrade: the same with the run's
-/// settings held fixed, on that release and on the newest.
+/// Returns the variations of `change` that must also prevent the problem if it includes an upgrade:
+/// the same with the run's settings held fixed, on that release and on the newest.
 pub(super) fn cross_checks(script: &Script, change: &SettingsChange) -> Vec<SettingsChange> {
     if !is_upgrade(change) {
         return Vec::new();

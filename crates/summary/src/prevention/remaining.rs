@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::Millis;
 
-use super::{ChangeCost, Harm, Slowdown, Traffic, main_costs};
+use super::{ChangeCost, Problem, Slowdown, Traffic, main_costs};
 use crate::answer::{Answer, Availability};
 use crate::facts::SHORTEST_STALL;
 
@@ -15,15 +15,15 @@ pub enum RemainingDelay {
     Hidden(Millis),
 }
 
-/// Lists what `rerun` still has of `harm`, except for outages that the shown `costs` state.
-pub(super) fn find(harm: &Harm, rerun: &Answer, costs: &[ChangeCost]) -> Vec<RemainingDelay> {
-    if harm.is_outage() {
+/// Lists what `rerun` still has of `problem`, except for outages that the shown `costs` state.
+pub(super) fn find(problem: &Problem, rerun: &Answer, costs: &[ChangeCost]) -> Vec<RemainingDelay> {
+    if problem.is_outage() {
         return unstated_outages(rerun, &main_costs(costs));
     }
 
     let wait = rerun.reads.longest_wait.and_then(|wait| wait.duration());
-    match (harm, wait) {
-        (Harm::Stall { .. }, Some(time)) if time >= SHORTEST_STALL => {
+    match (problem, wait) {
+        (Problem::Stall { .. }, Some(time)) if time >= SHORTEST_STALL => {
             vec![RemainingDelay::Hidden(time)]
         }
         _ => Vec::new(),

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_summary::ServiceOutage;
 use highwater_summary::answer::Period;
 use highwater_summary::prevention::{
-    ChangeCost, Harm, RemainingDelay, Remedy, Slowdown, Traffic, main_costs,
+    ChangeCost, Problem, RemainingDelay, Remedy, Slowdown, Traffic, main_costs,
 };
 
 use crate::SummarizedRun;
@@ -44,8 +44,8 @@ pub fn find_unstated(runs: [&SummarizedRun; 2], costs: &[ChangeCost]) -> Option<
 }
 
 /// Whether a remedy for a lasting outage, or for hidden records, tells the reader how much of that its `rerun` still has.
-pub fn states_remaining_delays(harm: &Harm, rerun: &SummarizedRun, remedy: &Remedy) -> bool {
-    if harm.is_outage() {
+pub fn states_remaining_delays(problem: &Problem, rerun: &SummarizedRun, remedy: &Remedy) -> bool {
+    if problem.is_outage() {
         return [Traffic::Writes, Traffic::Reads]
             .into_iter()
             .all(|traffic| states_remaining_outage(rerun, traffic, remedy));
@@ -53,7 +53,7 @@ pub fn states_remaining_delays(harm: &Harm, rerun: &SummarizedRun, remedy: &Reme
 
     let wait = Service::measure(rerun, Traffic::Reads).longest_wait;
     if remedy.remaining.is_empty() {
-        !matches!(harm, Harm::Stall { .. }) || wait < 1_000
+        !matches!(problem, Problem::Stall { .. }) || wait < 1_000
     } else {
         remedy.remaining == [RemainingDelay::Hidden(Millis(wait))]
     }

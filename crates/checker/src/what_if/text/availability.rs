@@ -28,7 +28,7 @@ pub(super) fn availability_cell(
     part: Part,
     interruption: Interruption,
 ) -> (CellText, Option<String>) {
-    if let Some(cell) = lasting_harm_cell(text, run, part, interruption) {
+    if let Some(cell) = lasting_problem_cell(text, run, part, interruption) {
         return (cell, None);
     }
 
@@ -67,8 +67,8 @@ pub(super) fn availability_cell(
     (cell, limit.map(|limit| describe_timeout(text, run, limit)))
 }
 
-/// Returns the Writes or Reads cell for harm that has no duration in the run.
-fn lasting_harm_cell(
+/// Returns the Writes or Reads cell for a problem that has no duration in the run.
+fn lasting_problem_cell(
     text: &Text,
     run: &SimulatedRun,
     part: Part,

@@ -27,7 +27,7 @@ fn describe_critical_broker(
 ) -> Option<String> {
     let search = report.loss_report.search_report(Failure::OneCrash);
     let accepts_writes = *search.outcome.as_ref()? != Outcome::NothingAcknowledged;
-    if !accepts_writes || report.row(Incident::Crash)?.harm.writes != Interruption::Endless {
+    if !accepts_writes || report.row(Incident::Crash)?.problems.writes != Interruption::Endless {
         return None;
     }
 

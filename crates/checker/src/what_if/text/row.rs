@@ -13,7 +13,7 @@ use super::availability::availability_cell;
 use crate::search::Outcome;
 use crate::text as loss_text;
 use crate::what_if::{
-    DataHarm, Incident, Interruption, LaggingOutcome, SimulatedRun, WhatIfReport, WhatIfRow,
+    DataProblem, Incident, Interruption, LaggingOutcome, SimulatedRun, WhatIfReport, WhatIfRow,
 };
 
 /// The translated content of one Data, Writes or Reads cell.
@@ -64,7 +64,7 @@ pub struct RowText {
     pub(super) client: Vec<String>,
     /// The Data cell according to the simulated runs alone, without the searches.
     data: CellText,
-    data_harm: DataHarm,
+    data_problem: DataProblem,
     notes: Vec<NoteText>,
     has_copies_in_two_zones: bool,
 }
@@ -84,8 +84,8 @@ impl RowText {
 
         // The model moves a leader within milliseconds, but recorded clusters take longer.
         if row.incident == Incident::Restart
-            && row.harm.writes == Interruption::For(0)
-            && !row.harm.sends_fail
+            && row.problems.writes == Interruption::For(0)
+            && !row.problems.sends_fail
         {
             writes.value = say!(text, WhatIfBriefPauses);
             writes.note = say!(text, WhatIfBriefPausesNote);
@@ -102,7 +102,7 @@ impl RowText {
             timeouts: describe_timeouts(text, write_timeout, read_timeout),
             client: client.map(differences).unwrap_or_default(),
             data: simulated_data_cell(text, row, &run),
-            data_harm: row.harm.data,
+            data_problem: row.problems.data,
             notes: simulated_notes(text, cluster, row, &shown),
             has_copies_in_two_zones: row.lagging == Some(LaggingOutcome::Spread),
         })
@@ -124,7 +124,7 @@ impl RowText {
                 value: say!(text, WhatIfSearching),
                 ..CellText::default()
             },
-            Some(Outcome::Safe) if self.data_harm != DataHarm::None => self.data.clone(),
+            Some(Outcome::Safe) if self.data_problem != DataProblem::None => self.data.clone(),
             Some(Outcome::Safe) => plain(say!(text, AnswerNothingLost), Severity::Good),
             Some(Outcome::Violated { script, .. }) => CellText {
                 note: loss_text::describe_condition(text, search).unwrap_or_default(),
@@ -144,7 +144,7 @@ impl RowText {
         let spread = has_copies_in_two_zones.then(|| say!(text, WhatIfSpread));
 
         let data = self.data(text, table);
-        let omits_duplicate = self.data_harm == DataHarm::Duplicated
+        let omits_duplicate = self.data_problem == DataProblem::Duplicated
             && data.severity.is_some()
             && data.value != say!(text, WhatIfCanDuplicate);
         let duplicate = omits_duplicate.then(|| say!(text, WhatIfAlsoDuplicates));
@@ -166,9 +166,9 @@ fn worst_case_cell(
     worse: Option<&SimulatedRun>,
 ) -> (CellText, Option<String>) {
     let interruption = if part == Part::Writes {
-        row.harm.writes
+        row.problems.writes
     } else {
-        row.harm.reads
+        row.problems.reads
     };
     let (mut cell, mut timeout) =
         availability_cell(text, client, worse.unwrap_or(main), part, interruption);
@@ -203,19 +203,19 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &SimulatedRun) -> Cell
         script: Some(script.clone()),
         ..CellText::new(say!(text, WhatIfCanLose), note, Severity::Loss)
     };
-    let (value, severity) = match (row.harm.data, &row.lagging) {
-        (DataHarm::Lost, _) => {
+    let (value, severity) = match (row.problems.data, &row.lagging) {
+        (DataProblem::Lost, _) => {
             let note = run.keeps_losing_for.map(|_| say!(text, WhatIfEverySend));
             return loss(note.unwrap_or_default(), &run.script);
         }
         (_, Some(LaggingOutcome::Lost(script))) => {
             return loss(say!(text, LossIfOtherZonesLag), script);
         }
-        (DataHarm::Incomplete, _) => (say!(text, AnswerIncomplete), Severity::Warning),
-        (DataHarm::Duplicated, _) => (say!(text, WhatIfCanDuplicate), Severity::Warning),
-        (DataHarm::Reordered, _) => (say!(text, WhatIfCanReorder), Severity::Warning),
-        (DataHarm::Skipped, _) => (say!(text, WhatIfCanSkip), Severity::Warning),
-        (DataHarm::None, _) => (say!(text, AnswerNothingLost), Severity::Good),
+        (DataProblem::Incomplete, _) => (say!(text, AnswerIncomplete), Severity::Warning),
+        (DataProblem::Duplicated, _) => (say!(text, WhatIfCanDuplicate), Severity::Warning),
+        (DataProblem::Reordered, _) => (say!(text, WhatIfCanReorder), Severity::Warning),
+        (DataProblem::Skipped, _) => (say!(text, WhatIfCanSkip), Severity::Warning),
+        (DataProblem::None, _) => (say!(text, AnswerNothingLost), Severity::Good),
     };
 
     match row.lagging {
@@ -229,14 +229,14 @@ fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &SimulatedRun) -> Cell
 /// Says that the sends after the failure keep being lost, if they do in `run`.
 fn describe_continuing_loss(text: &Text, cluster: &Script, run: &SimulatedRun) -> Option<String> {
     let time = duration(run.keeps_losing_for?);
-    let harm = match cluster.settings().acks {
+    let problem = match cluster.settings().acks {
         Acks::None => say!(text, WhatIfSendsVanish),
         _ => say!(text, WhatIfKeepsAcknowledging),
     };
     // Another client library may look for the new leader sooner.
     let is_java = cluster.client().is_none_or(|client| client == Client::Java);
     let extent = is_java.then(|| say!(text, WhatIfStillLost, time));
-    Some(text.sentences([harm].into_iter().chain(extent)))
+    Some(text.sentences([problem].into_iter().chain(extent)))
 }
 
 /// Describes the run in which a zone stops responding, if that is worse than the zone's `crash`.

@@ -40,9 +40,9 @@ fn the_remark_says_what_became_of_the_record() {
     let remark = |mut session: Session, name, value| {
         session.apply(set(name, value));
         match session.remark()? {
-            ChangeRemark::Prevented(harm, costs) => {
-                Some(prevention::describe_prevented_harm(&text, harm, costs))
-            }
+            ChangeRemark::Prevented(problem, costs) => Some(
+                prevention::describe_prevented_problem(&text, problem, costs),
+            ),
             ChangeRemark::Record(change) => {
                 Some(prevention::describe_record_change(&text, *change))
             }

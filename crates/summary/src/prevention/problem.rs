@@ -12,7 +12,7 @@ use crate::trial::AnalyzedRun;
 
 /// Damage that remains when the run ends: to records, or to availability. The variants are in order from worst to mildest.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Harm {
+pub enum Problem {
     /// These records are lost. The list is empty if only records that predate the script's first step are lost.
     Loss(Records),
     /// The marker that ended a transaction is lost, so `read_committed` consumers never get past it.
@@ -34,22 +34,22 @@ pub enum Harm {
     },
 }
 
-impl Harm {
+impl Problem {
     /// The worst damage that remains when a run ends, if any. A cut-off run has no `Stall`.
-    pub fn of(answer: &Answer, verdict: &Verdict) -> Option<Harm> {
+    pub fn of(answer: &Answer, verdict: &Verdict) -> Option<Problem> {
         let skipped = skipped_and_retained(verdict);
         match &answer.data {
-            Data::Lost { records, .. } => Some(Harm::Loss(records.clone())),
-            Data::MarkerLost { .. } => Some(Harm::LostMarker),
-            Data::Duplicated(records, _) => Some(Harm::Duplicate(records.clone())),
-            Data::Reordered(records) => Some(Harm::Reorder(records.clone())),
-            Data::Skipped(_) if !skipped.is_empty() => Some(Harm::Skip(skipped)),
+            Data::Lost { records, .. } => Some(Problem::Loss(records.clone())),
+            Data::MarkerLost { .. } => Some(Problem::LostMarker),
+            Data::Duplicated(records, _) => Some(Problem::Duplicate(records.clone())),
+            Data::Reordered(records) => Some(Problem::Reorder(records.clone())),
+            Data::Skipped(_) if !skipped.is_empty() => Some(Problem::Skip(skipped)),
             _ if answer.cut_off => None,
             _ => {
                 let writes = answer.writes.needs_repair();
                 let reads = answer.reads.needs_repair();
                 let hidden = answer.records_stay_hidden;
-                (writes || reads || hidden).then_some(Harm::Stall {
+                (writes || reads || hidden).then_some(Problem::Stall {
                     writes,
                     reads,
                     hidden,
@@ -58,20 +58,21 @@ impl Harm {
         }
     }
 
-    /// Whether writes or reads are stopped for good. Records that are merely hidden count as harm to records instead.
+    /// Whether writes or reads are stopped for good. Records that are merely hidden count as a
+    /// problem with records instead.
     pub fn is_outage(&self) -> bool {
-        matches!(self, Harm::Stall { writes, reads, .. } if *writes || *reads)
+        matches!(self, Problem::Stall { writes, reads, .. } if *writes || *reads)
     }
 
     /// The numbers of the lost, duplicated, reordered or skipped records, such as 2 for m2. Records that predate the script
     /// have none.
     pub fn records(&self) -> &[u64] {
         match self {
-            Harm::Loss(records)
-            | Harm::Duplicate(records)
-            | Harm::Reorder(records)
-            | Harm::Skip(records) => records,
-            Harm::LostMarker | Harm::Stall { .. } => &[],
+            Problem::Loss(records)
+            | Problem::Duplicate(records)
+            | Problem::Reorder(records)
+            | Problem::Skip(records) => records,
+            Problem::LostMarker | Problem::Stall { .. } => &[],
         }
     }
 
@@ -93,10 +94,10 @@ impl Harm {
         }
 
         match self {
-            Harm::Duplicate(_) => verdict.records.iter().any(|record| record.duplicated),
-            Harm::Reorder(_) => verdict.records.iter().any(|record| record.reordered),
-            Harm::Skip(_) => !skipped_and_retained(verdict).is_empty(),
-            Harm::Loss(_) | Harm::LostMarker | Harm::Stall { .. } => false,
+            Problem::Duplicate(_) => verdict.records.iter().any(|record| record.duplicated),
+            Problem::Reorder(_) => verdict.records.iter().any(|record| record.reordered),
+            Problem::Skip(_) => !skipped_and_retained(verdict).is_empty(),
+            Problem::Loss(_) | Problem::LostMarker | Problem::Stall { .. } => false,
         }
     }
 
@@ -114,7 +115,7 @@ impl Harm {
 
         match (self, &other.data) {
             (
-                &Harm::Stall {
+                &Problem::Stall {
                     writes,
                     reads,
                     hidden,
@@ -127,12 +128,18 @@ impl Harm {
             }
             (_, Data::Lost { .. })
             | (
-                Harm::LostMarker | Harm::Duplicate(_) | Harm::Reorder(_) | Harm::Skip(_),
+                Problem::LostMarker
+                | Problem::Duplicate(_)
+                | Problem::Reorder(_)
+                | Problem::Skip(_),
                 Data::MarkerLost { .. },
             )
-            | (Harm::Duplicate(_) | Harm::Reorder(_) | Harm::Skip(_), Data::Duplicated(..))
-            | (Harm::Reorder(_), Data::Reordered(_)) => false,
-            (Harm::Skip(_), _) => skipped_and_retained(verdict).is_empty(),
+            | (
+                Problem::Duplicate(_) | Problem::Reorder(_) | Problem::Skip(_),
+                Data::Duplicated(..),
+            )
+            | (Problem::Reorder(_), Data::Reordered(_)) => false,
+            (Problem::Skip(_), _) => skipped_and_retained(verdict).is_empty(),
             _ => true,
         }
     }

@@ -1,4 +1,4 @@
-//! The harm that a row's simulated runs show, in a form that can be ranked and compared.
+//! The problems that a row's simulated runs show, in a form that can be ranked and compared.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::Data;
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// The worst thing that happened to a record. The variants are in order from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum DataHarm {
+pub enum DataProblem {
     None,
     /// A simulation limit ended the run early.
     Incomplete,
@@ -17,15 +17,15 @@ pub enum DataHarm {
     Lost,
 }
 
-impl From<&Data> for DataHarm {
-    fn from(data: &Data) -> DataHarm {
+impl From<&Data> for DataProblem {
+    fn from(data: &Data) -> DataProblem {
         match data {
-            Data::Lost { .. } => DataHarm::Lost,
-            Data::Duplicated(..) => DataHarm::Duplicated,
-            Data::Reordered(_) => DataHarm::Reordered,
-            Data::Skipped(_) => DataHarm::Skipped,
-            Data::Incomplete => DataHarm::Incomplete,
-            _ => DataHarm::None,
+            Data::Lost { .. } => DataProblem::Lost,
+            Data::Duplicated(..) => DataProblem::Duplicated,
+            Data::Reordered(_) => DataProblem::Reordered,
+            Data::Skipped(_) => DataProblem::Skipped,
+            Data::Incomplete => DataProblem::Incomplete,
+            _ => DataProblem::None,
         }
     }
 }
@@ -67,8 +67,8 @@ impl Interruption {
 
 /// The three cells of a row, according to its simulated runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct RowHarm {
-    pub data: DataHarm,
+pub struct RowProblems {
+    pub data: DataProblem,
     pub writes: Interruption,
     /// Whether a send ends in an error in the run behind `writes`.
     pub sends_fail: bool,
