@@ -112,7 +112,7 @@ fn describe_lack_of_safeguards(text: &Text, problem: &Problem) -> String {
 pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLine<'a>> {
     let first_trade_off = prevention
         .remedies
-        .partition_point(|remedy| !remedy.is_trade);
+        .partition_point(|remedy| !remedy.is_trade_off);
     let (safeguards, trade_offs) = prevention.remedies.split_at(first_trade_off);
 
     let heading = safeguards_heading(text, &prevention.problem);
@@ -133,8 +133,8 @@ pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLi
 
     if !trade_offs.is_empty() {
         let heading = match prevention.problem {
-            Problem::Stall { writes: true, .. } => say!(text, TradeForWrites, list = ""),
-            _ => say!(text, TradeForReads, list = ""),
+            Problem::Stall { writes: true, .. } => say!(text, TradeOffForWrites, list = ""),
+            _ => say!(text, TradeOffForReads, list = ""),
         };
         lines.push(RemedyLine {
             heading,

@@ -214,21 +214,21 @@ fn idempotence_comes_with_its_prerequisites() {
 }
 
 #[test]
-fn an_outage_gets_more_replicas_first_and_weaker_settings_as_trades() {
-    const TRADES: &str = "To keep writing at a risk: min.insync.replicas=1 (a record may then have one copy) · acks=1";
+fn an_outage_gets_more_replicas_first_and_weaker_settings_as_trade_offs() {
+    const TRADE_OFFS: &str = "To keep writing at a risk: min.insync.replicas=1 (a record may then have one copy) · acks=1";
     assert_lines(&[
         (
             "third-replica-not-offered",
             &format!(
                 "Lasting outage prevented by: replication factor 3 / \
-                 {TRADES} (records stay hidden, a record may then have one copy)"
+                 {TRADE_OFFS} (records stay hidden, a record may then have one copy)"
             ),
         ),
         (
             "acks-1-hides-records",
             &format!(
                 "Lasting outage prevented by: replication factor 4 (1 more broker is needed) / \
-                 {TRADES} (new records stay hidden, a record may then have one copy)"
+                 {TRADE_OFFS} (new records stay hidden, a record may then have one copy)"
             ),
         ),
         // Before 3.7, the HW advances below min ISR.
@@ -236,14 +236,14 @@ fn an_outage_gets_more_replicas_first_and_weaker_settings_as_trades() {
             "set version=3.6 broker.rack=1:a,2:b,3:b / then produce / then stop zone:b",
             &format!(
                 "Lasting outage prevented by: replication factor 4 + racks 1:a,2:b,3:b,4:a (1 more broker is needed) / \
-                 {TRADES} (a record may then have one copy)"
+                 {TRADE_OFFS} (a record may then have one copy)"
             ),
         ),
     ]);
 }
 
 #[test]
-fn a_trade_is_offered_only_if_it_loses_nothing_in_this_run() {
+fn a_trade_off_is_offered_only_if_it_loses_nothing_in_this_run() {
     let script = |send| {
         format!("set elr=off min.isr=1 / then stop 2,3 / then {send} / then kill 1 / then start 2")
     };
@@ -262,7 +262,7 @@ fn a_trade_is_offered_only_if_it_loses_nothing_in_this_run() {
 }
 
 #[test]
-fn hidden_records_get_no_trade() {
+fn hidden_records_get_no_trade_off() {
     assert_lines(&[(
         "set acks=1 / then stop 2,3 / then produce",
         "Hidden records prevented by: replication factor 4 (1 more broker is needed) · \

@@ -60,7 +60,7 @@ pub struct Remedy {
     /// Whether the new values must also replace those of the script's `config` steps. See [`config_steps::rewrite`].
     pub edits_config_steps: bool,
     /// Whether the change ends an outage by weakening a safeguard. `costs` then includes the risk.
-    pub is_trade: bool,
+    pub is_trade_off: bool,
     /// The outcome of the rerun with the changed settings.
     pub answer: Answer,
     /// The side effects of the change, compared with the original run. Readers see the [`main_costs`].
@@ -196,7 +196,7 @@ impl PreventionSearch {
             });
         }
         remedies.push(remedy);
-        remedies.sort_by_key(|remedy| (remedy.is_trade, ranking::sort_key(&remedy.costs)));
+        remedies.sort_by_key(|remedy| (remedy.is_trade_off, ranking::sort_key(&remedy.costs)));
     }
 
     fn try_candidate(&mut self, candidate: &Candidate) -> Result<Remedy, TrialFailure> {
@@ -205,7 +205,7 @@ impl PreventionSearch {
 
         // A release can weaken a safeguard too: since 3.7, min ISR is capped at the replication factor.
         let is_weaker = !cost::risks([&self.script, &script]).is_empty();
-        if is_weaker != candidate.is_trade || release::ignores_more(&base, &script) {
+        if is_weaker != candidate.is_trade_off || release::ignores_more(&base, &script) {
             return Err(TrialFailure::Refuted);
         }
 
@@ -217,7 +217,7 @@ impl PreventionSearch {
             remaining: remaining::find(&self.found.problem, &analysis.summary.answer, &costs),
             costs,
             edits_config_steps: candidate.edits_config_steps,
-            is_trade: candidate.is_trade,
+            is_trade_off: candidate.is_trade_off,
             answer: analysis.summary.answer,
             change,
         };

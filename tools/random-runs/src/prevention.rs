@@ -81,7 +81,7 @@ fn check_remedy(
     let is_weaker = weakens_a_safeguard(script, &changed);
     if json["trade"] != is_weaker || (is_weaker && !problem.is_some_and(Problem::is_outage)) {
         return Err(format!(
-            "a weaker setting is not a trade against an outage: {pairs:?}, {problem:?}"
+            "a weaker setting is not a trade-off against an outage: {pairs:?}, {problem:?}"
         ));
     }
 

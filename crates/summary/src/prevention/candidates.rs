@@ -21,7 +21,7 @@ type Measure = Vec<SettingsChange>;
 pub(super) struct Candidate {
     pub change: SettingsChange,
     /// Whether the change is made of weaker settings instead of safeguards.
-    pub is_trade: bool,
+    pub is_trade_off: bool,
     /// Whether the new values also replace those of the script's `config` steps.
     pub edits_config_steps: bool,
     /// Whether the change is of no use unless it ends the whole problem, because a smaller one
@@ -48,7 +48,7 @@ impl Candidate {
     /// Whether this is still worth trying once `found` has worked. Only the smallest remedies are listed, so larger
     /// combinations are not, and neither is `min.insync.replicas=3` after 2.
     pub fn is_alternative_to(&self, found: &Candidate) -> bool {
-        self.is_trade != found.is_trade
+        self.is_trade_off != found.is_trade_off
             || (self.measures.len() == found.measures.len() && self.measures != found.measures)
     }
 }
@@ -178,7 +178,7 @@ fn trade_offs(script: &Script, problem: &Problem) -> Vec<Measure> {
 }
 
 /// Every way to take one change each from one or more `measures`, the fewest measures first.
-fn combinations(measures: &[Measure], is_trade: bool) -> Vec<Candidate> {
+fn combinations(measures: &[Measure], is_trade_off: bool) -> Vec<Candidate> {
     let mut all = vec![Candidate::default()];
     for (index, measure) in measures.iter().enumerate() {
         let mut extended = Vec::new();
@@ -192,7 +192,7 @@ fn combinations(measures: &[Measure], is_trade: bool) -> Vec<Candidate> {
             };
             extended.extend(measure[skipped..].iter().map(|change| Candidate {
                 change: base.change.with(change),
-                is_trade,
+                is_trade_off,
                 measures: [&base.measures[..], &[index]].concat(),
                 ..Candidate::default()
             }));

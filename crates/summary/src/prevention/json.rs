@@ -31,7 +31,7 @@ impl PreventionJson {
                 .pairs()
                 .map(|(name, to)| format!("{name}={to}"))
                 .collect(),
-            trade: remedy.is_trade,
+            trade: remedy.is_trade_off,
             answer: AnswerJson::from(&remedy.answer),
         };
 
