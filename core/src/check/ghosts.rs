@@ -20,8 +20,9 @@ pub struct Ghosts {
     pub deleted: Intervals,
     /// Whether any record was acknowledged with `acks=1`.
     pub acked_by_leader_alone: bool,
-    /// The longest log prefix that was ever below a leader's HW, and so visible to consumers. A deposed leader counts
-    /// until it learns that it was replaced, because consumers can still read from it.
+    /// The longest log prefix that was ever below a leader's HW, and so visible to consumers. A
+    /// stale leader counts until it learns that it was replaced, because consumers can still read
+    /// from it.
     pub visible: Log,
     /// Whether consumers could ever read two different records at the same offset.
     pub conflict: bool,

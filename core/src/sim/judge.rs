@@ -243,7 +243,7 @@ impl<'a> Judge<'a> {
             if self.leader == Some(broker) {
                 self.missing_since.remove(&number);
             } else if send.is_some() && self.leader.is_some() {
-                // A deposed leader appended the record, so the current leader never had it.
+                // A stale leader appended the record, so the current leader never had it.
                 self.missing_since.entry(number).or_insert(since);
             }
         }

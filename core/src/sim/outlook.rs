@@ -140,7 +140,8 @@ impl LookAhead {
                     send: Some(_),
                     ..
                 } => self.appended_by = Some(broker),
-                // The consumer has read a probe, so a deposed leader still serves it although the partition is down.
+                // The consumer has read a probe, so a stale leader still serves it although the
+                // partition is down.
                 EventKind::Consumed { .. } if self.outlook.reads == Recovery::NeedsRepair => {
                     self.outlook.reads = Recovery::Unknown;
                 }
@@ -235,7 +236,8 @@ impl LookAhead {
                 }
             }
             if self.simulation.now >= self.horizon || self.inputs >= INPUT_LIMIT {
-                // A deposed leader takes writes although the partition is down. Manual fetching leaves acks to the script.
+                // A stale leader takes writes although the partition is down. Manual fetching
+                // leaves acks to the script.
                 break self.is_probe_written(acks) || (is_manual && self.appended_by.is_some());
             }
         };

@@ -194,7 +194,7 @@ pub enum SpanKind {
     NoLeader,
     /// The ISR has fewer members than `min.insync.replicas`.
     BelowMinIsr,
-    /// The broker acts as leader. A deposed leader does so until it learns otherwise.
+    /// The broker acts as leader. A stale leader does so until it learns otherwise.
     Leader,
     /// A running follower, and whether it is in the controller's ISR.
     Follower(bool),

@@ -58,7 +58,7 @@ fn durations_are_those_of_the_application() {
             "Reads: stopped for 29.8 s … the consumer's request.timeout.ms = 30 s",
         ),
         (
-            "consumer-on-deposed-leader",
+            "consumer-on-stale-leader",
             "Reads: stopped for 288.9 s … kept polling broker 1",
         ),
         (
@@ -589,7 +589,7 @@ fn an_isr_change_that_moves_the_leader_is_called_committed() {
 }
 
 #[test]
-fn a_deposed_leader_that_serves_every_send_causes_no_outage() {
+fn a_stale_leader_that_serves_every_send_causes_no_outage() {
     for (count, interval) in [(10, "2s"), (4, "5s"), (60, "300ms")] {
         let script = format!(
             "set defaults=kafka min.isr=1 / start leader=1 isr=1 / at 0 isolate 1 / repeat {count} after {interval} produce"
@@ -610,7 +610,7 @@ fn a_deposed_leader_that_serves_every_send_causes_no_outage() {
 }
 
 #[test]
-fn a_deposed_leader_hides_no_outage_that_it_did_not_prevent() {
+fn a_stale_leader_hides_no_outage_that_it_did_not_prevent() {
     let fenced = "set defaults=kafka min.isr=1 / start leader=1 isr=1 / at 0 isolate 1";
     for (steps, phrases) in [
         (

@@ -326,8 +326,9 @@ fn extend_for_read_replica(wait: &mut Wait, conditions: &Conditions, copy: &Appe
     }
 }
 
-/// When an appended record was dropped: at the first later election of a leader whose log ends before it, or else at
-/// the next election. With no later election, the appending leader was already deposed, so this is the append time.
+/// When an appended record was dropped: at the first later election of a leader whose log ends
+/// before it, or else at the next election. With no later election, the appending leader was
+/// already replaced, so this is the append time.
 fn dropped_at(append: &AppendFact, elections: &[&Event]) -> Millis {
     let later = &elections[elections.partition_point(|event| event.id < append.since.event)..];
     let shorter_log = later.iter().find(|event| {

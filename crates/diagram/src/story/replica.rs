@@ -58,7 +58,7 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
         ReplicaRole::Down if is_eligible => (None, say!(text, StoryDownInElr)),
         ReplicaRole::Down => (None, say!(text, TimelineDown)),
         ReplicaRole::Leader => (Some(Line::Leader), say!(text, TimelineLeader)),
-        ReplicaRole::Deposed => (Some(Line::Leader), say!(text, StoryDeposed)),
+        ReplicaRole::StaleLeader => (Some(Line::Leader), say!(text, StoryStaleLeader)),
         ReplicaRole::Unassigned => (None, say!(text, StoryNotReplica)),
         ReplicaRole::InSync => (Some(Line::InSync), say!(text, StoryInSync)),
         ReplicaRole::OutOfSync if is_eligible => (Some(Line::OutOfSync), say!(text, StoryInElr)),

@@ -205,7 +205,7 @@ fn current_span_kinds(
     status: &ClusterStatus,
 ) -> [Option<SpanKind>; MAX_OPEN_SPANS_PER_REPLICA] {
     let role = match status.role_of(replica.id) {
-        ReplicaRole::Leader | ReplicaRole::Deposed => Some(SpanKind::Leader),
+        ReplicaRole::Leader | ReplicaRole::StaleLeader => Some(SpanKind::Leader),
         ReplicaRole::InSync => Some(SpanKind::Follower(true)),
         ReplicaRole::OutOfSync => Some(SpanKind::Follower(false)),
         ReplicaRole::Down | ReplicaRole::Unassigned => None,

@@ -276,7 +276,7 @@ fn a_fetch_wait_and_a_duplicate_are_named() {
 }
 
 #[test]
-fn a_deposed_leaders_write_is_not_written_off_during_a_question() {
+fn a_stale_leaders_write_is_not_written_off_during_a_question() {
     let run = run(include_str!("../../../../scenarios/gc-pause.hw"));
     assert_says(&lines(&run, None), 12_000, "m2 never readable");
     assert!(

@@ -167,7 +167,7 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
             say!(text, CauseProducerAtSilentBroker, broker)
         }
         WaitReason::SequenceGap => say!(text, CauseSequenceGap),
-        WaitReason::ConsumerAtStaleLeader(broker) => say!(text, CauseConsumerAtDeposed, broker),
+        WaitReason::ConsumerAtStaleLeader(broker) => say!(text, CauseConsumerAtStaleLeader, broker),
         &WaitReason::ConsumerUnanswered {
             broker,
             timed_out: true,

@@ -64,10 +64,15 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             say!(text, KeptAcknowledging, broker, records = names(records))
         }
         Finding::StaleLeaderAck { broker, records } => {
-            say!(text, LossDeposed, broker, records = names(records))
+            say!(text, LossStaleLeader, broker, records = names(records))
         }
         Finding::StaleLeaderAppend { broker, records } => {
-            say!(text, LossDeposedAppend, broker, records = names(records))
+            say!(
+                text,
+                LossStaleLeaderAppend,
+                broker,
+                records = names(records)
+            )
         }
         Finding::UncleanLoss {
             broker,

@@ -120,7 +120,7 @@ fn was_acked_by_stale_leader(facts: Facts<'_>, record: &RecordVerdict, broker: B
     let Some(ack) = Ack::of(facts, record) else {
         return false;
     };
-    let is_stale = |status: &ClusterStatus| status.role_of(broker) == ReplicaRole::Deposed;
+    let is_stale = |status: &ClusterStatus| status.role_of(broker) == ReplicaRole::StaleLeader;
 
     // Every leader needs a moment to learn of its successor, so a briefer state does not count.
     let around = [ack.sent.at.since(NOTICEABLE), ack.sent.at.plus(NOTICEABLE)];

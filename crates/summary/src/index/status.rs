@@ -48,7 +48,7 @@ pub enum ReplicaRole {
     /// The broker leads, and the controller agrees.
     Leader,
     /// The broker acts as leader, but the controller lists another leader or none.
-    Deposed,
+    StaleLeader,
     /// A follower in the controller's ISR, or a newly elected leader that has not learned of its election yet.
     InSync,
     /// The broker follows, and is not in the controller's ISR.
@@ -81,7 +81,7 @@ impl ClusterStatus {
         } else if leads && partition.leader == Some(broker) {
             ReplicaRole::Leader
         } else if leads {
-            ReplicaRole::Deposed
+            ReplicaRole::StaleLeader
         } else if !partition.replicas.contains(&broker) {
             ReplicaRole::Unassigned
         } else if partition.isr.contains(broker) {
@@ -120,7 +120,7 @@ impl ClusterStatus {
     pub(crate) fn stale_leaders(&self) -> impl Iterator<Item = BrokerId> {
         self.leaders
             .iter()
-            .filter(|id| self.role_of(*id) == ReplicaRole::Deposed)
+            .filter(|id| self.role_of(*id) == ReplicaRole::StaleLeader)
     }
 
     /// Whether a broker is frozen or blackholed, so that requests to it time out.

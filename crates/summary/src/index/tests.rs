@@ -66,7 +66,7 @@ fn an_isolated_leader_is_stale_until_it_is_healed() {
     let (early, late) = (index.at(Millis(2_000)), index.at(Millis(19_000)));
     assert_eq!(early.fault_of(BrokerId(1)), Some(BrokerFault::Isolated));
     assert_eq!(early.fault_of(BrokerId(2)), None);
-    assert_eq!(late.role_of(BrokerId(1)), ReplicaRole::Deposed);
+    assert_eq!(late.role_of(BrokerId(1)), ReplicaRole::StaleLeader);
     assert_eq!(late.role_of(BrokerId(2)), ReplicaRole::Leader);
     assert!(late.replaced.contains(BrokerId(1)) && index.last().replaced.is_empty());
 }

@@ -79,7 +79,7 @@ pub fn last_leader_before_outage(facts: Facts<'_>, service: Service) -> Option<B
         Service::Reads => cluster.lookup(Some(broker)),
     };
 
-    let will_leave = facts.index.last().role_of(broker) == ReplicaRole::Deposed
+    let will_leave = facts.index.last().role_of(broker) == ReplicaRole::StaleLeader
         && refreshed.leader != Some(broker);
     (will_leave && service.recovery(facts) == Recovery::NeedsRepair).then_some(broker)
 }
@@ -105,7 +105,7 @@ fn terms(facts: Facts<'_>, service: Service, broker: BrokerId) -> Vec<Interval> 
     facts.blocked_intervals(&|status| {
         let is_reachable =
             !status.is_unresponsive(broker) && !status.is_link_blocked(service.client(), broker);
-        (is_reachable && status.role_of(broker) == ReplicaRole::Deposed)
+        (is_reachable && status.role_of(broker) == ReplicaRole::StaleLeader)
             .then_some(Blocker::WrongLeader(broker))
     })
 }

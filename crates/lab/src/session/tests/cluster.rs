@@ -332,8 +332,8 @@ fn timers_agree_with_what_the_controller_and_the_leader_then_do() {
                     .iter()
                     .filter(|later| (event.at..=timer.deadline).contains(&later.at));
                 let is_early = |later: &&Event| {
-                    let is_deposed = matches!(later.kind, EventKind::IsrProposed { leader, .. } if Some(leader) != snapshot.partition.leader);
-                    !is_deposed && expired(later).contains(&(timer.kind, timer.broker))
+                    let is_stale_leader = matches!(later.kind, EventKind::IsrProposed { leader, .. } if Some(leader) != snapshot.partition.leader);
+                    !is_stale_leader && expired(later).contains(&(timer.kind, timer.broker))
                 };
                 assert!(!before_deadline.any(is_early), "{place}");
                 let overdue = snapshot.at.since(timer.deadline);
