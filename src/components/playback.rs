@@ -212,7 +212,7 @@ pub fn CaptionView() -> impl IntoView {
     let caption = lab.select(Session::caption);
     let time = move || match caption.get() {
         Caption::Scenes(_) => None,
-        Caption::Hop { skipped, .. } => Some(view! {
+        Caption::Event { skipped, .. } => Some(view! {
             <b>{move || millis(lab.playhead.get().at)}</b>" "
             {skipped.map(|time| view! {
                 <span class="player-skipped">{say!(text, PlayerLater, time)}</span>" "
@@ -271,7 +271,7 @@ fn caption_for_run(
                 .filter(|part| !part.is_empty());
             Some(text.sentences(parts.map(|part| say!(text, FullStop, sentence = part))))
         }
-        Caption::Hop {
+        Caption::Event {
             events, explained, ..
         } => {
             let narrator = Narrator::new(text, run);

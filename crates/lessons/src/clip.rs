@@ -82,9 +82,9 @@ pub struct LessonClip {
     pub lead_up_masks: Vec<Mask>,
     /// Whether the step shows playback captions and lists the run's settings. A step that compares two runs does neither.
     pub narrate: bool,
-    /// Whether playback advances one captioned event (a "hop"), such as a request or an append, at a time. Such a step is not
-    /// sped up to fit [`MAX_OUTCOME_PLAYBACK_MS`].
-    pub hops: bool,
+    /// Whether playback advances one captioned event, such as a request or an append, at a time.
+    /// Such a step is not sped up to fit [`MAX_OUTCOME_PLAYBACK_MS`].
+    pub plays_by_event: bool,
     /// The metrics shown under the picture, such as `metric IsrShrinksPerSec of 1`.
     pub metrics: Vec<Query>,
     /// Whether the producer is labelled as a consumer group, whose writes are offset commits.
@@ -132,7 +132,7 @@ impl LessonClip {
             from: Some(start),
             to: Some(self.outcome.into()),
         });
-        if !self.hops {
+        if !self.plays_by_event {
             session.speed_up_to_fit(MAX_OUTCOME_PLAYBACK_MS);
         }
     }
@@ -157,7 +157,7 @@ impl LessonClip {
         } else {
             (self.pause, self.pause)
         };
-        session.apply(Command::ShowHops(self.hops));
+        session.apply(Command::PlayByEvent(self.plays_by_event));
         session.set_until(Some(limit.into()));
         session.apply(Command::Seek(playhead.into()));
         session

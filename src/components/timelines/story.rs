@@ -202,12 +202,12 @@ fn play_by_event_while_expanded(state: StoryState) {
     let StoryState { lab, opened, .. } = state;
     Effect::watch(
         move || opened.get().is_some(),
-        move |is_open, _, _| lab.dispatch(Command::ShowHops(*is_open)),
+        move |is_open, _, _| lab.dispatch(Command::PlayByEvent(*is_open)),
         false,
     );
     on_cleanup(move || {
         if opened.try_get_untracked().flatten().is_some() {
-            lab.dispatch(Command::ShowHops(false));
+            lab.dispatch(Command::PlayByEvent(false));
         }
     });
 }

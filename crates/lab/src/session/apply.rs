@@ -77,7 +77,7 @@ impl Session {
             Command::Pause => self.player.playing = false,
             Command::Tick(elapsed) => self.advance(elapsed),
             Command::SetSpeed(speed) => self.set_speed(speed),
-            Command::ShowHops(shown) => self.hop_by_hop = shown,
+            Command::PlayByEvent(shown) => self.plays_by_event = shown,
 
             // View
             Command::ShowIdle(shown) => self.idle = shown,

@@ -106,9 +106,10 @@ pub enum Command {
     Pause,
     /// Sets the playback speed to one of [`SPEEDS`](super::playback::player::SPEEDS).
     SetSpeed(f64),
-    /// Makes the Story and Charts views play one [captioned event](super::playback::hops) at a time (`true`) instead of a whole scene
-    /// at a time. The Story view sends `true` while the user has a scene expanded.
-    ShowHops(bool),
+    /// Makes the Story and Charts views play one [captioned event](super::playback::steps) at a
+    /// time (`true`) instead of a whole scene at a time. The Story view sends `true` while the user
+    /// has a scene expanded.
+    PlayByEvent(bool),
 
     // View
     ShowMessages(bool),

@@ -1,9 +1,10 @@
-//! Plays a run back, either one scene at a time or one [hop](hops) (a captioned event) at a time.
+//! Plays a run back, either one scene at a time or one [playback step](steps) (a captioned event)
+//! at a time.
 
-pub mod hops;
 pub mod moments;
 pub(super) mod pace;
 pub mod player;
+pub mod steps;
 mod waits;
 
 use std::ops::RangeInclusive;
@@ -14,8 +15,8 @@ use highwater_diagram::cluster::Motion;
 use highwater_diagram::view::TimelineView;
 use highwater_summary::scenes::{LONG_PAUSE, Scene};
 
-use self::hops::{Hop, Weight};
 use self::player::SPEEDS;
+use self::steps::{PlaybackStep, Weight};
 use super::run_result::RunResult;
 use super::state::Session;
 use super::views;
@@ -36,11 +37,12 @@ pub enum Caption {
     /// `(scene index, whether the scene has ended)` at the playhead, for run A and run B. An entry is `None` if its run does
     /// not exist or has not reached its first scene.
     Scenes([Option<(usize, bool)>; 2]),
-    /// A caption for one event, when playback moves by [hop](hops) instead of by scene.
-    Hop {
+    /// A caption for one event, when playback moves by [playback step](steps) instead of by scene.
+    Event {
         /// The event to describe in run A and in run B. If their times differ, only the later one is set.
         events: [Option<EventId>; 2],
-        /// Whether to add the event's explanation. While playback runs, only a [`Weight::Major`] hop gets one.
+        /// Whether to add the event's explanation. While playback runs, only a [`Weight::Major`]
+        /// step gets one.
         explained: bool,
         /// The simulated idle time that playback skipped to reach this event. Set only for a gap of [`LONG_PAUSE`] or more.
         skipped: Option<Millis>,
@@ -59,9 +61,10 @@ pub enum Progress {
 }
 
 impl Session {
-    /// Whether a scene of the Story view is expanded, or a lesson has asked for playback by [hop](hops).
+    /// Whether a scene of the Story view is expanded, or a lesson has asked for playback by
+    /// [playback step](steps).
     pub fn is_scene_expanded(&self) -> bool {
-        self.hop_by_hop
+        self.plays_by_event
     }
 
     /// The playback speed, as a multiple of the normal pace.
@@ -69,10 +72,10 @@ impl Session {
         self.player.speed
     }
 
-    /// Whether playback and the Next and Previous buttons move by scene. They move by [hop](hops) in the Steps and
-    /// Messages views, and while a scene is expanded.
+    /// Whether playback and the Next and Previous buttons move by scene. They move by [playback
+    /// step](steps) in the Steps and Messages views, and while a scene is expanded.
     pub fn moves_by_scene(&self) -> bool {
-        !self.messages && !self.hop_by_hop && views::timeline_view(self) != TimelineView::Steps
+        !self.messages && !self.plays_by_event && views::timeline_view(self) != TimelineView::Steps
     }
 
     pub fn progress(&self) -> Progress {
@@ -111,13 +114,13 @@ impl Session {
             self.next_scene_end()
                 .map_or(self.last(), |end| end.min(self.last()))
         } else {
-            self.next_hop()
+            self.next_playback_step()
         }
     }
 
     pub fn previous_button_target(&self) -> Instant {
         if !self.moves_by_scene() {
-            return self.previous_hop();
+            return self.previous_playback_step();
         }
 
         let earlier = self.runs().filter_map(|run| {
@@ -139,40 +142,41 @@ impl Session {
         ends.filter_map(|(_, next)| next).min()
     }
 
-    /// Returns the next frame, which is the next instant that playback shows: a hop, a scene's end or the end of playback.
+    /// Returns the next frame, which is the next instant that playback shows: a playback step, a
+    /// scene's end or the end of playback.
     fn next_frame(&self) -> Instant {
-        self.next_hop()
+        self.next_playback_step()
             .min(self.next_button_target())
             .min(self.playback_end())
     }
 
-    pub(super) fn next_hop(&self) -> Instant {
+    pub(super) fn next_playback_step(&self) -> Instant {
         let next = self
             .runs()
-            .filter_map(|run| run.hops.first_after(self.playhead));
-        next.map(|hop| self.playhead_for_hop(hop))
+            .filter_map(|run| run.playback_steps.first_after(self.playhead));
+        next.map(|step| self.playhead_for_playback_step(step))
             .fold(self.last(), Instant::min)
     }
 
-    fn previous_hop(&self) -> Instant {
+    fn previous_playback_step(&self) -> Instant {
         let now = self
             .playhead
             .min(self.instant_after_events_at(self.playhead.at));
         let previous = self.runs().filter_map(|run| {
-            let past = run.hops.up_to(now).iter();
-            past.map(|hop| self.playhead_for_hop(hop))
+            let past = run.playback_steps.up_to(now).iter();
+            past.map(|step| self.playhead_for_playback_step(step))
                 .rfind(|stop| *stop < now)
         });
         previous.fold(self.begin(), Instant::max)
     }
 
-    /// Returns the playhead position for `hop`. In an A/B comparison, this is after all events with the hop's
-    /// timestamp, because the two runs may order those events differently.
-    fn playhead_for_hop(&self, hop: &Hop) -> Instant {
+    /// Returns the playhead position for `step`. In an A/B comparison, this is after all events
+    /// with the step's timestamp, because the two runs may order those events differently.
+    fn playhead_for_playback_step(&self, step: &PlaybackStep) -> Instant {
         if self.compared.is_some() {
-            self.instant_after_events_at(hop.instant.at)
+            self.instant_after_events_at(step.instant.at)
         } else {
-            hop.instant
+            step.instant
         }
     }
 
@@ -184,16 +188,20 @@ impl Session {
             .unwrap_or_default()
     }
 
-    /// The last [hop](hops) of `run` at or before the playhead.
-    fn current_hop(&self, run: &RunResult) -> Option<Hop> {
-        run.hops.up_to(self.playhead).last().copied()
+    /// The last [playback step](steps) of `run` at or before the playhead.
+    fn current_playback_step(&self, run: &RunResult) -> Option<PlaybackStep> {
+        run.playback_steps.up_to(self.playhead).last().copied()
     }
 
-    /// The importance of the [hop](hops) just reached: the higher of runs A and B. `None` between hops.
-    fn current_hop_weight(&self) -> Option<Weight> {
-        let hops = self.runs().filter_map(|run| self.current_hop(run));
-        hops.filter(|hop| hop.instant.at == self.playhead.at)
-            .map(|hop| hop.weight)
+    /// The importance of the [playback step](steps) just reached: the higher of runs A and B.
+    /// `None` between steps.
+    fn current_step_weight(&self) -> Option<Weight> {
+        let steps = self
+            .runs()
+            .filter_map(|run| self.current_playback_step(run));
+        steps
+            .filter(|step| step.instant.at == self.playhead.at)
+            .map(|step| step.weight)
             .max()
     }
 
@@ -204,8 +212,8 @@ impl Session {
         }
         let mut next = self
             .runs()
-            .filter_map(|run| run.hops.first_after(self.playhead));
-        next.all(|hop| hop.instant > self.last())
+            .filter_map(|run| run.playback_steps.first_after(self.playhead));
+        next.all(|step| step.instant > self.last())
     }
 
     /// Chooses the scene or the event that the caption below the playback controls describes.
@@ -220,15 +228,15 @@ impl Session {
 
         let both = runs.map(|run| self.captioned_event(run?));
         let newest = both.iter().flatten().map(|(at, _)| *at).max();
-        let gap = self.playhead.at.since(self.previous_hop().at);
-        Caption::Hop {
+        let gap = self.playhead.at.since(self.previous_playback_step().at);
+        Caption::Event {
             events: both.map(|found| {
                 found
                     .filter(|(at, _)| Some(*at) == newest)
                     .map(|(_, event)| event)
             }),
-            explained: !self.player.playing || self.current_hop_weight() == Some(Weight::Major),
-            skipped: (gap >= LONG_PAUSE && self.current_hop_weight().is_some()).then_some(gap),
+            explained: !self.player.playing || self.current_step_weight() == Some(Weight::Major),
+            skipped: (gap >= LONG_PAUSE && self.current_step_weight().is_some()).then_some(gap),
         }
     }
 
@@ -241,13 +249,15 @@ impl Session {
 
     /// The event of `run` to describe at the playhead, with its time.
     fn captioned_event(&self, run: &RunResult) -> Option<(Millis, EventId)> {
-        let hop = self.current_hop(run).map(|hop| (hop.instant, hop.event));
+        let step = self
+            .current_playback_step(run)
+            .map(|step| (step.instant, step.event));
         // The user can also put the playhead on an event at which playback does not stop.
         let exact = run
             .moments
             .at(self.playhead)
             .filter(|(at, _)| *at == self.playhead);
-        let (instant, event) = exact.into_iter().chain(hop).max_by_key(|(at, _)| *at)?;
+        let (instant, event) = exact.into_iter().chain(step).max_by_key(|(at, _)| *at)?;
         Some((instant.at, event))
     }
 
@@ -365,13 +375,13 @@ impl Session {
         let time = if self.moves_by_scene() {
             self.scene_frame_ms()
         } else {
-            self.hop_frame_ms()
+            self.step_frame_ms()
         };
         time / self.player.speedup
     }
 
-    fn hop_frame_ms(&self) -> f64 {
-        let reading = match self.current_hop_weight() {
+    fn step_frame_ms(&self) -> f64 {
+        let reading = match self.current_step_weight() {
             None => return 300.0,
             Some(Weight::Routine) => 250.0,
             Some(Weight::Minor) => 800.0,
@@ -393,10 +403,10 @@ impl Session {
         }
 
         let count = |run: &RunResult| {
-            let until = |instant: Instant| run.hops.up_to(instant).len();
+            let until = |instant: Instant| run.playback_steps.up_to(instant).len();
             until(next.unwrap_or(self.end())) - previous.map_or(0, until)
         };
-        let hops = self.runs().map(count).sum::<usize>() + 1;
-        MAX_SCENE_FRAME_MS.min(MAX_SCENE_MS / hops as f64)
+        let steps = self.runs().map(count).sum::<usize>() + 1;
+        MAX_SCENE_FRAME_MS.min(MAX_SCENE_MS / steps as f64)
     }
 }

@@ -16,9 +16,9 @@ use highwater_summary::trial::AnalyzedRun;
 use highwater_summary::{Analysis, Answer, RunIndex, Summary};
 
 use super::editing::insert;
-use super::playback::hops::Hops;
 use super::playback::moments::Moments;
 use super::playback::pace::PlaybackSlowdowns;
+use super::playback::steps::PlaybackSteps;
 
 /// The most cells that a log shows when it has half of the view's width, as in a comparison or the tree layout.
 const HALF_WIDTH_LOG_CELLS: u64 = 5;
@@ -41,7 +41,7 @@ pub struct RunResult {
     /// The run divided into scenes, for the Story view and for playback.
     pub scenes: Scenes,
     /// The instants at which playback stops to show a caption.
-    pub hops: Hops,
+    pub playback_steps: PlaybackSteps,
     /// The broker stops, leader changes, ISR shrinks, truncations and waits for timeouts, which playback shows slowly.
     pub pace: PlaybackSlowdowns,
     /// The simulated start time of each step. It is estimated for a step that never ran.
@@ -67,7 +67,7 @@ impl RunResult {
 
         Arc::new(RunResult {
             scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
-            hops: Hops::new(&run, &verdict.chain),
+            playback_steps: PlaybackSteps::new(&run, &verdict.chain),
             pace: PlaybackSlowdowns::new(&run),
             summary,
             script,

@@ -224,7 +224,7 @@ impl ClipBuilder<'_> {
             masks,
             lead_up_masks,
             narrate: spec.narrate.unwrap_or(true),
-            hops: spec.hops && narrated_outcome.is_none(),
+            plays_by_event: spec.hops && narrated_outcome.is_none(),
             metrics,
             group: spec.group,
             walkthrough,

@@ -82,17 +82,20 @@ impl Session {
             return;
         };
         let instant = run.after(step);
-        let is_hop = self
+        let is_playback_step = self
             .result
-            .hops
+            .playback_steps
             .up_to(instant)
             .last()
-            .is_some_and(|hop| hop.instant == instant);
+            .is_some_and(|step| step.instant == instant);
 
         self.play(Some(instant), None);
         self.player.waits_after = Some(instant.at);
-        if !is_hop {
-            self.playhead = self.next_hop().min(self.playback_end()).max(self.playhead);
+        if !is_playback_step {
+            self.playhead = self
+                .next_playback_step()
+                .min(self.playback_end())
+                .max(self.playhead);
         }
     }
 
@@ -115,7 +118,9 @@ impl Session {
             return self.settled_after(wait.start.max(self.playhead).at);
         }
 
-        let is_past_last_hop = self.runs().all(|run| run.hops.first_after(now).is_none());
+        let is_past_last_playback_step = self
+            .runs()
+            .all(|run| run.playback_steps.first_after(now).is_none());
         // A scenario can open with the playhead after its last step, while the cluster is still recovering. Unless the
         // user has moved the playhead, delay a new send until the recovery is over.
         let sends_after_script = is_send
@@ -125,7 +130,7 @@ impl Session {
                 .times
                 .last()
                 .is_none_or(|last| *last <= self.playhead.at);
-        if (is_past_last_hop || sends_after_script) && !self.result.run.cut_off {
+        if (is_past_last_playback_step || sends_after_script) && !self.result.run.cut_off {
             self.settled_after(self.end().at)
         } else {
             // Add the step 1 ms after the playhead. A step runs before all other events with the same timestamp, so

@@ -49,7 +49,7 @@ fn loss() -> Session {
     Session::new("acknowledged-by-one")
 }
 
-/// A scenario in the Steps view, which plays hop by hop.
+/// A scenario in the Steps view, which plays one event at a time.
 fn in_steps(id: &str) -> Session {
     Session::from_link(&format!("?scenario={id}&view=steps&v=1"))
 }
@@ -90,7 +90,7 @@ fn playback_captions_every_cause_of_the_verdict() {
             .filter_map(|frame| {
                 session.apply(Command::Seek(frame));
                 match session.caption() {
-                    Caption::Hop { events, .. } => events[0],
+                    Caption::Event { events, .. } => events[0],
                     Caption::Scenes(_) => None,
                 }
             })
@@ -139,7 +139,7 @@ fn a_bound_survives_a_pause() {
 }
 
 #[test]
-fn stepping_back_retraces_the_hops_of_one_run_or_two() {
+fn stepping_back_retraces_the_playback_steps_of_one_run_or_two() {
     for query in ["?view=steps&v=1", "?acks=1&b.acks=all&view=steps&v=1"] {
         let mut session = Session::from_link(query);
         session.apply(Command::First);
@@ -167,7 +167,7 @@ fn the_step_buttons_move_by_scene_unless_one_is_opened() {
     }
     assert_eq!(session.progress(), Progress::Finished);
     session.apply(Command::First);
-    session.apply(Command::ShowHops(true));
+    session.apply(Command::PlayByEvent(true));
     assert!(session.next_button_target() < scenes.all()[0].end);
 }
 
@@ -416,7 +416,7 @@ fn an_action_follows_the_chosen_scene_at_once_and_waits_for_one_that_plays() {
 
     for is_scene_open in [false, true] {
         let mut session = session.clone();
-        session.apply(Command::ShowHops(is_scene_open));
+        session.apply(Command::PlayByEvent(is_scene_open));
         let election = &session.result().scenes.all()[3];
         session.apply(Command::Seek(election.end));
         click(&mut session, LEADER, "Restart");

@@ -1,9 +1,9 @@
-//! Condenses a run into hops: the instants at which playback stops to show a caption.
+//! Condenses a run into playback steps: the instants at which playback stops to show a caption.
 //!
-//! Every major event, such as a fault or an election, is a hop. Any other millisecond with a visible change is one hop,
-//! captioned by its most important event, unless that event repeats the previous hop's. A message's departure can also be a
-//! hop. Idle time has none, so playback skips it. In a run with many sends, a routine send is one short hop instead of one
-//! for each message.
+//! Every major event, such as a fault or an election, is a step. Any other millisecond with a
+//! visible change is one step, captioned by its most important event, unless that event repeats the
+//! previous step's. A message's departure can also be a step. Idle time has none, so playback skips
+//! it. In a run with many sends, a routine send is one short step instead of one for each message.
 
 use std::ops::Range;
 
@@ -32,7 +32,7 @@ pub enum Weight {
 
 /// An instant at which playback stops to show a caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Hop {
+pub struct PlaybackStep {
     pub instant: Instant,
     /// The event that the caption describes.
     pub event: EventId,
@@ -42,20 +42,20 @@ pub struct Hop {
 
 /// The instants at which playback of a run stops to show a caption, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Hops(Vec<Hop>);
+pub struct PlaybackSteps(Vec<PlaybackStep>);
 
-impl Hops {
+impl PlaybackSteps {
     /// Chooses the instants at which playback stops. It always stops at the events in `chain`, which caused the
     /// outcome.
-    pub fn new(run: &Run, chain: &[EventId]) -> Hops {
-        let mut hops: Vec<Hop> = Vec::new();
+    pub fn new(run: &Run, chain: &[EventId]) -> PlaybackSteps {
+        let mut steps: Vec<PlaybackStep> = Vec::new();
         let mut previous = None;
         let traffic = steady_traffic(run);
 
         for events in run.events.chunk_by(|a, b| a.at == b.at) {
             let mut candidates: Vec<_> = events
                 .iter()
-                .filter_map(|event| Some((event, hop_weight(run, event, chain, &traffic)?)))
+                .filter_map(|event| Some((event, playback_weight(run, event, chain, &traffic)?)))
                 .collect();
             let Some(top) = candidates.iter().map(|(_, weight)| *weight).max() else {
                 continue;
@@ -71,46 +71,46 @@ impl Hops {
                 candidates.truncate(1);
             }
 
-            if let Some(departure) = message_departure_hop(run, first)
-                && hops
+            if let Some(departure) = message_departure_step(run, first)
+                && steps
                     .last()
                     .is_some_and(|last| last.instant < departure.instant)
             {
-                hops.push(departure);
+                steps.push(departure);
             }
-            hops.extend(candidates.into_iter().map(|(event, weight)| Hop {
+            steps.extend(candidates.into_iter().map(|(event, weight)| PlaybackStep {
                 instant: run.after(event.id),
                 event: event.id,
                 weight,
             }));
-            // The last hop of a millisecond also shows the events that have no hop of their own.
-            if let Some(last) = hops.last_mut() {
+            // The last step of a millisecond also shows the events that have no step of their own.
+            if let Some(last) = steps.last_mut() {
                 last.instant = end_of_millisecond(run, first);
             }
         }
-        Hops(hops)
+        PlaybackSteps(steps)
     }
 
-    /// Splits the hops into those at or before `instant` and those after it.
-    pub fn split(&self, instant: Instant) -> (&[Hop], &[Hop]) {
+    /// Splits the steps into those at or before `instant` and those after it.
+    pub fn split(&self, instant: Instant) -> (&[PlaybackStep], &[PlaybackStep]) {
         self.0
-            .split_at(self.0.partition_point(|hop| hop.instant <= instant))
+            .split_at(self.0.partition_point(|step| step.instant <= instant))
     }
 
-    /// The hops at or before `instant`.
-    pub(crate) fn up_to(&self, instant: Instant) -> &[Hop] {
+    /// The steps at or before `instant`.
+    pub(crate) fn up_to(&self, instant: Instant) -> &[PlaybackStep] {
         let (past, _) = self.split(instant);
         past
     }
 
-    pub(crate) fn first_after(&self, instant: Instant) -> Option<&Hop> {
+    pub(crate) fn first_after(&self, instant: Instant) -> Option<&PlaybackStep> {
         let (_, future) = self.split(instant);
         future.first()
     }
 }
 
 /// Adjusts an event's [`weight`] for the `chain` of causes and the period of steady `traffic`.
-fn hop_weight(
+fn playback_weight(
     run: &Run,
     event: &Event,
     chain: &[EventId],
@@ -148,7 +148,7 @@ fn end_of_millisecond(run: &Run, event: &Event) -> Instant {
 }
 
 /// Returns an extra playback stop at the sending of the message that caused `event`, so that the user sees the message travel.
-fn message_departure_hop(run: &Run, event: &Event) -> Option<Hop> {
+fn message_departure_step(run: &Run, event: &Event) -> Option<PlaybackStep> {
     let trigger = run.events.get(event.cause.trigger?.0 as usize)?;
     let EventKind::MessageArrived { message } = trigger.kind else {
         return None;
@@ -159,7 +159,7 @@ fn message_departure_hop(run: &Run, event: &Event) -> Option<Hop> {
         return None;
     }
 
-    Some(Hop {
+    Some(PlaybackStep {
         instant: end_of_millisecond(run, sent),
         event: sent.id,
         weight: Weight::Minor,
@@ -171,7 +171,7 @@ fn weight(run: &Run, event: &Event) -> Option<Weight> {
     Some(match &event.kind {
         _ if event.idle || event.removes_nothing() => return None,
         _ if is_turning_point(event) => Weight::Major,
-        EventKind::Step { step } => return step_weight(run, *step as usize),
+        EventKind::Step { step } => return script_step_weight(run, *step as usize),
         // Skip the initial leader's election at 0 ms, because every run has it.
         EventKind::BecameLeader { .. } if event.at.0 == 0 => return None,
         EventKind::Incident {
@@ -209,7 +209,7 @@ fn weight(run: &Run, event: &Event) -> Option<Weight> {
     })
 }
 
-fn step_weight(run: &Run, index: usize) -> Option<Weight> {
+fn script_step_weight(run: &Run, index: usize) -> Option<Weight> {
     if matches!(run.steps.get(index)?.outcome, StepOutcome::Impossible(_)) {
         return Some(Weight::Major);
     }
@@ -220,7 +220,8 @@ fn step_weight(run: &Run, index: usize) -> Option<Weight> {
         | Action::AwaitAck(_)
         | Action::Wait(_)
         | Action::Check => None,
-        // Rank these steps low, so that the caption describes the step's effect instead of the step itself.
+        // Rank these script steps low, so that the caption describes the step's effect instead of
+        // the step itself.
         Action::Produce(_)
         | Action::Fetch { .. }
         | Action::Kill(_)
