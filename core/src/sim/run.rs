@@ -97,8 +97,8 @@ impl Checkpoint {
     }
 }
 
-/// Runs a scenario until only idle polling and heartbeats remain, or until it is [cut
-/// off](Run::cut_off). The result is deterministic.
+/// Runs a scenario until only idle polling and heartbeats remain, or until it [hits the simulation
+/// limit](Run::cut_off). The result is deterministic.
 pub fn run(scenario: &Scenario) -> Run {
     run_watched(scenario, EVENT_LIMIT, &mut |_, _| {})
 }
@@ -147,7 +147,7 @@ fn record(
         let events_before = recorder.event_count();
         match settle::run_status(&simulation, &recorder) {
             RunStatus::Over(end) => break end,
-            RunStatus::CutOff(end) => {
+            RunStatus::HitLimit(end) => {
                 cut_off = true;
                 break end;
             }
@@ -264,7 +264,8 @@ impl Run {
     /// state after all of them.
     pub fn at(&self, instant: Instant) -> State {
         let wanted = self.events_before(instant);
-        // Return the stored last state, because a run that was cut off may loop forever within its last millisecond.
+        // Return the stored last state, because a run that hit the simulation limit may loop
+        // forever within its last millisecond.
         if self.cut_off && wanted == self.events.len() && instant.at >= self.end {
             return self.last.clone();
         }
@@ -308,7 +309,7 @@ impl Run {
         self.checkpoints.len()
     }
 
-    /// Where the run was cut off, if it was.
+    /// Where the run hit the simulation limit, if it did.
     pub fn stopped_early(&self) -> Option<CutOff> {
         let steps_left = self
             .scenario
@@ -337,7 +338,8 @@ impl Run {
         })
     }
 
-    /// Tells which of the waits that are open at the end would end by themselves. Nothing is known if the run was cut off.
+    /// Tells which of the waits that are open at the end would end by themselves. Nothing is known
+    /// if the run hit the simulation limit.
     ///
     /// The first call simulates several more minutes on a copy of the last state. The run itself does not change.
     ///

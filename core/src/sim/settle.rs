@@ -24,7 +24,7 @@ pub enum RunStatus {
     /// The run finished at this time.
     Over(Millis),
     /// The run stopped at this time with work still pending.
-    CutOff(Millis),
+    HitLimit(Millis),
 }
 
 /// Decides whether the run should continue.
@@ -62,7 +62,7 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
         return RunStatus::Until(until);
     }
     if until == limit && has_pending_work(simulation) {
-        RunStatus::CutOff(limit.max(simulation.now))
+        RunStatus::HitLimit(limit.max(simulation.now))
     } else {
         RunStatus::Over(last)
     }

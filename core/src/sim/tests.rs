@@ -458,7 +458,7 @@ fn an_unregistered_broker_accepts_no_requests() {
 }
 
 #[test]
-fn the_end_of_a_cut_off_run_is_where_it_stopped() {
+fn the_end_of_a_run_that_hit_the_limit_is_where_it_stopped() {
     let scenario =
         crate::scenario::parse("at 5ms produce\nat 5ms kill 2\nat 5ms kill 3").expect("a script");
     let first_kill = |run: &super::Run| !run.last().cluster().brokers[1].is_up();

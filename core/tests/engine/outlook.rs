@@ -77,7 +77,7 @@ fn a_wait_ends_by_itself_only_if_a_timer_frees_it() {
 }
 
 #[test]
-fn nothing_is_known_of_a_run_that_was_cut_off() {
+fn nothing_is_known_of_a_run_that_hit_the_limit() {
     let run = sim::run_watched(&parse("at 9s kill 1").unwrap(), 50, &mut |_, _| {});
     assert!(run.cut_off);
     assert_eq!([run.outlook().writes, run.outlook().reads], [Unknown; 2]);

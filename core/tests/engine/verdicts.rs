@@ -1,4 +1,4 @@
-//! Reordering, lost initial records and cut-off runs.
+//! Reordering, lost initial records and runs that hit the simulation limit.
 
 use crate::support::*;
 use highwater_core::kafka::ids::Offset;
@@ -40,7 +40,7 @@ fn only_committed_initial_records_count_as_lost() {
 }
 
 #[test]
-fn a_cut_off_run_is_never_safe() {
+fn a_run_that_hit_the_limit_is_never_safe() {
     let run = sim::run(&scenario("at 0 produce / at 3h produce / after 8ms kill 1"));
     let verdict = verdict(&run);
     let end = verdict.cut_off.unwrap();

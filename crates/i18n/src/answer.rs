@@ -201,7 +201,10 @@ fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
             },
             Some(say!(text, AnswerTransactionHangs, n = transaction)),
         ),
-        Data::Incomplete => (say!(text, AnswerIncomplete), Some(say!(text, AnswerCutOff))),
+        Data::Incomplete => (
+            say!(text, AnswerIncomplete),
+            Some(say!(text, AnswerHitLimit)),
+        ),
         Data::Duplicated(records, copies) => (
             say!(text, AnswerDuplicated, records = names(records)),
             (*copies > 2).then(|| say!(text, AnswerTimes, n = copies)),
@@ -307,7 +310,7 @@ fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
     let (value, mut notes) = describe_availability(text, answer, answer.writes, &ACK_WAIT);
     match describe_failed_sends(text, answer) {
         Some(failed) if has_failures_without_delay(answer) => {
-            let note = (!answer.cut_off).then(|| say!(text, AnswerButNoOutage));
+            let note = (!answer.hit_limit).then(|| say!(text, AnswerButNoOutage));
             (failed, note.into_iter().collect())
         }
         failed => {
@@ -398,7 +401,7 @@ fn describe_delays(
     let Some(time) = outage else {
         let value = match late(messages.late) {
             Some(value) => value,
-            None if answer.cut_off => say!(text, AnswerNotStoppedYet),
+            None if answer.hit_limit => say!(text, AnswerNotStoppedYet),
             None => say!(text, AnswerNeverStopped),
         };
         return (value, batching.into_iter().collect());

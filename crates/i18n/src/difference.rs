@@ -35,7 +35,7 @@ fn subject_name(text: &Text, subject: Subject, run: &Run) -> String {
         Subject::Reordered(n) => say!(text, DifferenceReordered, records = one(n)),
         Subject::Skipped(n) => say!(text, DifferenceSkipped, records = one(n)),
         Subject::LostInitial => say!(text, DifferenceLostInitial),
-        Subject::CutOff => say!(text, DifferenceCutOff),
+        Subject::CutOff => say!(text, DifferenceHitLimit),
         Subject::Unavailable => say!(text, DifferenceUnavailable),
     }
 }

@@ -6,7 +6,7 @@ mod finding;
 use highwater_summary::Answer;
 
 pub use cause::{cause_clause, describe_limit};
-pub use finding::cut_off;
+pub use finding::describe_simulation_limit;
 pub(crate) use finding::{rejected_marker, sentence};
 
 use crate::Text;

@@ -12,7 +12,7 @@ use highwater_core::scenario::{Scenario, Script, Statement};
 use highwater_core::sim::Run;
 
 use crate::arg::list;
-use crate::headline::cut_off;
+use crate::headline::describe_simulation_limit;
 use crate::in_force::not_in_force;
 use crate::{Text, kafka_names, other_clients, say};
 pub use traffic_pause::traffic_pause;
@@ -53,7 +53,10 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
 fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
     let scenario = &run.scenario;
     let mut severe = Vec::new();
-    severe.extend(run.stopped_early().map(|end| cut_off(text, end)));
+    severe.extend(
+        run.stopped_early()
+            .map(|end| describe_simulation_limit(text, end)),
+    );
     severe.extend(release_warnings(text, run));
     severe.extend(invalid_config_warnings(text, scenario));
     severe.extend(missing_feature_warnings(text, scenario, client));

@@ -145,7 +145,7 @@ fn a_reassignment_that_replaces_another_under_zookeeper_has_a_warning() {
 }
 
 #[test]
-fn a_cut_off_run_is_incomplete_in_every_language() {
+fn a_run_that_hit_the_limit_is_incomplete_in_every_language() {
     let run = run(&parse("at 0 produce\nat 3h produce").expect("a script"));
     for text in every_language() {
         let warning = &warnings(&text, &run)[0];

@@ -32,8 +32,8 @@ pub struct NoEffect {
 }
 
 /// Reports that a setting change prevented the worst [`Problem`] of the run `before`, such as a
-/// lost record. `None` unless the run `after` proves it: a run that was cut off, or that damages
-/// its data in a worse way, does not count.
+/// lost record. `None` unless the run `after` proves it: a run that hit the simulation limit, or
+/// that damages its data in a worse way, does not count.
 pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<ChangeRemark> {
     let problem = Problem::of(before.answer(), &before.verdict)?;
     let runs = [before, after].map(RunResult::analyzed);
@@ -44,9 +44,10 @@ pub fn prevention_remark(before: &RunResult, after: &RunResult) -> Option<Change
     Some(ChangeRemark::Prevented(problem, costs))
 }
 
-/// Explains a change of `toggle` that left the overall outcome ([`RunResult::answer`]) the same, by naming a record that
-/// was affected or the reason why none was. `None` if the outcome changed or a run was cut off. Never reports "no effect"
-/// for runs that end unavailable for different reasons.
+/// Explains a change of `toggle` that left the overall outcome ([`RunResult::answer`]) the same, by
+/// naming a record that was affected or the reason why none was. `None` if the outcome changed or a
+/// run hit the simulation limit. Never reports "no effect" for runs that end unavailable for
+/// different reasons.
 pub fn same_outcome_remark(
     toggle: Toggle,
     before: &RunResult,

@@ -135,7 +135,7 @@ mod tests {
             let mut changed = scenario.clone();
             names::set(&mut changed.settings, toggle.name(), value).unwrap();
             // The event limit cuts a run off at a time that any extra event moves.
-            !own.cut_off && answer(&changed) != own
+            !own.hit_limit && answer(&changed) != own
         })
     }
 

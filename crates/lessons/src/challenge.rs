@@ -172,7 +172,7 @@ impl Rules {
     }
 
     /// Returns whether each goal is met at the script's last step. A goal about a record that was never sent is not met.
-    /// A run that was cut off by a simulator limit meets no goal.
+    /// A run that hit the simulation limit meets no goal.
     pub fn grade(&self, result: &RunResult) -> Vec<bool> {
         let met = |goal: &Condition| {
             !result.run.cut_off && goal.holds(result, present(result)) == Ok(true)

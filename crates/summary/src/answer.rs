@@ -62,7 +62,7 @@ pub struct Answer {
     /// Whether the longest outage of writes blocked only `acks=all` sends, as shown by an ack that arrived during the outage.
     pub only_acks_all: bool,
     /// Whether a simulation limit ended the run early. If so, an unfinished outage might end in a longer run.
-    pub cut_off: bool,
+    pub hit_limit: bool,
     /// Whether a record in the log is unreadable when the run ends, and no timer will change that.
     pub records_stay_hidden: bool,
     /// A short explanation of the worst problem, and of any outage that never ends. An uneventful run has at most one note.
@@ -165,7 +165,7 @@ impl Answer {
                 .map(|write| write.records.end - write.records.start)
                 .sum(),
             only_acks_all: write_outage.is_some_and(|outage| facts.has_ack_during(outage.period)),
-            cut_off: facts.run.cut_off,
+            hit_limit: facts.run.cut_off,
             records_stay_hidden: reads.longest_wait.is_some_and(|wait| wait.end.is_none())
                 && facts.run.outlook().records == Recovery::NeedsRepair,
             reasons: reason::choose_reasons(facts, record_problems.first(), &delays, weakest),
@@ -194,7 +194,7 @@ impl Answer {
             Part::Reads if self.reads.delay() >= LONG_WAIT => Severity::Warning,
             Part::Writes if self.writes.delay() >= NOTICEABLE => Severity::Neutral,
             Part::Reads if self.reads.delay() >= NOTICEABLE => Severity::Neutral,
-            Part::Writes | Part::Reads if self.cut_off => Severity::Neutral,
+            Part::Writes | Part::Reads if self.hit_limit => Severity::Neutral,
             Part::Writes | Part::Reads => Severity::Good,
         }
     }

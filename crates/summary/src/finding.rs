@@ -72,7 +72,7 @@ pub enum Finding {
     /// Records that were already committed in the script's `start` section were lost.
     LostInitial(Vec<Range<Offset>>),
     /// A simulation limit ended the run early.
-    CutOff(CutOff),
+    HitLimit(CutOff),
 
     /// With `acks=1`, the leader acknowledged these records before replication. `crashed` is true if it then crashed.
     EarlyAck { records: Records, crashed: bool },

@@ -89,7 +89,7 @@ impl Remedy {
 enum TrialFailure {
     /// The change is invalid, or its run shows that it does not help.
     Refuted,
-    /// The run was cut off before it showed the problem.
+    /// The run hit the simulation limit before it showed the problem.
     Undecided,
 }
 

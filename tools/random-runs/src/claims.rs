@@ -98,7 +98,8 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     };
 
     let longer = with_late_probes(scenario, &before);
-    // The event limit is raised because retries during an endless outage add many events, and a cut-off run is skipped.
+    // The event limit is raised because retries during an endless outage add many events, and a run
+    // that hit the simulation limit is skipped.
     let Some(after) = SummarizedRun::simulate_with_event_limit(&longer, 15 * MOST_EVENTS) else {
         return Ok(0);
     };
@@ -354,7 +355,7 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
             }
         }
 
-        // `None` for a rerun that is invalid or cut off, which proves nothing.
+        // `None` for a rerun that is invalid or hit the simulation limit, which proves nothing.
         let moves = [value.0 / 8 + 1, value.0 * 8 + LONG_WAIT.0].map(|value| {
             let after = SummarizedRun::simulate(&with(value)?)?;
             Some(times(&after) != times(&before))

@@ -295,7 +295,7 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::Data(_)
         | Finding::NoAcknowledgedLoss
         | Finding::LostInitial(_)
-        | Finding::CutOff(_)
+        | Finding::HitLimit(_)
         | Finding::Aborted(_)
         | Finding::PositionPassed(_)
         | Finding::ResetToLatest(_)

@@ -235,7 +235,7 @@ pub struct Tally {
     /// The total number of simulated events.
     pub events: u64,
     /// The number of runs that a limit stopped early.
-    pub cut_off: u64,
+    pub hit_limit: u64,
     /// The number of claims that each experiment checked, keyed by the experiment's name.
     pub claims: BTreeMap<&'static str, u64>,
     /// The number of violations of each property that were expected, given the scenario's settings and faults.
@@ -250,7 +250,7 @@ impl Tally {
     pub fn add(&mut self, other: Tally) {
         self.runs += other.runs;
         self.events += other.events;
-        self.cut_off += other.cut_off;
+        self.hit_limit += other.hit_limit;
         for (name, count) in other.claims {
             *self.claims.entry(name).or_default() += count;
         }
@@ -269,7 +269,7 @@ fn check_simulator(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Resul
     }
 
     tally.events += passed.run.events.len() as u64;
-    tally.cut_off += u64::from(passed.run.cut_off);
+    tally.hit_limit += u64::from(passed.run.cut_off);
     for finding in &passed.findings {
         *tally.findings.entry(finding.property).or_default() += 1;
     }

@@ -84,7 +84,7 @@ fn run_and_report_seeds(runs: u64, seed: u64, threads: u64) -> ExitCode {
         "{} runs from seed {seed}, {} events, {} at a limit, {} failed, {:.1} s",
         total.runs,
         total.events,
-        total.cut_off,
+        total.hit_limit,
         total.failures,
         began.elapsed().as_secs_f64()
     );

@@ -92,7 +92,7 @@ impl SimulatedRun {
     /// Whether an appended record has not reached the consumer when the run ends, although reads go on.
     pub(super) fn has_unreadable_record(&self) -> bool {
         let late = self.answer.reads.wait_longer_than_outage();
-        !self.answer.cut_off && late.is_some_and(|wait| wait.end.is_none())
+        !self.answer.hit_limit && late.is_some_and(|wait| wait.end.is_none())
     }
 
     pub fn is_below_min_isr(&self) -> bool {

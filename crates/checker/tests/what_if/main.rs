@@ -31,7 +31,7 @@ fn cluster(settings: &str) -> Script {
 fn row(incident: Incident, settings: &str) -> (WhatIfRow, SimulatedRun) {
     let row = WhatIfRow::new(incident, &cluster(settings)).expect("a row");
     let run = SimulatedRun::of(&row.script).expect("a valid script");
-    assert!(!run.answer.cut_off, "{}", row.script);
+    assert!(!run.answer.hit_limit, "{}", row.script);
     (row, run)
 }
 

@@ -53,7 +53,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             let offsets = list(text, ranges.map(|range| range.write(text)).collect());
             say!(text, LostInitial, n, offsets)
         }
-        Finding::CutOff(end) => cut_off(text, *end),
+        Finding::HitLimit(end) => describe_simulation_limit(text, *end),
 
         Finding::EarlyAck {
             records,
@@ -417,10 +417,10 @@ fn min_isr_rejection(text: &Text, records: Arg<'_>, shortfall: IsrShortfall) -> 
 }
 
 /// Describes a run that the simulator stopped early because it reached a simulation limit.
-pub fn cut_off(text: &Text, end: CutOff) -> String {
+pub fn describe_simulation_limit(text: &Text, end: CutOff) -> String {
     match end.steps_left {
-        0 => say!(text, CutOffUnsettled, at = end.at),
-        n => say!(text, CutOff, at = end.at, n),
+        0 => say!(text, HitLimitUnsettled, at = end.at),
+        n => say!(text, HitLimit, at = end.at, n),
     }
 }
 

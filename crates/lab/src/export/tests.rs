@@ -576,7 +576,7 @@ fn the_cluster_exports_alone_or_above_the_timelines() {
 }
 
 #[test]
-fn a_cut_off_run_never_exports_as_a_success() {
+fn a_run_that_hit_the_limit_never_exports_as_a_success() {
     let text = Text::english();
     let success = Session::from_link("?script=0_produce&acks=1&v=1");
     let success = success.result().headline(&text).title;

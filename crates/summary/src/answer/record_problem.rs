@@ -39,7 +39,7 @@ pub fn find_all(facts: Facts<'_>) -> Vec<RecordProblem> {
     let record_problems = [
         find_lost_records(facts),
         find_lost_marker(facts),
-        cut_off.map(|end| RecordProblem::new(Data::Incomplete, [Finding::CutOff(end)])),
+        cut_off.map(|end| RecordProblem::new(Data::Incomplete, [Finding::HitLimit(end)])),
         find_duplicated_records(facts),
         find_reordered_records(facts),
         find_skipped_records(facts),

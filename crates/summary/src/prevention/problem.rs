@@ -35,7 +35,8 @@ pub enum Problem {
 }
 
 impl Problem {
-    /// The worst damage that remains when a run ends, if any. A cut-off run has no `Stall`.
+    /// The worst damage that remains when a run ends, if any. A run that hit the simulation limit
+    /// has no `Stall`.
     pub fn of(answer: &Answer, verdict: &Verdict) -> Option<Problem> {
         let skipped = skipped_and_retained(verdict);
         match &answer.data {
@@ -44,7 +45,7 @@ impl Problem {
             Data::Duplicated(records, _) => Some(Problem::Duplicate(records.clone())),
             Data::Reordered(records) => Some(Problem::Reorder(records.clone())),
             Data::Skipped(_) if !skipped.is_empty() => Some(Problem::Skip(skipped)),
-            _ if answer.cut_off => None,
+            _ if answer.hit_limit => None,
             _ => {
                 let writes = answer.writes.needs_repair();
                 let reads = answer.reads.needs_repair();
@@ -109,7 +110,7 @@ impl Problem {
             Some(Unavailable::NoLeader { .. } | Unavailable::LeaderDown(_))
         );
         // A fenced leader may still serve the clients, but only until they refresh their metadata.
-        if other.cut_off || (self.is_outage() && lacks_leader) {
+        if other.hit_limit || (self.is_outage() && lacks_leader) {
             return false;
         }
 
@@ -158,7 +159,7 @@ pub(super) fn is_lesser_loss([before, after]: [AnalyzedRun<'_>; 2]) -> bool {
         && !misleads_producer(after)
         && !after.answer().data.lost_records().is_empty()
         && after.summary.unnamed_losses.is_empty()
-        && !after.answer().cut_off
+        && !after.answer().hit_limit
 }
 
 /// Whether a lost record was acknowledged, was sent with `acks=0`, or predates the script.

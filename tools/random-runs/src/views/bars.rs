@@ -28,7 +28,8 @@ struct Bar {
 /// Tells whether a period (start, end) is drawn as a piece (left edge, width).
 type IsDrawnAs<'a> = &'a dyn Fn((Millis, Millis), &(i32, i32)) -> bool;
 
-/// Checks the bars of sends, HW lags and stopped brokers. Returns their number, or 0 if the run is cut off.
+/// Checks the bars of sends, HW lags and stopped brokers. Returns their number, or 0 if the run hit
+/// the simulation limit.
 ///
 /// # Errors
 ///

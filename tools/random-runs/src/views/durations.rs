@@ -16,8 +16,9 @@ use highwater_i18n::impact::duration;
 use super::ViewInputs;
 use super::lags::{Lag, Lags, run_with_lags};
 
-/// Checks that each duration in a view ends with its own event, also in views that are cropped in the middle of a HW lag,
-/// and that Charts shows the answer's outages. Returns the number of durations checked, or 0 if the run is cut off.
+/// Checks that each duration in a view ends with its own event, also in views that are cropped in
+/// the middle of a HW lag, and that Charts shows the answer's outages. Returns the number of
+/// durations checked, or 0 if the run hit the simulation limit.
 ///
 /// # Errors
 ///

@@ -15,7 +15,7 @@ use super::ViewInputs;
 use crate::MOST_EVENTS;
 
 /// Checks that the Story view shows exactly the run's lost records, duplicates, and outages of 1 s or more. Returns how
-/// many it shows, or 0 if the run is cut off or the story omits scenes.
+/// many it shows, or 0 if the run hit the simulation limit or the story omits scenes.
 ///
 /// # Errors
 ///
