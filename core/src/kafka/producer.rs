@@ -264,11 +264,11 @@ impl Producer {
     /// Whether call `index` can reach the known leader. `accepts` is whether that broker is up.
     fn is_ready(&mut self, index: usize, context: &Context<'_>, accepts: bool) -> bool {
         self.known_leader.is_some_and(|leader| {
-            let silent = self.reachability.silent.contains(leader);
+            let is_unresponsive = self.reachability.silent.contains(leader);
             accepts
                 && self
                     .client_of(index)
-                    .can_connect(leader, silent, context.now)
+                    .can_connect(leader, is_unresponsive, context.now)
         })
     }
 

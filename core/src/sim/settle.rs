@@ -194,12 +194,16 @@ fn leader_has_work(simulation: &Simulation, leader: &Broker) -> bool {
 /// Whether a follower that cannot fetch will leave the ISR even if it has every record. Kafka did this before 2.1.
 fn drops_idle_follower(simulation: &Simulation, state: &Leader, leader: &Broker) -> bool {
     let network = &simulation.network;
-    let silent = |member| {
+    let is_unresponsive = |member| {
         network.gates.get(&member).is_some_and(|gate| gate.held)
             || network.is_cut(Node::Broker(member), Node::Broker(leader.id))
     };
     !simulation.cluster.settings.rules.idle_follower_stays
-        && state.committed_isr.without(leader.id).iter().any(silent)
+        && state
+            .committed_isr
+            .without(leader.id)
+            .iter()
+            .any(is_unresponsive)
 }
 
 /// Whether an ISR member is behind: it will catch up or be removed.

@@ -54,7 +54,7 @@ fn a_committed_offset_is_validated_against_its_epoch() {
 }
 
 #[test]
-fn the_consumer_leaves_a_silent_leader_after_its_request_timeout() {
+fn the_consumer_leaves_an_unresponsive_leader_after_its_request_timeout() {
     assert_eq!(fetched(&case("leader-network-down")), [0, 1, 2]);
     assert_eq!(
         fetched(&case_with(

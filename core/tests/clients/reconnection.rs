@@ -1,11 +1,11 @@
-//! Clients that time out at a silent leader before it has been replaced.
+//! Clients that time out at an unresponsive leader before it has been replaced.
 
 use super::*;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{impact, verdict};
 
-fn silent_leader(settings: &str, steps: &str) -> Run {
+fn unresponsive_leader(settings: &str, steps: &str) -> Run {
     of(&format!(
         "set retries=100 {settings}\nat 1s blackhole 1\nat 1s produce\n{steps}"
     ))
@@ -33,7 +33,7 @@ fn a_short_request_timeout_adds_the_connection_setup_timeout() {
         ("request.timeout.ms=5000 version=2.6", "", 9),
     ] {
         assert_eq!(
-            seconds_to_ack(&silent_leader(settings, steps)),
+            seconds_to_ack(&unresponsive_leader(settings, steps)),
             seconds,
             "{settings} {steps}"
         );
@@ -42,7 +42,7 @@ fn a_short_request_timeout_adds_the_connection_setup_timeout() {
 
 #[test]
 fn the_wait_after_the_election_is_for_the_connection() {
-    let run = silent_leader("request.timeout.ms=5000", "");
+    let run = unresponsive_leader("request.timeout.ms=5000", "");
     let wait = impact(&run).writes.remove(0).ack.unwrap();
     let long = wait
         .holds
@@ -59,7 +59,7 @@ fn the_wait_after_the_election_is_for_the_connection() {
 
 #[test]
 fn the_consumer_waits_for_its_connection_too() {
-    let run = silent_leader(
+    let run = unresponsive_leader(
         "request.timeout.ms=10000 consumer.request.timeout.ms=5000",
         "",
     );

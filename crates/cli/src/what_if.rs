@@ -229,7 +229,7 @@ impl FinishedTable {
             "depends_on_client": depends_on_client,
             "search": search,
             "lagging": lagging,
-            "silent": row.silent.as_deref().map(run),
+            "silent": row.unreachable.as_deref().map(run),
             "notes": self.row_notes(words),
         })
     }

@@ -16,7 +16,7 @@ pub struct ZoneFailure {
     /// The number of replicas in each zone, ordered by zone name.
     pub replicas: Vec<usize>,
     /// Whether the zone's traffic was dropped (`blackhole`) instead of its processes being killed.
-    pub is_silent: bool,
+    pub is_unreachable: bool,
     /// The time from the zone's failure to the next ack on the real cluster. `None` if the send failed.
     pub recorded: Option<Millis>,
     /// The time from the zone's failure to the next ack in the model. `None` if the send was not acknowledged.
@@ -57,7 +57,7 @@ impl ZoneFailure {
         Some(ZoneFailure {
             id: trace.id.clone(),
             replicas: zones.chunk_by(|a, b| a == b).map(<[_]>::len).collect(),
-            is_silent: matches!(scenario.steps[fault].action, Action::Blackhole(_)),
+            is_unreachable: matches!(scenario.steps[fault].action, Action::Blackhole(_)),
             recorded: matches!(ack, Ack::Success(_)).then_some(waited),
             model: acknowledged.map(|ack| ack.at.since(began)),
         })

@@ -47,7 +47,7 @@ fn each_row_of_the_table_is_the_worst_of_its_recorded_cases() {
     for (incident, faults) in [
         (Incident::Restart, &[NodeFault::Stop][..]),
         (Incident::Crash, &[NodeFault::Kill]),
-        (Incident::Silent, &[NodeFault::Blackhole]),
+        (Incident::Unreachable, &[NodeFault::Blackhole]),
         (Incident::Hang, &[NodeFault::Freeze, NodeFault::PauseFetch]),
     ] {
         let row = SimulatedRun::of(&WhatIfRow::new(incident, &cluster).unwrap().script).unwrap();

@@ -54,8 +54,8 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
         let wait = settings.request_timeout;
         found.push(say!(text, ClientOwnTimeout, name, setting, max, wait));
     }
-    if client == Client::KafkaJs && timed_out && writes.iter().any(waited_for_silent_leader) {
-        found.push(say!(text, ClientKeepsSilentLeader, name));
+    if client == Client::KafkaJs && timed_out && writes.iter().any(waited_for_unresponsive_leader) {
+        found.push(say!(text, ClientKeepsUnresponsiveLeader, name));
     }
 
     let has_duplicate = verdict.records.iter().any(|record| record.duplicated);
@@ -127,7 +127,7 @@ fn spends_retries_on_failed_connections(client: Client, run: &Run) -> bool {
         && run.scenario.settings.retries < UNLIMITED_RETRIES
 }
 
-fn waited_for_silent_leader(write: &Write) -> bool {
+fn waited_for_unresponsive_leader(write: &Write) -> bool {
     let mut holds = write.ack.iter().flat_map(|wait| &wait.holds);
     holds.any(|hold| {
         matches!(

@@ -93,8 +93,9 @@ pub enum WaitReason {
     ConsumerAtStalledFollower(BrokerId),
     /// The producer waited for a former leader.
     WrongLeader { broker: BrokerId, timed_out: bool },
-    /// An `acks=0` producer kept using this former leader, because it could not notice that the broker was silent.
-    ProducerAtSilentBroker(BrokerId),
+    /// An `acks=0` producer kept using this former leader, because it could not notice that the
+    /// broker was unresponsive.
+    ProducerAtUnresponsiveBroker(BrokerId),
     /// The producer could not reach this leader.
     Unreachable(BrokerId),
     /// The producer was connecting to this former leader, which did not answer connection attempts.
@@ -187,7 +188,7 @@ impl WaitCause {
         let is_client = matches!(
             self.cause,
             WaitReason::WrongLeader { .. }
-                | WaitReason::ProducerAtSilentBroker(_)
+                | WaitReason::ProducerAtUnresponsiveBroker(_)
                 | WaitReason::Connecting(_)
                 | WaitReason::ConsumerUnanswered { .. }
                 | WaitReason::ConsumerConnecting(_)

@@ -16,8 +16,8 @@ impl Controller {
     /// broker's session valid. The only effect is that the broker's restart takes longer.
     pub fn has_valid_session(&self, settings: &Settings, now: Millis, broker: BrokerId) -> bool {
         self.brokers.get(&broker).is_some_and(|registration| {
-            let silent = now.since(registration.last_contact);
-            !registration.fenced && silent <= settings.session_timeout
+            let since_contact = now.since(registration.last_contact);
+            !registration.fenced && since_contact <= settings.session_timeout
         })
     }
 

@@ -58,12 +58,13 @@ impl Client {
             .is_none_or(|connection| connection.in_flight.len() < limit)
     }
 
-    /// Whether the client may connect to `broker` now. Reconnecting requires that the reconnect back-off has passed and
-    /// that the broker can answer the handshake. `silent` means that the broker is not responding.
-    pub fn can_connect(&self, broker: BrokerId, silent: bool, now: Millis) -> bool {
+    /// Whether the client may connect to `broker` now. Reconnecting requires that the reconnect
+    /// back-off has passed and that the broker can answer the handshake. `is_unresponsive` means
+    /// that the broker is not responding.
+    pub fn can_connect(&self, broker: BrokerId, is_unresponsive: bool, now: Millis) -> bool {
         self.disconnected_at
             .get(&broker)
-            .is_none_or(|at| !silent && now >= at.plus(RECONNECT_BACKOFF))
+            .is_none_or(|at| !is_unresponsive && now >= at.plus(RECONNECT_BACKOFF))
     }
 
     /// Returns the connection to a broker, opening one with `id` if there is none.

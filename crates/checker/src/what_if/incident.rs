@@ -16,7 +16,8 @@ pub enum Incident {
     /// A broker's process dies.
     Crash,
     /// A machine stops responding without closing its connections.
-    Silent,
+    #[serde(rename = "silent")]
+    Unreachable,
     /// A follower stops fetching, or its whole process freezes.
     Hang,
     /// Two brokers crash.
@@ -38,7 +39,7 @@ impl Incident {
     pub const ALL: [Incident; 10] = [
         Incident::Restart,
         Incident::Crash,
-        Incident::Silent,
+        Incident::Unreachable,
         Incident::Hang,
         Incident::Two,
         Incident::Zone,
@@ -73,8 +74,9 @@ impl Incident {
     pub fn failure_deciding_loss(self, loss_report: &LossReport) -> Option<Failure> {
         let failures: &[Failure] = match self {
             Incident::Crash | Incident::Zone => &[Failure::OneCrash],
-            // A power loss comes first, because its counterexample is closer to a silent machine than a cut-off leader's is.
-            Incident::Silent => &[Failure::PowerLoss, Failure::NetworkPartition],
+            // A power loss comes first, because its counterexample is closer to an unreachable
+            // machine than a cut-off leader's is.
+            Incident::Unreachable => &[Failure::PowerLoss, Failure::NetworkPartition],
             Incident::Two => &[Failure::TwoCrashes],
             Incident::NetworkPartition | Incident::Split => &[Failure::NetworkPartition],
             Incident::PowerLoss => &[Failure::PowerLoss],

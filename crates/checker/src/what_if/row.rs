@@ -25,7 +25,7 @@ pub struct WhatIfRow {
     /// For [`Incident::Zone`], the zones whose loss stops writes until it is repaired.
     pub critical_zones: Vec<String>,
     /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding instead of crashing.
-    pub silent: Option<String>,
+    pub unreachable: Option<String>,
     /// For [`Incident::Zone`] and [`Incident::Split`], what happens if the other zones' followers have already left the ISR.
     pub lagging: Option<LaggingOutcome>,
 }
@@ -36,8 +36,8 @@ impl WhatIfRow {
     pub fn new(incident: Incident, cluster: &Script) -> Option<WhatIfRow> {
         let variants = simulate(scripts::variant_scripts(incident, cluster));
         let partial = simulate(scripts::partial_scripts(incident, cluster));
-        let silent = match incident {
-            Incident::Zone => simulate(scripts::silent_zone_scripts(cluster)),
+        let unreachable = match incident {
+            Incident::Zone => simulate(scripts::unreachable_zone_scripts(cluster)),
             _ => Vec::new(),
         };
 
@@ -67,7 +67,7 @@ impl WhatIfRow {
                 ..writes.unwrap_or(main).problems
             },
             critical_zones: zones.into_iter().map(str::to_owned).collect(),
-            silent: worst(silent.iter(), Variant::rank).map(|run| run.script.clone()),
+            unreachable: worst(unreachable.iter(), Variant::rank).map(|run| run.script.clone()),
             lagging: LaggingOutcome::new(incident, cluster),
         })
     }

@@ -34,14 +34,14 @@ pub fn partial_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     with_worst_active_controller(match incident {
         Incident::Zone => zone_member_scripts(cluster, "kill"),
         Incident::Split => extend_past_metadata_refresh(zone_member_scripts(cluster, "isolate")),
-        Incident::PowerLoss => fault_scripts(Incident::Silent, cluster),
-        Incident::CrashesAndPowerLoss => vec![crashes_and_silence_script(cluster)],
+        Incident::PowerLoss => fault_scripts(Incident::Unreachable, cluster),
+        Incident::CrashesAndPowerLoss => vec![crashes_and_blackhole_script(cluster)],
         _ => Vec::new(),
     })
 }
 
 /// The scripts in which a zone is blackholed instead of crashing.
-pub fn silent_zone_scripts(cluster: &Script) -> Vec<String> {
+pub fn unreachable_zone_scripts(cluster: &Script) -> Vec<String> {
     with_worst_active_controller(zone_failure_scripts(cluster, "blackhole"))
 }
 
@@ -84,7 +84,7 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     match incident {
         Incident::Restart => vec![rolling_restart_script(cluster)],
         Incident::Crash => fail_each_broker("kill"),
-        Incident::Silent => fail_each_broker("blackhole"),
+        Incident::Unreachable => fail_each_broker("blackhole"),
         Incident::PowerLoss => fail_each_broker("blackhole")
             .iter()
             .zip(representative_brokers(cluster))
@@ -109,7 +109,7 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
         Incident::CrashesAndPowerLoss => {
             let leader = replicas[0];
             vec![with_power_loss(
-                &crashes_and_silence_script(cluster),
+                &crashes_and_blackhole_script(cluster),
                 leader,
             )]
         }
@@ -125,7 +125,7 @@ fn single_broker_scripts(cluster: &Script, brokers: &[BrokerId], verb: &str) -> 
 }
 
 /// Returns a script that crashes up to two followers and blackholes the leader.
-fn crashes_and_silence_script(cluster: &Script) -> String {
+fn crashes_and_blackhole_script(cluster: &Script) -> String {
     let replicas = &cluster.settings().replicas;
     let crashed = replicas[1..].iter().take(2);
     let mut faults: Vec<_> = crashed.map(|broker| format!("kill {broker}")).collect();

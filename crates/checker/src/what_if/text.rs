@@ -25,7 +25,7 @@ pub fn incident_name(text: &Text, incident: Incident) -> String {
     match incident {
         Incident::Restart => say!(text, WhatIfRestart),
         Incident::Crash => say!(text, WhatIfCrash),
-        Incident::Silent => say!(text, WhatIfSilent),
+        Incident::Unreachable => say!(text, WhatIfUnreachable),
         Incident::Hang => say!(text, WhatIfHang),
         Incident::Two => say!(text, WhatIfTwo),
         Incident::Zone => say!(text, WhatIfZone),
@@ -41,7 +41,7 @@ pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> Strin
     match incident {
         Incident::Restart => say!(text, WhatIfRestartHelp, time = duration(RESTART_DOWNTIME)),
         Incident::Crash => say!(text, FailureOneCrashHelp),
-        Incident::Silent => say!(text, WhatIfSilentHelp),
+        Incident::Unreachable => say!(text, WhatIfUnreachableHelp),
         Incident::Hang => say!(text, WhatIfHangHelp),
         Incident::Two => say!(text, WhatIfTwoHelp),
         Incident::Zone if cluster.placement().voters().is_empty() => {

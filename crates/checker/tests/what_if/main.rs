@@ -150,9 +150,9 @@ fn each_duration_follows_its_setting() {
         ),
         (Incident::Crash, "rf=2", [None, Some(10)]),
         (Incident::Crash, "rf=1", [None, None]),
-        (Incident::Silent, "client=java", [Some(30), Some(30)]),
+        (Incident::Unreachable, "client=java", [Some(30), Some(30)]),
         (
-            Incident::Silent,
+            Incident::Unreachable,
             "request.timeout.ms=15000",
             [Some(15), Some(30)],
         ),

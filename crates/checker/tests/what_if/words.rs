@@ -75,7 +75,7 @@ fn each_time_names_its_setting() {
             "controller.quorum.fetch.timeout.ms",
         ),
         (Incident::Restart, "rf=2", "the stopped broker"),
-        (Incident::Silent, "", "request.timeout.ms = 30 s"),
+        (Incident::Unreachable, "", "request.timeout.ms = 30 s"),
         (Incident::Hang, "", "replica.lag.time.max.ms = 30 s"),
         (Incident::NetworkPartition, "", "metadata.max.age.ms"),
     ] {
@@ -87,14 +87,14 @@ fn each_time_names_its_setting() {
 #[test]
 fn another_clients_own_time_has_no_number() {
     for client in ["kafkajs", "librdkafka"] {
-        let row = worded(Incident::Silent, &format!("client={client}"));
+        let row = worded(Incident::Unreachable, &format!("client={client}"));
         assert!(row.writes.depends_on_client && row.reads.depends_on_client);
         assert!(!row.writes.value.contains("30"), "{}", row.writes.value);
     }
     let crash = worded(Incident::Crash, "client=librdkafka");
     assert!(!crash.writes.depends_on_client);
     let settings = "client=kafkajs";
-    let rows = [worded(Incident::Silent, settings)];
+    let rows = [worded(Incident::Unreachable, settings)];
     let caveats = text::caveats(
         &Text::english(),
         &cluster(settings),
@@ -141,7 +141,7 @@ fn an_isolated_only_replica_causes_an_outage_if_another_broker_has_newer_metadat
 fn writes_that_keep_being_lost_are_not_called_a_short_outage() {
     let (english, report) = (Text::english(), WhatIfReport::default());
     for (incident, acks, value, note) in [
-        (Incident::Silent, "0", "vanish unnoticed", "no error"),
+        (Incident::Unreachable, "0", "vanish unnoticed", "no error"),
         (Incident::PowerLoss, "0", "vanish unnoticed", "no error"),
         (
             Incident::NetworkPartition,
@@ -160,7 +160,7 @@ fn writes_that_keep_being_lost_are_not_called_a_short_outage() {
         let notes = row.notes(&english, &report).remove(0).text;
         assert!(notes.contains(note) && notes.contains("50 s"), "{notes}");
     }
-    let other_client = worded(Incident::Silent, "client=kafka-go").notes(&english, &report);
+    let other_client = worded(Incident::Unreachable, "client=kafka-go").notes(&english, &report);
     assert!(!other_client[0].text.contains("50 s"));
 }
 

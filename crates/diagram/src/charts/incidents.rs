@@ -307,7 +307,7 @@ fn failed_leader_label(
     if status.down.contains(leader) {
         Some(say!(text, ChartLeaderDown))
     } else if status.leaders.contains(leader) {
-        Some(say!(text, ChartLeaderSilent))
+        Some(say!(text, ChartLeaderUnresponsive))
     } else {
         None
     }

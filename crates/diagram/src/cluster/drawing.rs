@@ -38,7 +38,7 @@ const BAND_FONT: Font = Font {
     size: 11,
     bold: false,
 };
-/// The fill of a silent broker's box.
+/// The fill of an unresponsive broker's box.
 const HATCH_PATTERN: &str = r#"<defs><pattern id="hw-hatch-silent" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="cl-hatch" d="M0 0h3v9h-3z"/></pattern></defs>"#;
 
 /// Draws the cluster at `instant`, and returns the figure and its description for screen readers. If `shows_messages` is
@@ -74,7 +74,7 @@ pub fn draw_cluster(
         right: width,
         out: String::new(),
     };
-    if snapshot.brokers.iter().any(Replica::is_silent) {
+    if snapshot.brokers.iter().any(Replica::is_unresponsive) {
         canvas.out.push_str(HATCH_PATTERN);
     }
     let y = if parts.tree {

@@ -112,7 +112,7 @@ pub fn card_class(snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> &'sta
     match snapshot.replica(node) {
         None if node == Node::Controller && is_controller_down => "cl-card cl-down",
         Some(replica) if !replica.is_up() => "cl-card cl-down",
-        Some(replica) if replica.is_silent() => "cl-card cl-silent",
+        Some(replica) if replica.is_unresponsive() => "cl-card cl-silent",
         Some(replica) if replica.leading.is_some() && is_elected => "cl-card cl-leading",
         _ => "cl-card",
     }
@@ -120,7 +120,7 @@ pub fn card_class(snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> &'sta
 
 pub fn link_class(state: LinkState) -> &'static str {
     match state {
-        LinkState::Open | LinkState::Silent => "cl-open",
+        LinkState::Open | LinkState::Unresponsive => "cl-open",
         LinkState::Slow => "cl-slow",
         LinkState::Paused => "cl-paused",
         LinkState::Broken => "cl-broken",
@@ -138,7 +138,7 @@ pub fn link_label(text: &Text, link: &Link) -> String {
         LinkState::Open => request,
         LinkState::Slow => say!(text, ClusterSlowFlow),
         LinkState::Paused => say!(text, ClusterPausedFlow),
-        LinkState::Silent => say!(text, ClusterSilentFlow),
+        LinkState::Unresponsive => say!(text, ClusterUnresponsiveFlow),
         LinkState::Broken => format!("✕ {request}"),
     }
 }

@@ -25,7 +25,7 @@ pub enum LinkState {
     /// The script holds the link's messages, or has paused the follower's fetches. With `fetch=manual`, waiting is normal, so the link stays `Open`.
     Paused,
     /// The connection stays open, but no response comes: one end is blackholed, or the receiver is frozen.
-    Silent,
+    Unresponsive,
     /// The link is cut, or the other end is down.
     Broken,
 }
@@ -51,7 +51,7 @@ impl Link {
         let state = if simulation.network.is_cut(from, to) {
             LinkState::Broken
         } else if is_stalled(simulation, from, to) {
-            LinkState::Silent
+            LinkState::Unresponsive
         } else if !cluster.is_up(to) {
             LinkState::Broken
         } else if directions.into_iter().any(is_held)

@@ -134,7 +134,7 @@ impl Replica {
     }
 
     /// Whether the broker is running, but the rest of the cluster hears nothing from it.
-    pub fn is_silent(&self) -> bool {
+    pub fn is_unresponsive(&self) -> bool {
         self.is_up() && (self.frozen || self.blackholed || self.isolated)
     }
 

@@ -90,7 +90,7 @@ fn session_timeout(simulation: &Simulation, replica: &Replica) -> Option<Running
         since: registration.last_contact,
         limit: cluster.settings.session_timeout,
         has_fault: replica.process == Process::Registering
-            || is_silent_to(simulation, replica, Node::Controller),
+            || is_unresponsive_to(simulation, replica, Node::Controller),
     })
 }
 
@@ -117,12 +117,12 @@ fn lag_timeout(simulation: &Simulation, replica: &Replica) -> Option<RunningTime
         limit: settings.replica_lag_time_max,
         has_fault: is_paused
             || replica.slow
-            || is_silent_to(simulation, replica, Node::Broker(broker.id)),
+            || is_unresponsive_to(simulation, replica, Node::Broker(broker.id)),
     })
 }
 
 /// Whether `other` receives nothing from the replica's broker.
-fn is_silent_to(simulation: &Simulation, replica: &Replica, other: Node) -> bool {
+fn is_unresponsive_to(simulation: &Simulation, replica: &Replica, other: Node) -> bool {
     let node = Node::Broker(replica.id);
     !replica.is_up()
         || replica.frozen

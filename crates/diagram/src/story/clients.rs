@@ -63,7 +63,7 @@ fn client_cell(
 fn describe_offline(context: &SceneContext<'_>) -> String {
     let elected = context.status.partition.leader;
     if elected.is_some_and(|id| context.status.leaders.contains(id)) {
-        say!(context.text, StoryLeaderSilent)
+        say!(context.text, StoryLeaderUnresponsive)
     } else {
         say!(context.text, TimelineNoLeader)
     }
@@ -150,7 +150,7 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let unconfirmed = without_ack(NoLatency::NotRequested);
     let lost = group(&|kind| *kind == MarkKind::Lost);
     let no_ack = say!(text, TimelineNoAck);
-    let silently = say!(text, StorySilently);
+    let silently = say!(text, StoryUnreachablely);
     let (waiting, _) = waiting_records(context, |record, write| {
         if context.happened_by_end(record.sent.event) {
             write.ack.as_ref()

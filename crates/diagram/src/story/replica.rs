@@ -71,7 +71,7 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
         .filter(|fault| *fault != BrokerFault::Down);
     let role = match fault.and_then(|fault| incident(text, SpanKind::Fault(fault))) {
         // Omit the role of a broker that does not respond, because no client or broker can observe it.
-        Some(_) if status.silent.contains(broker.id) => say!(text, StorySilent),
+        Some(_) if status.blackholed.contains(broker.id) => say!(text, StoryUnreachable),
         Some(fault) if line == Some(Line::InSync) => fault,
         Some(fault) => say!(text, StoryRoleAndFault, a = role, b = fault),
         None => role,

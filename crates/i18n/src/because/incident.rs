@@ -69,7 +69,7 @@ impl Narrator<'_> {
     }
 
     /// Whether a broker was down, frozen or blackholed when `event` happened.
-    pub(super) fn was_silent(&self, of: BrokerId, event: &Event) -> bool {
+    pub(super) fn was_unresponsive(&self, of: BrokerId, event: &Event) -> bool {
         let mut halted = false;
         let mut blackholed = false;
         for earlier in self.run.events.iter().take(event.id.0 as usize) {

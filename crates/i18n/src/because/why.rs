@@ -60,7 +60,7 @@ impl Narrator<'_> {
             } if before.leader != after.leader => {
                 if after
                     .leader
-                    .is_some_and(|leader| self.was_silent(leader, event))
+                    .is_some_and(|leader| self.was_unresponsive(leader, event))
                 {
                     return Some(say!(self.text, WhyElectDown));
                 }

@@ -70,11 +70,15 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
             dead: true,
         } => say!(text, CauseDeadLeader, brokers = broker_list(brokers)),
         WaitReason::LeaderSession { brokers, .. } => {
-            say!(text, CauseSilentLeader, brokers = broker_list(brokers))
+            say!(
+                text,
+                CauseUnresponsiveLeader,
+                brokers = broker_list(brokers)
+            )
         }
         WaitReason::ClientsCutOff(broker) => say!(text, CauseClientsCutOff, broker),
         &WaitReason::LeaderAway { broker, dead: true } => say!(text, CauseLeaderDown, broker),
-        &WaitReason::LeaderAway { broker, .. } => say!(text, CauseLeaderSilent, broker),
+        &WaitReason::LeaderAway { broker, .. } => say!(text, CauseLeaderUnresponsive, broker),
         WaitReason::NoController { quorum: true } => say!(text, CauseNoQuorum),
         WaitReason::NoController { .. } => say!(text, CauseNoController),
         WaitReason::NoCandidate {
@@ -163,8 +167,8 @@ fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
         } => say!(text, CauseRequestTimeout, broker),
         &WaitReason::WrongLeader { broker, .. } => say!(text, CauseWrongLeader, broker),
         WaitReason::Unreachable(broker) => say!(text, CauseUnreachable, broker),
-        WaitReason::ProducerAtSilentBroker(broker) => {
-            say!(text, CauseProducerAtSilentBroker, broker)
+        WaitReason::ProducerAtUnresponsiveBroker(broker) => {
+            say!(text, CauseProducerAtUnresponsiveBroker, broker)
         }
         WaitReason::SequenceGap => say!(text, CauseSequenceGap),
         WaitReason::ConsumerAtStaleLeader(broker) => say!(text, CauseConsumerAtStaleLeader, broker),

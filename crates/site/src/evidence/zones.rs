@@ -21,8 +21,8 @@ pub fn ZoneFailuresSection<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     let row = |failure: ZoneFailure| {
         let replica_counts: Vec<_> = failure.replicas.iter().map(usize::to_string).collect();
         let placement = replica_counts.join(" + ");
-        let fault = if failure.is_silent {
-            say!(text, EvidenceZonesSilent)
+        let fault = if failure.is_unreachable {
+            say!(text, EvidenceZonesUnreachable)
         } else {
             say!(text, EvidenceZonesCrash)
         };

@@ -18,12 +18,17 @@ pub fn explain_send_to_former_leader(
 ) -> WaitCause {
     let mut events = facts.events_during(interval).iter();
     let timeout = events.rfind(|event| event.cause.rule == Rule::ProducerRequestTimeout);
-    let is_silent_at = |at| facts.index.at(at).is_silent_for(Node::Producer, broker);
-    if timeout.is_none() && facts.expects_no_acks() && is_silent_at(interval.middle()) {
+    let is_unresponsive_at = |at| {
+        facts
+            .index
+            .at(at)
+            .is_unresponsive_for(Node::Producer, broker)
+    };
+    if timeout.is_none() && facts.expects_no_acks() && is_unresponsive_at(interval.middle()) {
         let ends_at_refresh = interval
             .end
             .is_none_or(|end| end.0.is_multiple_of(Timeout::METADATA_MAX_AGE.value.0));
-        return WaitReason::ProducerAtSilentBroker(broker)
+        return WaitReason::ProducerAtUnresponsiveBroker(broker)
             .limited_by(ends_at_refresh.then_some(Timeout::METADATA_MAX_AGE));
     }
 

@@ -29,7 +29,7 @@ pub struct ClusterStatus {
     /// The brokers whose process is suspended, as in a long GC pause.
     pub frozen: BrokerSet,
     /// The blackholed brokers, whose network traffic is stalled.
-    pub silent: BrokerSet,
+    pub blackholed: BrokerSet,
     /// The brokers whose replica fetching is paused.
     pub paused: BrokerSet,
     pub controller_down: bool,
@@ -97,7 +97,7 @@ impl ClusterStatus {
             return Some(BrokerFault::Down);
         } else if self.frozen.contains(broker) {
             return Some(BrokerFault::Frozen);
-        } else if self.silent.contains(broker) || self.isolated.contains(broker) {
+        } else if self.blackholed.contains(broker) || self.isolated.contains(broker) {
             return Some(BrokerFault::Isolated);
         }
 
@@ -125,7 +125,7 @@ impl ClusterStatus {
 
     /// Whether a broker is frozen or blackholed, so that requests to it time out.
     pub(crate) fn is_unresponsive(&self, broker: BrokerId) -> bool {
-        self.frozen.contains(broker) || self.silent.contains(broker)
+        self.frozen.contains(broker) || self.blackholed.contains(broker)
     }
 
     pub fn is_cut(&self, a: Node, b: Node) -> bool {
@@ -141,7 +141,7 @@ impl ClusterStatus {
     }
 
     /// Whether requests of `client` to a broker go unanswered, without the connection being refused.
-    pub(crate) fn is_silent_for(&self, client: Node, broker: BrokerId) -> bool {
+    pub(crate) fn is_unresponsive_for(&self, client: Node, broker: BrokerId) -> bool {
         let refuses = self.down.contains(broker) || self.is_cut(client, Node::Broker(broker));
         !refuses && (self.is_unresponsive(broker) || self.is_link_blocked(client, broker))
     }
@@ -149,7 +149,12 @@ impl ClusterStatus {
     /// Whether a follower is down, unregistered, frozen, blackholed or cut off from the elected leader.
     pub(crate) fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
         let is_cut = |leader| self.is_cut(Node::Broker(follower), Node::Broker(leader));
-        let stopped = [&self.down, &self.registering, &self.frozen, &self.silent];
+        let stopped = [
+            &self.down,
+            &self.registering,
+            &self.frozen,
+            &self.blackholed,
+        ];
         stopped.iter().any(|set| set.contains(follower))
             || self.partition.leader.is_some_and(is_cut)
     }
@@ -260,8 +265,8 @@ impl ClusterStatus {
                 return match what {
                     Incident::Frozen => self.frozen.insert(broker),
                     Incident::Thawed => self.frozen.remove(broker),
-                    Incident::Blackholed => self.silent.insert(broker),
-                    Incident::Reconnected => self.silent.remove(broker),
+                    Incident::Blackholed => self.blackholed.insert(broker),
+                    Incident::Reconnected => self.blackholed.remove(broker),
                     _ => false,
                 };
             }

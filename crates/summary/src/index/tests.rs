@@ -94,7 +94,7 @@ fn the_index_agrees_with_the_simulator_after_every_input() {
         let index = RunIndex::new(&run);
         for (events, sets, cuts, partition) in expected {
             let s = index.status_after_events(events);
-            let found = [&s.down, &s.leaders, &s.stopping, &s.frozen, &s.silent];
+            let found = [&s.down, &s.leaders, &s.stopping, &s.frozen, &s.blackholed];
             assert_eq!(found, sets.each_ref(), "seed {seed}, event {events}");
             assert_eq!(s.partition, partition, "seed {seed}, event {events}");
             assert!(cuts.iter().all(|(a, b)| s.is_cut(*a, *b)), "seed {seed}");

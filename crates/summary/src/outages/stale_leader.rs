@@ -51,20 +51,20 @@ pub fn serving_reads(facts: Facts<'_>) -> Vec<Interval> {
 
 /// The times in which an `acks=0` producer sends to a former leader that does not respond. It expects no response, so no
 /// timeout makes it look for the new leader.
-pub fn sending_to_silent_broker(facts: Facts<'_>) -> Vec<Interval> {
+pub fn sending_to_unresponsive_broker(facts: Facts<'_>) -> Vec<Interval> {
     if !facts.expects_no_acks() {
         return Vec::new();
     }
 
     let mut intervals = Vec::new();
     for broker in facts.run.scenario.all_replicas() {
-        let silences = facts.blocked_intervals(&|status| {
-            (status.is_silent_for(Node::Producer, broker)
+        let unresponsive_periods = facts.blocked_intervals(&|status| {
+            (status.is_unresponsive_for(Node::Producer, broker)
                 && status.partition.leader != Some(broker))
             .then_some(Blocker::WrongLeader(broker))
         });
-        for silence in silences {
-            intervals.extend(while_cached(facts, Service::Writes, broker, silence));
+        for period in unresponsive_periods {
+            intervals.extend(while_cached(facts, Service::Writes, broker, period));
         }
     }
     remove_overlaps(intervals)

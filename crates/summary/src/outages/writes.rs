@@ -93,7 +93,7 @@ fn blocked_producer_intervals(
     let by_priority = [
         waits_with_fault,
         unreachable_leader_intervals(facts),
-        stale_leader::sending_to_silent_broker(facts),
+        stale_leader::sending_to_unresponsive_broker(facts),
         intervals_blocked_by_failed_sends(facts, writes),
         follower_faults_that_block_sends(facts, stalls),
         other_waits,

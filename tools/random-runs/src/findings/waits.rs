@@ -44,7 +44,7 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             window.led_while(broker, |next| history.was_unregistered(broker, next))
         }
         WaitReason::LeaderAway { broker, .. } => {
-            window.led_while(broker, |next| history.was_silent(broker, next))
+            window.led_while(broker, |next| history.was_unresponsive(broker, next))
         }
         WaitReason::LateMetadata(broker) | WaitReason::Unreachable(broker) => {
             window.led_while(broker, |_| true)
@@ -106,10 +106,12 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
         WaitReason::ConsumerAtStaleLeader(broker) => window.at_some_point(|partition, next| {
             partition.leader != Some(broker) && history.had_led(broker, next)
         }),
-        WaitReason::ProducerAtSilentBroker(broker) | WaitReason::Connecting(broker) => {
-            window.was_silent_for(Node::Producer, broker)
+        WaitReason::ProducerAtUnresponsiveBroker(broker) | WaitReason::Connecting(broker) => {
+            window.was_unresponsive_for(Node::Producer, broker)
         }
-        WaitReason::ConsumerConnecting(broker) => window.was_silent_for(Node::Consumer, broker),
+        WaitReason::ConsumerConnecting(broker) => {
+            window.was_unresponsive_for(Node::Consumer, broker)
+        }
         WaitReason::ConsumerUnanswered {
             timed_out: true, ..
         } => window.has_rule(Rule::ConsumerRequestTimeout),
@@ -186,9 +188,9 @@ impl Window<'_> {
             && self.at_some_point(|partition, _| !partition.isr.contains(broker))
     }
 
-    fn was_silent_for(&self, client: Node, broker: BrokerId) -> bool {
+    fn was_unresponsive_for(&self, client: Node, broker: BrokerId) -> bool {
         self.at_some_point(|_, next| {
-            self.history.was_silent(broker, next)
+            self.history.was_unresponsive(broker, next)
                 || self.history.had_link_blocked(client, broker, next)
         })
     }
@@ -245,7 +247,7 @@ impl<'a> History<'a> {
         latest.unwrap_or_else(|| self.starts_down(id))
     }
 
-    fn was_silent(&self, id: BrokerId, next: EventId) -> bool {
+    fn was_unresponsive(&self, id: BrokerId, next: EventId) -> bool {
         let lasts = |fault, repair| {
             let latest = self.latest(next, |kind| match *kind {
                 EventKind::Incident { broker, what }

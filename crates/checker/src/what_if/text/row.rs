@@ -266,7 +266,7 @@ fn describe_unreachable_zone(
             None => cell.value,
         }
     });
-    Some(say!(text, WhatIfIfSilent, writes, reads))
+    Some(say!(text, WhatIfIfUnreachable, writes, reads))
 }
 
 /// The notes for the runs behind the row's cells. `shown` starts with the row's main run.
@@ -304,10 +304,10 @@ fn simulated_notes(
     }
 
     let main = shown[0];
-    if let Some(silent) = row.silent.as_deref().and_then(SimulatedRun::of)
-        && let Some(sentence) = describe_unreachable_zone(text, cluster, main, &silent)
+    if let Some(unreachable) = row.unreachable.as_deref().and_then(SimulatedRun::of)
+        && let Some(sentence) = describe_unreachable_zone(text, cluster, main, &unreachable)
     {
-        add(sentence, Some(&silent.script));
+        add(sentence, Some(&unreachable.script));
     }
 
     match &row.lagging {
