@@ -35,7 +35,8 @@ pub struct FailoverRecording {
     /// The time between the producer's sends, in ms.
     pub send_interval: u64,
     /// The measurements, in the order in which they were taken.
-    pub takes: Vec<Measurement>,
+    #[serde(rename = "takes")]
+    pub measurements: Vec<Measurement>,
 }
 
 /// The result of failing one node once on the real cluster. Times are in milliseconds.
@@ -164,23 +165,23 @@ impl FailoverRecording {
     /// Groups the measurements by `fault`, `leader` and `active`, and simulates each combination in the model.
     pub fn cases(&self) -> Result<Vec<FailoverCase>> {
         let mut groups = BTreeMap::<_, Vec<Measurement>>::new();
-        for take in &self.takes {
-            let leader_first = (take.fault, !take.leader, take.active);
-            groups.entry(leader_first).or_default().push(*take);
+        for measurement in &self.measurements {
+            let leader_first = (measurement.fault, !measurement.leader, measurement.active);
+            groups.entry(leader_first).or_default().push(*measurement);
         }
         groups
             .values()
-            .map(|takes| self.simulate_case(takes))
+            .map(|measurements| self.simulate_case(measurements))
             .collect()
     }
 
-    fn simulate_case(&self, takes: &[Measurement]) -> Result<FailoverCase> {
+    fn simulate_case(&self, measurements: &[Measurement]) -> Result<FailoverCase> {
         let Measurement {
             fault,
             leader,
             active,
             ..
-        } = takes[0];
+        } = measurements[0];
         let (victim, voters) = match (leader, active) {
             (true, true) => (1, "1:active,2,3"),
             (true, false) => (1, "1,2,3:active"),
@@ -200,10 +201,13 @@ impl FailoverRecording {
             leader,
             active,
             writes: OutageDurations::new(
-                takes.iter().map(|take| take.writes),
+                measurements.iter().map(|measurement| measurement.writes),
                 model.writes.delay(),
             ),
-            reads: OutageDurations::new(takes.iter().map(|take| take.reads), model.reads.delay()),
+            reads: OutageDurations::new(
+                measurements.iter().map(|measurement| measurement.reads),
+                model.reads.delay(),
+            ),
             difference: match fault {
                 NodeFault::Stop => Some(KnownDifference::Handover),
                 NodeFault::PauseFetch => Some(KnownDifference::LagCheck {

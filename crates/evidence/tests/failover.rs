@@ -63,9 +63,13 @@ fn each_row_of_the_table_is_the_worst_of_its_recorded_cases() {
 
 #[test]
 fn no_send_failed_and_only_the_active_controllers_loss_caused_an_election() {
-    for take in recording().takes {
-        let is_lost = take.active && take.fault != NodeFault::PauseFetch;
-        assert_eq!((take.election, take.failed), (is_lost, 0), "{take:?}");
+    for measurement in recording().measurements {
+        let is_lost = measurement.active && measurement.fault != NodeFault::PauseFetch;
+        assert_eq!(
+            (measurement.election, measurement.failed),
+            (is_lost, 0),
+            "{measurement:?}"
+        );
     }
 }
 

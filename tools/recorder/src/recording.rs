@@ -18,7 +18,8 @@ pub struct DriverOutput {
 /// The output of `Failover.java`.
 #[derive(Deserialize)]
 pub struct FailoverOutput {
-    takes: Vec<Value>,
+    #[serde(rename = "takes")]
+    measurements: Vec<Value>,
     #[serde(flatten)]
     method: BTreeMap<String, Value>,
 }
@@ -45,7 +46,7 @@ pub fn failovers_to_json(release: &str, output: &FailoverOutput) -> String {
             .iter()
             .map(|(key, value)| (key.as_str(), value.to_string())),
     );
-    fields.push(("takes", format_json_array(&output.takes)));
+    fields.push(("takes", format_json_array(&output.measurements)));
     format_json_object(fields)
 }
 
