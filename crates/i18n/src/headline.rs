@@ -5,7 +5,7 @@ mod finding;
 
 use highwater_summary::Answer;
 
-pub use cause::{cause_clause, describe_limit};
+pub use cause::{cause_clause, describe_timeout};
 pub use finding::describe_simulation_limit;
 pub(crate) use finding::{rejected_marker, sentence};
 

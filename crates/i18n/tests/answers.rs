@@ -295,7 +295,7 @@ fn a_loss_without_an_election_blames_none() {
 fn a_request_timeout_decides_even_if_the_election_takes_most_of_it() {
     let script = "set version=2.8 client=java / at 1s blackhole 1 / at 1.1s produce / at 40s check";
     let answer = Answer::of(&run(script, ""));
-    let settings = [answer.writes, answer.reads].map(|part| part.limit.unwrap().setting);
+    let settings = [answer.writes, answer.reads].map(|part| part.timeout.unwrap().setting);
     assert_eq!(
         settings,
         ["request.timeout.ms", "consumer.request.timeout.ms"]

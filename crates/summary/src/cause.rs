@@ -145,7 +145,7 @@ pub enum FollowerFault {
 pub struct WaitCause {
     pub cause: WaitReason,
     /// The timeout that ended the blocking condition, or that will end it after the run.
-    pub limit: Option<Timeout>,
+    pub timeout: Option<Timeout>,
     /// How long this cause blocked the client. `None` if it is reported as the cause of the whole wait.
     pub duration: Option<Millis>,
 }
@@ -164,10 +164,10 @@ impl WaitReason {
         )
     }
 
-    pub(crate) fn limited_by(self, limit: impl Into<Option<Timeout>>) -> WaitCause {
+    pub(crate) fn with_timeout(self, timeout: impl Into<Option<Timeout>>) -> WaitCause {
         WaitCause {
             cause: self,
-            limit: limit.into(),
+            timeout: timeout.into(),
             duration: None,
         }
     }
@@ -176,7 +176,7 @@ impl WaitReason {
 impl WaitCause {
     /// Whether a setting decided this wait: a timeout, or `min.insync.replicas`.
     pub(crate) fn names_setting(&self) -> bool {
-        self.limit.is_some()
+        self.timeout.is_some()
             || matches!(
                 self.cause,
                 WaitReason::SmallIsr { .. } | WaitReason::HwFrozen { .. }
@@ -194,13 +194,13 @@ impl WaitCause {
                 | WaitReason::ConsumerConnecting(_)
                 | WaitReason::ConsumerAtStaleLeader(_)
         );
-        is_client.then_some(self.limit?.value)
+        is_client.then_some(self.timeout?.value)
     }
 }
 
 impl From<WaitReason> for WaitCause {
     fn from(cause: WaitReason) -> WaitCause {
-        cause.limited_by(None)
+        cause.with_timeout(None)
     }
 }
 
@@ -244,14 +244,14 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
             followers::explain_stale_follower_hw(facts, interval, broker)
         }
         Blocker::FetchWait(_) => {
-            WaitReason::ConsumerFetchWait.limited_by(clients::fetch_wait_limit(facts))
+            WaitReason::ConsumerFetchWait.with_timeout(clients::fetch_wait_timeout(facts))
         }
         &Blocker::WrongLeader(broker) => {
             clients::explain_send_to_former_leader(facts, interval, broker)
         }
         Blocker::Unreachable(broker) => WaitReason::Unreachable(*broker).into(),
         &Blocker::Connecting(broker) => {
-            WaitReason::Connecting(broker).limited_by(Timeout::CONNECTION_SETUP_TIMEOUT)
+            WaitReason::Connecting(broker).with_timeout(Timeout::CONNECTION_SETUP_TIMEOUT)
         }
         Blocker::PreviousTransaction(number) => WaitReason::PreviousTransaction(*number).into(),
         Blocker::Network => WaitReason::Network.into(),

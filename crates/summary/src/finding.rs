@@ -163,7 +163,7 @@ pub enum Finding {
     OutageAtRefresh {
         broker: BrokerId,
         traffic: Traffic,
-        limit: Timeout,
+        timeout: Timeout,
     },
     /// A timer will remove the present cause of an outage of writes, but this condition then keeps them stopped.
     WritesStayBlocked(Blocker),
@@ -173,7 +173,7 @@ pub enum Finding {
     LeaderLostContact {
         broker: BrokerId,
         at: Millis,
-        limit: Timeout,
+        timeout: Timeout,
     },
     /// The replaced leader could not reach these in-sync followers either, so its HW could not advance.
     CutOffFromFollowers(BrokerSet),
@@ -272,7 +272,7 @@ impl Finding {
     }
 
     /// The timeout that this finding names as the cause of a wait.
-    pub fn limit(&self) -> Option<Timeout> {
-        self.wait_cause()?.limit
+    pub fn timeout(&self) -> Option<Timeout> {
+        self.wait_cause()?.timeout
     }
 }

@@ -121,7 +121,7 @@ impl ServiceOutage {
         for cause in &mut causes {
             // The client times out again and again, so its timeout decides nothing.
             if endless && cause.client_timeout().is_some() {
-                cause.limit = None;
+                cause.timeout = None;
             }
         }
 

@@ -74,16 +74,16 @@ fn TimeoutComparisonRows() -> impl IntoView {
     let page = use_page();
     let text = use_text();
     let run = page.lab.run.get_untracked();
-    let limits = run
+    let timeouts = run
         .answer()
         .reasons
         .iter()
-        .filter_map(|reason| reason.limit())
-        .filter(|limit| !limit.is_fixed);
+        .filter_map(|reason| reason.timeout())
+        .filter(|timeout| !timeout.is_fixed);
 
-    let row = |limit: Timeout| {
-        let others = [limit.value.0 / 2, limit.value.0.saturating_mul(2)].map(|ms| {
-            let overrides = SettingsChange::of(limit.setting, ms);
+    let row = |timeout: Timeout| {
+        let others = [timeout.value.0 / 2, timeout.value.0.saturating_mul(2)].map(|ms| {
+            let overrides = SettingsChange::of(timeout.setting, ms);
             view! {
                 <button
                     type="button"
@@ -95,13 +95,13 @@ fn TimeoutComparisonRows() -> impl IntoView {
             }
         });
         view! {
-            <div class="lab-row" role="group" aria-label=limit.setting>
-                <span>{limit.setting}" = "<b>{duration(limit.value)}</b></span>
+            <div class="lab-row" role="group" aria-label=timeout.setting>
+                <span>{timeout.setting}" = "<b>{duration(timeout.value)}</b></span>
                 {others}
             </div>
         }
     };
-    limits.map(row).collect_view()
+    timeouts.map(row).collect_view()
 }
 
 #[component]

@@ -338,16 +338,16 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
     }
 
     let mut compared = 0;
-    for limit in answer.reasons.iter().filter_map(|reason| reason.limit()) {
-        let Timeout { setting, value, .. } = limit;
+    for timeout in answer.reasons.iter().filter_map(|reason| reason.timeout()) {
+        let Timeout { setting, value, .. } = timeout;
         let with = |value: u64| {
             let mut changed = scenario.clone();
             names::set(&mut changed.settings, setting, &value.to_string()).ok()?;
             Some(changed)
         };
         match with(value.0) {
-            None if limit.is_fixed => continue,
-            Some(same) if same == *scenario && !limit.is_fixed => {}
+            None if timeout.is_fixed => continue,
+            Some(same) if same == *scenario && !timeout.is_fixed => {}
             _ => {
                 return Err(format!(
                     "the cause gives {setting} as {value} ms, which the script does not"

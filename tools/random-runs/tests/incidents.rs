@@ -62,8 +62,8 @@ fn only_a_wait_with_a_known_end_is_given_as_the_longest() {
 
 fn settings_named_as_cause(scenario: &Scenario) -> Vec<&'static str> {
     let reasons = Answer::of(&sim::run(scenario)).reasons;
-    let limits = reasons.iter().filter_map(|reason| reason.limit());
-    limits.map(|limit| limit.setting).collect()
+    let timeouts = reasons.iter().filter_map(|reason| reason.timeout());
+    timeouts.map(|timeout| timeout.setting).collect()
 }
 
 #[test]

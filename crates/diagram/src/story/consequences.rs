@@ -110,8 +110,8 @@ fn consequence_phrases(
         let lagged = say!(text, SceneLagged, time = duration(limit));
         phrases.push(say!(
             text,
-            LimitChecked,
-            limit = lagged,
+            TimeoutChecked,
+            timeout = lagged,
             time = duration(run.scenario.settings.lag_check_period())
         ));
     }

@@ -11,10 +11,10 @@ use crate::{Text, kafka_names, say};
 
 /// Describes a cause without a capital or a full stop, so that the text can be part of a longer sentence.
 pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
-    with_limit(
+    with_timeout(
         text,
-        describe_cause_without_limit(text, &found.cause),
-        found.limit,
+        describe_cause_without_timeout(text, &found.cause),
+        found.timeout,
     )
 }
 
@@ -26,18 +26,18 @@ pub fn read_delay_clause(text: &Text, found: &WaitCause) -> String {
             fault: FollowerFault::Slow,
             removed: false,
         } => say!(text, CauseSlowHw, brokers = broker_list(brokers)),
-        other => describe_cause_without_limit(text, other),
+        other => describe_cause_without_timeout(text, other),
     };
-    with_limit(text, cause, found.limit)
+    with_timeout(text, cause, found.timeout)
 }
 
-fn with_limit(text: &Text, cause: String, limit: Option<Timeout>) -> String {
-    match &limit {
+fn with_timeout(text: &Text, cause: String, timeout: Option<Timeout>) -> String {
+    match &timeout {
         Some(found) => say!(
             text,
             CauseWithLimit,
             cause,
-            limit = describe_limit(text, found)
+            limit = describe_timeout(text, found)
         ),
         None => cause,
     }
@@ -45,25 +45,25 @@ fn with_limit(text: &Text, cause: String, limit: Option<Timeout>) -> String {
 
 /// Formats a timeout, such as "broker.session.timeout.ms = 9 s from the last heartbeat". A suffix such as "from the last
 /// heartbeat" tells the user why the actual wait can differ from the value.
-pub fn describe_limit(text: &Text, limit: &Timeout) -> String {
-    let setting = kafka_names::name(text, limit.setting);
-    let value = duration(limit.value);
-    let mut words = if limit.is_fixed {
-        say!(text, LimitDefault, setting, value)
+pub fn describe_timeout(text: &Text, timeout: &Timeout) -> String {
+    let setting = kafka_names::name(text, timeout.setting);
+    let value = duration(timeout.value);
+    let mut words = if timeout.is_fixed {
+        say!(text, TimeoutDefault, setting, value)
     } else {
         say!(text, LimitPlain, setting, value)
     };
 
-    if limit.from_heartbeat {
-        words = say!(text, LimitFromHeartbeat, limit = words);
+    if timeout.from_heartbeat {
+        words = say!(text, TimeoutFromHeartbeat, timeout = words);
     }
-    if let Some(time) = limit.checked_every {
-        words = say!(text, LimitChecked, limit = words, time = duration(time));
+    if let Some(time) = timeout.checked_every {
+        words = say!(text, TimeoutChecked, timeout = words, time = duration(time));
     }
     words
 }
 
-fn describe_cause_without_limit(text: &Text, cause: &WaitReason) -> String {
+fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
     match cause {
         WaitReason::LeaderSession {
             brokers,

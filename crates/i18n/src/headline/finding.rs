@@ -169,12 +169,16 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 say!(text, OutageAt, at, text = statement)
             }
         }
-        Finding::LeaderLostContact { broker, at, limit } => say!(
+        Finding::LeaderLostContact {
+            broker,
+            at,
+            timeout,
+        } => say!(
             text,
             LeaderLostContact,
             broker,
             at = duration(*at),
-            setting = cause::describe_limit(text, limit)
+            setting = cause::describe_timeout(text, timeout)
         ),
         Finding::CutOffFromFollowers(brokers) => {
             say!(text, LeaderCutOff, brokers = broker_list(brokers))
@@ -217,25 +221,25 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::OngoingOutageCause(_, found) => {
             say!(text, CauseOfReads, cause = cause_clause(text, found))
         }
-        Finding::EndsAtRebalance(limit) => {
+        Finding::EndsAtRebalance(timeout) => {
             say!(
                 text,
                 EndsAtRebalance,
-                limit = cause::describe_limit(text, limit)
+                timeout = cause::describe_timeout(text, timeout)
             )
         }
         Finding::OutageAtRefresh {
             broker,
             traffic,
-            limit,
+            timeout,
         } => {
-            let limit = cause::describe_limit(text, limit);
+            let timeout = cause::describe_timeout(text, timeout);
             say!(
                 text,
                 OutageAtRefresh,
                 broker,
                 traffic = traffic_name(*traffic),
-                limit
+                timeout
             )
         }
         Finding::WritesStayBlocked(by) => say!(text, WritesStayBlocked, why = blocker(text, by)),

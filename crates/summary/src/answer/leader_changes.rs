@@ -94,7 +94,7 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut findings = vec![Finding::LeaderLostContact {
         broker,
         at,
-        limit: Timeout::session_timeout(facts.settings()),
+        timeout: Timeout::session_timeout(facts.settings()),
     }];
     if !cut_off.is_empty() {
         findings.push(Finding::CutOffFromFollowers(cut_off));

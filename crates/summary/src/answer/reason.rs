@@ -137,13 +137,13 @@ pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<F
     if let Some(finding) = outage_ahead_finding(writes, reads) {
         return Some(finding);
     }
-    if writes.endless && writes.limit.is_some() {
+    if writes.endless && writes.timeout.is_some() {
         let blocker = facts.run.outlook().writes_blocked_by.clone();
         return blocker.map(Finding::WritesStayBlocked);
     }
 
     let lacks_timer =
-        |of: Availability| of.has_ongoing_outage() && of.ends_by_itself && of.limit.is_none();
+        |of: Availability| of.has_ongoing_outage() && of.ends_by_itself && of.timeout.is_none();
     if (lacks_timer(writes) || lacks_timer(reads)) && facts.run.outlook().is_rebalanced {
         let interval = facts.settings().leader_imbalance_check_interval;
         let timer = Timeout::new("leader.imbalance.check.interval.seconds", interval);
@@ -242,8 +242,8 @@ fn second_reason(facts: Facts<'_>, only: &WaitCause, other: &ServiceDelays<'_>) 
     if let Some((period, causes)) = &other.worst
         && let Some(main) = causes.first()
         && period.length() >= LONG_WAIT
-        && main.limit.is_some()
-        && main.limit != only.limit
+        && main.timeout.is_some()
+        && main.timeout != only.timeout
     {
         let cause = WaitCause {
             duration: None,

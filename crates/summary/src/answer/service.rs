@@ -35,7 +35,7 @@ pub struct Availability {
     /// Whether the longest wait is that long only because the model makes a batch of each send.
     pub is_wait_unbatched: bool,
     /// The timeout behind the longest outage or, if there was no outage, behind [`Availability::wait_longer_than_outage`].
-    pub limit: Option<Timeout>,
+    pub timeout: Option<Timeout>,
 }
 
 impl Availability {
@@ -83,7 +83,7 @@ pub(super) fn outage_ahead_finding(writes: Availability, reads: Availability) ->
     Some(Finding::OutageAtRefresh {
         broker,
         traffic,
-        limit: Timeout::METADATA_MAX_AGE,
+        timeout: Timeout::METADATA_MAX_AGE,
     })
 }
 
@@ -152,7 +152,7 @@ impl<'a> ServiceDelays<'a> {
             longest_wait: wait.map(|wait| wait.period),
             is_wait_unbatched: wait.is_some_and(|wait| wait.is_due_to_no_batching(facts)),
             stale_leader: None,
-            limit: None,
+            timeout: None,
         };
         if !availability.has_ongoing_outage() {
             availability.stale_leader = outages::last_leader_before_outage(facts, service);
@@ -164,7 +164,7 @@ impl<'a> ServiceDelays<'a> {
             .map(|wait| (wait.period, explain(wait)));
         let interrupted = outage.map(|outage| (outage.period, outage.causes.clone()));
         let limiting = interrupted.as_ref().or(late.as_ref());
-        availability.limit = limiting.and_then(|(_, causes)| causes.first()?.limit);
+        availability.timeout = limiting.and_then(|(_, causes)| causes.first()?.timeout);
         ServiceDelays {
             part,
             availability,

@@ -17,19 +17,19 @@ pub fn explain_send_to_former_leader(
     broker: BrokerId,
 ) -> WaitCause {
     let mut events = facts.events_during(interval).iter();
-    let timeout = events.rfind(|event| event.cause.rule == Rule::ProducerRequestTimeout);
+    let timeout_event = events.rfind(|event| event.cause.rule == Rule::ProducerRequestTimeout);
     let is_unresponsive_at = |at| {
         facts
             .index
             .at(at)
             .is_unresponsive_for(Node::Producer, broker)
     };
-    if timeout.is_none() && facts.expects_no_acks() && is_unresponsive_at(interval.middle()) {
+    if timeout_event.is_none() && facts.expects_no_acks() && is_unresponsive_at(interval.middle()) {
         let ends_at_refresh = interval
             .end
             .is_none_or(|end| end.0.is_multiple_of(Timeout::METADATA_MAX_AGE.value.0));
         return WaitReason::ProducerAtUnresponsiveBroker(broker)
-            .limited_by(ends_at_refresh.then_some(Timeout::METADATA_MAX_AGE));
+            .with_timeout(ends_at_refresh.then_some(Timeout::METADATA_MAX_AGE));
     }
 
     // Blame `request.timeout.ms` only if the request used that value, because a script's produce step can override it.
@@ -38,11 +38,11 @@ pub fn explain_send_to_former_leader(
         matches!(event.kind, EventKind::ProduceAnswered { send, .. }
             if facts.calls()[send.0 as usize].timeout == setting)
     };
-    let limit = timeout
+    let timeout = timeout_event
         .filter(uses_setting)
         .map(|_| Timeout::new("request.timeout.ms", setting));
-    let timed_out = timeout.is_some();
-    WaitReason::WrongLeader { broker, timed_out }.limited_by(limit)
+    let timed_out = timeout_event.is_some();
+    WaitReason::WrongLeader { broker, timed_out }.with_timeout(timeout)
 }
 
 /// Explains an interval in which a batch waited in the producer although the partition had a leader.
@@ -59,14 +59,14 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
         (Some(event.at.plus(backoff)) == interval.end).then_some(backoff)
     });
 
-    let limit = match backoff {
+    let timeout = match backoff {
         None => return WaitReason::ProducerQueue.into(),
         Some(time) if time == settings.retry_backoff_max && time != settings.retry_backoff => {
             Timeout::new("retry.backoff.max.ms", time)
         }
         Some(_) => Timeout::new("retry.backoff.ms", settings.retry_backoff),
     };
-    WaitReason::RetryBackoff.limited_by(limit)
+    WaitReason::RetryBackoff.with_timeout(timeout)
 }
 
 /// Explains an interval in which reads were stopped: either the partition had no leader, or the consumer did not fetch
@@ -80,8 +80,8 @@ pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<Wait
             let ends_at_refresh = interval
                 .end
                 .is_none_or(|end| facts.index.at(end).replaced.contains(broker));
-            let limit = ends_at_refresh.then_some(Timeout::METADATA_MAX_AGE);
-            Some(WaitReason::ConsumerAtStaleLeader(broker).limited_by(limit))
+            let timeout = ends_at_refresh.then_some(Timeout::METADATA_MAX_AGE);
+            Some(WaitReason::ConsumerAtStaleLeader(broker).with_timeout(timeout))
         }
         _ => explain(facts, interval),
     }
@@ -109,16 +109,16 @@ fn explain_missing_response(facts: Facts<'_>, interval: &Interval, broker: Broke
     }
     if let Some(broker) = consumer.connecting_to() {
         return WaitReason::ConsumerConnecting(broker)
-            .limited_by(Timeout::CONNECTION_SETUP_TIMEOUT);
+            .with_timeout(Timeout::CONNECTION_SETUP_TIMEOUT);
     }
 
     let timed_out = events
         .iter()
         .any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);
-    let timeout = facts.settings().consumer_request_timeout;
-    let limit = (timed_out || interval.end.is_none())
-        .then(|| Timeout::new("consumer.request.timeout.ms", timeout));
-    WaitReason::ConsumerUnanswered { broker, timed_out }.limited_by(limit)
+    let setting = facts.settings().consumer_request_timeout;
+    let timeout = (timed_out || interval.end.is_none())
+        .then(|| Timeout::new("consumer.request.timeout.ms", setting));
+    WaitReason::ConsumerUnanswered { broker, timed_out }.with_timeout(timeout)
 }
 
 fn consumer_exception(event: &Event) -> Option<WaitReason> {
@@ -142,12 +142,12 @@ fn consumer_exception(event: &Event) -> Option<WaitReason> {
 
 /// Explains why a readable record reached the consumer late, if the broker held the fetch for all of `fetch.max.wait.ms`.
 pub fn explain_consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
-    let limit = fetch_wait_limit(facts);
-    (limit.can_explain(interval) && has_fetch_wait_expired(facts, interval, Node::Consumer))
-        .then(|| WaitReason::ConsumerFetchWait.limited_by(limit))
+    let timeout = fetch_wait_timeout(facts);
+    (timeout.can_explain(interval) && has_fetch_wait_expired(facts, interval, Node::Consumer))
+        .then(|| WaitReason::ConsumerFetchWait.with_timeout(timeout))
 }
 
-pub(super) fn fetch_wait_limit(facts: Facts<'_>) -> Timeout {
+pub(super) fn fetch_wait_timeout(facts: Facts<'_>) -> Timeout {
     Timeout::new(
         "fetch.max.wait.ms",
         facts.settings().consumer_fetch_wait_max,

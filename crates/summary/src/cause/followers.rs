@@ -7,7 +7,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::Blocker;
 
 use super::clients::has_fetch_wait_expired;
-use super::leader::{session_limit, waited_for_session};
+use super::leader::{session_timeout, waited_for_session};
 use super::{FollowerFault, WaitCause, WaitReason};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::Interval;
@@ -29,7 +29,7 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
             brokers: [broker].into_iter().collect(),
             dead: false,
         };
-        return cause.limited_by(session_limit(facts, interval));
+        return cause.with_timeout(session_timeout(facts, interval));
     }
 
     let fault = fault_of(facts, interval, &brokers);
@@ -44,11 +44,11 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
     let removal_timeout = match shrink {
         _ if !interval.end.is_some_and(are_outside_isr) => None,
         Some(Rule::LagMessages) => return WaitReason::TooFarBehind(brokers).into(),
-        _ if waited_for_session(facts, interval) => Some(session_limit(facts, interval)),
+        _ if waited_for_session(facts, interval) => Some(session_timeout(facts, interval)),
         Some(_) => Some(Timeout::replica_lag_time(settings)),
         None => None,
     };
-    let limit = removal_timeout.or_else(|| {
+    let timeout = removal_timeout.or_else(|| {
         // No timeout makes a paused follower fetch again.
         let paused = &facts.index.at(interval.end_or_forever()).paused;
         let mut running = brokers
@@ -62,7 +62,7 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
         fault,
         removed: removal_timeout.is_some(),
     };
-    cause.limited_by(limit)
+    cause.with_timeout(timeout)
 }
 
 /// Whether some of the followers that held the HW back in `previous` caught up, while the rest went on holding it in `next`.
@@ -90,9 +90,10 @@ pub fn explain_stale_follower_hw(
 ) -> WaitCause {
     let timeout = timeout_that_delayed_fetch(facts, interval, broker);
     if timeout.is_none() && ends_when_read_replica_expires(facts, interval) {
-        return WaitReason::ConsumerAtStalledFollower(broker).limited_by(Timeout::METADATA_MAX_AGE);
+        return WaitReason::ConsumerAtStalledFollower(broker)
+            .with_timeout(Timeout::METADATA_MAX_AGE);
     }
-    WaitReason::FollowerHw(broker).limited_by(timeout)
+    WaitReason::FollowerHw(broker).with_timeout(timeout)
 }
 
 /// Whether the interval lasts until the consumer's preferred read replica expires, which sends it back to the leader.

@@ -21,7 +21,7 @@ pub fn explain_unavailable_leader(
     if waited_for_session(facts, interval) {
         let brokers = [broker].into_iter().collect();
         return WaitReason::LeaderSession { brokers, dead }
-            .limited_by(session_limit(facts, interval));
+            .with_timeout(session_timeout(facts, interval));
     }
 
     let status = facts.index.at(interval.middle());
@@ -35,7 +35,7 @@ pub fn explain_unavailable_leader(
 
 /// The session timeout that ended an interval. It counts from the last heartbeat, unless a KRaft controller started
 /// during the interval, which restarts every session.
-pub fn session_limit(facts: Facts<'_>, interval: &Interval) -> Timeout {
+pub fn session_timeout(facts: Facts<'_>, interval: &Interval) -> Timeout {
     let mut events = facts.events_during(interval).iter();
     let is_restarted =
         !facts.uses_zookeeper() && events.any(|event| event.kind == EventKind::ControllerStarted);
@@ -56,7 +56,7 @@ pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause
     if controller_election_time(facts, interval).is_some()
         && Timeout::QUORUM_FETCH_TIMEOUT.can_explain(interval)
     {
-        return WaitReason::ControllerElection.limited_by(Timeout::QUORUM_FETCH_TIMEOUT);
+        return WaitReason::ControllerElection.with_timeout(Timeout::QUORUM_FETCH_TIMEOUT);
     }
     let quorum = !facts.uses_zookeeper();
     WaitReason::NoController { quorum }.into()
@@ -119,10 +119,10 @@ pub fn explain_no_candidate(
     ));
 
     if let Some(broker) = skipped_for_new_disk(facts, interval) {
-        return WaitReason::NewDisk(broker).limited_by(timer);
+        return WaitReason::NewDisk(broker).with_timeout(timer);
     }
     if timer_decides || (timer_can_elect && !active.minus(awaited).is_empty()) {
-        return WaitReason::UncleanTimer.limited_by(timer);
+        return WaitReason::UncleanTimer.with_timeout(timer);
     }
     if is_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
         return WaitReason::NoReplicaUp.into();

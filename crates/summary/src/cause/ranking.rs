@@ -40,7 +40,7 @@ pub fn causes_of(
         if matches!(found.cause, WaitReason::Followers { .. })
             && ends_below_min_isr(&span, intervals)
         {
-            found.limit = None;
+            found.timeout = None;
         }
         found.duration = Some(time);
         add_or_merge(&mut causes, found);
@@ -83,7 +83,7 @@ fn add_or_merge(causes: &mut Vec<WaitCause>, found: WaitCause) {
     // A moment's wait is no reason to blame another broker.
     if time >= NOTICEABLE {
         for known in causes.iter_mut() {
-            if known.limit == found.limit && merge_brokers(&mut known.cause, &found.cause) {
+            if known.timeout == found.timeout && merge_brokers(&mut known.cause, &found.cause) {
                 known.duration = known.duration.map(|sum| sum.plus(time));
                 return;
             }

@@ -88,7 +88,7 @@ pub fn explain_held_lso(
         // The marker of the producer's next transaction will close this one too.
         let is_next_open = facts.run.last().simulation.progress.transaction.is_some();
         return hanging
-            .limited_by(is_next_open.then(|| Timeout::transaction_timeout(facts.settings())));
+            .with_timeout(is_next_open.then(|| Timeout::transaction_timeout(facts.settings())));
     }
     if let Some(lost) = find_lost_marker(facts.run, number, offset, interval.middle()) {
         return lost.cause();
@@ -101,14 +101,14 @@ pub fn explain_held_lso(
         event.cause.rule == Rule::TransactionTimeout
             && matches!(event.kind, EventKind::TransactionChanged { transaction, .. } if transaction == number)
     });
-    let limit =
+    let timeout =
         (timed_out || open.is_some()).then(|| Timeout::transaction_timeout(facts.settings()));
     let cause = WaitReason::Transaction {
         number,
         offset,
         timed_out,
     };
-    cause.limited_by(limit)
+    cause.with_timeout(timeout)
 }
 
 /// A transaction's marker that no election has dropped so far.

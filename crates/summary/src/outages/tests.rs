@@ -40,7 +40,7 @@ fn an_outage_of_writes_lasts_from_the_fault_to_the_next_ack() {
     assert_eq!(outage.period.end, Some(ack));
     assert_eq!((outage.endless, outage.hypothetical), (false, None));
     assert_eq!(
-        outage.causes[0].limit.unwrap().setting,
+        outage.causes[0].timeout.unwrap().setting,
         "broker.session.timeout.ms"
     );
 }
@@ -189,7 +189,7 @@ fn a_follower_that_catches_up_before_a_slower_one_is_no_cause() {
     let [
         WaitCause {
             cause: WaitReason::Followers { brokers, .. },
-            limit: Some(limit),
+            timeout: Some(timeout),
             duration: None,
         },
     ] = &causes[..]
@@ -197,7 +197,7 @@ fn a_follower_that_catches_up_before_a_slower_one_is_no_cause() {
         panic!("{causes:?}");
     };
     assert_eq!(brokers.iter().map(|id| id.0).collect::<Vec<_>>(), [3]);
-    assert_eq!(limit.setting, "replica.lag.time.max.ms");
+    assert_eq!(timeout.setting, "replica.lag.time.max.ms");
 }
 
 #[test]

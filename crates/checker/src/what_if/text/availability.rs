@@ -38,9 +38,9 @@ pub(super) fn availability_cell(
     } else {
         run.answer.reads
     };
-    let limit = availability.limit;
+    let timeout = availability.timeout;
     let is_client_timeout =
-        limit.is_some_and(|limit| JAVA_CLIENT_TIMEOUTS.contains(&limit.setting));
+        timeout.is_some_and(|timeout| JAVA_CLIENT_TIMEOUTS.contains(&timeout.setting));
 
     let mut answer = run.answer.clone();
     if run.has_ongoing_write_outage() && run.has_unreadable_record() {
@@ -64,7 +64,10 @@ pub(super) fn availability_cell(
             return (cell, None);
         }
     }
-    (cell, limit.map(|limit| describe_timeout(text, run, limit)))
+    (
+        cell,
+        timeout.map(|timeout| describe_timeout(text, run, timeout)),
+    )
 }
 
 /// Returns the Writes or Reads cell for a problem that has no duration in the run.
@@ -99,13 +102,13 @@ fn lasting_problem_cell(
 
 /// Describes the timeout that decides a duration. A newly elected controller restarts every broker's session, so after a
 /// controller failover the text names the election as well as the session timeout.
-fn describe_timeout(text: &Text, run: &SimulatedRun, limit: Timeout) -> String {
-    let words = headline::describe_limit(text, &limit);
+fn describe_timeout(text: &Text, run: &SimulatedRun, timeout: Timeout) -> String {
+    let words = headline::describe_timeout(text, &timeout);
     let mut steps = run.run.scenario.steps.iter();
     let has_election = steps.any(|step| step.action == Action::CONTROLLER_FAILOVER);
-    if has_election && limit.setting == "broker.session.timeout.ms" {
+    if has_election && timeout.setting == "broker.session.timeout.ms" {
         let time = duration(QUORUM_FETCH_TIMEOUT);
-        say!(text, WhatIfAfterElection, time, limit = words)
+        say!(text, WhatIfAfterElection, time, timeout = words)
     } else {
         words
     }
