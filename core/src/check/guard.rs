@@ -31,15 +31,17 @@ impl Guard {
             // resumes its epoch after such a loss records a second start offset for that epoch. Refetching the lost
             // records later drops older cache entries (`LeaderEpochFileCache.assign`).
             let faults = self.observer.as_ref().map(Observer::faults);
-            let relaxed = simulation.scenario.start.is_some()
+            // A script's own initial state can also break the epoch cache and ELR invariants.
+            let skips_epoch_and_elr_checks = simulation.scenario.start.is_some()
                 || faults.is_some_and(|faults| faults.lost_unnoticed);
-            self.broken = broken_invariant(&simulation.cluster, relaxed).map(|what| {
-                format!(
-                    "at {} ms, after event {}: {what}",
-                    simulation.now,
-                    events.len()
-                )
-            });
+            self.broken =
+                broken_invariant(&simulation.cluster, skips_epoch_and_elr_checks).map(|what| {
+                    format!(
+                        "at {} ms, after event {}: {what}",
+                        simulation.now,
+                        events.len()
+                    )
+                });
         }
 
         self.seen = events.len();

@@ -6,25 +6,26 @@ use super::world::World;
 
 /// Returns those properties in `asked` that `state` violates.
 ///
-/// Sets of records and of replicas are bit masks, so `a & !b == 0` means that `b` contains `a`.
+/// Sets of records and of replicas are bit masks, so `a & !b == 0` means that `b` contains `a`, and
+/// `a >> i & 1` is 1 if `a` contains `i`.
 pub(super) fn violated(world: &World, state: &State, asked: PropertySet) -> PropertySet {
     let mut found = PropertySet::EMPTY;
     let brokers = &state.brokers[..world.ids.len()];
     let views = || brokers.iter().map(|number| world.view(*number));
     let controller = world.controller_view(state.controller);
-    let record = controller.record;
+    let partition = controller.record;
     let acked = state.acked;
-    let candidates = record.isr() | controller.elr;
+    let candidates = partition.isr() | controller.elr;
     let mut require = |property: Property, holds: bool| {
         if !holds {
             found.insert(property);
         }
     };
 
-    let acting_leader = record
+    let acting_leader = partition
         .leader()
         .map(|index| world.view(state.brokers[usize::from(index)]))
-        .filter(|view| view.up && view.leads && view.epoch == record.epoch());
+        .filter(|view| view.up && view.leads && view.epoch == partition.epoch());
     if let Some(leader) = acting_leader {
         let visible = world.sequences.get(state.visible);
         let has_visible = leader.log.len() >= visible.len()
@@ -37,7 +38,8 @@ pub(super) fn violated(world: &World, state: &State, asked: PropertySet) -> Prop
         let min_isr = world
             .settings
             .effective_min_isr(world.settings.min_insync_replicas);
-        let meets_min_isr = leader.committed.count_ones() >= min_isr;
+        let committed_isr_size = leader.committed.count_ones();
+        let meets_min_isr = committed_isr_size >= min_isr;
 
         require(Property::AckedDurable, acked & !leader.records == 0);
         require(Property::VisibleSurvives, has_visible);
@@ -55,7 +57,9 @@ pub(super) fn violated(world: &World, state: &State, asked: PropertySet) -> Prop
     let somewhere = views().fold(0, |mask, view| mask | view.records);
     require(Property::AckedSomewhere, acked & !somewhere == 0);
     let complete = views().enumerate().all(|(index, view)| {
-        candidates >> index & 1 == 0 || !view.up || acked & !view.records == 0
+        let is_candidate = candidates >> index & 1 == 1;
+        let has_all_acked = acked & !view.records == 0;
+        !is_candidate || !view.up || has_all_acked
     });
     require(Property::CandidatesComplete, complete);
 
@@ -74,9 +78,9 @@ pub(super) fn violated(world: &World, state: &State, asked: PropertySet) -> Prop
     let ascend = views().all(|view| view.ascending);
     require(Property::LogEpochsMonotone, ascend);
 
-    let in_isr = record
+    let in_isr = partition
         .leader()
-        .is_none_or(|index| record.isr() >> index & 1 == 1);
+        .is_none_or(|index| partition.isr() >> index & 1 == 1);
     require(Property::LeaderInIsr, in_isr);
 
     found.intersection(asked)

@@ -37,12 +37,14 @@ impl Event {
         let EventKind::BrokerUnfenced { broker } = self.kind else {
             return None;
         };
+        // The controller marks this case by adding the broker's LEO to the cause.
         self.cause.value(Quantity::Leo(broker)).map(|_| broker)
     }
 
     /// Whether this event reports that the voters elected a new controller after their fetch timeout expired. False for a
     /// controller that a script step starts, which includes the immediate handover after the active controller stops cleanly.
     pub fn elects_controller(&self) -> bool {
+        // Only an election records a wait in its cause.
         self.kind == EventKind::ControllerStarted && self.cause.value(Quantity::Waited).is_some()
     }
 

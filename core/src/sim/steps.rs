@@ -1,4 +1,7 @@
 //! Schedules and executes script steps, and detects when a long-running step completes.
+//!
+//! Each follower has a gate in the network, which can hold its fetch requests back. `pause-fetch`
+//! closes it, and `fetch` lets a number of round trips ("rounds") through.
 
 use super::event_log::Recorder;
 use super::progress::ActiveStep;
@@ -338,6 +341,7 @@ impl Simulation {
 
     /// Whether an admin call fails immediately: no broker is running, and the client is set not to wait for one.
     pub(super) fn admin_call_fails(&self) -> bool {
+        // `Fresh` models the low-level clients that record real clusters, which fail at once.
         self.cluster.settings.producer_metadata == ProducerMetadata::Fresh
             && !self.cluster.brokers.iter().any(Broker::is_up)
     }

@@ -120,7 +120,10 @@ impl<'a> History<'a> {
             }
             EventKind::Truncated {
                 broker, from, to, ..
-            } if to > from => self.truncate(broker, Offset(0), event.id),
+            } if to > from => {
+                // A follower behind the leader's log start drops its whole log and resumes at `to`.
+                self.truncate(broker, Offset(0), event.id);
+            }
             EventKind::Truncated {
                 broker, to: leo, ..
             }
