@@ -1,4 +1,8 @@
 //! The doubts that the commands in a pasted terminal session raise about their output.
+//!
+//! Output may be missing, filtered, or stale because a later command changed the cluster. The
+//! `add_*` methods collect the evidence, and [`Transcript::doubts`] reports what later output has
+//! not resolved. A roster is a list of the running nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
@@ -38,6 +42,17 @@ pub enum Change {
     Unknown,
     /// Like `Unknown`, but it seems to stop a node abruptly, which the output that follows does not show at once.
     Crash,
+}
+
+impl Change {
+    /// Whether earlier output of this kind counts as stale after the change.
+    fn outdates(self, kind: OutputKind) -> bool {
+        match self {
+            Change::Creation => false,
+            Change::Alteration => kind == OutputKind::Partitions,
+            Change::Unknown | Change::Crash => true,
+        }
+    }
 }
 
 /// How a command limits its output.
@@ -186,6 +201,7 @@ impl Transcript {
         }
         match change {
             Change::Creation => {
+                // A new topic matters only to `doubts_about_stop`.
                 self.creation = Some(at);
                 return;
             }
@@ -195,7 +211,7 @@ impl Transcript {
 
         self.last_changes.insert(at.source, at);
         for (kind, queries) in &mut self.current {
-            if change != Change::Alteration || *kind == OutputKind::Partitions {
+            if change.outdates(*kind) {
                 let stale = self.stale.entry((at.source, *kind)).or_default();
                 stale.extend(take(queries).into_iter().map(|query| (query, at)));
             }
