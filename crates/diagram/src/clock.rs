@@ -3,6 +3,8 @@
 //!
 //! All linear parts share one scale. An idle period is collapsed if it lasts more than 20 ms and, at that scale, would
 //! be more than twice its collapsed height.
+//!
+//! "Height" and `y` are distances along the axis, which the slider scales to its own range.
 
 #[cfg(test)]
 mod tests;
@@ -145,8 +147,8 @@ impl Segment {
 
 /// Divides the axis at the long pauses between the sorted `times`. `rate` is the height of 1 ms.
 fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment> {
-    let ms_in_two_folds = (2 * COLLAPSED_IDLE_HEIGHT / rate.max(1)).unsigned_abs();
-    let longest_uncollapsed = MAX_UNCOLLAPSED_IDLE_MS.max(u64::from(ms_in_two_folds));
+    let ms_in_two_collapsed_heights = (2 * COLLAPSED_IDLE_HEIGHT / rate.max(1)).unsigned_abs();
+    let longest_uncollapsed = MAX_UNCOLLAPSED_IDLE_MS.max(u64::from(ms_in_two_collapsed_heights));
 
     let mut segments = Vec::new();
     for pair in times.windows(2) {

@@ -173,10 +173,12 @@ pub(super) fn producer_target(run: &Run, cluster: &Cluster, events: &[Event]) ->
             };
             let later = &events[record.sent_event.0 as usize..];
             let is_awaited = attempt_outcome(later, request.send, request.attempt).is_none();
+            // `record` covers the whole run, so it knows of an arrival after the last of `events`.
             let travels = record
                 .end_event
                 .is_some_and(|end| end.0 as usize >= events.len());
-            Some((to, is_awaited || (travels && record.arrived_at.is_some())))
+            let is_open = is_awaited || (travels && record.arrived_at.is_some());
+            Some((to, is_open))
         });
 
     let leads = |id| cluster.broker(id).and_then(Broker::leader).is_some();
@@ -259,7 +261,7 @@ impl Consumer {
 /// The batches that the consumer delivered to the application in `events`.
 fn consumed_batches(run: &Run, cluster: &Cluster, events: &[Event]) -> Vec<Batch> {
     let read_committed = cluster.settings.isolation == Isolation::ReadCommitted;
-    let is_skipped = |batch: &Batch| {
+    let is_aborted = |batch: &Batch| {
         let mut brokers = cluster.brokers.iter();
         read_committed && brokers.any(|broker| broker.log.producers().is_aborted(batch))
     };
@@ -280,7 +282,8 @@ fn consumed_batches(run: &Run, cluster: &Cluster, events: &[Event]) -> Vec<Batch
                 let batches = response
                     .iter()
                     .filter_map(|batch| batch.starting_at(from)?.up_to(to));
-                read.extend(batches.filter(|batch| skipped == 0 || !is_skipped(batch)));
+                let delivered_all = skipped == 0;
+                read.extend(batches.filter(|batch| delivered_all || !is_aborted(batch)));
             }
             _ => {}
         }

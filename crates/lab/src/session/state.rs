@@ -96,12 +96,15 @@ pub struct Session {
     pub(super) compared: Option<Arc<ComparedRun>>,
     pub(super) matrix: Option<Matrix>,
     pub(super) remark: Option<ChangeRemark>,
+    /// Whether playback moves by event, because a scene is expanded or a lesson asks for it.
     pub(super) plays_by_event: bool,
     pub(super) history: History,
     pub(super) error: Option<CommandError>,
     pub(super) player: Player,
     pub(super) playhead: Instant,
+    /// The number of the highlighted record.
     pub(super) selected: Option<u64>,
+    /// The start times of the expanded idle periods.
     pub(super) unfolded: Set<Millis>,
     pub(super) clock: Arc<Clock>,
     /// The link that opened the session, with its errors.

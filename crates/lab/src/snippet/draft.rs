@@ -92,7 +92,9 @@ impl Draft {
         let mut form = self.form.clone();
         let rows = TableEntry::parse_all(&form.figure.rows);
         if rows.iter().any(TableEntry::has_own_scenario) {
-            // This table collects several runs, so the rows that varied the previous run keep it.
+            // This table collects several runs, so a row such as `acks=1` must keep its result.
+            // Saving against the old run and restoring against the new one writes the old run's
+            // scenario and settings into such a row.
             let saved = TableEntry::save(&rows, &TableEntry::of_session(&self.session));
             let rows = TableEntry::restore(&saved, &TableEntry::of_session(session));
             form.figure.rows = TableEntry::format_all(&rows);

@@ -50,7 +50,7 @@ pub fn event(result: &RunResult, text: &str) -> Result<EventId, Mismatch> {
 
     if let Some((record, fact)) = what.split_once('.') {
         let number = record_number(record).ok_or_else(|| unknown(text))?;
-        return of_record(result, number, fact, nth)
+        return record_event(result, number, fact, nth)
             .ok_or_else(|| unknown(text))?
             .ok_or_else(|| never(""));
     }
@@ -103,7 +103,12 @@ pub fn brokers(text: &str) -> Option<BrokerSet> {
 }
 
 /// `None` for an unknown record or fact; `Some(None)` if it never happens.
-fn of_record(result: &RunResult, number: u64, fact: &str, nth: usize) -> Option<Option<EventId>> {
+fn record_event(
+    result: &RunResult,
+    number: u64,
+    fact: &str,
+    nth: usize,
+) -> Option<Option<EventId>> {
     let record = result.verdict.records.iter().find(|r| r.record == number)?;
     let (fact, broker) = match fact.split_once('@') {
         Some((fact, broker)) => (fact, Some(BrokerId(broker.parse().ok()?))),
@@ -209,13 +214,13 @@ fn predicate(result: &RunResult, word: &str, of: &str) -> Option<Predicate> {
                 move |e| matches!(&e.kind, EventKind::IsrProposed { isr, .. } if *isr == wanted),
             )
         }
-        _ if let Some(send_of) = of_send(word) => {
+        _ if let Some(send_of) = send_extractor(word) => {
             let wanted = record(result, of).ok()?.send;
             Box::new(move |e| send_of(&e.kind) == Some(wanted))
         }
         _ => {
             let wanted = broker?;
-            let broker_of = of_broker(word)?;
+            let broker_of = broker_extractor(word)?;
             Box::new(move |e| broker_of(&e.kind) == Some(wanted))
         }
     })
@@ -224,7 +229,7 @@ fn predicate(result: &RunResult, word: &str, of: &str) -> Option<Predicate> {
 type SendOf = fn(&EventKind) -> Option<SendId>;
 
 /// Maps a word such as `refused` to a function that returns the produce call of such an event.
-fn of_send(word: &str) -> Option<SendOf> {
+fn send_extractor(word: &str) -> Option<SendOf> {
     Some(match word {
         "refused" => |kind| match kind {
             EventKind::AppendRefused { send, .. } => Some(*send),
@@ -238,6 +243,7 @@ fn of_send(word: &str) -> Option<SendOf> {
             EventKind::ProduceCompleted { send, .. } => Some(*send),
             _ => None,
         },
+        // The leader's sequence check either appends the batch or recognizes a retry.
         "sequence" => |kind| match kind {
             EventKind::Appended { send, .. } => *send,
             EventKind::DuplicateRecognised { send, .. } => Some(*send),
@@ -250,7 +256,7 @@ fn of_send(word: &str) -> Option<SendOf> {
 type BrokerOf = fn(&EventKind) -> Option<BrokerId>;
 
 /// Maps a word such as `stopped` to a function that returns the broker of such an event.
-fn of_broker(word: &str) -> Option<BrokerOf> {
+fn broker_extractor(word: &str) -> Option<BrokerOf> {
     Some(match word {
         "stopped" => |kind| match kind {
             EventKind::BrokerStopped { broker, .. } => Some(*broker),
@@ -288,6 +294,7 @@ fn of_broker(word: &str) -> Option<BrokerOf> {
             EventKind::HwChanged { broker, .. } | EventKind::HwHeld { broker, .. } => Some(*broker),
             _ => None,
         },
+        // The leader recomputes its LSO when its HW moves, even if the LSO then stays.
         "lso" => |kind| match kind {
             EventKind::HwChanged {
                 broker,

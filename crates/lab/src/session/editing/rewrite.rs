@@ -64,6 +64,7 @@ fn print_header(script: &Script, named: &[(&str, String)]) -> String {
 fn edit_header(header: &str, wanted: &[(&'static str, String)]) -> Option<String> {
     let mut header = header.to_owned();
     // The first edit can make a line matter that only repeated a default, so a second may be needed.
+    // The third pass checks the second edit.
     for _ in 0..3 {
         let current = Script::parse(&header).ok()?.named_settings();
         if current == wanted {
@@ -94,7 +95,7 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
 
     let mut out = String::with_capacity(text.len());
     // Buffers comments and blank lines, so that inserted steps do not separate a comment from the step below it.
-    let mut pending = String::new();
+    let mut pending_comments = String::new();
     // The number of old steps read, and of new steps written.
     let mut read = 0;
     let mut written = 0;
@@ -104,7 +105,12 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
             .take_while(|at| **at == number)
             .count();
         if count == 0 {
-            let target = if read == 0 { &mut out } else { &mut pending };
+            // Lines before the first step are the header, which stays above any inserted step.
+            let target = if read == 0 {
+                &mut out
+            } else {
+                &mut pending_comments
+            };
             target.extend([line, "\n"]);
             continue;
         }
@@ -115,6 +121,7 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
         } else {
             growth
         };
+        // Failing that, try their old index. `None` means that the line is dropped.
         let position = [expected_shift, 0]
             .into_iter()
             .filter_map(|shift| read.checked_add_signed(shift))
@@ -127,7 +134,7 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
             push_steps(&mut out, &steps[written..position]);
             written = position + count;
         }
-        out.push_str(&std::mem::take(&mut pending));
+        out.push_str(&std::mem::take(&mut pending_comments));
         if position.is_some() {
             out.extend([line, "\n"]);
         } else if let Some(comment) = lines::comment(line) {
@@ -136,7 +143,7 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
     }
 
     push_steps(&mut out, &steps[written..]);
-    out + &pending
+    out + &pending_comments
 }
 
 /// Splits a script before its first step.

@@ -40,6 +40,8 @@ pub(super) fn broker_role_labels(
 
     let is_assigned = partition.replicas.contains(&id);
     let is_in_isr = partition.isr.contains(id);
+    // At most one membership label. A masked one goes on every broker that could be a member, so
+    // that its presence does not reveal the answer.
     if parts.masks(Mask::Isr) {
         if parts.has(FigurePart::Isr) && is_assigned {
             labels.push(masked(Tone::Info, "ISR", "isr"));
@@ -77,6 +79,7 @@ pub(super) fn broker_status_labels(
                 labels.push(Tone::Warning.label(say!(text, ClusterStaleLeader)));
             }
         } else if parts.tree {
+            // Only the tree layout shows these labels; the layout in rows omits them.
             labels.extend(acks_all_labels(text, snapshot));
         }
     }
