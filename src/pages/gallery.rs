@@ -16,6 +16,10 @@ use crate::components::share::picture::SavePictureButton;
 use crate::components::share::{ReadyFigure, ShareDialog, site_url};
 use crate::i18n::use_text;
 
+/// The values of `EmbedForm::narrow`: a blog's column and a phone's.
+const WIDE: bool = false;
+const NARROW: bool = true;
+
 /// The DOM id of the element in which [`DestinationForm`] is mounted.
 pub const DESTINATION_FORM_ID: &str = "destination";
 
@@ -51,7 +55,8 @@ pub fn DestinationForm() -> impl IntoView {
 
     // Hide the instructions if the platform needs a picture: they name one figure's file, so the Share dialog shows them.
     let is_live = Memo::new(move |_| !destination.platform.get().needs_picture());
-    let is_optional = Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
+    let is_self_hosted =
+        Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
     let setup = Signal::derive(move || {
         let addresses = destination.hosting.read().addresses(&site_url());
         addresses.setup_file(destination.platform.get())
@@ -64,7 +69,7 @@ pub fn DestinationForm() -> impl IntoView {
                 {move || text.fill(destination.platform.get().instructions_key(), &[])}
             </p>
             <div hidden=move || !is_live.get()><SelfHostingField /></div>
-            <PublicAddressField is_optional />
+            <PublicAddressField is_optional=is_self_hosted />
             <SetupFileView setup />
         </div>
     }
@@ -106,7 +111,7 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
     };
 
     let code = Signal::derive(move || {
-        let (embed, session) = embed(false);
+        let (embed, session) = embed(WIDE);
         let embed = embed.with_gallery_picture(&id.read_value());
         embed.with_fallback_text(&session, text).code()
     });
@@ -164,8 +169,8 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
                 <CopyButton content=code label=say!(text, EmbedCopy) />
             </Show>
             {(!is_walkthrough).then(|| view! {
-                <SavePictureButton export=export(false) label=say!(text, EmbedSavePicture) />
-                <SavePictureButton export=export(true) label=say!(text, GallerySaveNarrow) />
+                <SavePictureButton export=export(WIDE) label=say!(text, EmbedSavePicture) />
+                <SavePictureButton export=export(NARROW) label=say!(text, GallerySaveNarrow) />
             })}
         </fieldset>
         <button

@@ -21,8 +21,12 @@ const DEBOUNCE_MS: u32 = 200;
 const HEIGHT_TIMEOUT_MS: u32 = 15_000;
 /// How long a story gets to fold its scenes after the widget has reported its height, in ms.
 const FOLDING_DELAY_MS: u32 = 400;
+/// The frame's height until the widget reports its own, in px.
+const INITIAL_HEIGHT: u32 = 320;
 /// Selects the line that stands for a story's folded scenes, and a diagram that is cut off.
 const HIDDEN_PARTS: &str = ".st-more, [data-cut]";
+/// The length of "svg" and of "png".
+const EXTENSION_LENGTH: usize = 3;
 /// The indexes of the two widths in [`TEXT_COLUMN_WIDTHS`].
 const BLOG_COLUMN: usize = 0;
 const PHONE_COLUMN: usize = 1;
@@ -196,7 +200,7 @@ fn WidgetPreview(
         frame.is_some() && frame == document().active_element()
     };
     // The frame keeps its last height while it loads, so that the dialog does not jump.
-    let height = RwSignal::new(320);
+    let height = RwSignal::new(INITIAL_HEIGHT);
     on_window(ev::message, move |event| {
         let message = frame_window().and_then(|frame| host::text_from(&frame, &event));
         let Some(reported) = message.as_deref().and_then(message::read_height) else {
@@ -258,7 +262,7 @@ fn load_in_frame(frame: &web_sys::Window, url: &str) {
 fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
     let share = use_share();
     let text = use_text();
-    let shown = RwSignal::new((None::<String>, String::new()));
+    let url_and_alt = RwSignal::new((None::<String>, String::new()));
     // Keep the `ObjectUrl` alive while the `<img>` uses it, because dropping it revokes the URL.
     let object_url = StoredValue::new_local(None::<ObjectUrl>);
 
@@ -268,7 +272,7 @@ fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
         let name = embed.picture_file_name();
         let file = picture::encode_picture(&name, &export).await;
         // The preview may have closed, or the figure changed, while the picture was being encoded.
-        if shown.is_disposed() || share.embed.try_get_untracked()? != embed {
+        if url_and_alt.is_disposed() || share.embed.try_get_untracked()? != embed {
             return None;
         }
 
@@ -276,7 +280,7 @@ fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
             Ok((_, bytes)) => say!(
                 text,
                 EmbedFileInfo,
-                format = name[name.len() - 3..].to_ascii_uppercase(),
+                format = name[name.len() - EXTENSION_LENGTH..].to_ascii_uppercase(),
                 width = export.size.0,
                 height = export.size.1,
                 size = bytes.len().div_ceil(1000)
@@ -286,7 +290,7 @@ fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
 
         let blob = |(mime, bytes): (&str, Vec<u8>)| Blob::new_with_options(&bytes[..], Some(mime));
         let url = file.ok().map(blob).map(ObjectUrl::from);
-        shown.set((url.as_deref().map(str::to_owned), export.alt));
+        url_and_alt.set((url.as_deref().map(str::to_owned), export.alt));
         object_url.set_value(url);
         Some(())
     };
@@ -302,7 +306,7 @@ fn PicturePreview(status: RwSignal<String>) -> impl IntoView {
     });
 
     move || {
-        let (url, alt) = shown.get();
+        let (url, alt) = url_and_alt.get();
         let width = TEXT_COLUMN_WIDTHS[usize::from(share.form.read().narrow)];
         Some(view! { <img src=url? alt=alt width=width /> })
     }

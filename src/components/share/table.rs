@@ -17,6 +17,8 @@ use crate::i18n::use_text;
 
 const ROWS_STORAGE_KEY: &str = "highwater.table";
 const TITLE_STORAGE_KEY: &str = "highwater.table.title";
+/// The menu index of the first suggested table. Index 0 is the author's own.
+const FIRST_SUGGESTED: usize = 1;
 const ADD_RUN_BUTTON_ID: &str = "share-add-row";
 
 #[derive(Clone, Copy)]
@@ -27,6 +29,7 @@ struct TableDraft {
     own: StoredValue<Vec<TableEntry>>,
     /// The table row for the run that the Share dialog was opened with.
     this_run: StoredValue<TableEntry>,
+    /// Whether a link or a picture brought the table, which then never touches storage.
     is_reopened: bool,
 }
 
@@ -39,7 +42,8 @@ impl TableDraft {
 
         // Rows that came with the figure take precedence over the rows in storage. A suggested
         // table is only a default, so it does not, unless a link or a picture brought it.
-        let own = if !suggested.contains(&of_figure) {
+        let has_custom_rows = !suggested.contains(&of_figure);
+        let own = if has_custom_rows {
             of_figure.clone()
         } else if share.is_reopened {
             Vec::new()
@@ -130,9 +134,9 @@ pub fn TableRowsEditor() -> impl IntoView {
             .read_value()
             .iter()
             .position(|rows| *rows == shown);
-        Some(place.map_or(0, |place| place + 1))
+        Some(place.map_or(0, |place| place + FIRST_SUGGESTED))
     });
-    let on_change = move |index: usize| match index.checked_sub(1) {
+    let on_change = move |index: usize| match index.checked_sub(FIRST_SUGGESTED) {
         Some(place) => {
             draft.store(ROWS_STORAGE_KEY, None);
             draft.shown.set(suggested.read_value()[place].clone());
@@ -210,8 +214,8 @@ fn AddRowControls(draft: TableDraft) -> impl IntoView {
     let error = RwSignal::new(None::<String>);
 
     let add = move |written: &str| {
-        let place = say!(text, TableNewRow);
-        let check = |one| validate_table_row(text, &share.session.read_value(), &place, one);
+        let row_name = say!(text, TableNewRow);
+        let check = |one| validate_table_row(text, &share.session.read_value(), &row_name, one);
         let written = written.split('|').filter(|one| !one.trim().is_empty());
         match written.map(check).collect::<Result<Vec<_>, _>>() {
             Ok(rows) => {
