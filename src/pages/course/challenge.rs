@@ -56,9 +56,11 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         buttons: buttons.collect(),
         ..ClusterOverrides::default()
     };
-    let extras = cluster_extras(marks, None, None, false);
+    let is_asking = false;
+    let extras = cluster_extras(marks, None, None, is_asking);
 
     let solved = game.was_solved;
+    // The prompt replaces the playback caption: `None` keeps the caption, and "" blanks it.
     let prompt = Signal::derive(move || match game.decided.get() {
         Some((goal, moment)) if game.lab.playhead.get().at == moment.at => {
             let name = game.challenge.read_value().goals[goal].replace('`', "");

@@ -39,6 +39,7 @@ fn read_answer(question: &Element) -> StaticPageAnswer {
     StaticPageAnswer {
         id: question.id(),
         picks,
+        // The static page's Check button opens a `<details>`.
         submitted: !select::<Element>(question, ":scope > [open]").is_empty(),
     }
 }

@@ -1,4 +1,8 @@
 //! A lesson. The static page has all its steps; the app mounts only the current one.
+//!
+//! A step's *clip* is the excerpt of a run that it shows. The clip waits at its `pause` for an
+//! answer or the start button, and then plays to its `outcome`. A *walkthrough* divides that
+//! playback into sentences, and its *lead-up* is the sentences before the question.
 
 mod answer;
 mod buttons;

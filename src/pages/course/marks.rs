@@ -19,7 +19,9 @@ use crate::store::{Lab, use_lab};
 
 struct Extras {
     marks: LessonMarks,
+    /// Highlights the node, records or message that a walkthrough's sentence is about.
     subjects: Option<SubjectMarks>,
+    /// Shows the values behind a node's decision on its card.
     decisions: Option<DecisionMarks>,
     is_asking: bool,
     lab: Lab,

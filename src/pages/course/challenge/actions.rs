@@ -33,6 +33,7 @@ impl AllowedMove {
                 continue;
             };
 
+            // A button can be on a card only if the figure draws that card.
             let button = button_node_and_label(&action).filter(|(node, _)| match node {
                 Node::Producer => parts.has(FigurePart::Producer),
                 _ => parts.has(FigurePart::Followers),
@@ -59,6 +60,7 @@ impl AllowedMove {
     }
 }
 
+/// The node whose card can offer `action`, and the short label that the button has there.
 fn button_node_and_label(action: &Action) -> Option<(Node, Key)> {
     let is_send = |lose_request, lose_response| {
         *action

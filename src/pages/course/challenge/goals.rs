@@ -47,6 +47,7 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
 
     let status = move || {
         let goals = game.goals.get();
+        // A goal without a shortfall is met.
         match goals.iter().filter(|goal| goal.is_none()).count() {
             _ if game.is_playing_move.get() => say!(text, QuestionPlaying),
             n if n == goals.len() => say!(text, ChallengeSolved),
@@ -87,9 +88,9 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
 fn unmet_goal_reasons(text: &Text, game: Game) -> impl IntoView + use<> {
     let challenge = game.challenge.read_value();
     let goals = game.goals.get();
-    let failed = goals.iter().flatten().any(|shortfall| shortfall.failed);
-    let has_result =
-        !game.is_playing_move.get() && (failed || *game.attempt.read() != Attempt::default());
+    let has_failed_goal = goals.iter().flatten().any(|shortfall| shortfall.failed);
+    let has_result = !game.is_playing_move.get()
+        && (has_failed_goal || *game.attempt.read() != Attempt::default());
 
     // Explain only the goal whose moment the picture shows, if there is one.
     let pictured = game.decided.get().map(|(index, _)| index);
@@ -99,19 +100,22 @@ fn unmet_goal_reasons(text: &Text, game: Game) -> impl IntoView + use<> {
     let items = goals.filter_map(|(_, (label, shortfall))| {
         let shortfall = shortfall?;
         // Once a goal has failed, the open ones no longer matter.
-        if !has_result || shortfall.failed != failed {
+        if !has_result || shortfall.failed != has_failed_goal {
             return None;
         }
 
         let goal = if game.was_solved.get() {
             say!(text, ChallengeGoalChanged, name = *label)
-        } else if failed {
+        } else if has_failed_goal {
             say!(text, ChallengeGoalFailed, name = *label)
         } else {
             say!(text, ChallengeGoalOpen, name = *label)
         };
         Some(view! {
-            <p><b class:question-wrong=failed>{inline(&goal)}</b>" "{inline(&shortfall.reason)}</p>
+            <p>
+                <b class:question-wrong=has_failed_goal>{inline(&goal)}</b>" "
+                {inline(&shortfall.reason)}
+            </p>
         })
     });
     items.collect_view()

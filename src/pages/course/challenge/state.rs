@@ -1,4 +1,7 @@
 //! The learner's attempt at a challenge, kept in sync with the run and the URL.
+//!
+//! An attempt is the chosen settings and the moves so far. Each edit simulates it from the start.
+//! Playback stops at `present`, the instant at which the learner makes the next move.
 
 use highwater_core::sim::Instant;
 use highwater_lab::session::{Command, Session};
@@ -15,6 +18,7 @@ use crate::i18n::use_text;
 use crate::pages::course::progress::{SavedProgress, use_progress};
 use crate::store::Lab;
 
+/// For each goal, why it is not met, or `None` if it is.
 type GoalResults = Vec<Option<Shortfall>>;
 
 /// The state of a challenge page.

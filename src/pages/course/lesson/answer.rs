@@ -25,6 +25,7 @@ impl StepAnswer {
             Some(draft) if question.accepts(&draft.picks) => {
                 Some(Response::Picked(draft.picks.clone()))
             }
+            // The static page shows the solution even if the submitted answer is incomplete.
             Some(_) => Some(Response::Revealed),
             None => untrack(|| progress.with(|progress| progress.response(&slug, step, question))),
         });

@@ -48,6 +48,7 @@ impl StepButtons {
         let caption_has_next = Memo::new(move |_| {
             IS_IN_BROWSER && has_caption.get() && player.tells_outcome() && !player.unanswered.get()
         });
+        // Both the caption and the pager render this, and each button shows in only one of them.
         let buttons = move |in_caption: bool| {
             view! {
                 <Show when=move || has_caption.get() == in_caption>

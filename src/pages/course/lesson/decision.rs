@@ -1,4 +1,7 @@
 //! Draws a decision line in the card of the node that decides.
+//!
+//! A decision line states the values that a Kafka rule read, and the result that it reached,
+//! as in "acks=all: in sync 1 < min ISR 2 → reject m3".
 
 use highwater_core::kafka::message::Node;
 use highwater_lessons::clip::LessonClip;
@@ -14,6 +17,7 @@ use crate::store::Lab;
 pub struct DecisionMarks {
     pub clip: StoredValue<LessonClip>,
     pub subjects: Option<SubjectMarks>,
+    /// Whether the step's question is still open.
     pub is_asking: bool,
     pub lab: Lab,
 }

@@ -41,6 +41,7 @@ impl Navigator {
         });
 
         Effect::new(move || {
+            // `only` shows one step on its own, which does not count as finishing the lesson.
             let Address { step, only, .. } = address.get();
             let lesson = lesson.read_value();
             root::set_attribute("data-only", only.then_some(""));
@@ -55,6 +56,7 @@ impl Navigator {
         Navigator { lesson, address }
     }
 
+    /// The number of the current step, counted from 1. Reactive.
     pub fn step(self) -> usize {
         self.address.read().step
     }
@@ -67,12 +69,14 @@ impl Navigator {
         self.address.read().error.clone()
     }
 
+    /// The page that sent the reader here to retry a question, and to which Next returns. Reactive.
     pub fn return_page(self) -> Option<ReturnPage> {
         self.address.read().retry
     }
 
     /// Handles a click on a link to a step.
     pub fn follow_step_link(self, step: usize, retry: Option<ReturnPage>, event: &ev::MouseEvent) {
+        // Leave it to the browser to open a new tab or window.
         if event.ctrl_key() || event.meta_key() || event.shift_key() {
             return;
         }

@@ -57,6 +57,7 @@ pub fn NextButton(
         let href = format!("#step-{step}");
         (Link { label, href }, Some(step))
     };
+    // `next_step` is `None` if the link leaves this lesson.
     let (next, next_step) = match untrack(|| navigator.return_page()) {
         Some(ReturnPage::Recap(scope)) => {
             let label = say!(text, RecapBack);

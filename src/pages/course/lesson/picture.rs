@@ -24,6 +24,7 @@ const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 pub fn StepPicture(
     figure: StepFigure,
     player: StepPlayer,
+    /// The result lines of runs A and B, in a comparison.
     results: Option<[String; 2]>,
     /// The text directly under the cluster.
     caption: ViewFn,

@@ -1,4 +1,7 @@
 //! Plays a lesson step's run. Playback waits for the reader's answer or the start button, if the step has either.
+//!
+//! A clip has three instants: playback waits at `pause` and then runs to `outcome`, after which the
+//! reader can move the playhead as far as `end`.
 
 use highwater_core::sim::Instant;
 use highwater_lab::session::Command;

@@ -17,6 +17,7 @@ const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 pub fn StepQuestion(
     prediction: Prediction,
     answer: StepAnswer,
+    /// Replaces the label of the button that submits the answer.
     action: Option<String>,
     /// The text between the sentences that lead up to the question and the question itself.
     intro_html: String,
@@ -53,6 +54,7 @@ pub fn StepQuestion(
         let Some(player) = walkthrough else {
             return feedback.into_any();
         };
+        // The explanation continues after the sentences that led up to the question.
         let first = player.walkthrough.read_value().lead_up;
         let retry = IS_IN_BROWSER.then(|| {
             view! {

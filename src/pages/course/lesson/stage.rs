@@ -52,6 +52,7 @@ pub fn SimulationColumn(
         let overrides = overrides.clone();
         let results = results.clone();
         let children = children.clone();
+        // The first view is the picture itself. The others are collapsed under "More".
         let folded = figure.clip.read_value().views[1..].to_vec();
         view! {
             <Provider value=player.lab>
@@ -73,7 +74,10 @@ pub fn SimulationColumn(
     let content = move || {
         let player = match setting.map(SettingChoice::clip) {
             Some(clip) => {
-                untrack(|| StepPlayer::new(StoredValue::new(clip), player.waiting, false))
+                let skips_walkthrough = false;
+                untrack(|| {
+                    StepPlayer::new(StoredValue::new(clip), player.waiting, skips_walkthrough)
+                })
             }
             None => player,
         };
@@ -124,7 +128,8 @@ fn leave_sandbox_on_progress(player: StepPlayer, in_sandbox: RwSignal<bool>) {
 fn log_cells_at_outcome(figure: StepFigure, player: StepPlayer) -> usize {
     let outcome = figure.clip.read_value().outcome.into();
     let result = player.lab.run.get_untracked();
-    let snapshot = result.cluster_snapshot(outcome, false);
+    let is_half_width = false;
+    let snapshot = result.cluster_snapshot(outcome, is_half_width);
     snapshot
         .brokers
         .first()

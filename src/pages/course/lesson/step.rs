@@ -53,7 +53,9 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let unanswered =
         Memo::new(move |_| answer.is_some_and(|answer| answer.response.read().is_none()));
 
+    // `action` labels the question's submit button, or else a button that starts playback.
     let has_watch_button = asked.is_none() && action.is_some();
+    // A walkthrough waits for its own Continue button, so it counts as started.
     let started = RwSignal::new(!has_watch_button || clip.walkthrough.is_some());
     let is_still_comparison = (comparison.is_some() || setting.is_some()) && !has_watch_button;
     let has_message = clip
@@ -82,6 +84,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         follow_walkthrough(walkthrough, number);
     }
 
+    // The question appears only after the walkthrough's sentences that lead up to it.
     let is_question_open = Memo::new(move |_| unanswered.get() && !player.is_leading_up());
     let hw_guess = asked
         .as_ref()

@@ -48,6 +48,7 @@ pub fn ReplayButton(player: StepPlayer) -> impl IntoView {
     let text = use_text();
     let clip = player.clip.read_value();
     let is_offered = clip.replay_start().is_some();
+    // A clip that opens at its outcome has not been played yet.
     let label = if clip.pause == clip.outcome {
         say!(text, PlayerPlay)
     } else {

@@ -1,4 +1,8 @@
 //! Moves a step's run from sentence to sentence.
+//!
+//! Four counts describe the sentences. `lead_up` of them precede the question, and only those are
+//! `available` until it is answered. The reader has reached `cursor.shown` of them. The first
+//! `listed` appear with the step's text, and the caption presents the rest one at a time.
 
 use gloo_timers::callback::Timeout;
 use highwater_core::sim::Instant;
@@ -109,6 +113,8 @@ impl WalkthroughPlayer {
             return self.finish_sentence();
         }
 
+        // Go on from the sentence in the picture, because the reader may have gone back. At the
+        // start or at the question there is none, so take the first unread one.
         let next = match cursor.sentence {
             Some(_) => self.marked.get_untracked().map_or(0, |index| index + 1),
             None => cursor.shown,

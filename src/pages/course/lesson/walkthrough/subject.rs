@@ -85,6 +85,7 @@ pub fn SubjectMessages(marks: SubjectMarks, board: Board) -> impl IntoView {
 fn SentenceMessage(
     marks: SubjectMarks,
     board: Board,
+    /// The index of the sentence whose subject is the message.
     sentence: usize,
     message: usize,
 ) -> impl IntoView {

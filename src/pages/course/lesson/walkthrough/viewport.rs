@@ -115,6 +115,8 @@ fn fit_sentence(index: usize, is_first: bool) {
     else {
         return;
     };
+    // Both closures return a distance to scroll down. `max(overflow(..))` brings an element's
+    // bottom into view, and `min(top_of(..))` keeps its top in view.
     let overflow = |selector: &str| {
         scroll::lowest_bottom_edge(selector, f64::MAX) + MARGIN - scroll::window_height()
     };
