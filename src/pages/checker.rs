@@ -73,6 +73,7 @@ fn ParameterError(invalid: InvalidParameter, query: RwSignal<SettingOverrides>) 
     }
 }
 
+/// Reads the settings and search options, without the language, link version and tracking tags.
 fn parse(search: &str) -> SettingOverrides {
     parameters(search)
         .into_iter()

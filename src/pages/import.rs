@@ -33,6 +33,7 @@ pub fn ImportPage() -> impl IntoView {
     let text = use_text();
     let draft = Draft::new(text);
     let report = RwSignal::new(None::<Arc<ImportReport>>);
+    // The element that holds the report's headline.
     let answer = NodeRef::<html::Div>::new();
 
     Effect::new(move || {
@@ -75,6 +76,7 @@ pub fn ImportPage() -> impl IntoView {
         Some(view! { <OverallResultLabel answer label /> })
     };
 
+    // Receives the user's value for a setting that the input left unknown.
     let on_answer = Callback::new(move |edit| {
         // Move the focus to the report's headline, because the answered question's buttons are about to disappear.
         if let Some(answer) = answer.get() {

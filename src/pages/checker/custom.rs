@@ -14,6 +14,7 @@ use crate::i18n::use_text;
 #[component]
 pub fn CustomSearch(query: RwSignal<SettingOverrides>) -> impl IntoView {
     let text = use_text();
+    // Setting the start time (ms since the epoch) starts a search, and clearing it cancels it.
     let started_at = RwSignal::new(None::<f64>);
     let report = RwSignal::new(None::<SearchReport>);
     let seconds = RwSignal::new(0.0);
@@ -39,7 +40,7 @@ pub fn CustomSearch(query: RwSignal<SettingOverrides>) -> impl IntoView {
         report.set(None);
     });
 
-    let toggle = move |_| {
+    let start_or_stop = move |_| {
         if job.running.get() {
             started_at.set(None);
             if let Some(report) = report.write().as_mut() {
@@ -83,7 +84,7 @@ pub fn CustomSearch(query: RwSignal<SettingOverrides>) -> impl IntoView {
                 <button
                     class="btn main"
                     disabled=move || query.read().question().is_err()
-                    on:click=toggle
+                    on:click=start_or_stop
                 >
                     {move || if job.running.get() { say!(text, CustomStop) } else { say!(text, CustomStart) }}
                 </button>

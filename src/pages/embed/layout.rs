@@ -29,6 +29,7 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
         lab.select(move |session| has_cluster && views::cluster_parts(session, parts).tree);
     let is_scene_open = lab.select(Session::is_scene_expanded);
     let first_playhead = lab.peek(Session::playhead);
+    // Whether the reader is playing the run, or has stepped to somewhere before its end.
     let is_following = lab.select(move |session| {
         let has_moved = session.is_playhead_placed() && session.playhead() != first_playhead;
         session.playing() || (has_moved && session.progress() == Progress::Midway)

@@ -145,18 +145,19 @@ impl Widget {
 
     fn play_outcome_on_answer(self) {
         let lab = self.lab;
-        let unanswered = StoredValue::new(None);
+        let session_before_answer = StoredValue::new(None);
         Effect::new(move || {
             let answered = self.response.read().is_some();
             lab.update(|session| match session.until() {
+                // `until` is set while the run is held at the question, so this is a new answer.
                 from @ Some(_) if answered => {
-                    unanswered.set_value(Some(session.clone()));
+                    session_before_answer.set_value(Some(session.clone()));
                     session.reveal_outcome();
                     session.apply(Command::Play { from, to: None });
                 }
                 // The reader cleared the answer to try again, so restore the session to its state before the answer.
                 None if !answered => {
-                    if let Some(before) = unanswered.write_value().take() {
+                    if let Some(before) = session_before_answer.write_value().take() {
                         *session = before;
                     }
                 }

@@ -1,4 +1,7 @@
 //! The widget's table of outcomes. Clicking a run expands its timelines.
+//!
+//! In a plain table each row is one run, and its heading is the button that expands it. In a grid
+//! each cell is a run with its own button. A `run` here is an index into the table's runs.
 
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, split_at_sets};
 use highwater_diagram::part::FigurePart;
@@ -167,6 +170,7 @@ fn LabelOrRunButton(widget: Widget, words: String, run: Option<usize>) -> impl I
     }
 }
 
+/// Keeps each set of brokers, such as an ISR, on one line.
 fn with_unbroken_sets(words: &str) -> impl IntoView + use<> {
     let piece = |(text, set): (&str, &str)| {
         (

@@ -20,11 +20,13 @@ pub struct Draft {
     pub error: RwSignal<Option<String>>,
     /// The user's own input, while an example or "Clear" has replaced it.
     pub backup: RwSignal<Option<Backup>>,
+    /// False for an untouched example or a cleared box, which can be replaced without a backup.
     is_user_input: StoredValue<bool>,
     scroll_requested: StoredValue<bool>,
     text: &'static Text,
 }
 
+/// A copy of the whole input.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Backup {
     content: String,

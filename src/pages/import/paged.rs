@@ -12,7 +12,9 @@ const PAGE: usize = 50;
 #[component]
 pub fn Paged<V: IntoView + 'static>(
     total: usize,
+    /// The number of items shown before the first click.
     first: usize,
+    /// Renders the item at an index below `total`.
     item: impl Fn(usize) -> V + Clone + Send + 'static,
 ) -> impl IntoView {
     let shown = RwSignal::new(first);

@@ -139,8 +139,10 @@ fn PartitionRow(report: Arc<ImportReport>, index: usize) -> impl IntoView {
 #[component]
 pub fn PartitionLink(
     report: Arc<ImportReport>,
+    /// The partition's index in `report.findings`.
     index: usize,
     outage: Outage,
+    /// The broker that stops or crashes, if any.
     broker: Option<u32>,
 ) -> impl IntoView {
     let text = use_text();

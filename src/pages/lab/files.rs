@@ -130,6 +130,7 @@ fn open(page: Page, file: web_sys::File) {
     });
 }
 
+/// Applies `opened`, the result of reading `content`. Kafka text goes to "My cluster" instead.
 fn open_or_show_error(page: Page, name: &str, content: &[u8], opened: Result<Command, OpenError>) {
     if open_if_kafka_text(page, &normalize::decode(content)) {
         return;

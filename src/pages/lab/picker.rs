@@ -92,6 +92,7 @@ pub fn PickerDialog() -> impl IntoView {
         Some(SearchResults { items, .. }) if !items.is_empty() => {
             view! { <SearchResultLists items /> }.into_any()
         }
+        // Either there is no search (`None`), or it found nothing and gets example queries.
         nothing => {
             view! { {nothing.map(|_| view! { <ExampleQueries query /> })} <FeaturedScenarios /> }
                 .into_any()

@@ -85,6 +85,7 @@ fn recorded_value_row(
 ) -> impl IntoView + use<> {
     let differs = row.differs();
     let mark = match row.values {
+        // A row without a name stands for a step at which the real cluster was not observed.
         None if row.name.is_empty() => say!(text, AgainstNotRead),
         None => say!(text, AgainstNotCompared),
         Some(_) if differs => "≠ ".to_owned(),

@@ -18,6 +18,7 @@ pub fn SettingsDialog() -> impl IntoView {
     let lab = use_page().lab;
     let text = use_text();
 
+    // The names of the settings that differ from their defaults.
     let changed = Memo::new(move |_| {
         names::entries(&lab.settings.read())
             .into_iter()
@@ -87,6 +88,7 @@ fn Setting(name: &'static str, changed: Memo<Vec<&'static str>>) -> impl IntoVie
     let text = use_text();
     let value = move || lab.run.read().script.get(name).unwrap_or_default();
 
+    // The rejected text and its error message. The field keeps the text for the user to correct.
     let rejected = lab.select(move |session| match session.error()? {
         error @ CommandError::Setting {
             name: of, value, ..

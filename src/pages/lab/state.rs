@@ -64,7 +64,9 @@ impl Modal {
 pub struct Page {
     pub lab: Lab,
     language: Language,
+    /// The tab that was last selected, which may no longer be available.
     pub chosen_tab: RwSignal<Tab>,
+    /// The tab on screen: Messages if the session says so, else `chosen_tab` or Timelines.
     pub tab: Memo<Tab>,
     /// The view that the user chose in the Details tab. The tab falls back to its first available view.
     pub detail: RwSignal<Option<DetailView>>,
