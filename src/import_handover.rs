@@ -50,6 +50,8 @@ pub fn was_pasted_text_lost() -> bool {
         .is_ok_and(|hash| hash == STORAGE_FAILED_FRAGMENT)
 }
 
+/// Returns whether `text` was stored. Removing the old value first keeps a failed write from
+/// leaving stale text.
 fn store(key: &str, text: &str) -> bool {
     storage().is_some_and(|storage| {
         storage

@@ -19,7 +19,9 @@ pub struct Lab {
     session: RwSignal<Session>,
     // Leptos wakes every effect that depends on a signal, even through memos whose values stay the same. Separate
     // triggers keep a moving playhead from waking the views that do not depend on it.
+    /// Notifies when the script or either run is replaced.
     content_changed: Trigger,
+    /// Notifies when another record is selected, or playback starts or stops.
     mode_changed: Trigger,
     frame_passed: Trigger,
     /// The text in the editor, which may be invalid.
@@ -96,6 +98,7 @@ impl Lab {
             self.session.maybe_update(|session| {
                 let before = session.playhead();
                 session.apply(Command::Tick(elapsed));
+                // Notify the session's readers only if the playhead moved or playback ended.
                 session.playhead() != before || !session.playing()
             });
         });

@@ -23,6 +23,7 @@ pub fn shrink_to_fit(
 ) {
     let size = use_size(move || node.get().map(Element::from));
     let parent_size = use_size(move || node.get()?.parent_element());
+    // Each restart takes a new number, which ends the shrinking loop of the previous attempt.
     let attempt = StoredValue::new(0_u32);
 
     Effect::new(move || {

@@ -36,6 +36,7 @@ pub fn use_width(node: NodeRef<Div>) -> Memo<u32> {
 /// Like [`use_width`], for the inner width and height of the element that `find` returns.
 pub fn use_size(find: impl Fn() -> Option<Element> + 'static) -> Memo<(u32, u32)> {
     let size = RwSignal::new((0, 0));
+    // The effect keeps the observer that it returns, until it runs again or is disposed.
     Effect::new(move |_: Option<Option<SizeObserver>>| {
         let element = find()?;
         let measured = element.clone();

@@ -117,6 +117,7 @@ async fn run_in(
 }
 
 /// The page's end of a job's channel (see `worker_loader.js`). Dropping it frees the job.
+/// The worker answers the message `true` with the next update, and frees the job on `false`.
 struct JobPort(MessagePort);
 
 impl JobPort {

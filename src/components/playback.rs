@@ -27,6 +27,7 @@ const NEXT_ICON: &str = "M10 2h2v10h-2zM2 2v10l7-5z";
 /// Advances the playhead on every animation frame during playback. [`Playback`] already calls this.
 pub fn use_frame_loop() {
     let lab = use_lab();
+    // Each frame notifies this trigger, which reruns the effect to request the next frame.
     let frame = Trigger::new();
     Effect::new(move || {
         frame.track();
@@ -162,6 +163,7 @@ fn Scrubber() -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let position = lab.select(|session| match session.next_button_target() {
+        // There is nothing left to step to, so the slider is at its end.
         next if next <= session.playhead() => SCRUBBER_STEPS,
         _ => session.slider_position(session.playhead().at, SCRUBBER_STEPS),
     });

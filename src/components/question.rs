@@ -23,7 +23,9 @@ pub struct OutcomePlayback {
 #[derive(Clone, Copy)]
 struct QuestionForm {
     question: StoredValue<model::Question>,
+    /// The indexes of the selected choices, or of all choices in the reader's order.
     picks: RwSignal<Vec<usize>>,
+    /// The submitted answer. `picks` can change only while this is `None`.
     response: RwSignal<Option<Response>>,
     /// Whether the reader submitted without choosing an answer.
     incomplete: RwSignal<bool>,
@@ -214,6 +216,7 @@ fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
     let choices = choices.into_iter().enumerate().map(|(index, choice)| {
         let choose = move |event: ev::Event| {
             let mut picks = form.picks.write();
+            // A radio button replaces the selection, while a checkbox changes only its own choice.
             picks.retain(|pick| mode == Mode::Many && *pick != index);
             picks.extend(event_target_checked(&event).then_some(index));
         };

@@ -54,6 +54,7 @@ pub fn RecordsTable() -> impl IntoView {
 #[component]
 fn RunRecordsTable(
     result: Arc<RunResult>,
+    /// The other run of a comparison. Cells that differ from it are marked.
     other: Option<Arc<RunResult>>,
     limit: usize,
     is_b: bool,

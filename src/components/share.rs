@@ -141,6 +141,7 @@ fn FigureBuilder(
     let destination = use_destination();
     let site = site_url();
     let (id, translations) = ready.map(|ready| (ready.id, ready.translations)).unzip();
+    // The gallery's picture is valid only while the figure equals this unedited one.
     let original = id.map(|id| (id, Embed::new(&session, use_text(), &site, form.clone())));
 
     let draft = with_drafts(|drafts| drafts.get(&draft_key).cloned());

@@ -109,6 +109,7 @@ pub fn AnswerTile(part: Part) -> impl IntoView {
     }
 }
 
+/// The cause of one run's outcome. If A and B have the same cause, A's line stands for both.
 #[component]
 fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
     let lab = use_lab();

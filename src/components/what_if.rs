@@ -169,6 +169,7 @@ fn use_simulation(settings: Signal<SettingOverrides>, cluster: Memo<Script>) -> 
             return;
         };
 
+        // Each update carries all rows so far, so only the new ones need their text.
         let known = report.read_untracked().rows.len();
         for row in update.rows.iter().skip(known) {
             let words = RowText::new(text, &cluster.read_untracked(), row);

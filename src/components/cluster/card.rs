@@ -44,6 +44,7 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         Some(name) if node == Node::Producer => name,
         _ => labels::name(text, node),
     };
+    // Whether the status gets a line of its own, instead of the space between name and buttons.
     let has_status_line = move || match node {
         Node::Controller => true,
         Node::Consumer => false,

@@ -66,8 +66,8 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
 
     let style = move || {
         let snapshot = board.snapshot.read();
-        let longest = snapshot.brokers.iter().map(|replica| replica.leo).max();
-        let digits = longest.unwrap_or_default().to_string().len();
+        let highest_leo = snapshot.brokers.iter().map(|replica| replica.leo).max();
+        let digits = highest_leo.unwrap_or_default().to_string().len();
         let columns = cells.read().len();
         let bands = bands.read().len();
         format!("--columns:{columns};--digits:{digits};--bands:{bands}")
@@ -133,7 +133,7 @@ fn record_at(event: &MouseEvent) -> Option<u64> {
 fn cell_view(cell: CellLabel, highlighted: Option<u64>, subjects: &[u64]) -> impl IntoView + use<> {
     let is_subject = cell.record.is_some_and(|record| subjects.contains(&record));
     let selected = highlighted.is_some() && cell.record == highlighted;
-    let long_name = cell.name.chars().count() > 3;
+    let needs_small_font = cell.name.chars().count() > 3;
     view! {
         <span
             class=format!("cl-cell {}", cell.class)
@@ -142,7 +142,7 @@ fn cell_view(cell: CellLabel, highlighted: Option<u64>, subjects: &[u64]) -> imp
             data-selected=selected
             data-subject=is_subject
         >
-            <b data-long=long_name>{cell.name}</b>
+            <b data-long=needs_small_font>{cell.name}</b>
             <small>{cell.offset}</small>
         </span>
     }

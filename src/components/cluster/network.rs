@@ -105,7 +105,9 @@ fn MessageInFlight(board: Board, flight: Flight, connection_style: String) -> im
     let position = move || {
         let now = lab.playhead.get().at;
         let moving = flight.progress(now, lab.motion());
+        // The style sheet uses this position instead if the user prefers reduced motion.
         let still = flight.progress(now, None);
+        // Progress runs from 0 at the sender to 1 at the receiver. Above 1 the message has arrived.
         let visibility = if moving > 1.0 { "hidden" } else { "inherit" };
         format!(
             "{connection_style};--moving:{:.3};--still:{still:.3};visibility:{visibility}",

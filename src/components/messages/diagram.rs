@@ -65,6 +65,7 @@ fn RunDiagram(
     let text = use_text();
     let scroller = NodeRef::<Div>::new();
 
+    // Whether routine fetches are left out to save height.
     let brief = RwSignal::new(false);
     let diagram = use_diagram(is_b, timelines, use_width(scroller), brief);
     let restore = move || {

@@ -36,6 +36,7 @@ pub fn Preview() -> impl IntoView {
     let share = use_share();
     let text = use_text();
 
+    // Whether the snippet embeds the widget. If not, there is only a picture to preview.
     let is_live = Memo::new(move |_| {
         let embed = share.embed.read();
         embed.shows_live_figure() && embed.validate_url_length().is_ok()
@@ -164,6 +165,7 @@ fn WidgetPreview(
     column: usize,
     url: Memo<Option<String>>,
     shown: Signal<bool>,
+    /// The width of the preview area, in px.
     available: Memo<u32>,
     /// Set to whether the widget folds scenes or cuts off a diagram at this width.
     folds: RwSignal<bool>,

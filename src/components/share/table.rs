@@ -1,6 +1,9 @@
 //! Edits the rows of a table figure. The author's rows and title are saved in browser storage, so that a table can collect
 //! runs from several visits to the dialog. Choosing a suggested table deletes the rows from storage. A table that a link or
 //! a picture reopened is another table, so it leaves the storage alone.
+//!
+//! Rows are in three places: `shown` in the figure, the author's `own` in memory, and a copy of
+//! those in storage. Every edit sets all three, while choosing a suggested table keeps `own`.
 
 use highwater_i18n::say;
 use highwater_lab::figure::TableEntry;

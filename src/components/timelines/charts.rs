@@ -44,6 +44,7 @@ pub fn ChartsView(
     let scroller = NodeRef::<Div>::new();
     let resized = Trigger::new();
     let size = RwSignal::new(ChartSize::default());
+    // Charts that do not fit shrink and leave out ("fold") incidents, until the user unfolds them.
     let is_unfolded = RwSignal::new(false);
     let restore = move || {
         charts.track();
@@ -114,16 +115,16 @@ pub fn RunCharts(
     let text = use_text();
     let node = NodeRef::<Div>::new();
 
-    let measured = use_width(node);
+    let measured_width = use_width(node);
     let width = move || {
-        if measured.get() == 0 {
+        if measured_width.get() == 0 {
             static_width
         } else {
-            measured.get()
+            measured_width.get()
         }
     };
     Effect::watch(
-        move || measured.get(),
+        move || measured_width.get(),
         move |_, _, _| resized.notify(),
         false,
     );
@@ -154,8 +155,9 @@ pub fn RunCharts(
         is_still,
     };
     let x_of = move |at| drawing.read().x(charts.read().fraction(at));
-    let playhead_x =
-        Memo::new(move |_| (measured.get() != 0 && !is_still.get()).then(|| x_of(playhead())));
+    let playhead_x = Memo::new(move |_| {
+        (measured_width.get() != 0 && !is_still.get()).then(|| x_of(playhead()))
+    });
     let pointer_x = Memo::new(move |_| {
         let at = pointer.get().or_else(|| input.highlighted_send_time())?;
         (!is_still.get()).then(|| x_of(at))

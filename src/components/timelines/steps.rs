@@ -1,4 +1,6 @@
 //! The Steps view: its sections and their headings.
+//!
+//! A lane is the column of one client or broker. A side is the part of a row that shows one run.
 
 use std::sync::Arc;
 
@@ -14,6 +16,9 @@ use super::run_choice::RunChoice;
 use super::table::{ROW_HEIGHT, StepsState};
 use crate::components::legend::Legend;
 use crate::i18n::use_text;
+
+/// With more lanes than this, the brokers' lanes scroll between those of the clients.
+const MAX_UNSCROLLED_LANES: usize = 5;
 
 #[component]
 pub fn StepsView(
@@ -63,7 +68,7 @@ pub fn StepsView(
         <div
             class="timelines-scroll tl-steps"
             class:tl-long=move || table.is_virtualized()
-            class:tl-many={move || lane_count.get() > 5}
+            class:tl-many={move || lane_count.get() > MAX_UNSCROLLED_LANES}
             class:tl-single=move || lane_count.get() == 1
             style=move || format!("--lanes:{}", lane_count.get())
             node_ref=table.scroller
@@ -118,14 +123,14 @@ impl RenderedRows {
 #[component]
 fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
     let text = use_text();
-    let is_own = move |section: &&StepsSection| section.headings.len() == sides;
+    let is_this_section = move |section: &&StepsSection| section.headings.len() == sides;
     let headings = Memo::new(move |_| {
         table
             .steps
             .get()
             .sections
             .iter()
-            .find(is_own)
+            .find(is_this_section)
             .map(|section| section.headings.clone())
             .unwrap_or_default()
     });
@@ -135,7 +140,7 @@ fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
         let rows = steps
             .sections
             .iter()
-            .find(is_own)
+            .find(is_this_section)
             .map_or(&[][..], |section| &section.rows);
         RenderedRows::select(table, rows)
     });

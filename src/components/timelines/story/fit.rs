@@ -111,6 +111,7 @@ fn count_rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
     let saves_enough = |&index: &usize| {
         folded[index] = true;
         saved += heights.get(index).copied().unwrap_or(0);
+        // A folded row followed by a visible one ends a group, and each group costs one line.
         let groups = folded.windows(2).filter(|pair| pair[0] && !pair[1]);
         saved - groups.map(|_| FOLDED_ROWS_LINE_HEIGHT).sum::<i32>() >= excess
     };

@@ -95,6 +95,7 @@ impl StepsState {
             let current = self.current.get();
             let index = self.row_index_at(current.unwrap_or_default());
             let steps = self.steps.get_untracked();
+            // In a comparison, the second section begins where runs A and B first differ.
             let first_difference = steps.sections.get(1).map(|section| section.rows[0].at);
             let was_clicked = current.is_some() && self.explained.get_untracked() == current;
 
@@ -104,6 +105,7 @@ impl StepsState {
                 previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
             let (from, to) = self.window.get_untracked();
             if self.is_virtualized() && (is_scrubbing || !(from..to).contains(&index)) {
+                // Put the row two thirds of the way down, about where scrolling will place it.
                 self.move_window_to(index.saturating_sub(self.capacity.get_value() * 2 / 3));
             }
 
