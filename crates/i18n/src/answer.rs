@@ -211,9 +211,9 @@ fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
         ),
         Data::Reordered(records) => (say!(text, AnswerReordered, records = names(records)), None),
         Data::Skipped(records) => (say!(text, AnswerSkipped, records = names(records)), None),
-        Data::Unknown(records, found) => (
+        Data::Unknown(records, survived) => (
             say!(text, AnswerUnknown, records = names(records)),
-            Some(match *found {
+            Some(match *survived {
                 0 => say!(text, AnswerUnknownAbsent, n = records.len()),
                 n if n == records.len() => say!(text, AnswerUnknownPresent, n),
                 _ => say!(text, AnswerUnknownMixed),
@@ -259,6 +259,8 @@ fn describe_loss(text: &Text, lost: &[u64], initial: u64, unacked: &[u64]) -> Va
     (value, notes)
 }
 
+/// Names the brokers that lost records can be recovered from. The `kept` records are listed only if
+/// they are just a part of the `lost` ones.
 fn describe_remaining_copies(
     text: &Text,
     lost: &[u64],
@@ -303,7 +305,7 @@ fn has_failures_without_delay(answer: &Answer) -> bool {
 }
 
 fn is_uninterrupted(of: Availability) -> bool {
-    of.delay().0 == 0 && !of.has_outage_ahead()
+    of.delay() == Millis(0) && !of.has_outage_ahead()
 }
 
 fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
@@ -349,7 +351,7 @@ fn describe_availability(
     of: Availability,
     messages: &WaitMessages,
 ) -> ValueAndNotes {
-    if of.has_outage_ahead() && of.delay().0 == 0 {
+    if of.has_outage_ahead() && of.delay() == Millis(0) {
         return (say!(text, AnswerNotStoppedYet), Vec::new());
     }
 
@@ -389,7 +391,8 @@ fn describe_delays(
         return (text.fill(messages.pending, &[]), notes);
     }
 
-    let late = |key| {
+    // A wait that ended is the result if there was no outage, and a note otherwise.
+    let describe_wait = |key| {
         let time = duration(wait?.length());
         Some(if of.is_wait_unbatched {
             say!(text, AnswerAcksUnbatched, time)
@@ -399,7 +402,7 @@ fn describe_delays(
     };
     let batching = (wait.is_some() && of.is_wait_unbatched).then(|| say!(text, AnswerRealBatching));
     let Some(time) = outage else {
-        let value = match late(messages.late) {
+        let value = match describe_wait(messages.late) {
             Some(value) => value,
             None if answer.hit_limit => say!(text, AnswerNotStoppedYet),
             None => say!(text, AnswerNeverStopped),
@@ -414,7 +417,7 @@ fn describe_delays(
         (None, _) => say!(text, AnswerStoppedOften, n, time = duration(time)),
     };
     let others = (of.hypothetical.is_some() && n > 1).then(|| say!(text, AnswerLongestOutage, n));
-    let notes = [others, late(messages.late_note), batching];
+    let notes = [others, describe_wait(messages.late_note), batching];
     (value, notes.into_iter().flatten().collect())
 }
 

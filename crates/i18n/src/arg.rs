@@ -116,6 +116,7 @@ fn range(prefix: &str, first: u64, last: u64) -> String {
 
 /// Lists ascending record numbers briefly: `m3 and m4`, `m3–m9`, or `m1, m3 and 5 more`.
 pub fn record_names(text: &Text, numbers: &[u64]) -> String {
+    // Each run of consecutive records is its first number and its length.
     let mut runs: Vec<(u64, u64)> = Vec::new();
     for number in numbers {
         match runs.last_mut() {

@@ -10,8 +10,9 @@ pub fn spaced(text: &str) -> String {
         if before.is_some_and(|b| (is_han(b) && is_latin(c)) || (is_latin(b) && is_han(c))) {
             out.push(' ');
         }
-        let between = before.is_some_and(is_han) && chars.peek().copied().is_some_and(is_han);
-        if c == ' ' && between {
+        let is_between_han =
+            before.is_some_and(is_han) && chars.peek().copied().is_some_and(is_han);
+        if c == ' ' && is_between_han {
             continue;
         }
         out.push(c);
@@ -24,6 +25,7 @@ fn is_han(c: char) -> bool {
     ('\u{4e00}'..='\u{9fff}').contains(&c)
 }
 
+/// Includes the delimiters of inline code and of a set such as `{1, 2}`, which are spaced alike.
 fn is_latin(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '`' || c == '{' || c == '}'
 }

@@ -41,6 +41,7 @@ fn describe_send_result(text: &Text, record: &RecordVerdict, write: Option<&Writ
         .unwrap_or_default();
     match write.delivery {
         Delivery::TimedOut => say!(text, FactFailed, error = "TimeoutException", at),
+        // Without an attempt, the error came from the producer itself.
         Delivery::Failed(Outcome::Refused(error)) if write.attempts > 0 => {
             if record.is_refused() {
                 say!(text, FactRefused, error, at)

@@ -97,6 +97,8 @@ fn attempt_result(text: &Text, run: &Run, of: SendId, up_to: u32) -> String {
 /// Formats the leader, ISR or ELR of `run` at a time when only the other run changed it. Returns `None` if both runs
 /// then have the same value.
 fn unchanged_value(text: &Text, difference: &Difference, run: &Run) -> Option<String> {
+    // The partition state at that time is the result of the last change up to it or, if there was
+    // none, the state before the first change.
     let mut then = None;
     for event in &run.events {
         if let EventKind::PartitionChanged { before, after, .. } = &event.kind {
@@ -120,6 +122,7 @@ fn unchanged_value(text: &Text, difference: &Difference, run: &Run) -> Option<St
 
 fn describe_moment(text: &Text, moment: &Moment) -> String {
     match moment.value {
+        // A fact such as "m1 is lost" has no value, so only its time is given.
         Told::So => millis(moment.at),
         Told::Unavailable(_) => say!(text, CellYes),
         _ => say!(

@@ -16,6 +16,8 @@ pub fn not_in_force(text: &Text, run: &Run) -> Vec<String> {
         sentences.push(say!(text, NoteAcks));
     }
 
+    // Idempotence is on and the release has it, but `acks`, `retries` or the limit of requests in
+    // flight conflicts with it.
     if settings.idempotence && settings.rules.idempotence && !settings.idempotence_in_force() {
         let has_duplicate = || sim::verdict(run).records.iter().any(|r| r.duplicated);
         if settings.acks == Acks::All && settings.retries > 0 {

@@ -24,12 +24,12 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     let settings = &run.scenario.settings;
     let verdict = sim::verdict(run);
     let writes = Impact::new(run, &verdict).writes;
-    let mut found = Vec::new();
+    let mut notes = Vec::new();
 
     if spends_retries_on_failed_connections(client, run)
         && writes.iter().any(waited_during_leader_outage)
     {
-        found.push(say!(
+        notes.push(say!(
             text,
             ClientRetriesConnections,
             name,
@@ -39,9 +39,9 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
 
     if verdict.records.iter().any(|record| record.reordered) {
         match client {
-            Client::Librdkafka => found.push(say!(text, ClientRetriesInOrder, name)),
-            Client::Sarama | Client::KafkaGo => found.push(say!(text, ClientHoldsLaterSends, name)),
-            Client::KafkaJs => found.push(say!(text, ClientRetriesSeparately, name)),
+            Client::Librdkafka => notes.push(say!(text, ClientRetriesInOrder, name)),
+            Client::Sarama | Client::KafkaGo => notes.push(say!(text, ClientHoldsLaterSends, name)),
+            Client::KafkaJs => notes.push(say!(text, ClientRetriesSeparately, name)),
             _ => {}
         }
     }
@@ -52,24 +52,24 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     });
     if timed_out && let Some((setting, max)) = client.response_timeout() {
         let wait = settings.request_timeout;
-        found.push(say!(text, ClientOwnTimeout, name, setting, max, wait));
+        notes.push(say!(text, ClientOwnTimeout, name, setting, max, wait));
     }
     if client == Client::KafkaJs && timed_out && writes.iter().any(waited_for_unresponsive_leader) {
-        found.push(say!(text, ClientKeepsUnresponsiveLeader, name));
+        notes.push(say!(text, ClientKeepsUnresponsiveLeader, name));
     }
 
     let has_duplicate = verdict.records.iter().any(|record| record.duplicated);
     if !client.supports_idempotence() && (has_duplicate || settings.idempotence_in_force()) {
-        found.push(say!(text, ClientNoIdempotence, name));
+        notes.push(say!(text, ClientNoIdempotence, name));
     }
-    found.extend(describe_unapplied_defaults(
+    notes.extend(describe_unapplied_defaults(
         text,
         client,
         settings,
         &writes,
         has_duplicate,
     ));
-    found
+    notes
 }
 
 /// Names the defaults of `client` that would have mattered in a run, but that the Java client of its release cannot express.
@@ -88,12 +88,12 @@ fn describe_unapplied_defaults(
     let has_expired = writes.iter().any(|it| it.delivery == Delivery::TimedOut);
     let waits = writes.iter().filter_map(|it| it.ack.as_ref()?.duration());
     let longest_wait = waits.max().unwrap_or_default();
-    let mut found = Vec::new();
+    let mut notes = Vec::new();
     match defaults.delivery_timeout {
-        None if has_expired => found.push(say!(text, ClientNoDeliveryTimeout, name)),
+        None if has_expired => notes.push(say!(text, ClientNoDeliveryTimeout, name)),
         Some(max) if !rules.delivery_timeout && (has_expired || longest_wait > max) => {
             let [wait, max] = [settings.request_timeout, max].map(duration);
-            found.push(say!(text, ClientJavaExpiry, name, version, wait, max));
+            notes.push(say!(text, ClientJavaExpiry, name, version, wait, max));
         }
         _ => {}
     }
@@ -104,13 +104,13 @@ fn describe_unapplied_defaults(
         && writes.iter().any(|write| write.attempts > 2)
     {
         let [wait, max] = [settings.retry_backoff, defaults.retry_backoff_max].map(duration);
-        found.push(say!(text, ClientJavaBackoff, name, version, wait, max));
+        notes.push(say!(text, ClientJavaBackoff, name, version, wait, max));
     }
 
     if defaults.idempotence && !rules.idempotence && has_duplicate {
-        found.push(say!(text, ClientIdempotenceTooNew, name, version));
+        notes.push(say!(text, ClientIdempotenceTooNew, name, version));
     }
-    found
+    notes
 }
 
 /// Whether a send waited out a leader outage that would have cost `client` some of its limited retries. The Java client

@@ -135,13 +135,17 @@ fn begins_with_a_particle(text: &str) -> bool {
     })
 }
 
-/// The placeholder names in a message. With `values_only`, omits those that only select a singular or plural word.
-fn slots(message: &str, values_only: bool) -> BTreeSet<String> {
+/// The placeholder names in a message.
+fn slots(message: &str) -> BTreeSet<String> {
+    slots_with_form(message, |_| true)
+}
+
+fn slots_with_form(message: &str, is_wanted: fn(Form<'_>) -> bool) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
     let mut rest = message;
     while let Some((piece, left)) = template::next(rest) {
         if let Piece::Slot { name, form } = piece
-            && !(values_only && matches!(form, Form::Count(..)))
+            && is_wanted(form)
         {
             names.insert(name.to_owned());
         }
@@ -190,9 +194,10 @@ pub fn check_translation(english: &LanguageFile, other: &LanguageFile) -> Vec<St
 /// Reports the first placeholder that a translation lacks, and the first that English lacks.
 fn slot_errors(english: &Entry, translated: &Entry, file: &str) -> Vec<String> {
     let Entry { key, message, line } = translated;
-    let found = slots(message, false);
-    let required = slots(&english.message, true);
-    let allowed = slots(&english.message, false);
+    let found = slots(message);
+    // A translation may omit a placeholder that only selects an English singular or plural.
+    let required = slots_with_form(&english.message, |form| !matches!(form, Form::Count(..)));
+    let allowed = slots(&english.message);
 
     let mut errors = Vec::new();
     if let Some(name) = required.difference(&found).next() {
@@ -219,7 +224,7 @@ pub fn generate_key_module(english: &LanguageFile) -> String {
     let mut names = BTreeSet::new();
     for Entry { key, message, .. } in &english.entries {
         let doc = as_inline_code(message);
-        let slots = slots(message, false);
+        let slots = slots(message);
         let fields: String = slots
             .iter()
             .flat_map(|name| ["pub ", name, ": (), "])

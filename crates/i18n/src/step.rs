@@ -47,6 +47,7 @@ fn describe_step(text: &Text, steps: &[Step], step: &Step, next_record: u64) -> 
 
 /// The first record and the number of records of the batch that `steps` call `name`.
 fn batch_records<'a>(steps: &'a [Step], mut name: &'a str) -> Option<(u64, u64)> {
+    // A resend names an earlier step, so one backward pass follows a chain of resends to its start.
     for (index, step) in steps.iter().enumerate().rev() {
         if let Action::Produce(call) = &step.action
             && call.id.as_deref() == Some(name)

@@ -126,6 +126,7 @@ fn release_warnings(text: &Text, run: &Run) -> Vec<String> {
     let line = settings.release().known_line();
 
     let mut warnings = Vec::new();
+    // These differ if the script names a release line that the model replaces with a known one.
     if line.unknown_line != settings.unknown_line {
         let name = line.to_string();
         warnings.push(say!(text, WarningUnknownRelease, version, name));

@@ -119,15 +119,17 @@ impl Narrator<'_> {
             return self.assignment_change(after);
         }
 
-        let is_new_term =
+        let has_new_leader_or_epoch =
             before.leader_epoch != after.leader_epoch || before.leader != after.leader;
         match after.leader {
             Some(leader)
-                if is_new_term && before.leader == Some(leader) && election == Election::None =>
+                if has_new_leader_or_epoch
+                    && before.leader == Some(leader)
+                    && election == Election::None =>
             {
                 say!(text, ChangeEpoch, leader, epoch = after.leader_epoch)
             }
-            Some(leader) if is_new_term => {
+            Some(leader) if has_new_leader_or_epoch => {
                 let epoch = after.leader_epoch;
                 let isr = &after.isr;
                 match election {
@@ -137,13 +139,13 @@ impl Narrator<'_> {
                     _ => say!(text, ChangeElected, leader, epoch, isr),
                 }
             }
-            None if is_new_term && after.elr.is_empty() => say!(
+            None if has_new_leader_or_epoch && after.elr.is_empty() => say!(
                 text,
                 ChangeLeaderlessNoElr,
                 epoch = after.leader_epoch,
                 isr = &after.isr
             ),
-            None if is_new_term => {
+            None if has_new_leader_or_epoch => {
                 say!(
                     text,
                     ChangeLeaderless,

@@ -123,6 +123,7 @@ fn links_for_source(source: &str, kip: Option<u32>) -> Vec<SourceLink> {
             url: format!("https://github.com/apache/kafka/blob/{COMMIT}/{path}"),
         });
     } else if source.contains('.') {
+        // A dotted name that begins with no known class is a config.
         links.push(SourceLink {
             label: source.to_owned(),
             url: format!("https://kafka.apache.org/documentation/#brokerconfigs_{source}"),

@@ -32,6 +32,7 @@ impl Narrator<'_> {
         cause
             .numbers
             .iter()
+            // Do not mention the ELR for a release that has none.
             .filter(|number| {
                 self.settings().rules.elr_available
                     || !matches!(number.quantity, Quantity::Elr | Quantity::LastKnownElr)

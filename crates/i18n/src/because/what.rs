@@ -19,6 +19,8 @@ fn is_leader_append(event: &Event) -> bool {
 impl Narrator<'_> {
     /// Describes an event without explaining it.
     pub fn caption(&self, event: &Event) -> String {
+        // Each function returns `None` for the events of other topics. The first match wins, so
+        // special cases precede general ones, as `client_caption` precedes `producer_caption`.
         let kind = &event.kind;
         self.zookeeper_caption(event)
             .or_else(|| self.incident_or_override_caption(event))
@@ -100,6 +102,7 @@ impl Narrator<'_> {
             EventKind::Truncated { broker, from, .. } if rule == Rule::LogDeleted => {
                 say!(text, LogDeleted, broker, from)
             }
+            // A truncation to a higher offset empties the log and restarts it at `to`.
             EventKind::Truncated {
                 broker, from, to, ..
             } if to > from => say!(text, LogRestarted, broker, to),

@@ -26,6 +26,7 @@ impl Narrator<'_> {
             return false;
         };
 
+        // Search back for a change that this leader requested, but not past its latest proposal.
         let mut earlier = self.run.events.iter().take(event.id.0 as usize).rev();
         let has_moved = earlier.find_map(|other| match &other.kind {
             EventKind::IsrProposed { leader: own, .. } if *own == leader => Some(false),
@@ -41,6 +42,7 @@ impl Narrator<'_> {
 
     /// Explains an event. Returns `None` if its caption already gives the reason.
     pub(super) fn why(&self, event: &Event) -> Option<String> {
+        // These events need more than the usual sentence for their rule, or another one.
         match event.kind {
             EventKind::ProduceAnswered { retry: true, .. } => {
                 return Some(self.explain_retry(&event.cause));
@@ -203,6 +205,7 @@ impl Narrator<'_> {
             return say!(text, WhyLeaderHwPlain);
         };
 
+        // The HW also waited for any follower outside the ISR whose LEO the rule read.
         let others: Vec<BrokerId> = followers_with_recorded_leo(cause)
             .filter(|broker| !isr.contains(*broker))
             .collect();

@@ -193,6 +193,8 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
     }
 }
 
+/// Describes a partition that could elect only the `awaited` brokers, although the `out_of_sync`
+/// ones were up. `excluded` says why one of those was not in the ELR.
 fn describe_missing_candidate(
     text: &Text,
     awaited: &BrokerSet,
