@@ -97,8 +97,8 @@ fn last_min_isr_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<Ka
         return None;
     }
 
-    let since = Some(facts.impact.outages.last()?.wait.start);
-    let is_recent = |write: &&Write| write.ack.as_ref().and_then(|wait| wait.end) >= since;
+    let outage_start = Some(facts.impact.outages.last()?.wait.start);
+    let is_recent = |write: &&Write| write.ack.as_ref().and_then(|wait| wait.end) >= outage_start;
     let mut recent = facts.impact.writes.iter().rev().filter(is_recent);
     recent.find_map(|write| match write.delivery {
         Delivery::Failed(Outcome::Refused(error)) => Some(error),

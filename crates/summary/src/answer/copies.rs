@@ -57,6 +57,7 @@ fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, Ack)> {
         .map(|ack| (ack.sent.event, ack))
         .collect();
 
+    // The map orders the acks by the event that sent them, so one replay of the logs serves all.
     let mut logs = ReplayedLogs::default();
     let mut events = events.iter().peekable();
     let counts = acks_by_sending.into_iter().map(|(sent, ack)| {
@@ -82,6 +83,7 @@ impl ReplayedLogs {
             EventKind::Truncated {
                 broker, from, to, ..
             } if to > from => self.truncate(broker, Offset(0)),
+            // A log can also shrink across a stop, as in a power loss.
             EventKind::Truncated {
                 broker, to: leo, ..
             }

@@ -76,6 +76,8 @@ impl Data {
             batch.is_some_and(|batch| batch.payload == Payload::Before)
         };
 
+        // The first broker with the most lost records decides `kept`. Those with the same ones join
+        // it.
         let mut kept_by = BrokerSet::new();
         let mut kept = Vec::new();
         for broker in &facts.final_cluster().brokers {

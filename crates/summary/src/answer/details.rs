@@ -71,6 +71,8 @@ fn problem_findings(
     let mut findings = Vec::new();
 
     for problem in record_problems {
+        // The first statement may become the title, and the details must then begin with its
+        // causes.
         let (first, others) = problem.statements.split_at(1);
         findings.extend([first, &problem.causes, others].concat());
     }

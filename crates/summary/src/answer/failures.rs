@@ -172,6 +172,7 @@ fn describe_failure(facts: Facts<'_>, group: &FailureGroup<'_>) -> Option<Vec<Fi
                 setting,
             });
 
+            // The application sees only the timeout, so name the error that the retries hid.
             if let Some((error, refusal)) = group.first.refused
                 && matches!(
                     facts.event(refusal.event).kind,
@@ -193,12 +194,13 @@ fn explain_last_attempt(
     outcome: Outcome,
 ) -> Vec<Finding> {
     let mut findings = Vec::new();
-    // The raw producer has no cached metadata, and ignores `retries`.
+    // With `producer.metadata=fresh`, the producer caches no metadata and ignores `retries`.
     if facts.settings().producer_metadata == ProducerMetadata::Fresh {
         return findings;
     }
 
     let call = &facts.calls()[group.write.send.0 as usize];
+    // Metadata is not to blame if the script chose the broker (`to`).
     if was_misdirected(group.first) && call.to.is_none() {
         findings.push(Finding::StaleMetadata);
     }

@@ -28,9 +28,8 @@ fn events_at_outage_start<'a>(facts: Facts<'a>, outage: &Outage) -> &'a [Event] 
 }
 
 fn leader_expired_at_outage_start(facts: Facts<'_>, outage: &Outage) -> Option<BrokerId> {
-    let leader = facts
-        .partition_at(outage.wait.start.since(Millis(1)))
-        .leader?;
+    let just_before = outage.wait.start.since(Millis(1));
+    let leader = facts.partition_at(just_before).leader?;
     let expired = EventKind::BrokerFenced {
         broker: leader,
         session_expired: true,
@@ -129,6 +128,7 @@ fn was_acked_by_stale_leader(facts: Facts<'_>, record: &RecordVerdict, broker: B
         && around.iter().any(|at| is_stale(facts.index.at(*at)))
 }
 
+/// Reports the run's planned leader changes: a single one in detail, several by their count.
 pub fn handover_finding(facts: Facts<'_>) -> Option<Finding> {
     let outages = facts.impact.outages.iter();
     let waits: Vec<_> = outages

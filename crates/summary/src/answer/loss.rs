@@ -1,4 +1,8 @@
 //! Explains how records were lost.
+//!
+//! An election is the controller's choice of a leader. The takeover is the later `BecameLeader`
+//! event, in which the winner starts to lead. Initial records are those that the log had before the
+//! script's first step.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Election, Event, EventKind, Incident, Stop};
@@ -160,7 +164,8 @@ fn explain_uncommitted_losses(facts: Facts<'_>) -> Vec<Finding> {
         .collect();
 
     let mut early = Records::new();
-    let mut crashed = true;
+    // One finding covers all `early` records, so it names a crash only if one followed every ack.
+    let mut has_always_crashed = true;
     let mut by_replaced_leader: Map<BrokerId, Records> = Map::new();
     for record in facts.verdict.lost() {
         let (Some(ack), Some(lost)) = (Ack::of(facts, record), record.lost) else {
@@ -178,7 +183,7 @@ fn explain_uncommitted_losses(facts: Facts<'_>) -> Vec<Finding> {
         } else {
             early.push(record.record);
             let until_loss = ack.sent.event..=lost.event;
-            crashed &= crashes
+            has_always_crashed &= crashes
                 .iter()
                 .any(|(broker, crash)| *broker == ack.broker && until_loss.contains(crash));
         }
@@ -188,7 +193,7 @@ fn explain_uncommitted_losses(facts: Facts<'_>) -> Vec<Finding> {
     if !early.is_empty() {
         causes.push(Finding::EarlyAck {
             records: early,
-            crashed,
+            crashed: has_always_crashed,
         });
     }
     for (broker, records) in by_replaced_leader {
@@ -263,6 +268,7 @@ fn is_takeover(event: &&Event) -> bool {
 fn explain_initial_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let events = &facts.run.events;
     let offset = facts.verdict.lost_initial.first()?.start;
+    // A leader's epoch starts at its LEO, so this finds the first leader that lacks `offset`.
     let takeover = events.iter().position(|event| match event.kind {
         EventKind::BecameLeader { epoch_start, .. } => epoch_start <= offset,
         _ => false,

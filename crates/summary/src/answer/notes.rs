@@ -151,6 +151,8 @@ pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> 
         if let Some(&(_, from)) = answers.iter().rfind(|(earlier, _)| *earlier == query)
             && to < from
         {
+            // Before KIP-207 (OFFSET_NOT_AVAILABLE), a new leader responds with its stale HW. After
+            // a loss, the log may really be shorter.
             let stale =
                 !facts.settings().rules.offset_not_available && !has_lost_committed_records(facts);
             let mut findings = vec![Finding::LatestOffsetFell { from, to }];

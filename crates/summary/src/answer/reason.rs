@@ -1,4 +1,6 @@
 //! Chooses `Answer::reasons`: the few findings that best explain a run's outcome.
+//!
+//! A lasting delay is an outage, or a wait for the consumer, that has not ended when the run does.
 
 use std::mem::discriminant;
 
@@ -62,6 +64,7 @@ pub(super) fn choose_reasons(
         reasons.extend(explain_failed_sends(facts, &delays.writes, is_explained));
     }
 
+    // Add the first lasting delay whose cause is not named yet.
     let is_new = |found: &Finding| {
         reasons
             .iter()
@@ -137,6 +140,7 @@ pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<F
     if let Some(finding) = outage_ahead_finding(writes, reads) {
         return Some(finding);
     }
+    // The cause names a timeout, which would suggest that writes resume when it expires.
     if writes.endless && writes.timeout.is_some() {
         let blocker = facts.run.outlook().writes_blocked_by.clone();
         return blocker.map(Finding::WritesStayBlocked);
@@ -230,6 +234,7 @@ fn main_causes(causes: &[WaitCause], total: Millis, max_causes: usize) -> Vec<Wa
         && let Some(main) = causes.first_mut()
         && main.duration.is_none_or(|time| time.0 >= total.0 / 4 * 3)
     {
+        // A cause without a duration is worded as the cause of the whole wait.
         main.duration = None;
         causes.truncate(1);
     }

@@ -49,6 +49,8 @@ pub fn find_all(facts: Facts<'_>) -> Vec<RecordProblem> {
 }
 
 fn find_lost_records(facts: Facts<'_>) -> Option<RecordProblem> {
+    // The verdict marks a record as `lost` only if it was acknowledged or readable. A `vanished`
+    // one was neither, but with `acks=0` the producer takes it for written.
     let acknowledged = facts.records(&|r| r.lost.is_some() && r.acknowledged.is_some());
     let readable = facts.records(&|r| r.lost.is_some() && r.acknowledged.is_none());
     let vanished = facts.records(&|r| {
@@ -187,7 +189,7 @@ fn find_skipped_records(facts: Facts<'_>) -> Option<RecordProblem> {
 fn find_unknown_outcomes(facts: Facts<'_>) -> Option<RecordProblem> {
     let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);
     let records = facts.records(&is_unknown)?;
-    let found = facts.records(&|r| is_unknown(r) && !is_missing(r));
-    let found = found.map_or(0, |found| found.len());
-    Some(RecordProblem::new(Data::Unknown(records, found), []))
+    let survived = facts.records(&|r| is_unknown(r) && !is_missing(r));
+    let survived = survived.map_or(0, |survived| survived.len());
+    Some(RecordProblem::new(Data::Unknown(records, survived), []))
 }

@@ -133,6 +133,8 @@ impl<'a> ServiceDelays<'a> {
         let outage = outages::longest(outages);
         let wait = delay::longest(waits.iter().copied());
 
+        // Looking past the end of the run simulates further, so do it only for an unfinished delay
+        // that is not already known to be endless.
         let recovery = match outage.filter(|outage| outage.period.end.is_none()) {
             Some(outage) if outage.endless => None,
             Some(_) => Some(service.recovery(facts)),
@@ -158,19 +160,21 @@ impl<'a> ServiceDelays<'a> {
             availability.stale_leader = outages::last_leader_before_outage(facts, service);
         }
 
-        let late = availability
+        let longer_wait = availability
             .wait_longer_than_outage()
             .and(wait)
             .map(|wait| (wait.period, explain(wait)));
-        let interrupted = outage.map(|outage| (outage.period, outage.causes.clone()));
-        let limiting = interrupted.as_ref().or(late.as_ref());
+        let longest_outage = outage.map(|outage| (outage.period, outage.causes.clone()));
+        // The timeout is that of the outage if there is one, whereas `worst` prefers the longer
+        // wait.
+        let limiting = longest_outage.as_ref().or(longer_wait.as_ref());
         availability.timeout = limiting.and_then(|(_, causes)| causes.first()?.timeout);
         ServiceDelays {
             part,
             availability,
             outages,
             waits,
-            worst: late.or(interrupted),
+            worst: longer_wait.or(longest_outage),
         }
     }
 
