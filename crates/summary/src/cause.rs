@@ -207,11 +207,9 @@ impl From<WaitReason> for WaitCause {
 /// Explains an interval in which the partition was unavailable or a record waited. `None` if no [`WaitReason`] fits its blocker.
 pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     Some(match &interval.by {
-        &Blocker::LeaderDown(broker) => {
-            leader::explain_unavailable_leader(facts, interval, broker, true)
-        }
-        &Blocker::LeaderUnresponsive(broker) => {
-            leader::explain_unavailable_leader(facts, interval, broker, false)
+        &(Blocker::LeaderDown(broker) | Blocker::LeaderUnresponsive(broker)) => {
+            let is_dead = matches!(interval.by, Blocker::LeaderDown(_));
+            leader::explain_unavailable_leader(facts, interval, broker, is_dead)
         }
         Blocker::ControllerDown => leader::explain_no_controller(facts, interval),
         Blocker::NoEligibleLeader(awaited) => {

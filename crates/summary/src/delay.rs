@@ -20,6 +20,8 @@ pub struct RecordWait<'a> {
     pub record: u64,
     /// The time from the send to the ack, or from the append until the consumer received the record.
     pub period: Period,
+    /// The core's wait, with its blockers. For a read, it ends when the record becomes readable,
+    /// which can be before `period` ends.
     wait: &'a Wait,
 }
 
@@ -124,8 +126,8 @@ impl RecordWait<'_> {
             .into_iter()
             .partition(|part| part.by == Blocker::ProducerQueue);
         // A back-off delays nothing while an earlier attempt still waits for followers, because no retry can overtake it.
-        for lower in [self.replication_waits(facts), queued] {
-            intervals = merge_preferring_first(intervals, &lower);
+        for lower_priority in [self.replication_waits(facts), queued] {
+            intervals = merge_preferring_first(intervals, &lower_priority);
         }
 
         let Some((broker, unread)) = self.connection_queue_waits(facts) else {
@@ -161,6 +163,8 @@ impl RecordWait<'_> {
             _ => None,
         })?;
 
+        // A broker handles one request of a connection at a time. `since` is when this send began
+        // to wait for the current one.
         let mut unread = Vec::new();
         for event in events {
             match event.kind {

@@ -169,6 +169,7 @@ impl Gap {
     pub fn from_intervals(intervals: &[Interval], served: &[Millis]) -> Vec<Gap> {
         let mut gaps: Vec<Gap> = Vec::new();
         for interval in intervals {
+            // Split the interval wherever the client was served. `FOREVER` closes the last part.
             let later = &served[served.partition_point(|at| *at <= interval.start)..];
             let breaks = later
                 .iter()

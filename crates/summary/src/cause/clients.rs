@@ -24,6 +24,8 @@ pub fn explain_send_to_former_leader(
             .at(at)
             .is_unresponsive_for(Node::Producer, broker)
     };
+    // An `acks=0` producer awaits no response, so it stays with an unresponsive broker until its
+    // periodic metadata refresh, which falls on multiples of `metadata.max.age.ms`.
     if timeout_event.is_none() && facts.expects_no_acks() && is_unresponsive_at(interval.middle()) {
         let ends_at_refresh = interval
             .end
@@ -103,6 +105,7 @@ fn explain_missing_response(facts: Facts<'_>, interval: &Interval, broker: Broke
 
     let state = facts.state_at(interval.middle().min(facts.run.end));
     let consumer = &state.cluster().consumer;
+    // The consumer ignores metadata older than the epoch of its position, so it sends nothing.
     if consumer.in_flight.is_none() && consumer.position_epoch > Some(status.partition.leader_epoch)
     {
         return WaitReason::ConsumerEpochAhead.into();

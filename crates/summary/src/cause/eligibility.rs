@@ -52,6 +52,8 @@ impl Exclusion {
             Some((broker, event))
         })?;
 
+        // Blame the absence of ELR only if the broker would have stayed in it ever since its
+        // `exit`.
         let reason = if facts.settings().elr_enabled() {
             reason_outside_elr(exit, broker)?
         } else if events[exit.id.0 as usize..]
@@ -81,6 +83,7 @@ impl Exclusion {
         else {
             return None;
         };
+        // The election's cause records what the controller knew about the replicas.
         let is_available = |id: BrokerId| {
             election.cause.value(Quantity::Fenced(id)) == Some(&Value::Flag(false))
                 && election

@@ -41,6 +41,7 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
         return WaitReason::RemovalNeededController(brokers).into();
     }
 
+    // If the wait ended with the followers out of the ISR, find the limit that removed them.
     let removal_timeout = match shrink {
         _ if !interval.end.is_some_and(are_outside_isr) => None,
         Some(Rule::LagMessages) => return WaitReason::TooFarBehind(brokers).into(),

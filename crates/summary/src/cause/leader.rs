@@ -104,13 +104,13 @@ pub fn explain_no_candidate(
     let state = facts.state_at(last);
     let controller = &state.cluster().controller;
     let active = active_replicas(state.cluster());
-    let is_unclean =
+    let allows_unclean =
         controller.config.unclean_leader_election && settings.rules.reads_unclean_config();
 
     // The controller's periodic unclean election decides the length of a wait that it ended, or
     // will end after the run. If something else ended the wait first, its setting is not named.
     let timer_can_elect =
-        is_unclean && !active.is_empty() && settings.rules.retries_unclean_election();
+        allows_unclean && !active.is_empty() && settings.rules.retries_unclean_election();
     let timer_decides = facts.events_during(interval).iter().any(is_timed_election)
         || (timer_can_elect && interval.end.is_none());
     let timer = timer_decides.then_some(Timeout::new(
@@ -124,12 +124,12 @@ pub fn explain_no_candidate(
     if timer_decides || (timer_can_elect && !active.minus(awaited).is_empty()) {
         return WaitReason::UncleanTimer.with_timeout(timer);
     }
-    if is_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
+    if allows_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
         return WaitReason::NoReplicaUp.into();
     }
 
     // Being out of sync keeps a replica from leading only while unclean election is off.
-    let out_of_sync = if is_unclean {
+    let out_of_sync = if allows_unclean {
         BrokerSet::new()
     } else {
         active.minus(awaited)

@@ -158,6 +158,7 @@ fn rank(mut causes: Vec<WaitCause>, total: Millis) -> Vec<WaitCause> {
             .client_timeout()
             .is_some_and(|timer| timer.0.abs_diff(total.0) <= total.0 / TIMEOUT_TOLERANCE_DIVISOR);
         if fills_wait || is_deciding_timeout {
+            // A cause without a duration is worded as the cause of the whole wait.
             first.duration = None;
             causes.truncate(1);
         }

@@ -81,6 +81,7 @@ pub fn explain_held_lso(
     } else {
         None
     };
+    // A transaction that is open in the log has no expiry once the coordinator has ended it.
     let has_ended = open.is_some_and(|open| open.expires.is_none());
     let hanging = WaitReason::HangingTransaction { number, offset };
 
@@ -126,6 +127,8 @@ fn find_lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Op
 
     for event in run.events.iter().take_while(|event| event.at <= until) {
         match event.kind {
+            // A truncation can free `offset` for another record, so each append of a send there
+            // restarts the search.
             EventKind::Appended {
                 batch,
                 send: Some(_),
@@ -153,6 +156,7 @@ fn find_lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Op
                     marker.is_below_hw |= marker.offset < to;
                 }
             }
+            // The new leader's log ends at `epoch_start`.
             EventKind::BecameLeader {
                 broker,
                 epoch_start,

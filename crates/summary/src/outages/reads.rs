@@ -132,6 +132,8 @@ fn unanswered_part(facts: Facts<'_>, request: &Interval, broker: BrokerId) -> Op
         return None;
     }
 
+    // The last request is usually a normal long poll. It counts only if the consumer is stuck, or
+    // has to read from an unresponsive replica.
     if !is_consumer_stuck(facts, broker) {
         wait.by = Blocker::Unreachable(unresponsive_read_replica(facts)?);
     }

@@ -20,7 +20,8 @@ pub fn find_outage(facts: Facts<'_>) -> Option<ServiceOutage> {
 
     let cluster = facts.final_cluster();
     let identity = cluster.producer.identities.first()?;
-    let is_own = |call: &&Call| {
+    // A step can name another producer, or set its own sequence number. Such sends do not count.
+    let uses_producer_sequence = |call: &&Call| {
         !call.own_sequence
             && call
                 .batch
@@ -35,11 +36,12 @@ pub fn find_outage(facts: Facts<'_>) -> Option<ServiceOutage> {
         .calls()
         .iter()
         .rev()
-        .filter(is_own)
+        .filter(uses_producer_sequence)
         .take_while(has_failed);
     let latest = failures.next()?;
     let first = failures.last().unwrap_or(latest);
 
+    // There is a gap if the leader would reject the producer's next batch too.
     let next = ProducerStamp {
         first_sequence: identity.next_sequence,
         ..latest.batch.producer?

@@ -1,5 +1,7 @@
 //! Finds the times in which a client goes on using a fenced or replaced leader. While that broker serves it, the application
 //! notices no outage, even if the partition has no leader. That lasts until the client gets newer metadata.
+//!
+//! A term, in this module, is a period in which the client can reach such a stale leader.
 
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::context::Context;
@@ -27,7 +29,7 @@ pub fn serving_writes(facts: Facts<'_>) -> Vec<Interval> {
             Acks::None => record.appended.first().map(|append| append.since),
             Acks::Leader => record.acknowledged,
         };
-        Some(done.is_some_and(|done| done.at.since(record.sent.at) <= prompt_response(facts)))
+        Some(done.is_some_and(|done| done.at.since(record.sent.at) <= max_response_time(facts)))
     })
 }
 
@@ -45,7 +47,7 @@ pub fn serving_reads(facts: Facts<'_>) -> Vec<Interval> {
         let read = record
             .visible
             .and_then(|since| reads.get(reads.partition_point(|at| *at < since.at)));
-        Some(read.is_some_and(|at| at.since(term.end_or_forever()) <= prompt_response(facts)))
+        Some(read.is_some_and(|at| at.since(term.end_or_forever()) <= max_response_time(facts)))
     })
 }
 
@@ -85,7 +87,7 @@ pub fn last_leader_before_outage(facts: Facts<'_>, service: Service) -> Option<B
 }
 
 /// The longest time in which a response counts as immediate.
-fn prompt_response(facts: Facts<'_>) -> Millis {
+fn max_response_time(facts: Facts<'_>) -> Millis {
     let latency = facts.settings().link_latency;
     NOTICEABLE.plus(latency).plus(latency)
 }
@@ -119,6 +121,7 @@ fn served_parts(
     term: &Interval,
     is_served: IsServed<'_>,
 ) -> Vec<Interval> {
+    // The time of each send in the term, and whether this broker served it.
     let mut sends: Vec<(Millis, bool)> = Vec::new();
     for record in &facts.verdict.records {
         if term.period().contains(record.sent.at)
@@ -129,6 +132,8 @@ fn served_parts(
         }
     }
 
+    // Walk from send to send. The time between two served sends counts whole. Before an unserved
+    // send, or the term's end, it counts only while the client has the broker cached.
     let mut parts = Vec::new();
     let mut from = term.start;
     let mut was_served =

@@ -128,10 +128,10 @@ fn ack_times(writes: &[&Write]) -> Vec<Millis> {
 /// Whether `gap` is an outage, and not a brief pause or an ack that is merely slow.
 fn is_outage(gap: &Gap, acks: &[Millis], unavailable: &[Interval], stalls: &[Interval]) -> bool {
     let period = gap.period();
-    let overlaps = |intervals: &[Interval], least: Millis| {
+    let overlaps = |intervals: &[Interval], min_overlap: Millis| {
         intervals
             .iter()
-            .any(|other| other.period().overlap(period) >= least)
+            .any(|other| other.period().overlap(period) >= min_overlap)
     };
     if period.length() < SHORTEST_STALL {
         return overlaps(unavailable, NOTICEABLE);
@@ -232,10 +232,11 @@ fn replication_timeout(facts: Facts<'_>) -> Option<Millis> {
     }
 
     let settings = facts.settings();
-    let is_raw = settings.producer_metadata == ProducerMetadata::Fresh;
+    // The client of `producer.metadata=fresh` has no delivery timeout, and ignores `retries`.
+    let is_low_level = settings.producer_metadata == ProducerMetadata::Fresh;
     let timeouts = [
-        (!is_raw && settings.rules.delivery_timeout).then_some(settings.delivery_timeout),
-        (is_raw || settings.retries == 0).then_some(settings.request_timeout),
+        (!is_low_level && settings.rules.delivery_timeout).then_some(settings.delivery_timeout),
+        (is_low_level || settings.retries == 0).then_some(settings.request_timeout),
     ];
     timeouts.into_iter().flatten().min()
 }
@@ -327,13 +328,13 @@ fn hypothetical_send(facts: Facts<'_>, gap: &Gap, stalls: &[Interval]) -> Hypoth
         .stale_leaders()
         .any(|id| status.replaced.contains(id));
     // `blockers` names only the controller while it is down, so look up an unresponsive leader in the cluster status too.
-    let first = facts.index.at(gap.period().start.plus(Millis(1)));
+    let at_start = facts.index.at(gap.period().start.plus(Millis(1)));
 
     if has_stale_leader
-        || first
+        || at_start
             .partition
             .leader
-            .is_some_and(|id| first.is_unresponsive(id))
+            .is_some_and(|id| at_start.is_unresponsive(id))
         || blockers().any(|by| matches!(by, Blocker::LeaderUnresponsive(_)))
     {
         HypotheticalSend::WaitsLonger
