@@ -1,5 +1,8 @@
 //! Finds the safeguards that prevent a run's worst lasting damage (its [`Problem`]), by rerunning
 //! the script with each.
+//!
+//! A candidate is a change of settings, and a trial is a rerun with it. A candidate that passes is
+//! a remedy. A safeguard strengthens a setting, whereas a trade-off weakens one to end an outage.
 
 mod candidates;
 mod cost;
@@ -176,11 +179,14 @@ impl PreventionSearch {
                 return true;
             }
 
+            // A larger change is worth a trial if the remedy still loses unacknowledged records.
             next.must_end_problem = true;
             if remedy.leaves_loss() {
                 return true;
             }
 
+            // So is a pair of measures, if a single one works only by stopping the clients for
+            // good.
             next.must_stay_available = true;
             found.is_single() && next.is_pair() && remedy.causes_endless_outage()
         });
@@ -209,8 +215,8 @@ impl PreventionSearch {
             return Err(TrialFailure::Refuted);
         }
 
-        let analysis =
-            self.rerun_without_problem(&script, candidate, !candidate.must_end_problem)?;
+        let accepts_lesser_loss = !candidate.must_end_problem;
+        let analysis = self.rerun_without_problem(&script, candidate, accepts_lesser_loss)?;
         let runs = [self.original(), AnalyzedRun::new(&script, &analysis)];
         let costs = self.found.problem.prevention_costs(runs);
         let remedy = Remedy {
@@ -225,6 +231,7 @@ impl PreventionSearch {
             return Err(TrialFailure::Refuted);
         }
 
+        // An upgrade must also work without its new defaults, and on the newest release.
         for check in release::cross_checks(&base, &remedy.change) {
             let script = check.apply(&base).ok_or(TrialFailure::Refuted)?;
             self.rerun_without_problem(&script, candidate, remedy.leaves_loss())?;

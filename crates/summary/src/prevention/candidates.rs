@@ -58,8 +58,11 @@ impl Candidate {
 /// step edited.
 pub(super) fn against_problem(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Candidate> {
     let script = original.script;
-    let safeguards = combinations(&safeguards(original, problem), false);
-    let trade_offs = combinations(&trade_offs(script, problem), true);
+    let safeguards = combinations(&safeguards(original, problem));
+    let mut trade_offs = combinations(&trade_offs(script, problem));
+    for candidate in &mut trade_offs {
+        candidate.is_trade_off = true;
+    }
 
     let mut all = Vec::new();
     for candidate in safeguards.into_iter().chain(trade_offs) {
@@ -86,13 +89,14 @@ pub fn against_any_loss(cluster: &Script) -> Vec<SettingsChange> {
         Safeguard::Elr,
         Safeguard::ReplicationFactor(3),
     ];
+    // If ELR needs an upgrade, it is added below, after all the changes that need none.
     picked.retain(|safeguard| *safeguard != Safeguard::Elr || upgrade.is_none());
 
     let measures: Vec<Measure> = picked
         .into_iter()
         .map(|safeguard| measure(cluster, [safeguard]))
         .collect();
-    let mut all: Vec<SettingsChange> = combinations(&measures, false)
+    let mut all: Vec<SettingsChange> = combinations(&measures)
         .into_iter()
         .map(|candidate| candidate.change)
         .collect();
@@ -126,7 +130,8 @@ fn safeguards(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
     }
 
     let mut measures = vec![measure(script, [Safeguard::Elr])];
-    if !matches!(problem, Problem::Stall { hidden: false, .. }) {
+    let affects_records = !matches!(problem, Problem::Stall { hidden: false, .. });
+    if affects_records {
         measures.extend([
             measure(script, [Safeguard::AcksAll]),
             measure(script, [Safeguard::NoUncleanElection]),
@@ -178,7 +183,7 @@ fn trade_offs(script: &Script, problem: &Problem) -> Vec<Measure> {
 }
 
 /// Every way to take one change each from one or more `measures`, the fewest measures first.
-fn combinations(measures: &[Measure], is_trade_off: bool) -> Vec<Candidate> {
+fn combinations(measures: &[Measure]) -> Vec<Candidate> {
     let mut all = vec![Candidate::default()];
     for (index, measure) in measures.iter().enumerate() {
         let mut extended = Vec::new();
@@ -192,7 +197,6 @@ fn combinations(measures: &[Measure], is_trade_off: bool) -> Vec<Candidate> {
             };
             extended.extend(measure[skipped..].iter().map(|change| Candidate {
                 change: base.change.with(change),
-                is_trade_off,
                 measures: [&base.measures[..], &[index]].concat(),
                 ..Candidate::default()
             }));

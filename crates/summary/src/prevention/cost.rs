@@ -74,7 +74,7 @@ impl Problem {
         let [before, after] = runs.map(AnalyzedRun::answer);
         let settings = runs.map(|run| run.script.settings());
 
-        let mut costs = self.failed_records(runs);
+        let mut costs = self.unsaved_record_costs(runs);
         let failed = costs.iter().map(|cost| cost.failed_records().len() as u64);
         let known_failures = before.failed + failed.sum::<u64>();
         let has_loss = after.data.severity() == Severity::Loss;
@@ -97,6 +97,7 @@ impl Problem {
         }
 
         let risks = risks(runs.map(|run| run.script));
+        // `MayHaveCopies`, which comes first if present, already states the fewest copies possible.
         if !matches!(risks.first(), Some(ChangeCost::MayHaveCopies(_))) {
             costs.extend(fewer_copies(before, after));
         }
@@ -112,7 +113,10 @@ impl Problem {
     /// Sorts the affected records that a change of settings does not save, but only stops
     /// acknowledging. A record that reaches the final log and had no ack in the original run either
     /// is no worse off, so it is left out.
-    fn failed_records(&self, runs @ [before, after]: [AnalyzedRun<'_>; 2]) -> Vec<ChangeCost> {
+    fn unsaved_record_costs(
+        &self,
+        runs @ [before, after]: [AnalyzedRun<'_>; 2],
+    ) -> Vec<ChangeCost> {
         let mut still_lost = Vec::new();
         if is_lesser_loss(runs) {
             still_lost = after.answer().data.lost_records().to_vec();
@@ -206,6 +210,7 @@ fn prerequisites(original: &Script, changed: &Script) -> Vec<ChangeCost> {
 /// The risks of loss that a change of settings adds, whatever the run. Empty unless it weakens a safeguard.
 pub(super) fn risks(scripts: [&Script; 2]) -> Vec<ChangeCost> {
     let [before, after] = scripts.map(Script::settings);
+    // `config` steps can change these settings during the run, so compare them step by step.
     let [old_min_isr, new_min_isr] = scripts.map(|script| {
         config_steps::min_isr_values(script).map(|min| script.settings().effective_min_isr(min))
     });

@@ -21,12 +21,13 @@ pub fn reassignment(
     let before = script.settings();
     let after = place_replicas(before, factor, spread_over);
 
+    // `replication.factor=N` means the replicas 1 to N. Any other assignment must be listed.
     let is_numbered = after
         .replicas
         .iter()
         .zip(1..)
         .all(|(id, number)| id.0 == number);
-    let replicas = if is_numbered && factor != before.replicas.len() {
+    let replicas_setting = if is_numbered && factor != before.replicas.len() {
         REPLICATION_FACTOR
     } else {
         REPLICAS
@@ -38,7 +39,7 @@ pub fn reassignment(
         .iter()
         .any(|(name, _)| *name == BROKERS);
     let needed = [
-        (replicas, after.replicas != before.replicas),
+        (replicas_setting, after.replicas != before.replicas),
         (BROKERS, names_brokers && after.brokers != before.brokers),
         (RACK, after.broker_racks != before.broker_racks),
     ];
@@ -54,7 +55,7 @@ fn place_replicas(settings: &Settings, factor: usize, spread_over: Option<&[&str
         .iter()
         .map(|(id, zone)| (*id, zone.as_str()))
         .collect();
-    let (zones, per_zone) = match spread_over {
+    let (zones, max_per_zone) = match spread_over {
         Some(zones) => (zones.to_vec(), factor.div_ceil(zones.len())),
         None => (racks.values().copied().collect(), factor),
     };
@@ -72,7 +73,7 @@ fn place_replicas(settings: &Settings, factor: usize, spread_over: Option<&[&str
         // Prefer a current replica, then a spare broker in the emptiest zone.
         let with_room = free
             .clone()
-            .filter(|id| replicas_in(racks.get(id)) < per_zone);
+            .filter(|id| replicas_in(racks.get(id)) < max_per_zone);
         let cost = |id: &BrokerId| (!settings.replicas.contains(id), replicas_in(racks.get(id)));
         if let Some(broker) = with_room.min_by_key(cost) {
             replicas.push(broker);

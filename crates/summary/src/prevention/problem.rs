@@ -127,6 +127,7 @@ impl Problem {
                     || (reads && may_stay_stopped(other.reads, verdict))
                     || (hidden && has_unreadable_records(other)))
             }
+            // The rerun has the same problem, or a worse one that may hide it.
             (_, Data::Lost { .. })
             | (
                 Problem::LostMarker

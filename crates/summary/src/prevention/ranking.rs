@@ -42,6 +42,7 @@ fn weight(cost: &ChangeCost) -> (Rank, u64) {
         | ChangeCost::Unacknowledged(records) => (Rank::NotSaved, records.len() as u64),
         ChangeCost::FailedSends(count) => (Rank::OtherFailures, *count),
         ChangeCost::MayElectStaleReplica => (Rank::OtherFailures, 0),
+        // Fewer copies weigh more.
         ChangeCost::MayHaveCopies(copies) => (Rank::FewerCopies, u64::from(u32::MAX - copies)),
         ChangeCost::FewerCopies(copies) => {
             (Rank::FewerCopies, (copies.replicas - copies.fewest) as u64)

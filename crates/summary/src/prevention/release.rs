@@ -39,6 +39,7 @@ pub(super) fn upgrade(script: &Script, release: Release) -> SettingsChange {
     }
     change.set(VERSION, release);
 
+    // A script that names no controller would move to KRaft if that is the new default.
     let names_controller = script
         .named_settings()
         .iter()
@@ -105,6 +106,7 @@ fn holding_settings(script: &Script, change: &SettingsChange) -> SettingsChange 
         return change.clone();
     };
 
+    // The `rule.` settings are the release's behaviour, which the upgrade is meant to change.
     let settings = names::ALL
         .iter()
         .filter(|setting| !setting.name.starts_with("rule."));

@@ -45,6 +45,7 @@ fn unstated_outages(rerun: &Answer, shown: &[&ChangeCost]) -> Vec<RemainingDelay
         unstated(Traffic::Reads, rerun.reads),
     ];
 
+    // If both outages end, or neither does, one phrase with the longer duration covers both.
     if let [
         Some(RemainingDelay::Outage(_, writes)),
         Some(RemainingDelay::Outage(_, reads)),

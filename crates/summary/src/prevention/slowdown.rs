@@ -124,6 +124,7 @@ impl Outages<'_> {
     }
 }
 
+/// Whether `after` exceeds `before` by more than a tenth of `after`.
 fn grows(before: Millis, after: Millis) -> bool {
     RelativeOutcome::compare_durations(before, after) == RelativeOutcome::Worse
 }
@@ -172,6 +173,7 @@ fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
         return grows(old.total, new.total).then_some(Slowdown::Total(new.total));
     }
 
+    // The total may have grown by more than the longest outage accounts for.
     let others_grow_too = grows(old.total.plus(new.longest.since(old.longest)), new.total);
     if others_grow_too && count > 1 {
         return Some(several);

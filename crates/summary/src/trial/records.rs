@@ -28,6 +28,7 @@ impl RecordChange {
             before.get(index).map(outcome_flags) != after.get(index).map(outcome_flags)
         });
         if let Some(index) = other_outcome {
+            // Records are numbered from 1.
             return Some(RecordChange::Outcome(index as u64 + 1));
         }
 
