@@ -35,6 +35,7 @@ pub struct Facts<'a> {
     pub index: &'a RunIndex,
     pub verdict: &'a Verdict,
     pub impact: &'a Impact,
+    /// How each failed send failed. Other sends have no entry.
     pub failures: &'a Map<SendId, SendFailure>,
 }
 

@@ -52,14 +52,14 @@ impl RunIndex {
             status: status.clone(),
         }];
         let replicas = run.scenario.all_replicas();
-        let mut action = None;
+        let mut latest_action = None;
         let mut transaction_ends = Map::new();
         let mut read_times = Vec::new();
 
         for event in &run.events {
             match event.kind {
                 EventKind::Step { step } => {
-                    action = Some(&run.scenario.steps[step as usize].action)
+                    latest_action = Some(&run.scenario.steps[step as usize].action)
                 }
                 EventKind::Consumed { .. } => read_times.push(event.at),
                 EventKind::TransactionChanged { transaction, state }
@@ -70,7 +70,7 @@ impl RunIndex {
                 _ => {}
             }
 
-            if status.apply(&event.kind, action, &replicas)
+            if status.apply(&event.kind, latest_action, &replicas)
                 && status != changes[changes.len() - 1].status
             {
                 changes.push(StatusChange {

@@ -56,6 +56,8 @@ fn unconfirmed_loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) ->
         return Some(sent.event);
     };
 
+    // Blame a new leader in the millisecond in which the record was discarded. Without one, show
+    // the loss at the append.
     let dropped = write
         .discarded_at()
         .unwrap_or_default()

@@ -165,6 +165,7 @@ impl ClusterStatus {
             EventKind::PartitionChanged { before, .. } => Some(&**before),
             _ => None,
         });
+        // If the partition never changed, its final state is also its initial one.
         let partition = before_first_change.unwrap_or(&run.last().cluster().controller.partition);
         let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
         let down: BrokerSet = replicas.filter(|r| r.down).map(|r| r.broker).collect();

@@ -12,6 +12,9 @@ use highwater_core::sim::{Instant, Run};
 use super::{LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_steady_traffic};
 use crate::{NOTICEABLE, Service, ServiceOutages};
 
+/// An ISR shrink at most this long after a step or timer counts as its result, and shares its scene.
+const MAX_DIRECT_SHRINK_DELAY: Millis = Millis(100);
+
 /// Divides a run into scenes. The caller still has to set each scene's `end`, `events.end` and `role`.
 pub fn build_scenes(script: &Script, run: &Run, outages: &ServiceOutages) -> Vec<Scene> {
     let ends = |service| {
@@ -20,6 +23,7 @@ pub fn build_scenes(script: &Script, run: &Run, outages: &ServiceOutages) -> Vec
             .filter(|outage| outage.hypothetical.is_none());
         with_sends.filter_map(move |outage| Some((outage.period.end?, service)))
     };
+    // Writes are inserted last, so they name the scene if both resume in the same millisecond.
     let mut recoveries = Map::new();
     for (at, service) in ends(Service::Reads).chain(ends(Service::Writes)) {
         recoveries.insert(at, service);
@@ -159,6 +163,7 @@ impl<'a> SceneBuilder<'a> {
         }
 
         if !event.idle && self.opens_timer_scene(event) {
+            // After a timer has changed the cluster, a client's next timeout gets a scene again.
             match timed_out_service(event) {
                 Some(service) => self.timed_out.push(service),
                 None => self.timed_out.clear(),
@@ -256,13 +261,16 @@ impl<'a> SceneBuilder<'a> {
     /// Whether this event opens an [`Opening::Timer`] scene: a session, transaction or client timeout, or a change of leader
     /// or ISR that is too late to be the direct result of the last step.
     fn opens_timer_scene(&self, event: &Event) -> bool {
-        let since = event.at.since(self.last_action_at);
+        let since_action = event.at.since(self.last_action_at);
         let last = &self.scenes[self.scenes.len() - 1];
         let last_step = last
             .steps
             .last()
             .and_then(|s| self.run.steps.get(*s as usize)?.began);
-        if since == Millis(0) || last_step == Some(event.at) || event.cause.rule == Rule::Script {
+        if since_action == Millis(0)
+            || last_step == Some(event.at)
+            || event.cause.rule == Rule::Script
+        {
             return false;
         }
 
@@ -280,19 +288,23 @@ impl<'a> SceneBuilder<'a> {
                     && after.isr.len() < before.isr.len();
                 let is_visible = (before.leader, &before.isr) != (after.leader, &after.isr);
                 let is_timed = matches!(reason, ChangeReason::SessionExpired(_));
-                is_visible && (since >= LONG_PAUSE || is_timed || (shrinks && since > Millis(100)))
+                is_visible
+                    && (since_action >= LONG_PAUSE
+                        || is_timed
+                        || (shrinks && since_action > MAX_DIRECT_SHRINK_DELAY))
             }
             EventKind::TransactionChanged { .. } => event.cause.rule == Rule::TransactionTimeout,
             // A delivery timeout reaches the application, so it gets a scene even after request timeouts. Steady traffic
             // would produce a series of these scenes, so there only the producer's first timeout counts.
             EventKind::DeliveryTimedOut { .. } => {
-                since >= LONG_PAUSE
+                since_action >= LONG_PAUSE
                     && !(self.timed_out.contains(&Service::Writes) && self.has_steady_traffic)
             }
             _ => timed_out_service(event).is_some_and(|service| !self.timed_out.contains(&service)),
         }
     }
 
+    /// Opens a scene for `event`. It also takes the events that lead up to it, from `first` on.
     fn open_scene(&mut self, opening: Opening, mut first: EventId, event: &Event) {
         // Without a `start` section there is no initial state to show, so the new scene replaces the `Start` scene.
         let starts_empty = self.run.scenario.start.is_none();
