@@ -1,6 +1,10 @@
 //! The state of a lab: the open script, its run, the playhead, the selection and the undo history.
 //!
 //! User actions go through [`Session::apply`].
+//!
+//! *Run A* is the run of the open script. In a comparison, *run B* is the same script with some
+//! settings overridden. The *playhead* is the instant that the views show, and a *scene* is the
+//! group of events in one row of the Story view.
 
 pub mod apply;
 pub mod checker_link;

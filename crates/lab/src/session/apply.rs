@@ -123,6 +123,7 @@ impl Session {
     }
 
     pub(super) fn seek(&mut self, instant: Instant) {
+        // Seeking to the current instant does not count as placing the playhead.
         let moved = instant != self.playhead;
         self.player.reset(self.player.positioned || moved);
         self.playhead = self.clamp_to_playback_range(instant);
@@ -199,6 +200,7 @@ impl Session {
 
     /// Opens the script `text`, ends any comparison and resets the view. If `text` is invalid, the previous run A is kept.
     pub(super) fn open(&mut self, text: Arc<str>) {
+        // The caller's `begin_edit` has advanced the revision, so no earlier script has this id.
         self.script_id = self.revision();
         self.compared = None;
         self.unfolded = Set::default();
@@ -263,6 +265,7 @@ impl Session {
         self.text = point.text;
 
         if !self.result.is_run_of(&script) {
+            // Close B first, or `run_script` would rerun it with the outdated overrides.
             self.compared = None;
             self.run_script(script);
             self.set_compared(point.overrides);

@@ -22,6 +22,7 @@ pub fn query(script: &Script) -> String {
     let text = script.to_string();
     for pair in text.lines().filter_map(|line| line.strip_prefix("set ")) {
         let name = pair.split('=').next().unwrap_or_default();
+        // `fetch` is not among the prefixes, where it would also match `fetch.max.wait.ms`.
         let is_omitted = name == "fetch"
             || OMITTED_SETTING_PREFIXES
                 .iter()

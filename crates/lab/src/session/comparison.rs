@@ -85,6 +85,7 @@ impl Session {
         let a = &self.result;
         let b = self.cache.get_or_run(&script);
 
+        // B's overrides are the settings that either script sets, and in which the two differ.
         let differs = |name: &&str| a.script.get(name) != script.get(name);
         let set: Vec<_> = [&self.scenario.settings, script.settings()]
             .into_iter()
@@ -186,6 +187,8 @@ impl Session {
         self.set_compared(Some(Arc::new(next)));
         self.remark = self.unchanged_run_b_remark(&before);
         if self.first_difference_instant().is_some() {
+            // The default playhead depends on the first difference. The user did not make this
+            // move, so the reset marks the playhead as not placed.
             self.seek(self.default_playhead());
             self.player.reset(false);
         }

@@ -25,6 +25,7 @@ impl Session {
     pub(super) fn change_settings(&mut self, change: &SettingsChange) {
         let before = self.last_valid_script();
         let entry = naming::unedited_library_entry(self);
+        // A built-in scenario keeps the values that published links to it rely on.
         let applied = match entry {
             Some(_) => library::with_kept_values(&before, change).try_apply(&before),
             None => change.try_apply(&before),
@@ -106,6 +107,7 @@ impl Session {
             return;
         }
 
+        // Match scenes by their position in the script, which a change of timing does not move.
         let scenes = &self.result.scenes;
         let place = before
             .scenes

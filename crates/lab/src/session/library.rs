@@ -64,6 +64,7 @@ pub(super) fn with_kept_values(script: &Script, change: &SettingsChange) -> Sett
         return completed;
     }
 
+    // The values to keep: the current settings with the pairs assigned directly.
     let mut kept = script.settings().clone();
     let pairs: Vec<_> = change.pairs().collect();
     // An invalid pair is reported when the change is applied.
@@ -78,6 +79,7 @@ pub(super) fn with_kept_values(script: &Script, change: &SettingsChange) -> Sett
             "enable.idempotence" if !kept.idempotence_in_force() => false,
             _ => named.iter().all(|(own, _)| *own != name),
         };
+        // Add a value only if the change would otherwise replace it.
         if is_kept
             && let Ok(changed) = completed.try_apply(script)
             && let Some(value) = names::get(&kept, name)

@@ -1,4 +1,7 @@
 //! Converts between sessions and links, validating a link against the library, the settings and the run.
+//!
+//! A variable named `read` is a parsed [`Link`]. Each step that applies a part of it adds its
+//! errors to `read.mistakes`.
 
 use std::sync::Arc;
 
@@ -26,6 +29,7 @@ impl Session {
         let mut session = match link::read(link).view.content {
             // The default scenario stays open if the recording cannot be loaded.
             Content::Recording(_) => Session::default(),
+            // The link replaces the script, so start with one that is quick to run.
             _ => Session::with_script(library::DEFAULT_ID, ""),
         };
         session.open_link(link);
@@ -81,6 +85,7 @@ impl Session {
 
     pub(super) fn link_playhead(&self) -> Playhead {
         match self.playhead.position {
+            // This position means "after every event of the millisecond", as at the end of a run.
             u32::MAX => Playhead::End,
             position => Playhead::At(self.playhead.at.0, position),
         }
@@ -112,6 +117,8 @@ impl Session {
             Origin::Library(id) => library::find(id),
         };
 
+        // Try the id with settings, then the script with its settings as parameters, then the whole
+        // script. `resolve_script` gives the text that each candidate would open.
         let mut read = Link::default();
         if let Some(entry) = library {
             read.view.content = Content::Library(entry.id.to_owned());

@@ -1,4 +1,7 @@
 //! Turns a link's scenario and settings into a script's text, and back.
+//!
+//! A script's *named* settings are those that its `set` lines assign. The rest follow from
+//! defaults.
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Expected, Script, names, nearest};

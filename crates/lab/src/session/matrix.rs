@@ -61,6 +61,7 @@ impl Matrix {
         }
     }
 
+    /// The scenario with the first cell's toggles, so that its own do not affect a comparison.
     fn scenario_ignoring_toggles(&self) -> Scenario {
         let mut scenario = self.script.scenario().clone();
         if let Some(first) = self.all.first() {

@@ -13,6 +13,7 @@ use super::state::{Origin, Session};
 pub fn library_entry(session: &Session) -> Option<&'static library::LibraryEntry> {
     let scenario = session.scenario();
     let entry = library::entries().find(|entry| entry.has_title(&scenario.title))?;
+    // With fewer brokers, `entry.script` drops the steps that name a missing one.
     let is_same = has_original_steps(entry, scenario)
         || has_same_steps(&entry.script(&session.result().script), scenario);
     is_same.then_some(entry)

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::link::LinkError;
 use crate::recording::Recording;
 
+/// The built-in scenario or recording that was opened last. Edits of the script do not change it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Origin {
     /// A library scenario, by its id.

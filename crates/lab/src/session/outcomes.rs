@@ -185,6 +185,7 @@ fn run_row(row: &RowOrColumn, columns: &[RowOrColumn]) -> Result<Vec<Session>, L
 /// Runs a grid cell with the combined settings of its row and column. The row and the column must not both choose the
 /// scenario or the same setting: with `acks=1` in one and `acks=all` in the other, one heading would be wrong.
 fn run_grid_cell(row: &RowOrColumn, column: &RowOrColumn) -> Result<Session, LinkError> {
+    // Start from the one that chooses the scenario, and add the other's settings.
     let (base, added) = if column.has_own_scenario {
         (column, row)
     } else {

@@ -1,5 +1,9 @@
 //! Plays a run back, either one scene at a time or one [playback step](steps) (a captioned event)
 //! at a time.
+//!
+//! The playhead jumps from one *frame* to the next: a playback step, the end of a scene or the end
+//! of playback. Between two frames, `player.progress` grows from 0 to 1 and drives the animation.
+//! `Millis` and `Instant` are simulated time, and an `f64` in ms is real time.
 
 pub mod moments;
 pub(super) mod pace;
@@ -276,7 +280,8 @@ impl Session {
     }
 
     pub(super) fn play_pause(&mut self) {
-        if self.player.progress.is_some() {
+        let is_playing_or_paused = self.player.progress.is_some();
+        if is_playing_or_paused {
             self.player.playing = !self.player.playing;
         } else {
             let restart = !self.player.positioned || self.is_finished();
@@ -315,6 +320,7 @@ impl Session {
         self.sum_remaining_frames(Session::base_frame_ms)
     }
 
+    /// Plays a copy of the session to its end, and adds up the real time of the frames.
     fn sum_remaining_frames(&self, frame_ms: fn(&Session) -> f64) -> f64 {
         let mut copy = self.clone();
         let mut total = 0.0;
@@ -340,6 +346,8 @@ impl Session {
         self.player.speedup *= (self.remaining_playback_ms() / limit).max(1.0);
     }
 
+    /// Where playback stops by itself: at the requested instant, or else where the cluster begins
+    /// to wait for a timeout, or else at the end.
     pub(super) fn playback_end(&self) -> Instant {
         let wait = self.next_wait().map(|wait| wait.start);
         let stop = self.player.stop_at.or(wait);
@@ -380,6 +388,7 @@ impl Session {
         time / self.player.speedup
     }
 
+    /// The real time in ms for reading the current step's caption.
     fn step_frame_ms(&self) -> f64 {
         let reading = match self.current_step_weight() {
             None => return 300.0,
@@ -406,6 +415,7 @@ impl Session {
             let until = |instant: Instant| run.playback_steps.up_to(instant).len();
             until(next.unwrap_or(self.end())) - previous.map_or(0, until)
         };
+        // The end of the scene is one more frame.
         let steps = self.runs().map(count).sum::<usize>() + 1;
         MAX_SCENE_FRAME_MS.min(MAX_SCENE_MS / steps as f64)
     }

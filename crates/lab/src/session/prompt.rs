@@ -10,6 +10,7 @@ use crate::question;
 pub struct Prompt {
     /// The outcome that the reader has to predict.
     pub asks: widget::PredictionKind,
+    /// The author's own wording, or empty for the default.
     pub(super) custom: String,
 }
 

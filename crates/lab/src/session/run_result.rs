@@ -117,6 +117,7 @@ impl RunResult {
         own.scenario() == script.scenario()
             && own.client() == script.client()
             && own.placement() == script.placement()
+            // With zones or voters, different statements can expand to the same steps.
             && (!(own.depends_on_placement() || script.depends_on_placement())
                 || actions(own) == actions(script))
             && own.named_settings() == script.named_settings()

@@ -85,6 +85,7 @@ impl CommandError {
 #[derive(Clone, Debug)]
 pub struct Session {
     pub(super) origin: Origin,
+    /// Changes when another script is opened, but not when this one is edited.
     pub(super) script_id: u64,
     pub(super) text: Arc<str>,
     pub(super) errors: Arc<Vec<ScriptError>>,
@@ -94,11 +95,14 @@ pub struct Session {
     pub(super) cache: RunCache,
     /// Run B, during a comparison.
     pub(super) compared: Option<Arc<ComparedRun>>,
+    /// The outcomes under every combination of the four toggles, while their table is shown.
     pub(super) matrix: Option<Matrix>,
+    /// The explanation of the last change of a setting.
     pub(super) remark: Option<ChangeRemark>,
     /// Whether playback moves by event, because a scene is expanded or a lesson asks for it.
     pub(super) plays_by_event: bool,
     pub(super) history: History,
+    /// Why a command was rejected.
     pub(super) error: Option<CommandError>,
     pub(super) player: Player,
     pub(super) playhead: Instant,
@@ -106,11 +110,13 @@ pub struct Session {
     pub(super) selected: Option<u64>,
     /// The start times of the expanded idle periods.
     pub(super) unfolded: Set<Millis>,
+    /// The playback slider's time scale, on which idle periods are collapsed.
     pub(super) clock: Arc<Clock>,
     /// The link that opened the session, with its errors.
     pub(super) opened: Option<Arc<Opened>>,
     /// The part of the run that a widget shows.
     pub(super) window: Window,
+    /// A widget's prediction question, until it is answered.
     pub(super) question: Option<Prompt>,
     /// The last instant that the views may show while a question is open.
     pub(super) until: Option<Instant>,

@@ -58,6 +58,7 @@ impl Session {
             self.question = Some(Prompt { asks, custom });
         }
 
+        // Seeking clamps the playhead to the new time range.
         self.seek(self.playhead);
         self.history = Default::default();
         if let Some(opened) = self.opened.take() {

@@ -17,6 +17,7 @@ impl Session {
     /// Adds a script step after the playhead, and plays the run from there.
     pub(in crate::session) fn act(&mut self, action: Action) {
         let at = self.action_time(matches!(action, Action::Produce(_)));
+        // With zones or voters, printed steps would be expanded twice, so edit the statements.
         if self.result.script.depends_on_placement() {
             return self.insert_and_play_action(print_action(&action), at);
         }
@@ -40,7 +41,8 @@ impl Session {
 
     /// Like [`Session::act`], for an action such as `kill zone:a`.
     pub(in crate::session) fn act_on_zone(&mut self, action: String) {
-        self.insert_and_play_action(action, self.action_time(false));
+        let is_send = false;
+        self.insert_and_play_action(action, self.action_time(is_send));
     }
 
     fn insert_and_play_action(&mut self, action: String, at: Millis) {
@@ -91,6 +93,7 @@ impl Session {
 
         self.play(Some(instant), None);
         self.player.waits_after = Some(instant.at);
+        // The step has no caption of its own, so move on to the next event that has one.
         if !is_playback_step {
             self.playhead = self
                 .next_playback_step()
@@ -114,6 +117,7 @@ impl Session {
         } else {
             self.playhead
         };
+        // The cluster is waiting for a timeout, so act during that wait and not after the run.
         if let Some(wait) = self.next_wait().filter(|wait| wait.start <= now) {
             return self.settled_after(wait.start.max(self.playhead).at);
         }
@@ -142,7 +146,8 @@ impl Session {
     /// A round time at which the cluster has settled. Before it, a paused follower could still receive the next record,
     /// through a fetch that was already waiting at the leader.
     fn settled_after(&self, at: Millis) -> Millis {
+        const ROUND_TO_MS: u64 = 100;
         let settled = at.plus(self.scenario.settings.settle);
-        Millis((settled.0 / 100 + 1) * 100)
+        Millis((settled.0 / ROUND_TO_MS + 1) * ROUND_TO_MS)
     }
 }

@@ -96,6 +96,7 @@ pub fn without_invalid(mut text: String) -> String {
 /// Writes each pair of `change` with [`with_setting`], in canonical order.
 pub fn with_settings(text: &str, change: &SettingsChange) -> String {
     let mut pairs: Vec<_> = change.pairs().collect();
+    // The key is the setting's index in `names::ALL`. Other names come last.
     pairs.sort_by_key(|(name, _)| {
         let name = names::canonical(name);
         names::ALL

@@ -84,6 +84,9 @@ fn edit_header(header: &str, wanted: &[(&'static str, String)]) -> Option<String
 }
 
 /// Replaces the steps of `text`, which must be valid. Keeps every comment, and every line whose steps are unchanged.
+///
+/// Walks the old lines and looks for the steps of each in `steps`. A line that is found is copied,
+/// after printing the new steps that precede it. Of any other line, only the comment stays.
 pub fn with_steps(text: &str, steps: &[Step]) -> String {
     let Parsed {
         scenario,
@@ -96,10 +99,11 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
     let mut out = String::with_capacity(text.len());
     // Buffers comments and blank lines, so that inserted steps do not separate a comment from the step below it.
     let mut pending_comments = String::new();
-    // The number of old steps read, and of new steps written.
+    // The lines so far held `old[..read]`, and `out` holds `steps[..written]`.
     let mut read = 0;
     let mut written = 0;
     for (line, number) in text.lines().zip(1..) {
+        // `step_lines` has the line number of each old step, so this counts the steps of `line`.
         let count = step_lines[read..]
             .iter()
             .take_while(|at| **at == number)

@@ -1,5 +1,8 @@
 //! Writes the text of a table of outcomes. A result that all runs share appears once below the table, unless that would
 //! leave the table empty.
+//!
+//! A *list* has a row for each run and a column for each result. A *grid* has a run in each cell,
+//! with the settings of its row and its column.
 
 use std::collections::BTreeSet;
 

@@ -14,6 +14,7 @@ pub struct Window {
     pub to: Option<Millis>,
 }
 
+/// Playback is running (`playing`), paused (not `playing`, but with a `progress`) or stopped.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(in crate::session) struct Player {
     pub playing: bool,

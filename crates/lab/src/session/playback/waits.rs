@@ -1,5 +1,9 @@
 //! After a click, playback stops where the cluster begins to wait for a follower's or a client's timeout, so that the user can
 //! act before it expires.
+//!
+//! A *wait* is the range from that stop to the timeout. `after` is the time of the click, or of the
+//! last timeout that the user let pass. A scene's `opening` is what started it, such as a script
+//! step or a timer.
 
 use std::ops::Range;
 
