@@ -61,6 +61,7 @@ impl Controls {
             _ => {}
         }
 
+        // A node's only action needs no menu.
         if offer.buttons.is_empty() && offer.menu.len() == 1 {
             offer.buttons.append(&mut offer.menu);
         }
@@ -116,7 +117,8 @@ fn is_zone_up(snapshot: &ClusterSnapshot, zone: &Zone) -> bool {
         .brokers
         .iter()
         .any(|replica| zone.brokers.contains(&replica.id) && replica.is_up());
-    if has_running_broker || zone.controllers.contains(&true) {
+    let has_running_controller = zone.controllers.contains(&true);
+    if has_running_broker || has_running_controller {
         return true;
     }
 
@@ -275,6 +277,7 @@ impl ControlSet {
         }
 
         let power_loss = |keep| Action::PowerLoss { broker, keep };
+        // With a single record, losing the last one is the same as losing all.
         if replica.leo.since(replica.log_start) > 1 {
             self.add_menu_item(
                 say!(text, ControlPowerLossLast),

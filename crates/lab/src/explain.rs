@@ -80,6 +80,7 @@ pub fn same_outcome_remark(
     )))
 }
 
+/// Picks the most specific reason that applies. The last arm of each toggle is its general one.
 fn explain_no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> NoEffect {
     let runs = [&before.run, &after.run];
     let settings = &after.run.scenario.settings;

@@ -43,6 +43,7 @@ impl Default for FigureSpec {
             heading: String::new(),
             caption: String::new(),
             answer: true,
+            // Everything but the cluster view and the sequence diagram.
             parts: Parts::ALL.only(&[PartView::Diagrams], &[]),
             rows: String::new(),
             columns: String::new(),
@@ -74,9 +75,9 @@ impl FigureSpec {
             parts.set(FigurePart::Requests, false);
         }
 
-        if shown
-            || (parts.has_any(PartView::IN_SHOW_ATTRIBUTE) && parts.has_any(&[PartView::Table]))
-        {
+        let has_diagram = parts.has_any(PartView::IN_SHOW_ATTRIBUTE);
+        let has_table_column = parts.has_any(&[PartView::Table]);
+        if shown || (has_diagram && has_table_column) {
             self.parts = parts;
         }
     }

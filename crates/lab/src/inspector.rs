@@ -72,11 +72,12 @@ pub struct RecentMessage {
 
 /// The last messages sent up to `instant`, newest first.
 pub fn recent_messages(run: &Run, instant: Instant) -> Vec<RecentMessage> {
-    let happened = run.events_before(instant);
+    // An event's id is its index in the run, so ids below this count are in the past.
+    let past_event_count = run.events_before(instant);
     let describe = |record: &MessageRecord| {
         let ended = record
             .end_event
-            .is_some_and(|end| (end.0 as usize) < happened);
+            .is_some_and(|end| (end.0 as usize) < past_event_count);
         let arrival = match record.arrived_at {
             _ if !ended => "…".to_owned(),
             Some(at) => format!("→ {at} ms"),
@@ -94,7 +95,7 @@ pub fn recent_messages(run: &Run, instant: Instant) -> Vec<RecentMessage> {
 
     let sent = run
         .messages
-        .partition_point(|record| (record.sent_event.0 as usize) < happened);
+        .partition_point(|record| (record.sent_event.0 as usize) < past_event_count);
     run.messages[..sent]
         .iter()
         .rev()

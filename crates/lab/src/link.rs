@@ -45,6 +45,7 @@ pub fn opens_front_page(query: &str) -> bool {
         .all(|p| is_neutral(&p.name) || tracking::is_tracking(&p.name))
 }
 
+/// Returns `query`, or the query of the front page's scenario if it [`opens_front_page`].
 pub fn query_or_front_page(query: &str) -> String {
     if opens_front_page(query) {
         format!("?scenario={FRONT_PAGE_SCENARIO_ID}&v=1")

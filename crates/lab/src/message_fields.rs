@@ -298,6 +298,7 @@ fn fetch_request_fields(request: &FetchRequest) -> Vec<Field> {
         ),
         field_or_minus_one(
             "logStartOffset",
+            // A consumer has no log, and sends -1.
             request.replica.map(|_| request.log_start),
             Key::FieldFollowerLogStart,
         ),

@@ -73,6 +73,7 @@ pub fn delivery(text: &Text, run: &Run, record: &MessageRecord) -> String {
 /// Returns the first few significant events that a message's arrival caused, or `None` if it never arrived.
 pub fn effects<'a>(run: &'a Run, record: &MessageRecord) -> Option<Vec<&'a Event>> {
     let arrival = record.arrived_at.and(record.end_event)?;
+    // The arrival and every event that it has led to so far, whether notable or not.
     let mut causes = vec![arrival];
     let mut effects = Vec::new();
 

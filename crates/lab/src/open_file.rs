@@ -65,6 +65,7 @@ pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
     };
 
     let script = parser::decode(bytes).map_err(|error| OpenError::Invalid(vec![error]))?;
+    // JSON, HTML and XML cannot be corrected in the script editor.
     if scenario_file::is_json(&script)
         || script.trim_start().starts_with(['[', '<'])
         || exceeds_step_limit(&errors)
@@ -100,6 +101,7 @@ pub fn pasted(text: &str) -> Result<Command, OpenError> {
 /// Refuses a link that would only fall back to the default scenario, such as one to a lesson or to another site.
 fn open_or_refuse(link: String) -> Command {
     let read = link::read(&link);
+    // Without such a parameter, `content` holds the default scenario.
     let names_content = read.places.iter().any(|(name, _)| name == "scenario");
     let has_run = match &read.view.content {
         Content::Script(_) | Content::Recording(_) => true,

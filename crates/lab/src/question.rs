@@ -90,6 +90,7 @@ impl Question {
         Question {
             mode: Mode::One,
             choices: replicas.iter().map(broker).chain([nobody]).collect(),
+            // "Nobody" is the choice after the replicas.
             solution: vec![position.unwrap_or(replicas.len())],
         }
     }

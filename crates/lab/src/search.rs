@@ -156,6 +156,7 @@ impl SearchIndex {
             let is_eligible = relevance.has_all_terms() || document.kind != DocumentKind::Recording;
             let Relevance { score, coverage } = relevance;
             if score > 0.0 && is_eligible {
+                // Squaring the coverage favours a match of all terms over a strong match of one.
                 ranked.push((score * coverage * coverage, document));
             }
         }

@@ -48,12 +48,16 @@ pub struct Embed {
     addresses: Addresses,
     /// The URLs that the author chose for all figures. They may name widget files that this figure cannot use.
     chosen_addresses: Addresses,
+    /// The query of the lab link to the run, without the figure's attributes. It ends in `&v=1`.
     query: String,
     title: String,
+    /// The text of the link to the lab below a picture.
     invitation: String,
     file_stem: String,
+    /// The preview's height in px, as `[desktop, phone]`, once it has been measured.
     measured: Option<[u32; 2]>,
     is_recording: bool,
+    /// The gallery figure whose ready-made picture serves as the placeholder.
     gallery_id: Option<String>,
     alt: String,
     /// The figure's results as lines of text, shown until the widget has loaded.
@@ -286,6 +290,7 @@ impl Embed {
         attributes
     }
 
+    /// Whether dev.to can show the live widget, which it does for a site on netlify.app.
     fn is_netlify_embed(&self) -> bool {
         let host = hosting::host(&self.addresses.site).unwrap_or_default();
         self.form.platform == Platform::DevTo && host.ends_with(".netlify.app")

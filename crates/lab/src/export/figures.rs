@@ -1,4 +1,6 @@
 //! Draws the main content of an exported picture: the run's outcome or question, the cluster view and the diagram.
+//!
+//! A `side` is a run's index: 0 for run A and 1 for run B.
 
 use highwater_diagram::charts::ChartDrawing;
 use highwater_diagram::cluster;

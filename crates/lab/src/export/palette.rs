@@ -4,6 +4,7 @@
 /// Any two palette colours differ by at least this much in red, green or blue, so that similar shades share one entry.
 const MIN_COLOUR_DISTANCE: u8 = 8;
 const MAX_COLOURS: usize = 256;
+const BYTES_PER_PIXEL: usize = 4;
 /// The size of the colour histogram. A pixel's bucket is given by the upper 6 bits of its red, green and blue.
 const BUCKET_COUNT: usize = 1 << 18;
 
@@ -39,10 +40,10 @@ impl IndexedImage {
         }
 
         let mut scanlines = Vec::new();
-        for row in rgba.chunks_exact(4 * width) {
+        for row in rgba.chunks_exact(BYTES_PER_PIXEL * width) {
             scanlines.push(0);
             scanlines.extend(
-                row.chunks_exact(4)
+                row.chunks_exact(BYTES_PER_PIXEL)
                     .map(|pixel| indices[bucket_index(pixel)]),
             );
         }
@@ -54,7 +55,7 @@ impl IndexedImage {
 fn colours_by_frequency(rgba: &[u8]) -> Vec<Colour> {
     let mut counts = vec![0_u32; BUCKET_COUNT];
     let mut colours = Vec::new();
-    for pixel in rgba.chunks_exact(4) {
+    for pixel in rgba.chunks_exact(BYTES_PER_PIXEL) {
         let count = &mut counts[bucket_index(pixel)];
         if *count == 0 {
             colours.push([pixel[0], pixel[1], pixel[2]]);

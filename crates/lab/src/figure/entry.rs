@@ -19,11 +19,12 @@ pub struct TableEntry {
 impl TableEntry {
     /// Parses one entry. The label ends at the last `: ` or full-width colon `：`, which Chinese keyboards type.
     pub fn parse(written: &str) -> TableEntry {
-        let after_plain = written.rfind(": ").map_or(0, |at| at + 1);
+        let after_ascii_colon = written.rfind(": ").map_or(0, |at| at + 1);
         // Search only before `script=`, because a script's title may also contain a full-width colon.
-        let before_script = written[after_plain..].split("script=").next();
-        let wide = before_script.and_then(|rest| rest.rfind('：'));
-        let (label, run) = match wide.map(|at| written.split_at(after_plain + at)) {
+        let before_script = written[after_ascii_colon..].split("script=").next();
+        let full_width_colon = before_script.and_then(|rest| rest.rfind('：'));
+        let (label, run) = match full_width_colon.map(|at| written.split_at(after_ascii_colon + at))
+        {
             Some((label, run)) => (label, run.trim_start_matches('：')),
             None => written.rsplit_once(": ").unwrap_or(("", written)),
         };
@@ -67,6 +68,7 @@ impl TableEntry {
     /// Fails if `run` is empty, or has a word that is neither a valid link nor `name=value`.
     pub fn expand_links(self) -> Result<TableEntry, LinkError> {
         let resolve = |word: &str| match word.split_once('?') {
+            // A `?` after an `=` is part of a value, and does not make the word a link.
             Some((address, _)) if !address.contains('=') => {
                 let read = link::read(&link::query_or_front_page(&widget::read(word).link));
                 let mistake = read.mistakes.into_iter().next();
@@ -91,6 +93,7 @@ impl TableEntry {
 
     /// Whether the entry names a scenario or script, rather than only settings. Call [`TableEntry::expand_links`] first.
     pub fn has_own_scenario(&self) -> bool {
+        // `places` also lists `script` and `recording` under the name `scenario`.
         let places = link::read(&self.query()).places;
         places.iter().any(|(name, _)| name == "scenario")
     }

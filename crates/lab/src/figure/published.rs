@@ -58,6 +58,7 @@ fn element_query(element: &str) -> String {
     let mut pairs: Vec<_> = query_of(&link).split('&').map(str::to_owned).collect();
 
     for (name, value) in html::attributes(element) {
+        // Snippets add the prefix, because HTML minifiers drop the value of `controls`.
         let name = if name == "data-controls" {
             "controls"
         } else {

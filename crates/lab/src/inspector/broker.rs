@@ -188,6 +188,8 @@ fn eligibility(
     if leader.is_eligible(follower, &broker.metadata, context) {
         let hw = broker.hw();
         let start = leader.epoch_start;
+        // An eligible follower must also have caught up: to the HW and, in releases with that rule,
+        // to the start of the leader's epoch.
         return match state.leo {
             _ if leader.committed_isr.contains(follower) => say!(text, EligibleMember),
             leo if context.rules().epoch_start_rule && leo < Some(start) => {

@@ -36,6 +36,7 @@ impl Mutator {
         asked.and_then(|n| n.parse().ok()).unwrap_or(default)
     }
 
+    /// Advances the xorshift64 generator.
     fn next(&mut self) -> u64 {
         self.state ^= self.state << 13;
         self.state ^= self.state >> 7;
@@ -52,6 +53,7 @@ impl Mutator {
 
         for _ in 0..=self.next() % 6 {
             let at = (self.next() as usize) % bytes.len();
+            // Overwrite a byte, insert one, delete a few, or repeat a slice at the end.
             match self.next() % 4 {
                 0 => bytes[at] = self.next() as u8,
                 1 => bytes.insert(

@@ -35,6 +35,7 @@ pub fn read(text: &str) -> Option<Vec<HostRequest>> {
 
     let parts = text.strip_prefix(PREFIX)?;
     let found = query::parameters(&format!("?{parts}"));
+    // `parameters` skips a part without a name, so a lower count means that one was invalid.
     if found.is_empty() || found.len() > MAX_PARTS || found.len() != parts.split('&').count() {
         return None;
     }

@@ -1,4 +1,8 @@
 //! A lossless short form of a script that needs little percent-encoding. See `docs/links.md`.
+//!
+//! A space becomes `_`, a line break becomes `~`, and `!` starts an escape. The timing of a step is
+//! abbreviated: `at 530ms kill 1` becomes `530_kill_1`, `after 2s kill 1` becomes `-2s_kill_1`, and
+//! `then kill 1` becomes `.kill_1`.
 
 /// The characters that are escaped in a shortened script, each with its code. For example, `%` becomes `!p`.
 const ESCAPES: &[(char, char)] = &[
@@ -142,6 +146,7 @@ fn shorten_line(line: &str) -> Option<String> {
     };
     let (time, action) = rest.split_once(' ')?;
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
+    // A time without a unit would gain `ms` when it is expanded.
     if is_number(time) || !time.starts_with(|c: char| c.is_ascii_digit()) {
         return None;
     }

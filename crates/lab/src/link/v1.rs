@@ -182,7 +182,8 @@ fn canonical_name(name: &str) -> Option<String> {
 
 /// Suggests a name for an unknown parameter. Only the first few errors get one, to bound the cost.
 fn suggest_name(name: &str, read: &Link) -> Option<String> {
-    if read.mistakes.len() >= 3 {
+    const MAX_SUGGESTIONS: usize = 3;
+    if read.mistakes.len() >= MAX_SUGGESTIONS {
         return None;
     }
 
@@ -204,6 +205,7 @@ pub fn playhead(value: &str) -> Option<Playhead> {
     if value == "end" {
         return Some(Playhead::End);
     }
+    // In `10.2s`, the dot is a decimal point and starts no position.
     let (at, position) = match value.split_once('.') {
         Some((at, position)) if position.parse::<u32>().is_ok() => (at, position.parse().ok()?),
         _ => (value, 0),

@@ -178,6 +178,7 @@ pub fn read(address: &str) -> WidgetOptions {
         read_attribute(&mut options, address, name, value);
     }
 
+    // A table needs rows, so columns that are given alone become its rows.
     if options.figure.rows.is_empty() {
         options.figure.rows = std::mem::take(&mut options.figure.columns);
     }
@@ -256,6 +257,7 @@ fn set_lab(options: &mut WidgetOptions, url: &str) {
     }
 }
 
+/// Reads `KIND` or `KIND: wording`, such as `lost: Which records are gone?`.
 fn set_question(options: &mut WidgetOptions, value: &str) {
     let (kind, words) = value.split_once(':').unwrap_or((value, ""));
     let kind = kind.trim();
@@ -350,6 +352,7 @@ fn parse_parts(
     parts
 }
 
+/// Parses `auto`, `content`, `480` or `480,620`. The second height is raised to at least the first.
 fn parse_height(word: &str) -> Option<Height> {
     let px = |word: &str| {
         let px = word.trim().parse().ok();

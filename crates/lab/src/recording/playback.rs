@@ -105,6 +105,9 @@ impl TraceScript {
     }
 }
 
+/// Writes the steps of `trace` with one timing. `isr_tick_phase` shifts the periodic ISR shrink
+/// check. A step waits until the cluster has settled, unless `short_pauses` is set and
+/// `replay::short_pause` gives it a fixed delay.
 fn build_script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> TraceScript {
     let mut scenario = trace.scenario();
     scenario.settings.isr_tick_phase = isr_tick_phase;

@@ -46,6 +46,8 @@ impl Vocabulary {
         }
     }
 
+    /// Reads `query` from left to right, each time taking the longest phrase that the synonyms, the
+    /// stop words or the documents have. Lengths count words, and a stop word wins a tie.
     pub fn parse_query(&self, query: &str) -> ParsedQuery {
         let query: String = query.chars().take(MAX_QUERY_CHARS).collect();
         let mut words = Vec::new();
@@ -64,19 +66,24 @@ impl Vocabulary {
         while let Some((system, word)) = words.get(at) {
             let chunk = &chunks[at];
             let rest = join(&words[at..]);
-            let listed = longest_prefix_word_count(&rest, self.synonyms.iter().flatten());
-            let ignored = longest_prefix_word_count(&rest, self.ignored.iter());
-            let known = match system {
+            let synonym_length = longest_prefix_word_count(&rest, self.synonyms.iter().flatten());
+            let stop_length = longest_prefix_word_count(&rest, self.ignored.iter());
+            let document_length = match system {
                 WritingSystem::Letters | WritingSystem::Digits => {
                     self.known_phrase_word_count(&words[at..chunk.end])
                 }
-                _ if listed == 0 && ignored == 0 && self.starts_known_pair(&words, at, chunk) => 2,
+                _ if synonym_length == 0
+                    && stop_length == 0
+                    && self.starts_known_pair(&words, at, chunk) =>
+                {
+                    2
+                }
                 _ => 0,
             };
-            let length = known.max(listed);
+            let length = document_length.max(synonym_length);
 
-            if ignored > 0 && ignored >= length {
-                at += ignored;
+            if stop_length > 0 && stop_length >= length {
+                at += stop_length;
             } else if length > 0 {
                 phrases.push(join(&words[at..at + length]));
                 at += length;
@@ -90,6 +97,8 @@ impl Vocabulary {
                         phrases.extend(guess.map(|word| format!(" {word} ")));
                     }
                     WritingSystem::Digits => is_exact = false,
+                    // Only the start of a longer chunk counts as unknown. The rest may be
+                    // particles.
                     WritingSystem::Hangul => is_exact &= at != chunk.start || chunk.len() == 1,
                     WritingSystem::Han => {}
                 }

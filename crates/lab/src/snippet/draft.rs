@@ -66,19 +66,20 @@ impl Draft {
     /// options that still had their defaults get those of the new run.
     pub fn resume(&self, session: &Session, text: &Text) -> EmbedForm {
         let mut form = self.form_with_rows_for(session);
-        let [before, now] = [&self.session, session].map(|run| defaults(form.kind, run));
+        let [old_defaults, new_defaults] =
+            [&self.session, session].map(|run| defaults(form.kind, run));
         let follows_defaults = !self.is_reopened;
         if follows_defaults && form.locale == self.page_locale {
             form.locale = text.locale();
         }
-        if follows_defaults && form.figure.controls == before.figure.controls {
-            form.figure.controls = now.figure.controls;
+        if follows_defaults && form.figure.controls == old_defaults.figure.controls {
+            form.figure.controls = new_defaults.figure.controls;
         }
 
         let moments = kind::playhead_choices(text, session);
         let is_offered = moments.iter().any(|(at, _)| Some(*at) == form.playhead);
-        if form.playhead == before.playhead || !is_offered {
-            form.playhead = now.playhead;
+        if form.playhead == old_defaults.playhead || !is_offered {
+            form.playhead = new_defaults.playhead;
         }
         form
     }

@@ -59,6 +59,7 @@ impl Embed {
 
     /// The attribute that tells self-hosted widget files, which have no lab of their own, where to link.
     pub(super) fn lab_attribute(&self) -> Option<(&'static str, String)> {
+        // Only self-hosted files have a `folder`.
         self.addresses.folder.as_ref()?;
         Some(("lab", self.public_lab_url().unwrap_or("none").to_owned()))
     }

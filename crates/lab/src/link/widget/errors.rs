@@ -9,6 +9,7 @@ use crate::link::LinkError;
 
 /// Returns a sentence for each error. If a row or a column has an error, a last sentence explains their syntax.
 pub fn error_messages(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
+    // The error of a row or a column is named after its position, as in `rows[2] acks`.
     let is_in_table = |error: &LinkError| {
         ["rows[", "columns["]
             .iter()
