@@ -11,8 +11,10 @@ pub enum Error {
     /// Invalid arguments or input. The message says where, what was found and what was expected.
     #[error("{0}")]
     Input(String),
+    /// `import --fail-on-risk` found a risk.
     #[error("risk: {0}")]
     Risk(String),
+    /// `import --fail-on-risk` could not rule out a risk.
     #[error("unknown: {0}")]
     Unknown(String),
     #[error("cannot write {target}: {source}")]

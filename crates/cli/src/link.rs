@@ -74,6 +74,7 @@ impl BaseUrlOption {
 /// The view that opens a scenario file. An unchanged script keeps its comments and layout.
 pub fn view_of(input: &Input, overrides: &Overrides) -> Result<View> {
     let bytes = input.read(file::MAX_BYTES)?;
+    // Only the errors and the warnings about repeated settings are needed from this parse.
     input.parse(&bytes)?;
     let mut parsed = input.parse_script(&bytes)?;
     overrides.apply_to_script(&mut parsed, input)?;

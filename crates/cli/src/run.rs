@@ -89,6 +89,7 @@ impl Args {
     fn run_recording(&self, trace: &Trace) -> Result {
         let report = replay::report(trace);
         let mut scenario = trace.scenario();
+        // Run the periodic ISR check at the same times as the comparison with the recording did.
         scenario.settings.isr_tick_phase = report.isr_tick_phase;
         let run = sim::run(&scenario);
         let script = &Script::from(scenario);

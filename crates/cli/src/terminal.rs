@@ -88,6 +88,7 @@ fn escape(text: &str) -> String {
 
 /// Shows progress on standard error: one updating line in a terminal, an occasional line in a log.
 pub struct ProgressLine {
+    /// The earliest time at which the next update is printed.
     due: Instant,
     /// The width of the line that is on the screen.
     width: usize,

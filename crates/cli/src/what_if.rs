@@ -55,6 +55,7 @@ impl Args {
         }
 
         let mut progress = ProgressLine::start();
+        // Iterating runs the searches. Each item is the report so far, and the last is complete.
         let reports = WhatIf::new(query.clone(), self.states).map_err(invalid)?;
         let reports = reports.inspect(move |report| {
             let states: u64 = report

@@ -17,6 +17,7 @@ pub struct ImportJson<'a> {
     report: ReportJson<'a>,
     durability: Vec<Value>,
     stop: Option<PlannedShutdownJson<'a>>,
+    /// True for an "unknown" answer too, as with `--fail-on-risk`.
     risk: bool,
     answer: ImportAnswer,
     reasons: Vec<Value>,

@@ -1,4 +1,6 @@
 //! The output of `highwater import --all`.
+//!
+//! The first argument of `print_line` is the line's level of indentation.
 
 use highwater_checker::{Failure, LossReport, Outcome, text as loss_words};
 use highwater_i18n::{kafka_names, say};

@@ -1,4 +1,7 @@
 //! Combines an import's report with the result of `--stop` and with the model checker's searches for lost records.
+//!
+//! A *profile* is a combination of settings that some topics share. `Failure` is declared mildest
+//! first, so `failure as usize` ranks it.
 
 use highwater_checker::{Failure, LossCondition, LossReport, Outcome};
 use highwater_import::{Assessment, ImportReport, Profile, Reason, ShutdownReport};

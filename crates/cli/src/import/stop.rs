@@ -43,6 +43,7 @@ pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<
     let Some(first) = first.or(zones.first().map(|name| format!("zone:{name}"))) else {
         return Ok(None);
     };
+    // The input did have partitions if `--ignore-topic` removed them all.
     if !report.has_partitions() && report.ignored.is_empty() {
         return Err(Error::Input(format!(
             "--stop {first}: found no partitions, expected the output of `kafka-topics.sh --describe`"

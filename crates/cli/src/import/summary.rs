@@ -155,7 +155,7 @@ fn print_example_partitions(
     stop: Option<&ShutdownReport>,
 ) {
     let (report, text) = (writer.report, writer.text);
-    let mut previous = String::new();
+    let mut previous_remarks = String::new();
     for finding in summary
         .examples
         .iter()
@@ -166,13 +166,13 @@ fn print_example_partitions(
         match stop {
             Some(stop) => writer.print_link(|| report.script(finding, Outage::Stop, &stop.brokers)),
             None => {
-                if remarks != previous {
+                if remarks != previous_remarks {
                     writer.print_line(2, remarks.clone());
                 }
                 writer.print_worst_crash_link(finding);
             }
         }
-        previous = remarks;
+        previous_remarks = remarks;
     }
 }
 
@@ -188,6 +188,8 @@ pub fn stopped_brokers_heading(text: &Text, stop: &ShutdownReport) -> String {
     }
 }
 
+/// Says which controller voters `--stop` stops. Never says "none" if a voter whose rack is unknown
+/// could be in a stopped zone.
 pub fn describe_stopped_voters(results: &ImportResults) -> Option<String> {
     let cluster = &results.report.cluster;
     let mut voters = cluster.quorum.voters.iter();
