@@ -21,7 +21,7 @@ const NO_REGRESSION: Budget = TimesBaseline(1.25);
 const NO_SLOWER_FRAMES: Budget = TimesBaseline(1.5);
 const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_REGRESSION);
 const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_REGRESSION);
-const PAGE: &[(&str, Budget)] = &[
+const PAGE_BUDGETS: &[(&str, Budget)] = &[
     ("gallery figure readable (ms)", AtMost(1500.0)),
     ("first toggle to paint, lab link (ms)", NO_REGRESSION),
     ("later toggle to paint, lab link (ms)", NO_REGRESSION),
@@ -86,7 +86,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
                 .env_remove("CARGO_TARGET_DIR")
                 .run()?;
         }
-        budgets.extend(PAGE);
+        budgets.extend(PAGE_BUDGETS);
         pairs.push((
             page_benchmark_command(sh, &paths::dist())?,
             page_benchmark_command(sh, &checkout.join("dist"))?,

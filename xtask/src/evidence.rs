@@ -38,6 +38,7 @@ pub fn run(sh: &Shell, as_tested: bool) -> Result<()> {
     .run()?)
 }
 
+/// The full hash of HEAD, with `-dirty` if there are uncommitted changes. Tags are ignored.
 fn commit(sh: &Shell) -> String {
     cmd!(sh, "git describe --always --abbrev=40 --exclude=* --dirty")
         .read()
@@ -59,6 +60,7 @@ pub fn run_full_suites(sh: &Shell, report: &mut TestReport) {
         report.tests("wasm against native", || wasm(sh, true)),
     ];
 
+    // The evidence page reports the repository's cases, which `HIGHWATER_CASES` replaces.
     if passed == [true; 3] && sh.var_os("HIGHWATER_CASES").is_none() {
         report.check("keep the results", || {
             sh.create_dir(&folder)?;

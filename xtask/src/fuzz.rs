@@ -34,13 +34,14 @@ pub struct Options {
 }
 
 pub fn run(sh: &Shell, options: &Options) -> Result<()> {
-    if let Some((target, longest)) = FUZZ_TARGETS
+    if let Some((target, max_input_bytes)) = FUZZ_TARGETS
         .iter()
         .find(|(name, _)| options.target.as_deref() == Some(name))
     {
-        return fuzz_parser(sh, target, longest, &options.executions.to_string());
+        return fuzz_parser(sh, target, max_input_bytes, &options.executions.to_string());
     }
 
+    // The arguments are positional: `runs COUNT SEED [THREADS]`.
     let numbers = [options.runs, Some(options.seed), options.threads]
         .into_iter()
         .flatten()
@@ -61,7 +62,7 @@ pub fn type_check_targets(sh: &Shell) -> Result<()> {
     .run()?)
 }
 
-fn fuzz_parser(sh: &Shell, target: &str, longest: &str, executions: &str) -> Result<()> {
+fn fuzz_parser(sh: &Shell, target: &str, max_input_bytes: &str, executions: &str) -> Result<()> {
     let _dir = sh.push_dir("tools/fuzz");
     let pin = sh.read_file("rust-toolchain.toml")?;
     let pinned = pin
@@ -80,7 +81,7 @@ fn fuzz_parser(sh: &Shell, target: &str, longest: &str, executions: &str) -> Res
         sh,
         "rustup run {toolchain} cargo fuzz run --fuzz-dir . --sanitizer none --no-trace-compares
          {target} found/{target} corpus/{target}
-         -- -runs={executions} -max_len={longest} -timeout=20 -dict=words.dict -print_final_stats=1"
+         -- -runs={executions} -max_len={max_input_bytes} -timeout=20 -dict=words.dict -print_final_stats=1"
     )
     .env_remove("CARGO")
     .run()?;

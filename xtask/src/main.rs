@@ -92,6 +92,7 @@ struct Forwarded {
 }
 
 fn main() -> ExitCode {
+    // Under `serve --watch`, Trunk runs a copy of this program in place of wasm-bindgen.
     let result = match bindgen_cache::real_bindgen_path() {
         Some(program) => {
             let arguments: Vec<_> = std::env::args_os().skip(1).collect();

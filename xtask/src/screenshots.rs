@@ -34,11 +34,12 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     );
 
     // The site has few colours, so a palette makes the files much smaller without a visible change.
+    let colours = "128";
     for original in sh.read_dir(originals.path())? {
         let name = original.file_name().context("a screenshot has no name")?;
         cmd!(
             sh,
-            "{pngquant} --force --nofs --strip --output docs/images/{name} 128 {original}"
+            "{pngquant} --force --nofs --strip --output docs/images/{name} {colours} {original}"
         )
         .run()?;
     }

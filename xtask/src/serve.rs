@@ -34,6 +34,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         "To work on the site, use `cargo xtask serve --watch`, which rebuilds on every change."
     );
     println!("Highwater is at {url} (Ctrl-C stops it)");
+    // The server runs on another thread, until the process ends.
     loop {
         std::thread::park();
     }
@@ -43,6 +44,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
 pub fn watch(sh: &Shell, port: &Port, page: &str) -> Result<()> {
     tools::ensure_wasm_target(sh)?;
     let trunk = Trunk::find_or_install_for_watch(sh)?;
+    // Find a free port, and release it at once for Trunk.
     let port = server::listen(port.port)?.local_addr()?.port().to_string();
     println!("Highwater is at http://127.0.0.1:{port}/{page} once it is built (Ctrl-C stops it)");
     Ok(trunk

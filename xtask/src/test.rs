@@ -61,14 +61,17 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
 
 /// Runs the phases that are quick and likely to fail first.
 fn run_phases(sh: &Shell, report: &mut TestReport, options: &Options) {
-    if !options.browser {
+    let includes_native = !options.browser;
+    let includes_browser = !options.native;
+
+    if includes_native {
         report.check("rustfmt", || Ok(cmd!(sh, "cargo fmt --all --check").run()?));
         report.tests("native tests", || native_tests(sh, options.full));
     }
 
     // The set-up also installs the fonts for the next phase.
-    let has_browser = !options.native && report.check("browser set-up", || browser::prepare(sh));
-    if !options.browser {
+    let has_browser = includes_browser && report.check("browser set-up", || browser::prepare(sh));
+    if includes_native {
         report.tests("tests with system fonts", || font_tests(sh));
         run_lints(sh, report);
         if options.full {
