@@ -1,7 +1,7 @@
 //! Turns a link's scenario and settings into a script's text, and back.
 //!
-//! A script's *named* settings are those that its `set` lines assign. The rest follow from
-//! defaults.
+//! A script's *named* settings are those that its `set` lines assign, except for a value that
+//! repeats a default which no other setting can alter.
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Expected, Script, names, nearest};
