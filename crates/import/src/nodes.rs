@@ -40,7 +40,7 @@ impl NodeTrouble {
 pub struct NodeSigns {
     troubles: BTreeMap<u32, NodeTrouble>,
     /// The lists in which a tool names every running broker.
-    rosters: Vec<(Location, BTreeSet<u32>)>,
+    node_lists: Vec<(Location, BTreeSet<u32>)>,
     /// For each topic and partition number, the brokers that the logs show to have left the ISR and not returned.
     logged_exits: BTreeMap<(String, u32), Vec<u32>>,
 }
@@ -55,8 +55,8 @@ impl NodeSigns {
         self.troubles.get(&node).is_some_and(|it| it.is_lag())
     }
 
-    pub fn add_roster(&mut self, at: Location, nodes: BTreeSet<u32>) {
-        self.rosters.push((at, nodes));
+    pub fn add_node_list(&mut self, at: Location, nodes: BTreeSet<u32>) {
+        self.node_lists.push((at, nodes));
     }
 
     pub fn add_logged_change(&mut self, partition: &Partition) {
@@ -109,6 +109,7 @@ impl NodeSigns {
             for id in &partition.replicas {
                 let is_in_sync = (!partition.is_observer(*id)).then(|| partition.isr.contains(id));
                 let known = in_sync.entry(*id).or_default();
+                // `None < Some(false) < Some(true)`, so membership of one ISR is enough.
                 *known = is_in_sync.max(*known);
             }
             for id in self.contradicted_members(partition) {
@@ -139,16 +140,16 @@ impl NodeSigns {
     /// Marks the `hosts` that an unfiltered list of the running nodes omits.
     fn add_unlisted(&mut self, hosts: &BTreeSet<u32>, transcript: &mut Transcript) {
         let mut listed = hosts.clone();
-        for (at, roster) in &self.rosters {
+        for (at, node_list) in &self.node_lists {
             if transcript.is_filtered(*at) {
-                if !hosts.is_subset(roster) {
-                    transcript.add_partial_roster(*at);
+                if !hosts.is_subset(node_list) {
+                    transcript.add_partial_node_list(*at);
                 }
-            } else if roster.is_disjoint(hosts) {
+            } else if node_list.is_disjoint(hosts) {
                 // Some broker described the partitions, so a list without any of them does not show which are down.
-                transcript.roster_without_brokers.get_or_insert(*at);
+                transcript.node_list_without_brokers.get_or_insert(*at);
             } else {
-                listed.retain(|id| roster.contains(id));
+                listed.retain(|id| node_list.contains(id));
             }
         }
 

@@ -2,7 +2,11 @@
 //!
 //! Output may be missing, filtered, or stale because a later command changed the cluster. The
 //! `add_*` methods collect the evidence, and [`Transcript::doubts`] reports what later output has
-//! not resolved. A roster is a list of the running nodes.
+//! not resolved.
+//!
+//! A query is the text of a command that prints state, and a source is one paste or file. In the
+//! session "describe, alter, describe", the first command puts its query in `current`, the second
+//! moves it to `stale`, and the third moves it back, so no doubt remains.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
@@ -10,6 +14,9 @@ use std::ops::RangeInclusive;
 
 use crate::answer::{CommandKind, Reason};
 use crate::location::Location;
+
+/// Stands for the query of output that no visible command asks for.
+const NO_QUERY: &str = "";
 
 /// The part of a cluster's state that a command prints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -74,37 +81,46 @@ pub struct CommandFacts {
 /// Tracks the output, filters and changes of the commands in the input.
 #[derive(Default)]
 pub struct Transcript {
+    // Which commands and output the input has.
+    /// Each command, by its first line.
     commands: BTreeMap<Location, CommandFacts>,
+    /// The kinds of output anywhere in the input.
     shown: BTreeSet<OutputKind>,
     /// The kinds of output that a visible command printed without a filter. Filters hide nothing about them.
     complete: BTreeSet<OutputKind>,
+
+    // Output that is filtered or missing.
     /// The last command that lists only some topics.
-    selection: Option<Location>,
+    topic_filter: Option<Location>,
     /// For each kind, the last command whose output passed through a filter such as `grep`.
     filters: BTreeMap<OutputKind, Location>,
     /// The commands that printed nothing, unless later output makes up for it.
-    silent: BTreeMap<OutputKind, Reason>,
+    without_output: BTreeMap<OutputKind, Reason>,
     /// The commands whose output went to a file or another program.
     redirected: BTreeMap<OutputKind, Location>,
-    /// For each kind, the queries whose output no change has followed yet. An empty query stands for unrequested output.
+
+    // Changes to the cluster, and the output that they make stale.
+    /// For each kind, the queries whose output no change has followed yet.
     current: BTreeMap<OutputKind, BTreeSet<String>>,
     /// The queries whose output is older than a change, with that change. Grouped by the change's source and the kind.
     stale: BTreeMap<(usize, OutputKind), BTreeMap<String, Location>>,
     /// Each source's last change, unless a query for the partitions follows it.
     last_changes: BTreeMap<usize, Location>,
-    /// The lines with a command that is known to change something.
+    /// The lines with a command that is known to change something. They only select the wording.
     known_changes: BTreeSet<Location>,
     /// The last command that creates a topic, unless a complete list of partitions follows it.
     creation: Option<Location>,
     /// The last command that kills or pauses something. No later command cancels it: a start can fail, and the ISR lists
     /// a dead broker until its session expires.
     crash: Option<Location>,
+
+    // Signs of trouble in the output itself.
     /// The first filtered list of nodes that omits a broker with a replica.
-    partial_roster: Option<Location>,
+    partial_node_list: Option<Location>,
     /// A line which shows that a server is down, without its node id.
     pub unnamed_outage: Option<Location>,
     /// A list of the running nodes that has no broker with a replica.
-    pub roster_without_brokers: Option<Location>,
+    pub node_list_without_brokers: Option<Location>,
     /// Whether some output shows trouble that later output of the same kind does not.
     pub shows_recovery: bool,
 }
@@ -125,21 +141,21 @@ impl Transcript {
         self.command_above(at).is_filtered
     }
 
-    pub fn add_partial_roster(&mut self, at: Location) {
-        self.partial_roster.get_or_insert(at);
+    pub fn add_partial_node_list(&mut self, at: Location) {
+        self.partial_node_list.get_or_insert(at);
     }
 
     pub fn add_filter(&mut self, at: Location, kind: OutputKind, filter: Filter) {
         match filter {
-            Filter::Topics => self.selection = Some(at),
-            // A filtered list of nodes hides nothing if it still names every broker. See `add_partial_roster`.
+            Filter::Topics => self.topic_filter = Some(at),
+            // A filtered list of nodes hides nothing if it still names every broker. See `add_partial_node_list`.
             Filter::Lines if kind == OutputKind::Nodes => {}
             Filter::Lines => _ = self.filters.insert(kind, at),
         }
     }
 
     pub fn add_missing_output(&mut self, kind: OutputKind, reason: Reason) {
-        self.silent.insert(kind, reason);
+        self.without_output.insert(kind, reason);
     }
 
     pub fn add_redirected_output(&mut self, at: Location, kind: OutputKind, query: &str) {
@@ -150,14 +166,14 @@ impl Transcript {
     /// Records that the input shows output of a kind, whatever printed it.
     pub fn add_output(&mut self, kind: OutputKind) {
         self.shown.insert(kind);
-        self.silent.remove(&kind);
+        self.without_output.remove(&kind);
     }
 
     /// Records output that no visible query asks for, as from `cat`. It may be old or filtered, so it replaces nothing.
     pub fn add_unrequested_output(&mut self, kinds: &BTreeSet<OutputKind>) {
         for kind in kinds {
             let queries = self.current.entry(*kind).or_default();
-            queries.insert(String::new());
+            queries.insert(NO_QUERY.to_owned());
         }
     }
 
@@ -195,13 +211,14 @@ impl Transcript {
         queries.insert(query.to_owned());
     }
 
+    /// Records the command at `at`, and marks the output that it outdates as stale.
     pub fn add_change(&mut self, at: Location, change: Change) {
         if change != Change::Unknown {
             self.known_changes.insert(at);
         }
         match change {
             Change::Creation => {
-                // A new topic matters only to `doubts_about_stop`.
+                // Earlier output stays true, but lacks a topic that a stop could harm.
                 self.creation = Some(at);
                 return;
             }
@@ -218,7 +235,7 @@ impl Transcript {
         }
     }
 
-    fn changed(&self, at: Location) -> Reason {
+    fn reason_for_change(&self, at: Location) -> Reason {
         if self.crash == Some(at) {
             Reason::Changed(at, CommandKind::Crash)
         } else if self.known_changes.contains(&at) {
@@ -261,26 +278,27 @@ impl Transcript {
                 _ => Reason::Piped(*at),
             });
 
-        let silent = self.silent.iter();
+        let without_output = self.without_output.iter();
         let missing = self
             .redirected
             .iter()
             .filter(|(kind, _)| !self.shown.contains(kind))
             .map(|(kind, at)| (kind, Reason::NoOutput(*at)))
-            .chain(silent.map(|(kind, reason)| (kind, reason.clone())))
+            .chain(without_output.map(|(kind, reason)| (kind, reason.clone())))
             .filter(|(kind, _)| matters(kind))
             .map(|(_, reason)| reason);
 
-        let roster = if self.complete.contains(&OutputKind::Nodes) {
+        let partial_list = if self.complete.contains(&OutputKind::Nodes) {
             None
         } else {
-            self.partial_roster
+            self.partial_node_list
         };
         let others = [
             self.unnamed_outage.map(Reason::UnnamedOutage),
-            self.unseen_change(partitions).map(|at| self.changed(at)),
-            roster.map(Reason::Piped),
-            self.roster_without_brokers.map(Reason::NoBrokerListed),
+            self.unseen_change(partitions)
+                .map(|at| self.reason_for_change(at)),
+            partial_list.map(Reason::Piped),
+            self.node_list_without_brokers.map(Reason::NoBrokerListed),
         ];
         let others = others.into_iter().flatten();
         others.chain(missing).chain(filters).collect()
@@ -290,9 +308,9 @@ impl Transcript {
     pub fn doubts_about_stop(&self) -> Vec<Reason> {
         let mut doubts = Vec::new();
         if !self.complete.contains(&OutputKind::Partitions) {
-            doubts.extend(self.selection.map(Reason::Filtered));
+            doubts.extend(self.topic_filter.map(Reason::Filtered));
         }
-        doubts.extend(self.creation.map(|at| self.changed(at)));
+        doubts.extend(self.creation.map(|at| self.reason_for_change(at)));
         doubts
     }
 }

@@ -10,21 +10,24 @@ use crate::parsed_input::{Format, ParsedInput};
 use crate::problem::Problem;
 use crate::transcript::{Filter, OutputKind};
 
-/// The output of one run of kcat.
+/// The output of one run of kcat. It announces counts, as in `3 brokers:`, and fewer items than
+/// announced mean that the output is incomplete.
 #[derive(Default)]
 struct Listing<'a> {
     /// The line that counts the brokers.
     start: Option<Location>,
     live: BTreeSet<u32>,
-    broker_count: Option<usize>,
-    topic_count: Option<(Location, usize)>,
+    announced_brokers: Option<usize>,
+    announced_topics: Option<(Location, usize)>,
+    /// The number of topics read so far.
     topics: usize,
+    /// The current topic. Empty before the first one, or if its name is invalid.
     topic: &'a str,
 }
 
 impl<'a> Listing<'a> {
     fn has_every_broker(&self) -> bool {
-        self.broker_count == Some(self.live.len())
+        self.announced_brokers == Some(self.live.len())
     }
 
     fn add_broker(&mut self, broker: &str, parsed: &mut ParsedInput) {
@@ -79,13 +82,16 @@ impl<'a> Listing<'a> {
     }
 
     fn finish(self, parsed: &mut ParsedInput) {
-        if let Some((at, count)) = self.topic_count.filter(|(_, count)| self.topics < *count) {
+        if let Some((at, count)) = self
+            .announced_topics
+            .filter(|(_, count)| self.topics < *count)
+        {
             parsed.warn(at, Problem::MissingTopics(self.topics, count));
         }
         if self.has_every_broker()
             && let Some(at) = self.start
         {
-            parsed.nodes.add_roster(at, self.live);
+            parsed.nodes.add_node_list(at, self.live);
         }
     }
 }
@@ -105,14 +111,14 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
             [count, "brokers:", ""] if id(count).is_some() => {
                 std::mem::take(&mut listing).finish(parsed);
                 listing.start = Some(line.at);
-                listing.broker_count = count.parse().ok();
+                listing.announced_brokers = count.parse().ok();
             }
             [count, "topics:", ""] if id(count).is_some() => {
-                listing.topic_count = Some(line.at).zip(count.parse().ok())
+                listing.announced_topics = Some(line.at).zip(count.parse().ok())
             }
             ["broker", broker, "at"] => listing.add_broker(broker, parsed),
             ["topic", name, "with"] => {
-                if listing.topic_count.is_none() && listing.topics == 0 {
+                if listing.announced_topics.is_none() && listing.topics == 0 {
                     parsed.warn(line.at, Problem::MissingHeader);
                 }
                 let partitions = words.next().and_then(|count| count.parse().ok());
@@ -145,7 +151,7 @@ pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, parsed: &mut P
     let mut listing = Listing::default();
     for broker in root.items("brokers") {
         listing.add_broker(broker.text("id").unwrap_or_default(), parsed);
-        listing.broker_count = Some(root.items("brokers").len());
+        listing.announced_brokers = Some(root.items("brokers").len());
     }
     if root.text("query/topic").is_some_and(|topic| topic != "*") {
         parsed
@@ -167,6 +173,7 @@ pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, parsed: &mut P
             let replicas = json_broker_ids(partition, "replicas");
             let isr = json_broker_ids(partition, "isrs");
             let fields = [
+                // An empty number is invalid, whereas an absent one would count as 0.
                 (Field::Partition, partition.text("partition").or(Some(""))),
                 (Field::Leader, partition.text("leader")),
                 (Field::Replicas, replicas.as_deref()),

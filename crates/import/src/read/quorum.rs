@@ -70,7 +70,9 @@ fn read_status_lag(lines: &[Line], parsed: &mut ParsedInput) {
 
 /// Reads the voters and observers of `describe --status`, and warns if it ends before the voters.
 fn read_status(lines: &mut [Line], parsed: &mut ParsedInput) {
+    // The `LeaderId:` line of an output whose voters have not been read yet.
     let mut without_voters = None;
+    // The voters are kept until the observers follow, as together they list every running node.
     let mut voters = None;
     for line in lines {
         let text = line.text.trim();
@@ -101,7 +103,7 @@ fn read_status(lines: &mut [Line], parsed: &mut ParsedInput) {
         } else if let Some(voters) = voters.take() {
             parsed
                 .nodes
-                .add_roster(line.at, voters.into_iter().chain(nodes).collect());
+                .add_node_list(line.at, voters.into_iter().chain(nodes).collect());
         }
     }
 
@@ -152,6 +154,7 @@ fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
     let mut titles = header.text.split_whitespace().take(MAX_COLUMNS);
     let lag_column = titles.position(|title| title == "Lag");
     let leader = rows.iter().find(|row| status(row) == Some("Leader"));
+    // The leader is always caught up, so its timestamp is the time of the output.
     let now = leader.and_then(|row| timestamps(row).last_caught_up);
     let age = |time: Option<i64>| Some(now?.saturating_sub(time?));
 
@@ -201,7 +204,7 @@ fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
         add_voters(header.at, &ids(&voters), parsed);
         parsed
             .nodes
-            .add_roster(header.at, rows.iter().filter_map(node_id).collect());
+            .add_node_list(header.at, rows.iter().filter_map(node_id).collect());
     } else {
         parsed.warn(header.at, Problem::Truncated);
     }

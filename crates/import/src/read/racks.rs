@@ -14,11 +14,11 @@ const ENDPOINT_HEADER: [&str; 4] = ["ID", "HOST", "PORT", "RACK"];
 /// `STATE` and `ENDPOINT_TYPE`.
 const COLUMNS_AFTER_RACK: usize = 2;
 
-/// The brokers that one run of a tool has listed so far.
+/// The brokers that one run of a tool has listed so far, with the line of the first.
 #[derive(Default)]
-struct Roster(Option<(Location, BTreeSet<u32>)>);
+struct NodeList(Option<(Location, BTreeSet<u32>)>);
 
-impl Roster {
+impl NodeList {
     fn add(&mut self, at: Location, node: u32, parsed: &mut ParsedInput) {
         // A repeated id starts the output of another run.
         if self.0.as_ref().is_some_and(|(_, ids)| ids.contains(&node)) {
@@ -31,7 +31,7 @@ impl Roster {
 
     fn finish(&mut self, parsed: &mut ParsedInput) {
         if let Some((at, nodes)) = self.0.take() {
-            parsed.nodes.add_roster(at, nodes);
+            parsed.nodes.add_node_list(at, nodes);
         }
     }
 }
@@ -39,8 +39,9 @@ impl Roster {
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     // The number of columns after `RACK` in the `list-endpoints` table, or `None` outside that table.
     let mut trailing_columns = None;
+    // Whether the line is among the API versions in parentheses below a broker's heading.
     let mut in_api_list = false;
-    let mut roster = Roster::default();
+    let mut node_list = NodeList::default();
 
     for line in lines {
         let text = line.text.trim();
@@ -53,19 +54,20 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
         let columns = trailing_columns.or(text.contains("fenced ").then_some(COLUMNS_AFTER_RACK));
 
         if text.starts_with("ID") && words().starts_with(&ENDPOINT_HEADER) {
-            roster.finish(parsed);
+            node_list.finish(parsed);
             trailing_columns = Some(words().len() - ENDPOINT_HEADER.len());
         } else if let Some((node, rack)) = columns.and_then(|n| parse_endpoint(&words(), n)) {
             let is_fenced = words().contains(&"fenced");
             let is_controller = text.ends_with("controller");
+            // Fenced rows without a header may be a filtered result, not a list of all brokers.
             if !is_controller && (trailing_columns.is_some() || !is_fenced) {
-                roster.add(line.at, node, parsed);
+                node_list.add(line.at, node, parsed);
             }
             // The list of controllers has no rack even for a node that has one as a broker.
             let rack = Some(&*rack).filter(|rack| !is_controller || *rack != "null");
             add_node(node, rack, is_fenced.then_some(NodeTrouble::Fenced), parsed);
         } else if let Some((node, rack)) = parse_api_heading(text) {
-            roster.add(line.at, node, parsed);
+            node_list.add(line.at, node, parsed);
             add_node(node, Some(rack), trouble_in_api_heading(text), parsed);
             in_api_list = text.contains("-> (");
         } else if in_api_list && (text == ")" || text.contains("): ")) {
@@ -73,7 +75,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
         } else {
             if text.is_empty() || trailing_columns.is_some() || prompt::strip_common(text).is_some()
             {
-                roster.finish(parsed);
+                node_list.finish(parsed);
             }
             trailing_columns = None;
             in_api_list = false;
@@ -81,7 +83,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
         }
         line.text = "";
     }
-    roster.finish(parsed);
+    node_list.finish(parsed);
 }
 
 fn trouble_in_api_heading(text: &str) -> Option<NodeTrouble> {
