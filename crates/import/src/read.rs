@@ -73,6 +73,7 @@ pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
         parsed.formats.extend(earlier_formats);
     }
 
+    // A Terraform file may only define variables for the others, which is no cause for a warning.
     let is_terraform = parsed.formats.contains(&Format::Terraform);
     for source in unread {
         if !(is_terraform && module.includes(source)) {

@@ -80,6 +80,7 @@ pub fn add_mirror_maker_defaults(source: &str, lines: &[Line], parsed: &mut Pars
 
 /// Adds the defaults of the libraries that the text uses.
 pub fn read_libraries(lines: &mut [Line], parsed: &mut ParsedInput) {
+    // The section and marker of the last library found.
     let mut previous = None;
     for line in lines
         .iter()
@@ -224,6 +225,7 @@ pub fn read_framework(
     parsed: &mut ParsedInput,
 ) {
     let format = context.format;
+    // Quarkus puts the profile in the key, as in `%prod.kafka.acks`.
     if let Some((profile, _)) = key.strip_prefix('%').and_then(|key| key.split_once('.')) {
         layer.profile = Some(profile.into());
     }
@@ -287,12 +289,14 @@ fn read_spring_key(path: &str, layer: &mut Layer) -> ImpliedDefault {
     let group = SPRING_KEY_PREFIXES
         .iter()
         .rposition(|group| path.contains(group));
+    // A key with none of the prefixes, such as a binding's own, has the highest precedence.
     layer.spring_rank = Some(group.unwrap_or(SPRING_KEY_PREFIXES.len()) as u8);
 
     let has_default = if path.contains("kafka.streams.") {
         layer.channel = Some("streams".into());
         false
     } else if let Some((_, rest)) = path.split_once(".bindings.") {
+        // Only an output binding has a producer. Inputs have names such as `orders-in-0`.
         let output = rest.strip_suffix(".destination").filter(|name| {
             !name.contains(".in.") && !name.contains("input") || name.contains("out")
         });

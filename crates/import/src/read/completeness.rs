@@ -83,12 +83,14 @@ pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, parsed: &
 
     let text = last.text.trim();
     let has_last_column = |line: &Line| line.text.contains("LastKnownElr:");
+    // A tab and `E` may be all that is left of the `Elr:` label.
     let has_elr_columns =
         text.contains("\tE") || earlier.iter().chain([previous]).any(has_last_column);
     let lacks_column =
         !has_line_end && text.contains("Isr:") && has_elr_columns && !has_last_column(last);
 
     let in_partition = has_isr_column(text) && (text.ends_with(',') || lacks_column);
+    // The next line was cut inside its first word, as in `Top`.
     let in_header = has_isr_column(previous.text) && "Topic".starts_with(text);
     if in_partition || in_header {
         parsed.warn(last.at, Problem::Truncated);

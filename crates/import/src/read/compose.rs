@@ -42,6 +42,7 @@ pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option
     let mounts = service.items("tmpfs").iter().chain(service.get("tmpfs"));
     let mounts = mounts.filter_map(|mount| Some((mount, mount.scalar()?.split(':').next()?)));
     let volumes = service.items("volumes").iter().filter_map(|volume| {
+        // A volume is either `source:target[:mode]` or a map.
         let (source, target) = match volume.scalar() {
             Some(text) => text.split(':').next().zip(text.split(':').nth(1))?,
             None => (

@@ -54,9 +54,9 @@ impl Deployment<'_> {
 
         // A known Kubernetes resource or Helm chart manages its own images and sidecars, so they are not read as
         // separate deployments.
-        let is_inside =
+        let has_enclosing_software =
             !self.context.is_software(&KAFKA) && !self.context.is_software(&PASS_THROUGH_RESOURCE);
-        if self.identified.is_none() && self.context.software.is_some() && is_inside {
+        if self.identified.is_none() && self.context.software.is_some() && has_enclosing_software {
             return;
         }
 
@@ -108,6 +108,7 @@ impl Deployment<'_> {
             .add_setting(self.context.format, (self.locate)(node), layer, name, value);
     }
 
+    /// Reads a broker's container. The image's defaults apply only if no file may replace them.
     fn read_container(&mut self, node: &Node) {
         let image = node.get("image").unwrap_or(node);
         let Some(software) = self.record_software(image) else {
@@ -332,6 +333,8 @@ impl Deployment<'_> {
             .map_or_else(|| self.context.layer.section.to_string(), str::to_owned)
     }
 
+    /// Adds a pool if `count` is a literal number. `name` may be empty for a deployment's only
+    /// pool.
     fn add_pool(&mut self, id: DeploymentId, name: &str, count: Option<&Node>, roles: NodeRoles) {
         if let Some(node) = count
             && let Some(count) = node.scalar().and_then(|text| text.parse().ok())

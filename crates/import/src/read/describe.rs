@@ -2,6 +2,8 @@
 //!
 //! Whitespace is unreliable: terminals wrap lines in the middle of a word, and chat tools join them. Wrapped lines are
 //! therefore concatenated, and the result is split at its labels.
+//!
+//! A record, or entry, is one topic header or one partition row.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -17,6 +19,8 @@ use crate::problem::Problem;
 
 /// The most lines that one wrapped topic header or partition row may span.
 const MAX_WRAPPED_LINES: usize = 60;
+/// How far into a line a partition number without a label is looked for.
+const MAX_LEADING_WORDS: usize = 20;
 
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     let mut listing = Listing::default();
@@ -42,6 +46,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
 #[derive(Default)]
 struct Listing {
     topic: String,
+    /// Whether any header had a partition count. A later header without one is then cut off.
     has_header: bool,
     /// The number that replaces each invalid topic name.
     placeholders: BTreeMap<String, usize>,
@@ -205,7 +210,7 @@ fn records(text: &str) -> impl Iterator<Item = Fields<'_>> {
 fn unlabelled_number(line: &str) -> Option<&str> {
     let mut words = line
         .split([' ', '\t', ',', ':', '#'])
-        .take(20)
+        .take(MAX_LEADING_WORDS)
         .filter(|word| !word.is_empty());
     words.find(|word| word.eq_ignore_ascii_case("partition"))?;
     words.next().filter(|number| id(number).is_some())
@@ -274,6 +279,7 @@ fn read_configs(record: &Fields, topic: &str, at: Location, parsed: &mut ParsedI
 /// Whether a list of configs shows no sign of having been shortened.
 fn is_complete_config_list(configs: &str) -> bool {
     let last = configs.rsplit(',').next().unwrap_or_default();
+    // A value may be a list itself, as in `cleanup.policy=compact,delete` or `0:1,1:2`.
     let ends_in_value = last.contains(['=', ':']) || matches!(last, "" | "compact" | "delete");
     ends_in_value && !configs.contains("...") && !configs.contains('…')
 }

@@ -251,6 +251,7 @@ impl<'a> Visitor<'a> {
         node: &Node,
         context: &mut Context,
     ) -> Option<&'static Software> {
+        // Quarkus nests a profile's settings under a key such as `%prod`.
         if let Some(profile) = self.key(0).strip_prefix('%') {
             context.layer.profile = Some(profile.into());
             if self.keys.len() == 1 {
@@ -319,6 +320,7 @@ impl<'a> Visitor<'a> {
 
     /// Records the topic that `node` defines, and makes it the scope of `context`.
     fn enter_topic(&mut self, node: &Node, context: &mut Context) {
+        // In `topics: {orders: {…}}` the key is the name. A list item only repeats its list's key.
         let own_key = Some(self.key(0)).filter(|key| *key != self.key(1) && *key != "topic");
         let name = NAME_PATHS
             .iter()
@@ -368,6 +370,7 @@ impl<'a> Visitor<'a> {
         let key = self.key(0);
         let at = locate(self.lines, line);
 
+        // A whole config that cannot be evaluated may set anything. The warning names min ISR.
         if value == EXPRESSION
             && ((context.layer.topic().is_some() && key.starts_with("config"))
                 || key == "server_properties")

@@ -6,6 +6,9 @@ use crate::parsed_input::{Format, ParsedInput};
 use crate::partition::Partition;
 use crate::problem::Problem;
 
+/// Kafka's own limit.
+const MAX_TOPIC_NAME_BYTES: usize = 249;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
     Topic,
@@ -118,7 +121,7 @@ pub fn topic_name(text: &str) -> Option<&str> {
     let is_legal = name
         .chars()
         .all(|c| c.is_alphanumeric() || matches!(c, '.' | '_' | '-'));
-    (is_legal && (1..=249).contains(&name.len())).then_some(name)
+    (is_legal && (1..=MAX_TOPIC_NAME_BYTES).contains(&name.len())).then_some(name)
 }
 
 /// A broker id or partition number.
@@ -131,6 +134,7 @@ pub fn ids(text: &str) -> Option<Vec<u32>> {
     let list = text.split(['#', '<', '←', '(']).next()?;
     let is_remark = |word: &str| word.len() > 1 && !word.contains(|c: char| c.is_ascii_digit());
     let mut words = list.split(is_separator).filter(|word| !word.is_empty());
+    // The first word is never a remark, so that garbled text is invalid rather than an empty list.
     let words = words
         .next()
         .into_iter()

@@ -228,6 +228,7 @@ impl<'a> Converter<'a> {
             }
             Structure::Block(block) => {
                 let line = self.line(block);
+                // A Terraform block has at most two labels: a type and a name.
                 let node = block.labels.iter().take(2).rev().fold(
                     self.body(&block.body, line),
                     |node, label| Node {
@@ -254,6 +255,7 @@ impl<'a> Converter<'a> {
             }
             Expression::String(text) => Value::Scalar(text.as_str().into()),
             Expression::HeredocTemplate(_) => {
+                // The content starts below the `<<EOF` line.
                 line += 1;
                 Value::Scalar(source.split_once('\n').unwrap_or_default().1.into())
             }

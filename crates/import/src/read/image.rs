@@ -112,10 +112,11 @@ impl Image {
 fn debezium_uses_configured_voters(debezium_tag: &str) -> bool {
     let mut numbers = leading_version(debezium_tag).split('.');
     let mut next = || numbers.next()?.parse::<u32>().ok();
+    // A tag without a minor version points to the newest one.
     next().is_some_and(|major| (major, next().unwrap_or(u32::MAX)) < (3, 4))
 }
 
-/// The Kafka release in a Confluent Platform release.
+/// The Kafka release in a Confluent Platform release: 5.5 ships Kafka 2.5, and 7.6 ships 3.6.
 fn confluent_release(version: &str) -> Option<String> {
     let mut parts = version
         .split('.')

@@ -23,6 +23,8 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     }
 }
 
+/// Parses the text before and after a phrase such as `Shrinking ISR`. `change` is like ` from 1,2,3
+/// to 1,2`, and the brokers in it are the only replicas known.
 fn partition(prefix: &str, change: &str) -> Option<Partition> {
     // `[Partition orders-7 broker=2]`, or `Partition [orders,7] on broker 2:` before 1.0.
     let (_, label) = prefix.rsplit_once("Partition ")?;

@@ -10,6 +10,7 @@ use crate::parsed_input::ParsedInput;
 #[derive(Clone, Copy)]
 pub struct Line<'a> {
     pub at: Location,
+    /// The file, YAML document or container that the line belongs to.
     pub section: Section,
     /// Whether the line started with `>`, which is either a quotation mark of a mail or a prompt.
     pub is_quoted: bool,

@@ -110,6 +110,7 @@ pub fn settings(text: &str) -> Vec<&'static str> {
 }
 
 pub fn is_topic_creation_code(code: &str) -> bool {
+    // Every marker contains `Topic` or `topic`, so the first test rejects most lines cheaply.
     code.contains("opic")
         && !code.starts_with("import ")
         && TOPIC_BUILDER_MARKERS.iter().any(|mark| code.contains(mark))

@@ -29,6 +29,7 @@ pub fn read(lines: &[Line], parsed: &mut ParsedInput) {
 
         let mut text = line.text.to_owned();
         if text.contains("WARN ") || text.contains("|FAIL|") {
+            // Rejoin a wrapped warning. Java's next message starts with `[`, librdkafka's with `%`.
             let below = lines[index..].iter().take(MAX_WRAPPED_LINES - 1);
             for next in below.take_while(|next| !next.text.starts_with(['[', '%'])) {
                 text += next.text;

@@ -186,6 +186,7 @@ fn read_setting(
     };
 
     let usage = pair.resolve_and_record_usage(name, owner, parsed);
+    // An operator passes these maps to Kafka as they are, so `minInsyncReplicas` has no effect.
     let needs_exact_name = path.contains("spec.config") || path.contains("spec.kafka.config");
     let is_misspelt = (needs_exact_name && own_key == name && key != name)
         || key.contains("in.sync")
@@ -200,12 +201,15 @@ fn read_setting(
         return None;
     }
 
+    // Of the imported settings, only these three can differ between topics.
     if layer.topic().is_some() && ![REPLICATION_FACTOR, MIN_ISR, UNCLEAN].contains(&name) {
         layer.scope = Scope::Static;
     }
     let is_env_variable = is_env_variable(key);
     let is_other_spelling =
         context.format == Format::Properties && !is_env_variable && own_key == name && key != name;
+    // A broker needs the exact spelling, and has `default.replication.factor` instead of
+    // `replication.factor`. The value is dropped later if this section proves to be a broker's.
     layer.is_ignored_by_broker = layer.scope == Scope::Static
         && owner == Owner::Broker
         && layer.spring_rank.is_none()

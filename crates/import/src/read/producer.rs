@@ -68,6 +68,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
 }
 
 fn count_producers(code: &str) -> usize {
+    // Java's constructor would otherwise match `PYTHON_CONSTRUCTOR`.
     if code.contains("new KafkaProducer") {
         return 0;
     }

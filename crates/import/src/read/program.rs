@@ -76,6 +76,7 @@ fn without_wrappers<'a, 'b>(mut words: &'a [&'b str]) -> &'a [&'b str] {
     words
 }
 
+/// The command inside one wrapper: `ssh -p 22 HOST sudo ls` gives `sudo ls`.
 fn wrapped_command<'a, 'b>(words: &'a [&'b str]) -> Option<&'a [&'b str]> {
     match words {
         ["sudo", rest @ ..] => Some(skip_options(rest, &["-u"])),
@@ -112,6 +113,7 @@ pub fn name(command: &str) -> &str {
         .unwrap_or_default()
 }
 
+/// Whether a stage of a pipe is known not to filter its input.
 pub fn keeps_every_line(command: &str) -> bool {
     let program = name(command);
     let only_indents = matches!(unwrapped_words(command)[..], [_] | [_, "."]) && program == "jq";

@@ -1,4 +1,6 @@
 //! Separates a prompt from its command. A paste's own prompt is the text before its Kafka commands.
+//!
+//! A mark is a symbol that may end a prompt, such as the `>` of `kafka1>`.
 
 use std::collections::BTreeSet;
 
@@ -61,6 +63,8 @@ impl OwnPrompts {
     }
 }
 
+/// The number of spaces in a prompt, and its last mark.
+///
 /// `None` for a mark such as `:` or `]`, which is common in output too, and for a setting or an XML tag.
 fn distinctive_ending(prompt: &str) -> Option<(usize, char)> {
     let mark = prompt.chars().next_back()?;

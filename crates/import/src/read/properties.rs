@@ -37,7 +37,8 @@ pub fn read(lines: &[Line], outer: &Context, parsed: &mut ParsedInput) {
         context.layer.section = line.section;
         let comment = trailing_comment(&text);
         let text = text[..comment.unwrap_or(text.len())].trim_end();
-        if nesting.advance(text, line.section) {
+        let is_for_other_program = nesting.advance(text, line.section);
+        if is_for_other_program {
             context.software = None;
         }
 
@@ -177,6 +178,8 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
             let left = left.trim_end_matches(is_padding);
             let before = left.trim_end_matches(is_key_character);
             let is_inside_value = index > 0 && before.is_empty();
+            // Skip the `b=c` of `a=b=c`, an arrow `=>`, a synonym such as `DEFAULT_CONFIG:a=b`, and
+            // a commented `#a=b`.
             if is_inside_value
                 || right.starts_with('>')
                 || before.ends_with("_CONFIG:")

@@ -1,6 +1,8 @@
 //! Restores one record per line in tool output that a terminal has wrapped or a chat tool has joined.
 //!
 //! `describe` does this itself for `kafka-topics.sh`, whose columns vary too much for a pattern.
+//!
+//! A record is the text that the tool printed as one line.
 
 use std::str::SplitWhitespace;
 
@@ -48,7 +50,8 @@ const MAX_LINES_PER_RECORD: usize = 5;
 /// No terminal is wider.
 const MAX_WRAPPED_BYTES: usize = 500;
 
-/// Rearranges `lines`. `joined` receives the text of the lines that were wrapped.
+/// Rearranges `lines`. `joined` receives the text of the lines that were wrapped, each with its
+/// index. The caller owns it, because a [`Line`] only borrows its text.
 pub fn apply<'a>(
     lines: &mut Vec<Line<'a>>,
     joined: &'a mut Vec<(usize, String)>,
@@ -170,6 +173,7 @@ fn split_records<'a>(line: Line<'a>, records: &mut Vec<Line<'a>>) {
         let rest = skip_record_start(&words);
         let is_prompt = word.ends_with('$') || (word.ends_with('#') && word.contains('@'));
         if rest.is_some() || (is_prompt && follows_record) {
+            // `word` is a slice of the line, so this is its byte offset.
             let end = word.as_ptr().addr() - line.text.as_ptr().addr();
             let text = &line.text[start..end];
             if !text.trim().is_empty() && records.len() <= InputLimit::Lines.max() {

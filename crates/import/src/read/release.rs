@@ -112,6 +112,7 @@ pub fn read_setting(key: &str, value: &str, at: Location, parsed: &mut ParsedInp
     }
 }
 
+/// Also guesses release 3.9, the last that supports ZooKeeper.
 pub fn record_zookeeper_mode(at: Location, parsed: &mut ParsedInput) {
     parsed.add_implied_setting(at, Scope::Inferred, VERSION, "3.9");
     parsed.add_implied_setting(at, Scope::Inferred, CONTROLLER, "zookeeper");

@@ -1,4 +1,7 @@
 //! Adjusts the recorded settings after all sources are read, when each section's profile, roles and software are known.
+//!
+//! A section is a part of the input that configures one thing: a file, a YAML document or a
+//! container.
 
 use std::collections::BTreeSet;
 use std::mem::take;
@@ -31,6 +34,7 @@ fn assign_profiles_and_drop_ignored(parsed: &mut ParsedInput) {
         let is_ignored =
             layer.is_ignored_by_broker && parsed.broker_sections.contains(&layer.section);
         if is_ignored {
+            // The warning names the key that a broker would have read.
             let name = if entry.name == REPLICATION_FACTOR {
                 DEFAULT_REPLICATION_FACTOR
             } else {

@@ -1,4 +1,7 @@
 //! Finds the commands in a pasted terminal session, and matches each with the output below it.
+//!
+//! A command line consists of statements, separated by `;` or `&&` for example. A query is a
+//! statement that prints the cluster's state, such as `kafka-topics.sh --describe`.
 
 use std::collections::BTreeSet;
 use std::num::NonZeroU32;
@@ -129,6 +132,7 @@ fn blank_options(query: &mut [Line]) {
 
 fn kinds_shown(output: &[Line]) -> BTreeSet<OutputKind> {
     let mut shown: BTreeSet<_> = output.iter().filter_map(kind_shown).collect();
+    // `describe --replication` also shows the facts of `describe --status`.
     if shown.contains(&OutputKind::Replication) {
         shown.insert(OutputKind::QuorumStatus);
     }

@@ -71,6 +71,7 @@ pub fn statements(line: &str) -> Vec<Statement<'_>> {
     for (end, mark) in line.match_indices([';', '&', '|']) {
         let (before, after) = (&line[..end], &line[end + 1..]);
         let is_separator = match mark {
+            // `2>&1`, `&>` and `|&` redirect output.
             "&" => !before.ends_with(['>', '<', '|']) && !after.starts_with('>'),
             "|" => before.ends_with('|') || after.starts_with('|'),
             _ => true,
@@ -204,6 +205,7 @@ impl<'a> Statement<'a> {
         if self.output_kind().is_some() || program::is_harmless(self.text) {
             None
         } else if self.mentions(&["--add-config ", "--add-config=", "--delete-config"]) {
+            // Only a replication setting matters, but a variable may hold one.
             let matters = !mention::settings(self.text).is_empty() || self.mentions(&["$"]);
             matters.then_some(Change::Alteration)
         } else if self.has("--alter") && self.mentions(&["--topic", "--entity-", "--broker"]) {

@@ -48,11 +48,13 @@ fn parse_topic_heading(line: &str) -> Option<&str> {
         .trim()
         .strip_prefix("Name")?
         .strip_prefix([':', ' ', '\t'])?;
+    // `Name  Value` is the header of a table of settings.
     topic_name(name).filter(|name| *name != "Value")
 }
 
 /// The field in each column, if the line is the header of a partition table.
 fn header(line: &str) -> Option<Vec<Field>> {
+    // The first letter is left out to match both `Leader` and `leader`.
     if !line.contains("eader") && !line.contains("LEADER") {
         return None;
     }

@@ -40,6 +40,7 @@ impl Overrides {
     /// Whether the variable `name` may have another value than the expression `default`.
     pub fn contradict(&self, name: &str, default: &str) -> bool {
         let mut values = self.0.get(name).into_iter().flatten();
+        // `name = var.name` only passes the variable on to a module.
         values.any(|value| value != default.trim_matches('"') && *value != format!("var.{name}"))
     }
 

@@ -10,6 +10,9 @@ use crate::location::Location;
 use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
 
+/// YAML forbids tabs in indentation, so each tab is replaced with this many spaces.
+const TAB_WIDTH: usize = 8;
+
 /// Substrings that suggest that a text is Kafka config. Syntax errors are reported only for such text, because prose and
 /// code with a colon also look like YAML.
 const KAFKA_CONFIG_MARKERS: [&str; 12] = [
@@ -63,7 +66,7 @@ fn parse_document(
     let text = replace_surrogate_escapes(iter::once(start).chain(text).flat_map(str::chars));
     let text = text.flat_map(|c| {
         if c == '\t' {
-            iter::repeat_n(' ', 8)
+            iter::repeat_n(' ', TAB_WIDTH)
         } else {
             iter::repeat_n(c, 1)
         }

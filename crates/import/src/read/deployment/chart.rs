@@ -13,6 +13,7 @@ use crate::software::{BITNAMI_CHART_23, BITNAMI_CHART_24, BITNAMI_CHART_32, CP_H
 /// The Helm values that name an existing ConfigMap or Secret with the brokers' config file.
 const EXTERNAL_CONFIG_KEYS: [&str; 2] = ["existingConfigmap", "existingSecretConfig"];
 const EXTERNAL_ENV_KEYS: [&str; 2] = ["extraEnvVarsCM", "extraEnvVarsSecret"];
+const DEFAULT_CONTROLLER_COUNT: usize = 3;
 
 impl Deployment<'_> {
     pub(super) fn read_helm_values(&mut self, node: &Node) {
@@ -32,6 +33,7 @@ impl Deployment<'_> {
         }
         self.read_kraft_or_zookeeper(node);
 
+        // From chart 24 on, extra environment variables no longer become settings.
         let variables: &[&str] = if self.context.is_software(&BITNAMI_CHART_23) {
             &EXTERNAL_ENV_KEYS
         } else {
@@ -94,7 +96,13 @@ impl Deployment<'_> {
         let id = self.standalone_deployment_id(node);
         match controllers {
             Some(_) => self.add_pool(id.clone(), "controller", controllers, roles),
-            None => self.add_pool_of_size(id.clone(), node, "controller", 3, roles),
+            None => self.add_pool_of_size(
+                id.clone(),
+                node,
+                "controller",
+                DEFAULT_CONTROLLER_COUNT,
+                roles,
+            ),
         }
         match brokers {
             Some(_) => self.add_pool(id, "broker", brokers, BROKER_ONLY_ROLES),

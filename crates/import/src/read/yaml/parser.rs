@@ -52,6 +52,7 @@ struct TreeBuilder<'a, T: Input> {
     /// Each anchored node, and the number of values in it.
     anchors: BTreeMap<usize, (Node, usize)>,
     error: Option<usize>,
+    /// The index of the latest event's line.
     line: usize,
 }
 
@@ -112,6 +113,7 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
         };
 
         let node = Node { line, value };
+        // The parser numbers anchors from 1, and gives 0 for a node without one.
         if anchor > 0 {
             self.anchors
                 .insert(anchor, (node.clone(), self.parsed.values - values_before));
@@ -120,6 +122,7 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
         Some(node)
     }
 
+    /// Parses a list item or a map value, and counts it towards [`InputLimit::Values`].
     fn value(&mut self, depth: usize) -> Option<Node> {
         self.node(depth).inspect(|_| self.parsed.values += 1)
     }
