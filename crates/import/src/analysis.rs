@@ -1,4 +1,8 @@
 //! Builds the report: groups partitions by their settings, and simulates outages for each group.
+//!
+//! A profile is the settings that a group of partitions share. A variant is one combination of
+//! plausible values for a profile's unknown settings. A finding is a partition with its health, and
+//! an example is a partition invented for a topic whose partitions are not listed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,6 +27,7 @@ use crate::setting::Edit;
 use crate::simulator::Simulator;
 use crate::zone;
 
+/// `sources` has the names of the inputs, and `ignore` the patterns of topics to leave out.
 pub fn analyze(
     mut parsed: ParsedInput,
     sources: Vec<String>,
@@ -218,6 +223,8 @@ fn assess_partition(finding: &mut PartitionHealth, simulator: &mut Simulator) {
     let now = crash(&[]);
     let crashes: Vec<_> = partition.isr.iter().map(|&id| (id, crash(&[id]))).collect();
 
+    // Effects are ordered worst first. `LosesLatest` depends on the settings rather than on this
+    // partition, so `Simulator::loses_record` reports it for the whole profile.
     let weakest = |variant: usize| {
         let effects = crashes
             .iter()
@@ -243,6 +250,7 @@ fn assess_partition(finding: &mut PartitionHealth, simulator: &mut Simulator) {
     finding.status = simulator
         .record_and_merge_results(profile, risks)
         .map_or(Status::Unknown, |_| status(0));
+    // Name the weakest broker only if its crash would make the status worse.
     finding.weakest = weakest(0).filter(|(_, effect)| match finding.status {
         Status::BelowMinIsr => *effect < OutageEffect::BelowMinIsr,
         status => status == Status::OneFailureAway,

@@ -1,4 +1,7 @@
 //! Decides between safe, at risk and unknown.
+//!
+//! Each check adds its reasons to an [`Assessment`], and no reason means "safe". Risks are listed
+//! before doubts, but otherwise the order of the checks is the order that the user reads.
 
 use std::collections::BTreeSet;
 
@@ -81,6 +84,7 @@ impl Assessment {
         trigger: QuorumTrigger,
         majority: Majority,
     ) {
+        // `Majority` is ordered worst first.
         if majority < report.cluster.quorum.majority_without(&[]) {
             self.add_quorum_reason(trigger, majority);
         }
@@ -90,6 +94,7 @@ impl Assessment {
     /// nodes. Call this after the risks were added: the voters cannot change that answer.
     fn add_unknown_voters_reason(&mut self, report: &ImportReport, stopped: &[u32]) {
         let quorum = &report.cluster.quorum;
+        // A node in trouble is no second absence if it is the only one being stopped.
         let is_other_down = report.cluster.troubles.keys().any(|id| stopped != [*id]);
         let may_lose_majority = quorum.may_exist && quorum.voters.is_empty() && is_other_down;
         if may_lose_majority && self.answer() != ImportAnswer::Risk {

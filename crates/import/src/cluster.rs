@@ -164,6 +164,7 @@ fn check_deployment(
     largest: Option<(usize, &str)>,
     parsed: &mut ParsedInput,
 ) {
+    // The first line that declares nodes with a role, and the number of those nodes.
     let total = |has_role: fn(&Pool) -> bool| {
         let pools = || pools.iter().filter(|pool| has_role(pool));
         let count = pools()

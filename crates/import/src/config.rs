@@ -1,4 +1,8 @@
 //! Combines the input's settings with the user's edits, and marks each remaining setting as a default or as unknown.
+//!
+//! A row is one value of a setting, either cluster-wide (shared) or of the topics that override it.
+//! A query is a set of settings in the form that the simulator takes. An unknown setting's row
+//! holds only the first of its plausible values; `Profile` adds the others.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,6 +61,7 @@ pub struct TopicSettings<'a> {
 }
 
 impl Config {
+    /// Empties `parsed.entries`. Defaults only fill gaps, so they come last.
     pub fn resolve(parsed: &mut ParsedInput, edits: &[Edit]) -> Config {
         let mut config = Config::default();
         let is_edited = |name: &str| edits.iter().any(|edit| edit.canonical_name() == name);
@@ -95,6 +100,7 @@ impl Config {
             } = range;
             let target = topic.map_or(Target::Cluster, |_| Target::Topics(worst.value.clone()));
             let origin = match worst.layer.scope {
+                // The value that could not be read would override this guess or default.
                 Scope::Inferred | Scope::ServiceDefault | Scope::SoftwareDefault
                     if self.is_unread(name) =>
                 {
@@ -155,6 +161,8 @@ impl Config {
         }
     }
 
+    /// Fills in the settings for a new topic. A broker's config implies Kafka's defaults, whereas a
+    /// client's config alone is judged against a typical topic.
     fn add_topic_defaults(&mut self, parsed: &ParsedInput) {
         let has_broker_config = !parsed.broker_sections.is_empty();
         let only_clients = parsed.has_client
@@ -202,6 +210,7 @@ impl Config {
             oldest = oldest.max(Version::V3_9);
         }
         self.oldest_release = is_guessed.then_some(oldest);
+        // Before 0.11, unclean election was on by default.
         if is_guessed && oldest < Version::V0_11 {
             self.set_if_absent(UNCLEAN, "false", Origin::Unknown);
         }
@@ -284,6 +293,8 @@ impl Config {
             .map(|topic| topic.configs)
             .unwrap_or_default();
         let overrides_are_known = !is_running || visibility == ConfigVisibility::Overrides;
+        // An absent min ISR means Kafka's default only if the input would show any other value, of
+        // either the topic or the brokers.
         let default_applies = visibility == ConfigVisibility::Effective
             || (overrides_are_known
                 && !parsed.broker_sections.is_empty()

@@ -40,6 +40,7 @@ fn effect(
     let brokers: Vec<_> = replicas
         .filter(|id| brokers.binary_search(id).is_ok())
         .collect();
+    // The roles up to `InSync` are the leader and its in-sync followers.
     let shrinks_isr = brokers
         .iter()
         .any(|broker| finding.partition.role(*broker) <= ReplicaRole::InSync);
@@ -49,6 +50,8 @@ fn effect(
         Status::NotSimulated => OutageEffect::NotSimulated,
         _ if !shrinks_isr => OutageEffect::Unchanged,
         _ => {
+            // There is one effect for each combination of the unknown settings' values. The first
+            // is for the values that the report shows.
             let effects = simulator.run(finding.profile, &finding.partition, outage, &brokers);
             let risks = effects.iter().map(|effect| effect.is_risk());
             simulator

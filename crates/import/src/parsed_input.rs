@@ -1,4 +1,7 @@
 //! The facts that the readers collect.
+//!
+//! The readers fill one [`ParsedInput`] for all sources. A source is one paste or file, and a
+//! section is a part of it that configures one thing, such as a YAML document or a container.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::mem::{Discriminant, discriminant};
@@ -143,7 +146,9 @@ pub struct ParsedInput {
     pub topics: BTreeMap<Rc<str>, ParsedTopic>,
     /// The topics that `kafka-topics.sh` or kcat should have printed a header for.
     pub expected_headers: BTreeMap<String, Location>,
+    /// Every value of an imported setting, before precedence is applied.
     pub entries: Vec<Entry>,
+    /// Each `leader-epoch-checkpoint` file, as leader epochs and their start offsets.
     pub checkpoints: Vec<(Location, Vec<(u32, u64)>)>,
     pub problems: Vec<(Location, Problem)>,
     /// The settings that the input mentions, but whose value could not be read.
@@ -406,6 +411,7 @@ impl ParsedInput {
             .trim_matches(['"', '\'']);
         let value = keys::canonical_value(name, resolve_placeholder(name, value));
 
+        // A plain `key=value` line has a `layer.key`. Without one, a word may be a variable.
         let is_code = format == Format::Properties && layer.key.is_none();
         let means_default = value == "null"
             || (name == keys::REPLICATION_FACTOR && value == "-1")

@@ -46,6 +46,7 @@ pub fn resolve<'a>(
         }
 
         let entries = || entries.iter().copied();
+        // Of equally unsafe values, a certain one wins, and then the last in the input.
         let worst = entries()
             .rev()
             .min_by_key(|entry| (safety_rank(entry), entry.layer.is_uncertain));
@@ -244,6 +245,8 @@ fn keep_last_merged<'a>(entries: &mut Vec<&'a Entry>, parsed: &ParsedInput) {
             profile: None,
             ..producer
         };
+        // A default describes no real producer if an application-wide value replaces it, if the
+        // channels have their own entries, or if its profile inherits from the base config.
         let needs_no_default = with_shared_value.contains(&producer.application)
             || (producer.channel.is_none() && with_channels.contains(&producer.application))
             || (producer.profile.is_some() && (has_base || last.contains_key(&base)));

@@ -132,6 +132,7 @@ impl Quorum {
                         quorum.without_lag.push(id);
                     }
                 }
+                // A sole suspect must be the voter that lags.
                 None if quorum.suspects == [id] => quorum.behind.push(id),
                 None => {}
             }
@@ -156,6 +157,7 @@ impl Quorum {
         // Cap the suspects at a minority of the voters, because the leader that reported the lag had a live majority.
         let suspects = current().filter(|id| self.suspects.contains(id)).count();
         let suspects = suspects.min(self.voters.len() - needed);
+        // That majority still holds unless `nodes` includes a voter.
         let loses_voter = self.voters.iter().any(|id| nodes.contains(id));
         let suspects = if loses_voter { suspects } else { 0 };
 

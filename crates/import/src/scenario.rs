@@ -14,6 +14,9 @@ const RECORDS: u64 = 2;
 /// Older epochs of a checkpoint file would only lengthen the link.
 const MAX_EPOCHS: usize = 8;
 
+/// The time between the previous step and each crash.
+const CRASH_DELAY: Millis = Millis(20);
+
 /// How brokers go down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Outage {
@@ -151,7 +154,7 @@ fn steps(start: &Start, settings: &Settings, outage: Outage, brokers: &[u32]) ->
         steps.extend(failing.iter().map(|&broker| match outage {
             Outage::Stop => then(Action::Stop(broker)),
             Outage::Crash => Step {
-                when: When::After(Millis(20)),
+                when: When::After(CRASH_DELAY),
                 action: Action::Kill(broker),
             },
         }));

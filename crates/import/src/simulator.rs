@@ -1,4 +1,7 @@
 //! Runs the model once for each shape of partition, outage and plausible value of the unknown settings.
+//!
+//! A `profile` is the index of a group of partitions with the same settings. A variant is one
+//! combination of values for its unknown settings; the first has those that the report shows.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -77,6 +80,7 @@ impl<'a> Simulator<'a> {
         fenced
             .iter()
             .zip(&*listed)
+            // Effects are ordered worst first.
             .map(|(a, b)| *a.min(b))
             .collect()
     }
@@ -238,6 +242,7 @@ fn simulate(
 
 fn run_and_classify(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
     let verdict = sim::verdict(&sim::run(scenario));
+    // With acks=0 the producer takes every record as written, so any missing one is a loss.
     let unacknowledged = scenario.settings.acks == Acks::None;
     let mut missing = verdict.records.iter().filter(|record| !record.in_final_log);
     match verdict.unavailable {

@@ -203,7 +203,9 @@ fn down_or_lagging_causes(
 ) -> Vec<CommonCause> {
     #[derive(Default)]
     struct MissingReplicaCounts {
+        /// The at-risk partitions that the broker is missing from.
         affected: usize,
+        /// All partitions that it is missing from.
         all: usize,
         is_down: bool,
     }
@@ -295,6 +297,7 @@ fn shutdown_causes(
     };
     let count = affected.iter().filter(loses_several).count();
 
+    // A stop loses the latest record only if it acts as a crash.
     let loses_latest = stop
         .impacts
         .iter()

@@ -103,6 +103,7 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
             text.sentences(sentences)
         }
         Reason::Hazard(Problem::NoQuorumLeader) => say!(text, ImportNextMajority),
+        // The remaining hazard is a quorum with too few voters.
         Reason::Hazard(_) => say!(text, ImportNextVoters),
         Reason::UncertainConfig(_, UncertainConfig::NoInitialControllers) => {
             say!(text, ImportNextInitialControllers)
@@ -146,6 +147,7 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
     })
 }
 
+/// Whether the only sign of incomplete input is a source in which nothing was recognized.
 fn has_only_empty_sources(report: &ImportReport) -> bool {
     let mut problems = report.problems.iter().map(|(_, problem)| problem);
     problems.all(|problem| *problem == Problem::NothingRead || !problem.is_incomplete_input())

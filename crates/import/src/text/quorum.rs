@@ -16,14 +16,14 @@ pub(super) fn to_broker_ids(ids: &[u32]) -> Vec<BrokerId> {
 
 /// Names the voters that are or may be down, in sentences such as "Voter 2 is down."
 fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = String> {
-    let some = |ids: &[u32]| (!ids.is_empty()).then(|| to_broker_ids(ids));
+    let non_empty = |ids: &[u32]| (!ids.is_empty()).then(|| to_broker_ids(ids));
     let mut lagging = quorum.behind.clone();
     lagging.retain(|id| !quorum.without_lag.contains(id));
     let sentences = [
-        some(&quorum.down).map(|ids| say!(text, ImportVotersDown, brokers = ids)),
-        some(&lagging).map(|ids| say!(text, ImportVotersBehind, brokers = ids)),
-        some(&quorum.without_lag).map(|ids| say!(text, ImportVotersMayBeDown, brokers = ids)),
-        some(&quorum.suspects)
+        non_empty(&quorum.down).map(|ids| say!(text, ImportVotersDown, brokers = ids)),
+        non_empty(&lagging).map(|ids| say!(text, ImportVotersBehind, brokers = ids)),
+        non_empty(&quorum.without_lag).map(|ids| say!(text, ImportVotersMayBeDown, brokers = ids)),
+        non_empty(&quorum.suspects)
             .filter(|ids| ids.len() > 1)
             .map(|ids| say!(text, ImportVotersSuspect, brokers = ids)),
     ];
@@ -80,7 +80,7 @@ pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessme
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);
     let brokers = to_broker_ids(&quorum.voters);
-    let is_counted = report
+    let has_warning_with_voter_count = report
         .problems
         .iter()
         .any(|(_, problem)| matches!(problem, Problem::FragileQuorum(_)));
@@ -89,7 +89,7 @@ pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessme
         None if row(CONTROLLER).and_then(|row| row.known_value()) == Some("zookeeper") => {
             return String::new();
         }
-        None if is_counted => return String::new(),
+        None if has_warning_with_voter_count => return String::new(),
         None => {
             return match quorum.controller_count {
                 Some(n) => say!(text, ImportControllersCounted, n),

@@ -157,6 +157,7 @@ pub fn describe_answer_basis(
         AssessmentBasis::Files => say!(text, ImportBasisFiles),
         AssessmentBasis::Both => say!(text, ImportBasisBoth),
     };
+    // The headline for config files comes with these assumptions already.
     let premises = match config_only_assumptions(text, report) {
         Some(_) => String::new(),
         None => describe_assumed_settings(text, report),
