@@ -23,12 +23,14 @@ const JVM_OPTIONS: &[&str] = &[
     "-XX:-UsePerfData",
     "-Dorg.slf4j.simpleLogger.showDateTime=true",
 ];
-const ARCHIVE: &str = "classes.jsa";
+/// The JVM's class data sharing archive, built from the [`CLASS_LIST`] files of the first run.
+const CLASS_ARCHIVE: &str = "classes.jsa";
 const CLASS_LIST: &str = "classes.lst";
 
 /// One Kafka release, with the recorder's Java driver compiled against it.
 pub struct Runtime {
     cache: PathBuf,
+    /// Kafka's classpath.
     jars: String,
     classes: PathBuf,
 }
@@ -93,7 +95,7 @@ impl Runtime {
             fs::write(directory.join("plan.json"), serde_json::to_vec(plan)?)?;
         }
 
-        let archive = self.cache.join(ARCHIVE);
+        let archive = self.cache.join(CLASS_ARCHIVE);
         let share = format!("-XX:SharedArchiveFile={}", archive.display());
         let list = format!("-XX:DumpLoadedClassList={CLASS_LIST}");
         println!("Starting a cluster in {}", directory.display());
@@ -176,7 +178,7 @@ fn resolve_jars(release: &str, cache: &Path) -> Result<String> {
     }
 
     // Delete the JVM's class data sharing archive, which is valid only for the jars that it was built from.
-    let _ = fs::remove_file(cache.join(ARCHIVE));
+    let _ = fs::remove_file(cache.join(CLASS_ARCHIVE));
     println!("Getting Kafka {release} through Maven");
     execute(
         Command::new("mvn")
@@ -210,6 +212,7 @@ fn compile(jars: &str, cache: &Path) -> Result<PathBuf> {
     }
     let classes = cache.join(format!("driver-{:x}", hasher.finish()));
 
+    // This marker is written last, so an interrupted compilation is repeated.
     let complete = classes.join("complete");
     if !complete.exists() {
         execute(

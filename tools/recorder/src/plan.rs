@@ -22,6 +22,7 @@ const CHECKPOINT_INTERVAL: Millis = Millis(200);
 /// The producer's `linger.ms`, long enough for all records of one produce step to join the same batch.
 const LINGER: Millis = Millis(50);
 
+// The scenario's settings that are copied, under the same names, into each Kafka config.
 const SERVER: &[&str] = &[
     "auto.leader.rebalance.enable",
     "broker.heartbeat.interval.ms",
@@ -112,7 +113,9 @@ pub fn prepare(mut scenario: Scenario) -> Scenario {
 
 /// Names each send without an id after its first record: `m3`, or `m3_` if that is taken.
 fn assign_send_ids(scenario: &mut Scenario) {
-    let mut taken: BTreeSet<String> = calls(scenario).filter_map(|call| call.id.clone()).collect();
+    let mut taken: BTreeSet<String> = produce_calls(scenario)
+        .filter_map(|call| call.id.clone())
+        .collect();
 
     let mut record = 1;
     for step in &mut scenario.steps {
@@ -142,6 +145,7 @@ impl Plan {
 
         let json: Value = serde_json::from_str(&scenario::to_json(scenario))?;
         let transactional = is_transactional(scenario);
+        // A stand-in send, so that even a transaction without sends gets its producer.
         let transaction = transactional.then(|| Produce {
             transactional,
             acks: Some(Acks::All),
@@ -151,6 +155,7 @@ impl Plan {
         Ok(Plan {
             brokers: settings.brokers.iter().map(ToString::to_string).collect(),
             replicas: settings.replicas.iter().map(|id| id.0).collect(),
+            // The controller is a node of its own, so it needs an id that no broker has.
             controller_id: (100..200)
                 .find(|id| settings.brokers.iter().all(|broker| broker.0 != *id))
                 .unwrap_or_default(),
@@ -164,7 +169,7 @@ impl Plan {
             server: server_config(settings),
             topic: config(settings, TOPIC),
             consumer: consumer_config(settings),
-            producers: calls(scenario)
+            producers: produce_calls(scenario)
                 .chain(&transaction)
                 .map(|call| {
                     (
@@ -183,7 +188,7 @@ impl Plan {
     }
 }
 
-fn calls(scenario: &Scenario) -> impl Iterator<Item = &Produce> {
+fn produce_calls(scenario: &Scenario) -> impl Iterator<Item = &Produce> {
     scenario.steps.iter().filter_map(|step| match &step.action {
         Action::Produce(call) => Some(call),
         _ => None,
@@ -240,7 +245,7 @@ fn producer_name(call: &Produce, settings: &Settings) -> String {
 fn producer_config(call: &Produce, scenario: &Scenario) -> Config {
     let base = &scenario.settings;
     let acks = call.acks.unwrap_or(base.acks);
-    let linger = if calls(scenario).any(|call| call.records > 1) {
+    let linger = if produce_calls(scenario).any(|call| call.records > 1) {
         LINGER
     } else {
         Millis(0)
@@ -250,6 +255,7 @@ fn producer_config(call: &Produce, scenario: &Scenario) -> Config {
         idempotence: call.transactional
             || call.producer.is_some()
             || (base.idempotence_in_force() && acks == Acks::All),
+        // Kafka requires a delivery timeout of at least the request timeout plus `linger.ms`.
         delivery_timeout: base.delivery_timeout.plus(linger),
         ..base.clone()
     };
@@ -281,7 +287,7 @@ fn plan_step(run: &Run, index: usize, action: Value) -> PlannedStep {
         .filter_map(|event| match event.kind {
             EventKind::ProduceAnswered {
                 send, retry: false, ..
-            } => calls(scenario).nth(send.0 as usize)?.id.clone(),
+            } => produce_calls(scenario).nth(send.0 as usize)?.id.clone(),
             _ => None,
         });
     let precedes_final_check = index + 2 == scenario.steps.len();
@@ -299,6 +305,7 @@ fn plan_step(run: &Run, index: usize, action: Value) -> PlannedStep {
             _ => None,
         },
         limit: match record.outcome {
+            // The step timed out in the model, so the cluster gets the same time and no more.
             StepOutcome::NeverHappened => done.since(began).0,
             _ => done.since(began).max(AWAIT_LIMIT).0,
         },

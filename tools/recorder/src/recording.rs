@@ -20,6 +20,7 @@ pub struct DriverOutput {
 pub struct FailoverOutput {
     #[serde(rename = "takes")]
     measurements: Vec<Value>,
+    /// All other fields, which describe how the times were measured.
     #[serde(flatten)]
     method: BTreeMap<String, Value>,
 }

@@ -26,6 +26,7 @@ pub fn release(version: &str) -> Result<String> {
     let parts: Result<Vec<u32>, _> = version.split('.').map(str::parse).collect();
     let (major, minor, patch) = match parts.as_deref() {
         Ok(&[major, minor]) => (major, minor, 0),
+        // An old release such as 0.11.0.3 has four parts. It is rejected below as too old.
         Ok(&[major, minor, patch] | &[major @ 0, minor, patch, _]) => (major, minor, patch),
         _ => bail!("found version `{version}`, expected a release such as 4.1.1"),
     };

@@ -67,22 +67,22 @@ impl Case {
     /// Runs the case. An invalid script returns its parse errors as text; a unit test checks that no case is invalid.
     fn output_to_hash(&self) -> String {
         let output = match self.input {
-            Input::Scenario(text) => parse(text).map(|scenario| of_scenario(&scenario)),
+            Input::Scenario(text) => parse(text).map(|scenario| scenario_output(&scenario)),
             Input::Examples(text) => examples(text)
-                .map(|example| Ok(of_scenario(&parse(example)?)))
+                .map(|example| Ok(scenario_output(&parse(example)?)))
                 .collect(),
-            Input::Trace(text) => of_trace(text),
+            Input::Trace(text) => trace_output(text),
         };
         output.unwrap_or_else(describe_errors)
     }
 }
 
-fn of_scenario(scenario: &Scenario) -> String {
+fn scenario_output(scenario: &Scenario) -> String {
     let run = run(scenario);
     format!("{}\n{:?}\n", json::to_json(&run), run.last())
 }
 
-fn of_trace(text: &str) -> Result<String, Vec<ScriptError>> {
+fn trace_output(text: &str) -> Result<String, Vec<ScriptError>> {
     let trace = trace::read(text)?;
     let run = run(&trace.scenario());
     let comparisons = replay::replay(&trace);

@@ -17,7 +17,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         .args(["tools/wasm-digest/run.mjs", module, &chunks.to_string()])
         .stdout(Stdio::piped())
         .spawn()?;
-    let golden = cases()
+
+    // Each name is paired with the line that `run.mjs` should print for it.
+    let fixed = cases()
         .enumerate()
         .map(|(index, case)| (case.name, format!("{index} {:016x}", case.digest())));
     let random = (0..chunks).map(|chunk| {
@@ -26,7 +28,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             format!("random {chunk} {:016x}", random::digest_of_chunk(chunk)),
         )
     });
-    let expected: Vec<_> = golden.chain(random).collect();
+    let expected: Vec<_> = fixed.chain(random).collect();
 
     let output = String::from_utf8(node.wait_with_output()?.stdout)?;
     let mut lines = output.lines();

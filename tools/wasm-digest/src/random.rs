@@ -12,7 +12,7 @@ use highwater_core::sim::{Run, json, message_is_idle, run_watched};
 pub const CHUNK: u64 = 100;
 
 /// The event limit for one random run. Most events are idle polling, such as empty fetches and heartbeats.
-const MOST_EVENTS: u32 = 2_000;
+const MAX_EVENTS: u32 = 2_000;
 
 /// Hashes one chunk of random runs: each run's script, events, messages and final state. Idle polling contributes only
 /// its timestamps. The chunk's first run also contributes its full `--json` output.
@@ -21,7 +21,7 @@ pub fn digest_of_chunk(chunk: u64) -> u64 {
     let first = 1 + chunk * CHUNK;
     for seed in first..first + CHUNK {
         let scenario = random::scenario(seed);
-        let run = run_watched(&scenario, MOST_EVENTS, &mut |_, _| {});
+        let run = run_watched(&scenario, MAX_EVENTS, &mut |_, _| {});
         // Writing to a `DigestWriter` never fails.
         let _ = digest.write_str(&print(&scenario));
         let _ = hash_run(&run, &mut digest);
