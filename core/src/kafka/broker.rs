@@ -136,6 +136,7 @@ impl HwCheckpoint {
         self.written
     }
 
+    /// The number of periodic writes that have fallen due by `at`.
     fn period(&self, interval: Millis, at: Millis) -> u64 {
         at.0 / interval.0.max(1)
     }

@@ -50,6 +50,7 @@ pub struct Call {
     pub(crate) sequenced: bool,
     /// Whether the batch's sequence number changed after the last attempt was sent.
     pub(crate) renumbered: bool,
+    /// When the batch expires in the producer. Before KIP-91, each retry renews this deadline.
     pub(crate) expires_at: Millis,
     /// The leader epoch in the producer's metadata when the batch was last sent.
     pub(crate) leader_epoch: LeaderEpoch,
@@ -98,6 +99,7 @@ pub(super) struct ClientKey {
     acks: Acks,
     identity: Option<usize>,
     to: Option<BrokerId>,
+    /// The only call of this client, if that call has its own queue and connection.
     pub standalone: Option<SendId>,
 }
 

@@ -264,6 +264,8 @@ impl Quantity {
     /// [`EventKind::sets`](super::event::EventKind::sets)). Returns `None` for settings and request fields.
     pub fn key(self) -> Option<u64> {
         // Broker ids are positive Java ints: 31 bits each.
+        // `kind` only keeps the keys distinct. Bit 62 separates the keys of two brokers from the
+        // rest.
         let of = |kind: u64, broker: BrokerId| Some((kind << 31) | u64::from(broker.0));
         let pair = |kind: u64, first: BrokerId, second: BrokerId| {
             Some((1 << 62) | (kind << 63) | (u64::from(first.0) << 31) | u64::from(second.0))

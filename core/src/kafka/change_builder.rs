@@ -325,6 +325,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
             change.elr = Some(self.target_elr.clone());
         }
 
+        // In the other modes the field holds the last leader, set by `record_last_known_leader`.
         let off = self.rules.last_known_leader == LastKnownLeader::Off;
         if off && self.target_last_known_elr != self.partition.last_known_elr {
             change.last_known_elr = Some(self.target_last_known_elr.clone());
@@ -334,8 +335,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
     /// Adds the target ISR to `change` if it differs from the current ISR. With ELR off, an empty ISR is never written:
     /// the last member stays listed while the partition has no leader.
     fn record_isr(&self, change: &mut PartitionChange) {
-        let may_be_empty = self.elr_enabled || !self.target_isr.is_empty();
-        if change.isr.is_none() && may_be_empty && self.target_isr != self.partition.isr {
+        let may_be_written = self.elr_enabled || !self.target_isr.is_empty();
+        if change.isr.is_none() && may_be_written && self.target_isr != self.partition.isr {
             change.isr = Some(self.target_isr.clone());
         }
     }

@@ -227,6 +227,7 @@ impl Consumer {
 
     /// Closes the connection if the request in flight is older than `request.timeout.ms`.
     pub(crate) fn check_timeout<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+        // The shared timer may have been set for an earlier request. If so, set it again.
         self.timeout_scheduled = self.in_flight.is_some() && context.now < self.request_expires;
         if self.timeout_scheduled {
             sink.timer(self.request_expires, Timer::ConsumerRequestTimeout);
@@ -432,7 +433,7 @@ fn deliverable(response: &FetchResponse) -> impl Iterator<Item = &Batch> {
     let mut aborted = Vec::new();
     // If an aborted transaction began before the fetch offset, the response does not identify its producer. In that
     // case, skip every transactional batch up to the next abort marker.
-    let mut continued = response
+    let mut in_earlier_abort = response
         .aborted
         .iter()
         .any(|first| *first < response.fetch_offset);
@@ -443,13 +444,13 @@ fn deliverable(response: &FetchResponse) -> impl Iterator<Item = &Batch> {
         };
         if let Payload::Marker { commit } = batch.payload {
             aborted.retain(|id| *id != stamp.id);
-            continued &= commit;
+            in_earlier_abort &= commit;
             return false;
         }
 
         if response.aborted.contains(&batch.base) {
             aborted.push(stamp.id);
         }
-        !continued && !aborted.contains(&stamp.id)
+        !in_earlier_abort && !aborted.contains(&stamp.id)
     })
 }

@@ -47,7 +47,7 @@ impl Broker {
 
         // Read first, so that the response has the HW from before this fetch could advance it.
         let mut read = self.read(fetch, context);
-        let new_hw = self.has_new_hw_for(fetch, context);
+        let has_new_hw = self.has_new_hw_for(fetch, context);
         if let (Ok(found), Some(follower)) = (&read, fetch.replica)
             && found.diverging.is_none()
         {
@@ -61,7 +61,7 @@ impl Broker {
             Err(_) => true,
             Ok(found) => {
                 found.diverging.is_some()
-                    || new_hw
+                    || has_new_hw
                     || fetch.max_wait == Millis(0)
                     || bytes(&found.batches, context) >= fetch.min_bytes
             }
@@ -299,7 +299,7 @@ impl Broker {
         Ok(())
     }
 
-    /// Sends the fetch response for `read`.
+    /// Sends the fetch response for `read`. `parked` is how long the request waited.
     fn serve<S: Sink>(
         &self,
         request: MessageId,

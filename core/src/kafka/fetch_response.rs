@@ -225,6 +225,7 @@ impl Broker {
 
         let leo = self.log.leo();
         let (to, completed) = match (context.rules().truncation, response.answer.end_offset) {
+            // The leader could not resolve the epoch, so fall back to the HW.
             (_, None) => (self.log.hw(), true),
             (Truncation::LeaderEpochAndOffset, Some(_)) => {
                 let point = truncation_point(response.answer, self.log.epochs(), leo, leo);
@@ -240,6 +241,7 @@ impl Broker {
             sink,
         );
 
+        // An incomplete truncation asks again with an earlier epoch, if the log still has one.
         if completed || self.log.epochs().latest().is_none() {
             self.set_phase(Phase::Fetching);
         }
@@ -277,6 +279,7 @@ impl Broker {
                 sink,
             );
         } else if response.earliest > leo {
+            // The leader has deleted the records that this follower needs next.
             self.log.truncate_fully(response.earliest);
             sink.event(|| {
                 (

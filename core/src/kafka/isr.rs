@@ -221,11 +221,11 @@ impl Broker {
 
     /// Resends an AlterPartition request that failed as a whole, once the retry delay has passed.
     pub fn retry_alter_partition<S: Sink>(&mut self, sink: &mut S) {
-        let waits = self
+        let awaits_resend = self
             .leader()
             .and_then(|l| l.pending.as_ref())
             .is_some_and(|p| p.request.is_none() && !p.stuck);
-        if waits {
+        if awaits_resend {
             self.send_alter_partition(sink);
         } else {
             // Newer metadata has made the ISR proposal obsolete. Kafka would resend it and get a partition epoch

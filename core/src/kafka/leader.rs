@@ -218,9 +218,9 @@ impl Leader {
     /// `leaderIsrUpdateLock` during the write, so nothing commits under the old ISR meanwhile.
     pub fn maximal_isr(&self, context: &Context<'_>) -> BrokerSet {
         let rules = context.rules();
-        let counts = rules.maximal_isr || rules.controller == ControllerKind::ZooKeeper;
+        let counts_additions = rules.maximal_isr || rules.controller == ControllerKind::ZooKeeper;
         match &self.pending {
-            Some(pending) if pending.change == IsrChange::Expand && counts => {
+            Some(pending) if pending.change == IsrChange::Expand && counts_additions => {
                 self.committed_isr.union(&pending.isr)
             }
             _ => self.committed_isr.clone(),

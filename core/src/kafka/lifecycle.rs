@@ -71,6 +71,7 @@ impl Broker {
     }
 
     /// Starts the process, loads the log and registers with the controller.
+    /// `clean` overrides whether the registration reports a clean shutdown.
     pub fn start<S: Sink>(&mut self, context: &Context<'_>, clean: Option<bool>, sink: &mut S) {
         if self.process != Process::Down {
             return;
@@ -123,6 +124,7 @@ impl Broker {
 
     /// Shuts down if the broker has not registered yet (`BrokerLifecycleManager.RegistrationTimeoutEvent`).
     pub(super) fn registration_timed_out<S: Sink>(&mut self, incarnation: u32, sink: &mut S) {
+        // The timeout covers only the first registration, and an `announced` broker is past that.
         if self.incarnation == incarnation
             && self.process == Process::Registering
             && !self.announced

@@ -7,6 +7,7 @@ use super::partition::{PartitionState, Recovery};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionChange {
     /// The new leader. Setting this field bumps the leader epoch, even if the leader is the same.
+    /// `Some(None)` leaves the partition without a leader.
     pub leader: Option<Option<BrokerId>>,
     /// The new ISR, if it changes.
     pub isr: Option<BrokerSet>,

@@ -1,4 +1,9 @@
 //! The Java producer's send loop (`Sender` and `RecordAccumulator`; `kafka-rules.md` 4.2).
+//!
+//! A *call* is one batch from the script, and `index` is its position in `Producer::calls`. A
+//! *client* is a queue with its connections, shared by calls with the same `acks`, identity and
+//! target broker. An *identity* is the id, epoch and next sequence number of an idempotent
+//! producer.
 
 mod client;
 mod responses;
@@ -59,6 +64,7 @@ pub struct Producer {
     pub(crate) log_start: Offset,
     /// Whether the producer has asked for metadata that no broker could give yet. It keeps asking even while idle.
     pub(crate) awaits_metadata: bool,
+    /// The leader epoch of the metadata that named `known_leader`.
     known_epoch: LeaderEpoch,
     /// The sequence numbers of each idempotent producer, indexed like `identities`.
     sequences: Vec<SequenceState>,
@@ -330,6 +336,7 @@ impl Producer {
         });
         let request = sink.request(Node::Producer, Node::Broker(to), body);
 
+        // The id is used up only if `connect` has to open a new connection.
         let next_id = ConnectionId(self.connections_opened);
         let connection = self.client_of(index).connect(to, next_id);
         if acks != Acks::None {

@@ -23,6 +23,7 @@ impl Broker {
         image: &MetadataImage,
         sink: &mut S,
     ) {
+        // An image that was stored during registration has not been applied yet.
         let is_first_image = (self.role == Role::None && !self.announced)
             || self.metadata.offset == MetadataOffset(0);
         if image.offset <= self.metadata.offset && !is_first_image {
@@ -71,6 +72,7 @@ impl Broker {
             self.metadata.min_insync_replicas = image.min_insync_replicas;
         }
 
+        // The broker has caught up on metadata, so it asks at once to be unfenced.
         if !self.announced {
             self.announced = true;
             self.send_heartbeat(sink);

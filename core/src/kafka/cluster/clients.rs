@@ -104,6 +104,8 @@ impl Cluster {
         match &message.body {
             Body::ProduceResponse(response) => {
                 if let Err(error) = response.result {
+                    // Kafka's response carries the log start offset. The model's does not, so read
+                    // it from the broker.
                     self.producer.log_start = self
                         .broker(from)
                         .map(|broker| broker.log.log_start())
@@ -226,6 +228,7 @@ impl Cluster {
                 self.consumer.metadata_expired = true;
                 sink.timer(now.plus(METADATA_MAX_AGE), timer);
             }
+            // This timer only prompts the dispatch below.
             Timer::ProducerRetry { .. } => {}
             _ => return,
         }

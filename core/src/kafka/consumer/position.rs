@@ -25,6 +25,8 @@ impl Consumer {
             from: self.position,
             to: offset,
         };
+        // The network and the delivered records outlive the process. So do its timers: the new
+        // generation cancels a pending fetch, and the timeout timer is reused.
         *self = Consumer {
             position: offset,
             position_epoch: epoch,

@@ -80,6 +80,7 @@ impl Controller {
             return refuse(KafkaError::StaleBrokerEpoch);
         }
 
+        // A broker can know a newer epoch only if another controller has taken over.
         if request.leader_epoch > partition.leader_epoch
             || request.partition_epoch > partition.partition_epoch
         {
@@ -102,6 +103,8 @@ impl Controller {
             return refuse(KafkaError::InvalidRequest);
         }
 
+        // A recovering leader must be alone in the ISR, and cannot start to recover again
+        // (KIP-704).
         let recovering = request.recovery == Recovery::Recovering;
         if recovering && (isr.len() > 1 || partition.recovery == Recovery::Recovered) {
             return refuse(KafkaError::InvalidRequest);

@@ -52,7 +52,7 @@ impl Controller {
             self.advance_offset();
         }
 
-        let trigger = config_set(step, "unclean.leader.election.enable", value, Ok(()));
+        let trigger = emit_config_set(step, "unclean.leader.election.enable", value, Ok(()));
         if value && step.zookeeper() && step.has_controller {
             self.zookeeper_elect_after_enabling_unclean(step, trigger);
         }
@@ -66,7 +66,7 @@ impl Controller {
         let name = "min.insync.replicas";
         if value == 0 {
             let result = Err(KafkaError::InvalidConfig);
-            config_set(step, name, value, result);
+            emit_config_set(step, name, value, result);
             return result;
         }
 
@@ -76,7 +76,7 @@ impl Controller {
             self.advance_offset();
         }
 
-        let trigger = config_set(step, name, value, Ok(()));
+        let trigger = emit_config_set(step, name, value, Ok(()));
         if changed && self.elr_enabled {
             self.clear_elr(step, trigger);
         }
@@ -107,7 +107,7 @@ impl Controller {
     }
 }
 
-fn config_set<S: Sink>(
+fn emit_config_set<S: Sink>(
     step: &mut Step<'_, S>,
     name: &'static str,
     value: impl Into<Value>,

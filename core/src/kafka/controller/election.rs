@@ -103,7 +103,7 @@ impl Controller {
         let why = because(reason, Rule::UncleanTimer, None);
         self.act(rules, settings, now, sink, |controller, step| {
             let built = controller.build_election(step.rules, ElectionType::Unclean);
-            controller.commit_if(step, built, why);
+            controller.commit_if_changed(step, built, why);
         });
     }
 
@@ -133,11 +133,11 @@ impl Controller {
             } else {
                 controller.zookeeper_election(step.rules, ElectionKind::Preferred)
             };
-            controller.commit_if(step, built, why);
+            controller.commit_if_changed(step, built, why);
         });
     }
 
-    fn commit_if<S: Sink>(
+    fn commit_if_changed<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
         built: Option<BuiltChange>,

@@ -79,6 +79,7 @@ impl Controller {
         if let Some(registration) = self.brokers.get_mut(&broker) {
             registration.kept_fenced = true;
         }
+        // A script's fencing is reported as an expired session.
         self.fence_now(step, broker, true, Cause::of(Rule::Script));
     }
 

@@ -1,4 +1,6 @@
 //! Models ZooKeeper while no broker is the controller, and the next controller's startup (`kafka-rules.md` 5.8).
+//!
+//! `Controller` also holds ZooKeeper's data, so here `running` means that ZooKeeper is up.
 
 use super::{Controller, Step};
 use crate::kafka::context::Context;
@@ -46,6 +48,8 @@ impl Controller {
         });
     }
 
+    /// Runs `action` without the elections and ISR changes that a controller would make in
+    /// response.
     fn act_without_controller<S: Sink>(
         &mut self,
         context: &Context<'_>,

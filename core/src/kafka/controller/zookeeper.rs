@@ -258,6 +258,7 @@ impl Controller {
 
     /// Builds the change for a new ISR and an optional election result. Returns `None` if nothing
     /// changes.
+    /// `elected` is `None` if no election was held. Its broker is `None` if nobody won.
     fn zookeeper_change(
         &self,
         rules: &Rules,
@@ -272,6 +273,7 @@ impl Controller {
         }
 
         let change = PartitionChange {
+            // Set even if unchanged, because that bumps the leader epoch.
             leader: Some(leader),
             isr,
             // Leader recovery (KIP-704) applies with ZooKeeper as well as with KRaft (`Election.leaderForOffline`).

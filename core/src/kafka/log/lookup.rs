@@ -99,8 +99,10 @@ impl Log {
 
 /// An iterator over the offset ranges in which two logs differ.
 struct Differences<'a> {
+    /// The batches of one log that end after `at`. `theirs` is the same for the other log.
     mine: &'a [Batch],
     theirs: &'a [Batch],
+    /// The next offset to compare.
     at: Offset,
     end: Offset,
 }

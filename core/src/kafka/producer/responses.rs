@@ -200,6 +200,7 @@ impl Producer {
         } else if call.state == CallState::Waiting {
             Cause::of(Rule::ProducerBatchExpiry).number(Quantity::RequestTimeout, call.timeout)
         } else {
+            // Before KIP-91, a batch in flight cannot expire.
             return;
         };
 

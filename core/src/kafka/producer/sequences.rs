@@ -1,5 +1,8 @@
 //! Sequence numbers of idempotent producers and their recovery after failures (`TransactionManager`; `kafka-rules.md`
 //! 4.3).
+//!
+//! `index` is a position in `Producer::calls`, and `identity` one in `Producer::identities` and
+//! `Producer::sequences`. A batch's *stamp* is its producer id, epoch and first sequence number.
 
 use super::{Call, CallState, Identity, Producer};
 use crate::kafka::cause::Rule;
@@ -168,7 +171,9 @@ impl Producer {
                     return Some(Rule::ProducerRetry);
                 }
             }
+            // The error is about sequence numbers that the batch no longer has.
             KafkaError::UnknownProducerId if renumbered => return Some(Rule::ProducerRetry),
+            // Retention has deleted every acknowledged record, so the broker forgot the producer.
             KafkaError::UnknownProducerId if !can_bump && state.acked_offset <= self.log_start => {
                 self.renumber(identity);
                 return Some(Rule::ProducerSequenceRestart);
@@ -263,15 +268,15 @@ impl Producer {
     }
 
     /// Bumps the producer epoch (KIP-360); older clients request a new producer id.
-    fn reset_identity(&mut self, index: usize, context: &Context<'_>) {
-        let identity = &mut self.identities[index];
-        self.sequences[index] = SequenceState::default();
+    fn reset_identity(&mut self, identity: usize, context: &Context<'_>) {
+        let producer = &mut self.identities[identity];
+        self.sequences[identity] = SequenceState::default();
         if context.rules().producer_epoch_bump {
-            identity.epoch = identity.epoch.saturating_add(1);
-            self.renumber(index);
+            producer.epoch = producer.epoch.saturating_add(1);
+            self.renumber(identity);
         } else {
-            identity.id.0 += ID_BLOCK;
-            identity.next_sequence = 0;
+            producer.id.0 += ID_BLOCK;
+            producer.next_sequence = 0;
         }
     }
 
