@@ -89,12 +89,14 @@ pub struct Agenda {
     /// Timers have their own heap, so that each message does not sift through hundreds of distant
     /// timeouts.
     timers: BinaryHeap<Entry>,
+    /// The number of entries added so far, which breaks ties in insertion order.
     sequence: u64,
 }
 
 impl Agenda {
     /// Schedules `due` for time `at`.
     pub fn add(&mut self, at: Millis, due: Due) {
+        // Within a millisecond, a lower `kind` goes first.
         let (kind, receiver) = match &due {
             Due::Arrival { message, .. } => (0, message.to),
             Due::Broken { requester, .. } => (1, *requester),

@@ -40,7 +40,7 @@ pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
         explain_unavailability(run, &mut chain);
     } else if let Some(record) = records
         .iter()
-        .find(|r| r.refused.is_some_and(|(error, _)| is_refusal(error)))
+        .find(|r| r.refused.is_some_and(|(error, _)| is_min_isr_error(error)))
     {
         explain_refusal(run, record, &mut chain);
     } else if let Some(record) = records.iter().find(|r| r.duplicated) {
@@ -307,7 +307,7 @@ fn explain_unavailability(run: &Run, chain: &mut Set<EventId>) {
         }
     }
     chain.extend(last_leader.map(|e| e.id));
-    keep_last(chain);
+    drop_oldest_causes(chain);
 }
 
 /// Adds a record's rejection to `chain`, with the faults and ISR shrinks before it.
@@ -326,18 +326,18 @@ fn explain_refusal(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) 
             && matches!(e.kind, EventKind::AppendRefused { send, .. } | EventKind::ProduceCompleted { send, .. } if send == record.send)
     });
     chain.insert(answer.map_or(refused.event, |e| e.id));
-    keep_last(chain);
+    drop_oldest_causes(chain);
 }
 
 /// Drops the oldest events of a chain that is too long.
-fn keep_last(chain: &mut Set<EventId>) {
+fn drop_oldest_causes(chain: &mut Set<EventId>) {
     while chain.len() > MAX_CAUSES {
         chain.pop_first();
     }
 }
 
 /// Whether the error means that the ISR is too small.
-fn is_refusal(error: KafkaError) -> bool {
+fn is_min_isr_error(error: KafkaError) -> bool {
     matches!(
         error,
         KafkaError::NotEnoughReplicas | KafkaError::NotEnoughReplicasAfterAppend

@@ -74,6 +74,7 @@ impl Simulation {
             );
         }
 
+        // No response will free the connection for its next request, so free it now.
         if request.acks == Acks::None {
             self.connections.complete(id, true);
         }

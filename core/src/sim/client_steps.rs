@@ -12,6 +12,9 @@ use crate::kafka::record::{Payload, ProducerStamp};
 use crate::kafka::settings::Acks;
 use crate::scenario::value::{Produce, StepOutcome};
 
+/// The index in `Producer::identities` of the producer for sends that name none.
+const DEFAULT_PRODUCER: usize = 0;
+
 impl Simulation {
     pub(super) fn perform_produce(
         &mut self,
@@ -24,6 +27,7 @@ impl Simulation {
             .as_ref()
             .and_then(|id| self.progress.named.get(id))
             .copied();
+        // A repeat copies the original's sequence numbers, which a queued batch does not have yet.
         if let Some(first) = retried {
             self.cluster
                 .producer
@@ -144,7 +148,7 @@ impl Simulation {
         let index = match (&produce.producer, self.progress.transaction) {
             (_, Some(index)) if transactional => index,
             (Some(name), _) => self.progress.producer_index(name.clone()),
-            (None, _) if idempotent => 0,
+            (None, _) if idempotent => DEFAULT_PRODUCER,
             _ => return None,
         };
 

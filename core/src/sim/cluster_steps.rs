@@ -16,6 +16,9 @@ use crate::scenario::value::{Action, StepOutcome};
 /// The failure reason of an admin step when no broker is running to receive its request.
 pub(super) const NO_BROKER_RUNNING: &str = "no broker is running";
 
+/// The consumer's default `fetch.max.bytes`.
+const FETCH_MAX_BYTES: u64 = 50 << 20;
+
 impl Simulation {
     /// Performs a script step that changes a network link.
     pub(super) fn perform_link(
@@ -170,6 +173,7 @@ impl Simulation {
             Action::CancelReassignment => self.on_controller(event, recorder, |c, context, out| {
                 c.cancel_reassignment(context, out)
             }),
+            // Unfencing takes effect at the next heartbeat, which a frozen broker cannot send now.
             Action::Unfence(broker) if self.is_frozen(broker) => {
                 self.cluster.controller.unfence(broker)
             }
@@ -318,7 +322,7 @@ fn fetch_once(
     broker: &Broker,
     context: &Context<'_>,
     offset: Offset,
-    from_follower: bool,
+    allows_follower: bool,
     leader_epoch: Option<LeaderEpoch>,
     isolation: Isolation,
 ) -> QueryAnswer {
@@ -327,7 +331,7 @@ fn fetch_once(
         broker_epoch: None,
         max_wait: Millis(0),
         min_bytes: 1,
-        max_bytes: 50 << 20,
+        max_bytes: FETCH_MAX_BYTES,
         isolation,
         current_leader_epoch: if context.rules().epoch_fencing {
             leader_epoch
@@ -337,7 +341,7 @@ fn fetch_once(
         fetch_offset: offset,
         last_fetched_epoch: None,
         log_start: Offset(0),
-        client_metadata: from_follower,
+        client_metadata: allows_follower,
     };
 
     match broker.read(&fetch, context) {

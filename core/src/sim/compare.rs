@@ -183,6 +183,7 @@ fn compare_sequences(
 ) {
     let same = common(a, b, |x, y| x.value == y.value);
     let (mut next_a, mut next_b) = (0, 0);
+    // The extra pair at the end covers the values after the last common one.
     for (in_a, in_b) in same.into_iter().chain([(a.len(), b.len())]) {
         // The values before the next common one differ between the runs. Pair them up in order.
         while next_a < in_a || next_b < in_b {

@@ -55,7 +55,8 @@ pub(super) enum Service {
         /// The blackholed broker that the producer is trying to connect to.
         connecting_to: Option<BrokerId>,
         below_min_isr: Option<Blocker>,
-        /// See [`Transactions::waiting`].
+        /// For each transaction that waits for the previous one: its index in
+        /// `Producer::identities`, and the previous one's number.
         waiting_transactions: Vec<(usize, u32)>,
     },
 }

@@ -12,6 +12,7 @@ use std::collections::VecDeque;
 struct Socket {
     /// The request that the broker is handling on this connection.
     serving: Option<MessageId>,
+    /// The requests that arrived behind `serving`, oldest first.
     unread: VecDeque<Waiting>,
     /// The request at which the connection broke. The broker never reads it or any later one.
     lost_from: Option<MessageId>,

@@ -69,6 +69,7 @@ pub struct Recorder {
     event_count: u32,
     message_count: u32,
     now: Millis,
+    /// The number of events so far in the millisecond `now`.
     sequence: u32,
     /// The event to record as the cause of the next event, unless that event names its own cause.
     trigger: Option<EventId>,
@@ -187,6 +188,7 @@ impl Recorder {
         }
 
         self.sequence += 1;
+        // Within one input, each change of state is the default trigger of the next event.
         if !idle && !about_messages {
             self.trigger = Some(id);
         }

@@ -28,6 +28,7 @@ pub(crate) struct PendingControllerElection {
 }
 
 impl Simulation {
+    /// Stops the controller until a step starts it. During a failover, this cancels the election.
     pub(super) fn kill_controller(&mut self, recorder: &mut Recorder) -> StepOutcome {
         if self.cluster.controller.running {
             self.stop_controller(recorder);
@@ -92,6 +93,7 @@ impl Simulation {
             return;
         };
 
+        // `Event::elects_controller` tells an election from a scripted start by `Waited`.
         let cause = Cause::of(Rule::Script)
             .by(failover.trigger)
             .number(Quantity::Waited, QUORUM_FETCH_TIMEOUT);

@@ -120,5 +120,6 @@ impl Impact {
 fn longest<'a>(
     waits: impl DoubleEndedIterator<Item = (&'a Write, &'a Wait)>,
 ) -> Option<(&'a Write, &'a Wait)> {
+    // Reversed, because `max_by_key` returns the last of equal elements.
     waits.rev().max_by_key(|(_, wait)| wait.length())
 }

@@ -378,6 +378,7 @@ impl<'a> Judge<'a> {
     /// Marks the records whose first copy follows a later record of the same producer.
     fn mark_reordered(&mut self, log: &[Batch]) {
         let mut seen = Set::new();
+        // The highest first record of any batch so far, for each producer.
         let mut latest: Map<(Option<Acks>, Option<ProducerId>), u64> = Map::new();
         for batch in log {
             let Payload::Records { first } = batch.payload else {
@@ -422,9 +423,9 @@ impl<'a> Judge<'a> {
             .collect();
 
         for (index, record) in self.records.iter_mut().enumerate() {
-            let most = copies.iter().map(|counts| counts[index]).max().unwrap_or(0);
-            record.in_final_log = most > 0;
-            record.duplicated = most > 1;
+            let most_copies = copies.iter().map(|counts| counts[index]).max().unwrap_or(0);
+            record.in_final_log = most_copies > 0;
+            record.duplicated = most_copies > 1;
 
             if record.visible.is_some() && !self.consumed.contains(&record.record) {
                 record.skipped =

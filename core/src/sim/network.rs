@@ -1,4 +1,7 @@
 //! The links between nodes: latency, cuts, held and dropped messages, and paused fetches.
+//!
+//! A *cut* link loses messages and breaks connections. A *held* link queues them until the script
+//! releases them. A hold is in force while its map has an entry, even one with an empty queue.
 
 use crate::kafka::ids::{BrokerId, MessageId, Millis, SendId};
 use crate::kafka::map::{Map, Set};
@@ -45,7 +48,9 @@ pub struct Network {
     pub(super) latency: Map<(Node, Node), Millis>,
     cut: Set<(Node, Node)>,
     held: Map<(Node, Node), VecDeque<Waiting>>,
+    /// How many of the next messages on each link are dropped.
     lose_next: Map<(Node, Node), u32>,
+    /// The latest arrival scheduled on each link, which no later message may precede.
     last_arrival: Map<(Node, Node), Millis>,
     /// For each follower, whether its fetch requests are paused or being stepped through.
     pub gates: Map<BrokerId, Gate>,
@@ -94,20 +99,20 @@ impl Network {
         }
 
         let link = (message.from, message.to);
-        if self.is_dropped(message) {
+        if self.take_scripted_drop(message) {
             return Fate::Dropped;
         }
         if self.cut.contains(&link) {
             return Fate::Cut;
         }
-        if self.hold(id, message) {
+        if self.try_hold(id, message) {
             return Fate::Held;
         }
         Fate::Arrives(self.arrival(settings, now, message))
     }
 
     /// Whether the script asked for this message to be dropped. Uses up a one-time request to drop.
-    fn is_dropped(&mut self, message: &Message) -> bool {
+    fn take_scripted_drop(&mut self, message: &Message) -> bool {
         let link = (message.from, message.to);
         if let Some(left) = self.lose_next.get_mut(&link) {
             *left -= 1;
@@ -140,7 +145,7 @@ impl Network {
     }
 
     /// Stores the message for later delivery if the script is holding back such messages. Returns whether it did.
-    fn hold(&mut self, id: MessageId, message: &Arc<Message>) -> bool {
+    fn try_hold(&mut self, id: MessageId, message: &Arc<Message>) -> bool {
         let waiting = (id, Arc::clone(message));
         match (&message.body, message.from, message.to) {
             // A fetcher's epoch and offset queries share its connection, so they pause too.

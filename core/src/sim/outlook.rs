@@ -1,4 +1,6 @@
 //! Looks past the end of a run, on a copy of its last state, to find out which waits a timer will end.
+//!
+//! A *probe* is a one-record send on that copy, which tests whether writes work again.
 
 use super::blocker::Blocker;
 use super::conditions::{serving_leader, write_blocker};
@@ -221,6 +223,7 @@ impl LookAhead {
         let timeout = self.reaction_time();
         let settings = &mut self.simulation.cluster.settings;
         let is_manual = settings.fetch_mode == FetchMode::Manual;
+        // Give each probe a single attempt, with enough time for the cluster to react.
         settings.retries = 0;
         settings.idempotence = false;
         settings.request_timeout = timeout;

@@ -16,6 +16,9 @@ pub const TAIL_LIMIT: Millis = Millis(120_000);
 /// With nothing pending, a run ends after being idle for this many times the maximum wait of a fetch request.
 const QUIET_ROUNDS: u64 = 2;
 
+/// Extra idle time on top of those fetch waits.
+const QUIET_MARGIN: Millis = Millis(10);
+
 /// Whether a run should continue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunStatus {
@@ -54,7 +57,7 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
     let quiet = if has_pending_work(simulation) {
         longest_pending_work(settings)
     } else {
-        quiet_polling(settings).plus(Millis(10))
+        quiet_polling(settings).plus(QUIET_MARGIN)
     };
 
     let until = last.plus(quiet).min(limit);
@@ -174,13 +177,14 @@ fn leader_has_work(simulation: &Simulation, leader: &Broker) -> bool {
             .network
             .is_cut(Node::Broker(leader.id), Node::Controller);
     let held = simulation.network.holds_alter_partition(leader.id);
-    let pending = state.pending.as_ref().is_some_and(|p| !p.stuck) && reaches_controller && !held;
-    let behind = reaches_controller
+    let awaits_isr_response =
+        state.pending.as_ref().is_some_and(|p| !p.stuck) && reaches_controller && !held;
+    let may_shrink_isr = reaches_controller
         && !held
         && (has_lagging_member(state, leader) || drops_idle_follower(simulation, state, leader));
 
     let consumer = &simulation.cluster.consumer;
-    let unread = match consumer.state {
+    let consumer_has_work = match consumer.state {
         PositionState::Valid => {
             !(leader.log.lso()..=leader.leo()).contains(&consumer.position)
                 || consumer.asks.is_some_and(|asked| asked != leader.id)
@@ -188,13 +192,13 @@ fn leader_has_work(simulation: &Simulation, leader: &Broker) -> bool {
         PositionState::Validating | PositionState::Resetting { .. } => true,
         PositionState::Failed => false,
     };
-    pending || behind || unread || !state.parked.is_empty()
+    awaits_isr_response || may_shrink_isr || consumer_has_work || !state.parked.is_empty()
 }
 
 /// Whether a follower that cannot fetch will leave the ISR even if it has every record. Kafka did this before 2.1.
 fn drops_idle_follower(simulation: &Simulation, state: &Leader, leader: &Broker) -> bool {
     let network = &simulation.network;
-    let is_unresponsive = |member| {
+    let cannot_fetch = |member| {
         network.gates.get(&member).is_some_and(|gate| gate.held)
             || network.is_cut(Node::Broker(member), Node::Broker(leader.id))
     };
@@ -203,7 +207,7 @@ fn drops_idle_follower(simulation: &Simulation, state: &Leader, leader: &Broker)
             .committed_isr
             .without(leader.id)
             .iter()
-            .any(is_unresponsive)
+            .any(cannot_fetch)
 }
 
 /// Whether an ISR member is behind: it will catch up or be removed.

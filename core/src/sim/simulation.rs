@@ -182,12 +182,12 @@ impl Simulation {
             for &id in &ids {
                 let cluster = &mut simulation.cluster;
                 let broker = cluster.broker(id);
-                let began = broker.and_then(|b| b.log.epochs().start_of(epoch));
+                let epoch_start = broker.and_then(|b| b.log.epochs().start_of(epoch));
                 cluster.with_broker(now, id, |broker, context| {
                     broker.apply_metadata(context, &image, outputs)
                 });
                 if simulation.scenario.start.is_some() {
-                    establish_leader(cluster, id, began);
+                    establish_leader(cluster, id, epoch_start);
                 }
 
                 let period = settings.lag_check_period();
@@ -250,7 +250,7 @@ impl Simulation {
                 true
             }
             (_, Some(at)) if at <= until => {
-                self.take_due(recorder);
+                self.process_next_due(recorder);
                 self.handle_ended_sessions(recorder);
                 self.resume_clients(recorder);
                 true
@@ -262,7 +262,7 @@ impl Simulation {
         }
     }
 
-    fn take_due(&mut self, recorder: &mut Recorder) {
+    fn process_next_due(&mut self, recorder: &mut Recorder) {
         let Some((at, due)) = self.agenda.take() else {
             return;
         };
@@ -285,7 +285,7 @@ impl Simulation {
                     reply_to: Some(request),
                     body: Body::Disconnected,
                 };
-                self.round_ends(request);
+                self.end_fetch_round(request);
                 if self.cluster.is_up(requester) {
                     self.input(
                         recorder,
@@ -298,6 +298,7 @@ impl Simulation {
                     );
                 }
             }
+            // Transaction deadlines are checked by `resume_clients`, which follows every input.
             Due::Coordinator(_) => {
                 recorder.begin(self.now, None);
                 self.finish_failover_if_due(recorder);
@@ -328,7 +329,7 @@ impl Simulation {
         }
 
         if let Some(request) = message.reply_to {
-            self.round_ends(request);
+            self.end_fetch_round(request);
         }
         let trigger = recorder.trigger();
         self.input(
@@ -381,6 +382,7 @@ impl Simulation {
     fn notify_disconnect(&mut self, id: MessageId, message: &Message, response_lost: bool) {
         let (request, asked, requester) = match message.reply_to {
             Some(request) => (request, message.from, message.to),
+            // An `acks=0` request expects no response, but its loss still breaks the connection.
             None if is_request(&message.body) || message.from == Node::Producer => {
                 self.connections.sever(id);
                 self.network.forget(id);
@@ -411,6 +413,7 @@ impl Simulation {
     pub fn input(&mut self, recorder: &mut Recorder, trigger: Option<EventId>, input: &Input<'_>) {
         self.with_outputs(recorder, trigger, |simulation, outputs| {
             simulation.cluster.step(simulation.now, input, outputs);
+            // Only a leader's proposal can sort the ISR. `with_outputs` tracks all other changes.
             if let Input::Message { message, .. } = input
                 && matches!(message.body, Body::AlterPartitionRequest(_))
             {
@@ -516,6 +519,7 @@ impl Simulation {
     /// Schedules the arrival of messages that the script held back and has now released.
     pub fn let_go(&mut self, waiting: Vec<Waiting>) {
         for (id, message) in waiting {
+            // The request's connection broke while it was held.
             if is_request(&message.body) && !self.network.is_outstanding(id) {
                 continue;
             }
@@ -560,7 +564,7 @@ impl Simulation {
     }
 
     /// Completes a fetch round trip after its response arrived or was lost.
-    fn round_ends(&mut self, request: MessageId) {
+    fn end_fetch_round(&mut self, request: MessageId) {
         for gate in self.network.gates.values_mut() {
             if gate.in_round == Some(request) {
                 gate.in_round = None;

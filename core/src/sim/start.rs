@@ -60,9 +60,13 @@ pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<Ope
     }
 }
 
-/// Sets up the initial leader as if it had been leading for a while, with its epoch starting at offset `began`. If its
+/// Sets up the initial leader as if it had been leading for a while, with its epoch starting at offset `epoch_start`. If its
 /// HW equals the lowest LEO in the ISR, it also starts out knowing each ISR member's LEO.
-pub(super) fn establish_leader(cluster: &mut Cluster, leader: BrokerId, began: Option<Offset>) {
+pub(super) fn establish_leader(
+    cluster: &mut Cluster,
+    leader: BrokerId,
+    epoch_start: Option<Offset>,
+) {
     let replicas: Vec<(BrokerId, Option<BrokerEpoch>, Offset, Offset)> = cluster
         .brokers
         .iter()
@@ -76,7 +80,7 @@ pub(super) fn establish_leader(cluster: &mut Cluster, leader: BrokerId, began: O
         return;
     };
 
-    state.epoch_start = began.unwrap_or(state.epoch_start);
+    state.epoch_start = epoch_start.unwrap_or(state.epoch_start);
     let isr = state.committed_isr.clone();
     let members = || replicas.iter().filter(|(id, ..)| isr.contains(*id));
     let lowest_leo = members().map(|(.., leo)| *leo).min().unwrap_or(leo);

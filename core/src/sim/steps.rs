@@ -64,6 +64,8 @@ impl Simulation {
         };
         let action = step.action.clone();
 
+        // Time jumps from input to input, so the step times out once no input is due by its
+        // deadline.
         let next_at = self.agenda.next_at().unwrap_or(Millis(u64::MAX));
         let done = self.is_done(&action);
         let timed_out = next_at > active.deadline;
@@ -171,6 +173,7 @@ impl Simulation {
         let outcome = self.perform(index, &step.action, event, recorder);
         self.progress.done_at = self.now;
 
+        // `Done` from `perform` means only that the step began. It may still have to wait.
         if outcome == StepOutcome::Done && !self.is_done(&step.action) {
             self.progress.active = Some(ActiveStep {
                 step: index,
@@ -206,9 +209,9 @@ impl Simulation {
                 self.pass_rounds(*broker);
                 StepOutcome::Done
             }
-            Action::PauseFetch(broker) => self.set_gate(*broker, true, recorder),
+            Action::PauseFetch(broker) => self.set_fetch_paused(*broker, true, recorder),
             Action::ResumeFetch(broker) | Action::CatchUp(broker) => {
-                self.set_gate(*broker, false, recorder)
+                self.set_fetch_paused(*broker, false, recorder)
             }
             Action::SlowFetch { broker, delay } => {
                 self.cluster
@@ -261,7 +264,12 @@ impl Simulation {
     }
 
     /// Pauses a follower's fetching if `held`, and otherwise resumes it.
-    fn set_gate(&mut self, broker: BrokerId, held: bool, recorder: &mut Recorder) -> StepOutcome {
+    fn set_fetch_paused(
+        &mut self,
+        broker: BrokerId,
+        held: bool,
+        recorder: &mut Recorder,
+    ) -> StepOutcome {
         // Pausing also holds back a fetch request that is in transit. A request that already waits at the leader still
         // gets its response.
         let follower = self.cluster.broker(broker).and_then(Broker::follower);

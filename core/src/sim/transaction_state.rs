@@ -31,6 +31,7 @@ pub(super) enum Phase {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct EndCall {
     pub commit: bool,
+    /// The index of the script step, which gets the error if the call fails.
     pub step: usize,
 }
 
@@ -43,8 +44,11 @@ pub(super) struct Transaction {
     /// The number of the first record that was produced after the transaction began.
     pub first_record: u64,
     pub phase: Phase,
+    /// The commit or abort call whose EndTxn request has not been sent yet.
     pub ending: Option<EndCall>,
+    /// Whether the decision was to commit. False until `decided_by` is set.
     pub committed: bool,
+    /// Whether the coordinator aborted the transaction after `transaction.timeout.ms`.
     pub timed_out: bool,
     /// The event in which the transaction was decided as committed or aborted.
     pub decided_by: Option<EventId>,

@@ -1,5 +1,9 @@
 //! Transactions: the producer's calls (`TransactionManager`) and a coordinator that is always available. See
 //! `docs/kafka-rules.md`, section 7.
+//!
+//! `index` is a position in `Transactions::all`, and `identity` one in `Producer::identities`.
+//! `Progress::transaction` is the transaction that the application has open, which the coordinator
+//! may already have aborted.
 
 use super::agenda::{Coordinated, Due};
 use super::event_log::Recorder;
@@ -23,6 +27,7 @@ const MARKER_TIMEOUT: Millis = Millis(30_000);
 impl Simulation {
     /// Starts tracking the transaction that the script has just opened.
     pub(super) fn track_transaction(&mut self, identity: usize, follows: Option<usize>) {
+        // The lookup creates the identity.
         self.cluster.producer.identity(identity);
         self.transactions.all.push(Transaction {
             number: self.progress.transactions,
@@ -210,7 +215,8 @@ impl Simulation {
         }
 
         let producer = &mut self.cluster.producer;
-        let released = producer.set_blocked(identity, blocked) && !blocked;
+        let has_changed = producer.set_blocked(identity, blocked);
+        let released = has_changed && !blocked;
         let release = self.cluster.settings.release();
         let aborting = match ending {
             Some(call) if !call.commit => Some(release.error_for(KafkaError::TransactionAbortable)),
@@ -384,6 +390,7 @@ impl Simulation {
                     .broker(broker)
                     .filter(|b| b.leader().is_some() && b.incarnation == incarnation);
                 match leader {
+                    // The marker is still being replicated.
                     Some(leader) if leader.hw() < end && now < expires => {}
                     Some(leader) if leader.hw() >= end && !leader.is_under_min_isr(&context) => {
                         self.enter(index, Phase::Complete)
@@ -411,6 +418,7 @@ impl Simulation {
             ..
         } = self.transactions.all[index];
         let identity = self.cluster.producer.identities[identity];
+        // A marker with a higher epoch makes the leader reject late batches of this transaction.
         let fences = timed_out || self.cluster.settings.rules.transaction_v2;
         let stamp = ProducerStamp {
             id: identity.id,

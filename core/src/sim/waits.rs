@@ -343,11 +343,11 @@ impl<'a> RecordState<'a> {
         });
         let behind: BrokerSet = behind.map(|(id, _)| *id).collect();
 
-        let has = |id: &BrokerId| {
+        let has_record = |id: &BrokerId| {
             let broker = cluster.broker(*id).filter(|broker| broker.is_up());
             broker.is_some_and(|broker| broker.log.contains_record(self.record).is_some())
         };
-        let lacking: BrokerSet = behind.iter().filter(|id| !has(id)).collect();
+        let lacking: BrokerSet = behind.iter().filter(|id| !has_record(id)).collect();
         if lacking.is_empty() {
             return Wait::NotTold(behind);
         }
@@ -361,12 +361,12 @@ impl<'a> RecordState<'a> {
 
     fn below_min(&self, broker: &Broker, leader: &Leader, min: u32) -> Wait {
         let isr = leader.committed_isr.clone();
-        let early = leader.followers.iter().find(|(id, state)| {
+        let before_epoch = leader.followers.iter().find(|(id, state)| {
             let before_epoch_start = state.leo.is_some_and(|leo| leo < leader.epoch_start);
             before_epoch_start && !isr.contains(**id)
         });
         let epoch_rule = self.state.cluster().settings.rules.epoch_start_rule;
-        match early {
+        match before_epoch {
             Some((follower, _)) if epoch_rule => Wait::BeforeEpochStart {
                 isr,
                 min,

@@ -106,6 +106,7 @@ impl SendProgress {
             };
 
             let previous = waiting.iter().find(|(own, _)| Some(*own) == self.identity);
+            // Several reasons can apply at once. The first arm that matches is the one reported.
             match (self.stage, below_min_isr) {
                 (Stage::InProducer, _) if let Some(&(_, number)) = previous => {
                     wait.extend(until, &Blocker::PreviousTransaction(number));

@@ -8,6 +8,7 @@ macro_rules! kinds {
         /// Every kind of event, with the names of its fields.
         pub const EVENTS: &[(&str, &[&str])] = &[$((stringify!($kind), &[$(stringify!($field)),*])),*];
 
+        // Never called: it exists so that the compiler checks the list.
         const _: fn(&EventKind) = |kind| match kind {
             $(EventKind::$kind { $($field: _),* } => {})*
         };

@@ -49,6 +49,7 @@ impl<'a> Driver<'a> {
     }
 
     /// Appends actions to the script, and runs until the last one has finished.
+    /// The cluster settles between the actions, but not after the last.
     pub fn perform(&mut self, actions: &[Action]) {
         for (index, action) in actions.iter().enumerate() {
             if index > 0 {

@@ -59,8 +59,8 @@ pub fn observe(simulation: &Simulation) -> Observation {
                 .map(|b| b.id)
                 .collect(),
         ),
-        consumer_end: Some(end(simulation, Isolation::ReadUncommitted)),
-        read_committed_end: Some(end(simulation, Isolation::ReadCommitted)),
+        consumer_end: Some(readable_end(simulation, Isolation::ReadUncommitted)),
+        read_committed_end: Some(readable_end(simulation, Isolation::ReadCommitted)),
         consumed: Some(
             cluster
                 .consumer
@@ -89,7 +89,7 @@ pub(super) fn as_recorded(error: KafkaError) -> KafkaError {
     }
 }
 
-fn end(simulation: &Simulation, isolation: Isolation) -> End {
+fn readable_end(simulation: &Simulation, isolation: Isolation) -> End {
     match latest_at_leader(simulation, isolation) {
         None => End::NoLeader,
         Some(Ok(offset)) => End::At(offset),
@@ -97,6 +97,7 @@ fn end(simulation: &Simulation, isolation: Isolation) -> End {
     }
 }
 
+/// The result so far of the send that the script named `id`.
 pub(super) fn ack(simulation: &Simulation, id: &str) -> Option<Ack> {
     let send = simulation.progress.named.get(id)?;
     let call = simulation.cluster.producer.calls.get(send.0 as usize)?;

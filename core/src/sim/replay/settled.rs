@@ -40,6 +40,7 @@ pub(super) fn replay(
         preserve_fencing_order(&mut driver, step, step.at.since(previous_at));
         previous_at = step.at;
 
+        // Sends must time out on the same side of the step as they did in the recording.
         let (before, after): (Vec<_>, Vec<_>) =
             timeouts(trace, step).partition(|timeout| timeout.at < step.at);
         await_timeouts(&mut driver, &before);
@@ -50,6 +51,8 @@ pub(super) fn replay(
         known.after(trace, step);
 
         let compare = |driver: &Driver<'_>| compare_step(trace, step, &known, driver, first_event);
+        // If the recording may show the state before the metadata arrived, accept that state when
+        // it matches.
         let observed_early =
             may_precede_metadata(trace, step, next) && compare(&driver).differences().count() == 0;
         if !observed_early {
