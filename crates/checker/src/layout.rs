@@ -84,6 +84,7 @@ pub fn voters_on_brokers(cluster: &Script) -> String {
     };
 
     let mut brokers = cluster.settings().brokers.clone();
+    // `false` sorts first, so one broker of each zone precedes all the others.
     brokers.sort_by_key(|broker| !is_first_in_zone(*broker));
     brokers.truncate(3);
     brokers.sort();

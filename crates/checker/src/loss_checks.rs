@@ -110,6 +110,7 @@ pub struct LossChecks {
     most_durable_changes: SettingOverrides,
     /// A loss found with the cluster's settings. It is reported only if the most durable plausible settings lose a record too.
     unconfirmed: Option<SearchReport>,
+    /// The search that the next slice continues. `None` between searches.
     current: Option<(Task, Search)>,
 }
 
@@ -219,6 +220,8 @@ impl LossChecks {
         }
     }
 
+    /// Decides each failure in turn, then tries the fixes. A failure with an `unconfirmed` loss has
+    /// no outcome yet, so it is picked again, this time with the most durable settings.
     fn next_task(&mut self) -> Option<Task> {
         let unconfirmed = self.unconfirmed.take();
         let undecided = Failure::ALL
@@ -262,19 +265,19 @@ impl LossChecks {
 
     fn record_result(&mut self, task: Task, result: SearchReport) {
         let check = &mut self.report.checks[task.failure as usize];
-        let unknown: Vec<_> = self
+        let unknown_settings: Vec<_> = self
             .most_durable_changes
             .pairs()
             .map(|(name, _)| name.to_owned())
             .collect();
 
         match task.purpose {
-            TaskPurpose::UserSettings if result.is_violated() && !unknown.is_empty() => {
+            TaskPurpose::UserSettings if result.is_violated() && !unknown_settings.is_empty() => {
                 self.unconfirmed = Some(result)
             }
             TaskPurpose::UserSettings => *check = result,
             TaskPurpose::Confirm(loss) if result.is_violated() => *check = loss,
-            TaskPurpose::Confirm(_) => check.outcome = Some(Outcome::DependsOn(unknown)),
+            TaskPurpose::Confirm(_) => check.outcome = Some(Outcome::DependsOn(unknown_settings)),
             TaskPurpose::Fix(change) if result.outcome == Some(Outcome::Safe) => {
                 self.report.fix = Some(change)
             }

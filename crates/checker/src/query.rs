@@ -1,4 +1,6 @@
 //! The settings and search parameters that a user gives, in the checker page's URL or with `--set`.
+//!
+//! A *query* is one such list of parameters: a [`SettingOverrides`].
 
 mod cluster;
 mod custom_search;
@@ -77,6 +79,7 @@ impl SettingOverrides {
         }
 
         let name = names::find(name).map_or(name, |setting| setting.name);
+        // Both settings choose the replicas, so the later one wins.
         match name {
             REPLICATION_FACTOR => self.remove(REPLICAS),
             REPLICAS => self.remove(REPLICATION_FACTOR),
@@ -112,6 +115,7 @@ impl SettingOverrides {
             .unwrap_or_else(|| self.raw_value(name).to_owned())
     }
 
+    /// The value as given, or else a search parameter's default, or else an empty string.
     fn raw_value(&self, name: &str) -> &str {
         self.pairs()
             .chain(SEARCH_PARAMETERS)

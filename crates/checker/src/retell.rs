@@ -55,13 +55,14 @@ enum RestartStrategy {
     WithFetchPaused,
 }
 
+/// Translates each step of `replay` into ordinary steps that should have the same effect.
 fn build_simplified_scenario(
     replay: &Scenario,
     settings: &Settings,
     restarts: RestartStrategy,
     kills: KillKind,
 ) -> Scenario {
-    let mut postponed = Vec::new();
+    let mut postponed_starts = Vec::new();
     let mut simplified = SimplifiedScript {
         scenario: Scenario {
             settings: Settings {
@@ -99,6 +100,7 @@ fn build_simplified_scenario(
                 simplified.down.insert(broker);
                 simplified.fail_and_await_fencing(fault, broker);
             }
+            // A running broker is fenced by isolating it until its session expires.
             Action::Fence(broker) if !simplified.down.contains(broker) => {
                 simplified.fail_and_await_fencing(Action::Isolate(broker), broker);
             }
@@ -110,7 +112,7 @@ fn build_simplified_scenario(
                     wait: true,
                 };
                 if restarts == RestartStrategy::AfterLastFault {
-                    postponed.push(start);
+                    postponed_starts.push(start);
                     continue;
                 }
 
@@ -124,7 +126,7 @@ fn build_simplified_scenario(
         }
     }
 
-    for start in postponed {
+    for start in postponed_starts {
         simplified.add_when_settled(start);
     }
     simplified.scenario

@@ -50,6 +50,7 @@ impl LossCondition {
     fn from_counterexample(loss: &Counterexample, settings: &Settings) -> Option<LossCondition> {
         let mut left = BrokerSet::default();
         for (before, after) in loss.snapshots.iter().zip(&loss.snapshots[1..]) {
+            // Count only the followers that lagged, not those removed by an election or fencing.
             if before.partition.leader == after.partition.leader {
                 let removed = before.partition.isr.minus(&after.partition.isr);
                 for broker in removed.minus(&after.fenced).iter() {

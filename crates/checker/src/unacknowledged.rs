@@ -11,6 +11,8 @@ use crate::failure::Failure;
 use crate::search::Outcome;
 
 /// Sends a record just as the failure hits the leader, and looks for it in the final log.
+///
+/// One run cannot prove safety, so the outcome without a loss is [`Outcome::Unknown`].
 pub fn send_during(failure: Failure, settings: &Settings) -> Outcome {
     let Some(&broker) = settings.replicas.first() else {
         return Outcome::Unknown(0);
@@ -27,6 +29,7 @@ pub fn send_during(failure: Failure, settings: &Settings) -> Outcome {
         Failure::PowerLoss | Failure::CrashesAndPowerLoss => (
             Action::PowerLoss {
                 broker,
+                // The first record survives; the second is the one at risk.
                 keep: Offset(1),
             },
             restart,

@@ -107,6 +107,7 @@ impl WhatIf {
             .zip(&self.report.loss_report.checks)
         {
             if old.outcome.is_some() {
+                // Keep the script that was already simplified.
                 *new = old.clone();
             } else {
                 self.simplify_counterexample(new, KillKind::Crash);

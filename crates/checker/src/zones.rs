@@ -22,6 +22,7 @@ pub fn at_least_three_zones(cluster: &Script) -> Vec<&str> {
         .collect();
     let missing = ZONE_NAMES.len().saturating_sub(zones.len());
     zones.extend(unused.split_off(unused.len() - missing));
+    // The brokers' zones come first, so this drops only zones that hold nothing but voters.
     zones.truncate(broker_zones(cluster).len().max(ZONE_NAMES.len()));
     zones
 }

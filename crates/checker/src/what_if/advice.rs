@@ -1,4 +1,7 @@
 //! Finds the changes of settings that prevent a loss and an outage, and lists the cells that each makes worse.
+//!
+//! The search goes through a list of [`Stage`]s. In each, a [`Choice`] compares candidate changes,
+//! by computing each one's table in a trial.
 
 mod candidates;
 mod choice;
@@ -60,7 +63,9 @@ pub(super) struct AdviceSearch {
     baseline: Baseline,
     stages: std::vec::IntoIter<Stage>,
     current: Option<(Stage, Choice)>,
+    /// The advice so far against a loss. Later stages may amend it.
     loss: Option<Advice>,
+    /// The advice so far against an outage. Later stages may amend or drop it.
     outage: Option<Advice>,
     has_unfinished_search: bool,
 }

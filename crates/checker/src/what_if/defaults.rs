@@ -16,6 +16,7 @@ pub(super) const PRESET_DURABILITY_SETTINGS: [&str; 5] =
 /// Settings in `query` always apply. With a `defaults` parameter, the result equals [`SettingOverrides::cluster`]. Otherwise unset
 /// settings take the defaults of the Kafka release and the client, except the [`PRESET_DURABILITY_SETTINGS`].
 pub fn cluster(query: &SettingOverrides) -> Result<Script, InvalidParameter> {
+    // The presets are the lab's defaults, which this cluster has wherever `query` chooses none.
     let given = query.cluster()?;
     if query.has("defaults") {
         return Ok(given);
@@ -24,7 +25,7 @@ pub fn cluster(query: &SettingOverrides) -> Result<Script, InvalidParameter> {
     let mut defaults = SettingOverrides::from_iter([("defaults", "kafka")]);
     let of_release = defaults.with(query).cluster()?;
     for name in PRESET_DURABILITY_SETTINGS {
-        // A starting value that is also the release's default stays unnamed, as it would in the user's configuration.
+        // A preset that is also the release's default stays unnamed, as it would in the user's configuration.
         if given.get(name) != of_release.get(name) {
             defaults.set(name, &given.get(name).unwrap_or_default());
         }

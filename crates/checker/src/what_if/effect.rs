@@ -76,6 +76,7 @@ impl LossRisk {
         }
 
         let search = table.search_deciding_loss(row.incident);
+        // The outer `None` means that no search applies, and the inner that it is still running.
         match search.map(|search| &search.outcome) {
             Some(Some(Outcome::Violated { .. })) => LossRisk::Found,
             _ if row.problems.data == DataProblem::Incomplete => LossRisk::Undecided,
@@ -136,6 +137,7 @@ fn lagging_change(old: &WhatIfRow, new: &WhatIfRow) -> Option<RowChange> {
 fn write_change(old: Interruption, new: Interruption) -> Option<RowChange> {
     use Interruption::*;
     Some(match (old.compare(new), old, new) {
+        // If writes are no longer lost and never stop, only the data changes: see `loss_change`.
         (Same, ..) | (_, Lost, For(0)) => return None,
         (_, _, Endless) => RowChange::WritesStayStopped,
         (_, _, Lost) => RowChange::WritesKeepBeingLost,

@@ -35,6 +35,8 @@ impl WhatIfRow {
     /// cluster.
     pub fn new(incident: Incident, cluster: &Script) -> Option<WhatIfRow> {
         let variants = simulate(scripts::variant_scripts(incident, cluster));
+        // These stop after the failure's first stage, such as one broker of a zone. They can be the
+        // worst for writes or reads, but are never the main script.
         let partial = simulate(scripts::partial_scripts(incident, cluster));
         let unreachable = match incident {
             Incident::Zone => simulate(scripts::unreachable_zone_scripts(cluster)),
@@ -139,5 +141,6 @@ fn worst<'a, K: Ord>(
     variants: impl DoubleEndedIterator<Item = &'a Variant>,
     key: impl Fn(&Variant) -> K,
 ) -> Option<&'a Variant> {
+    // `max_by_key` returns the last of equal elements.
     variants.rev().max_by_key(|variant| key(variant))
 }

@@ -166,17 +166,19 @@ fn spread_dedicated_voters(cluster: &Script) -> String {
     let placement = cluster.placement();
     // Setting the lowest bit rounds up to an odd number.
     let count = placement.voters().len().max(3) | 1;
-    let load = |placed: &[&str], zone: &str| placed.iter().filter(|other| **other == zone).count();
+    let voters_in =
+        |placed: &[&str], zone: &str| placed.iter().filter(|other| **other == zone).count();
 
+    // A voter stays in its zone unless that already has a third of the voters, rounded up.
     let mut placed = Vec::new();
     for voter in placement.voters() {
         let zone = placement.zone_of_voter(voter);
-        placed.extend(zone.filter(|zone| load(&placed, zone) < count.div_ceil(3)));
+        placed.extend(zone.filter(|zone| voters_in(&placed, zone) < count.div_ceil(3)));
     }
 
     let zones = at_least_three_zones(cluster);
     for _ in placed.len()..count {
-        let emptiest = zones.iter().min_by_key(|zone| load(&placed, zone));
+        let emptiest = zones.iter().min_by_key(|zone| voters_in(&placed, zone));
         placed.extend(emptiest);
     }
 

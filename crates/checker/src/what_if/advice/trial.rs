@@ -57,6 +57,7 @@ pub(super) enum Progress {
 /// One piece of a trial's work.
 #[derive(Clone, Copy)]
 enum Check {
+    /// Tests a goal against an outage, with [`withstands_failure`].
     Withstands(Incident),
     Search(Failure),
     RestartSearch,
@@ -70,6 +71,7 @@ pub(super) struct Trial {
     lossless: Vec<Incident>,
     /// The remaining work: the goals, then the rows, then the other searches, which are the slowest.
     checks: VecDeque<Check>,
+    /// The unfinished search of the first of `checks`, which is put back after each slice.
     search: Option<Search>,
     /// The new table. It has the baseline's result for each search that has not been repeated.
     table: WhatIfReport,

@@ -20,6 +20,8 @@ pub fn headline(text: &Text, cluster: &Script, report: &WhatIfReport) -> String 
     text.sentences([loss].into_iter().chain(stop))
 }
 
+/// Says that one broker's crash stops writes until it returns. `None` if it does not, or if these
+/// settings never acknowledge a write anyway.
 fn describe_critical_broker(
     text: &Text,
     cluster: &Script,
@@ -32,11 +34,11 @@ fn describe_critical_broker(
     }
 
     let settings = cluster.settings();
-    let needed = match settings.acks {
+    let replicas_needed = match settings.acks {
         Acks::All => settings.min_insync_replicas as usize,
         _ => 1,
     };
-    Some(if needed >= settings.replicas.len() {
+    Some(if replicas_needed >= settings.replicas.len() {
         say!(text, WhatIfAnyBrokerStops)
     } else {
         say!(text, WhatIfOneBrokerStops)

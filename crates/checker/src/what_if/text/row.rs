@@ -144,6 +144,7 @@ impl RowText {
         let spread = has_copies_in_two_zones.then(|| say!(text, WhatIfSpread));
 
         let data = self.data(text, table);
+        // A finished Data cell that shows something else leaves the duplicate to a note.
         let omits_duplicate = self.data_problem == DataProblem::Duplicated
             && data.severity.is_some()
             && data.value != say!(text, WhatIfCanDuplicate);
