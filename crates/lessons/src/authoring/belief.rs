@@ -26,17 +26,22 @@ struct BeliefsFile {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Belief {
+    /// The misconception in words.
     says: Spanned<String>,
+    /// The lessons that must refute it, by their numbers in `path.toml`.
     rows: Vec<u32>,
     #[serde(default)]
     prediction: Vec<Prediction>,
 }
 
+/// A question that someone with the belief gets wrong.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Prediction {
     lesson: Spanned<String>,
+    /// The number of the question's step, from 1.
     step: usize,
+    /// The choices that the belief leads to.
     believed: Vec<String>,
 }
 

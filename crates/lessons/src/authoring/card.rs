@@ -41,7 +41,8 @@ impl SettingsCard {
                 source.error("the card has no questions (`### `)");
             }
             for section in sections {
-                section.check_sentence_counts([0, 0], source);
+                section.check_no_walkthrough(source);
+                // The card has nothing to annotate, so every annotation is an error.
                 section.annotations.check_names(|_| Vec::new(), source);
             }
         });

@@ -26,6 +26,7 @@ use crate::query::{Condition, Mismatch};
 const DEFAULT_AFTER_MOVE: &str = "after 15s check";
 const DEFAULT_MAX_MOVES: usize = 12;
 
+/// The schema of `challenge.toml`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Spec {
@@ -98,7 +99,7 @@ impl Challenge {
         source.check()?;
 
         let mut runs = Runs::from([("setup".to_owned(), RunResult::of_script(setup))]);
-        if !rules.grade(&runs["setup"]).contains(&false) {
+        if meets_every_goal(&rules, &runs["setup"]) {
             source.error("doing nothing meets every goal");
         }
         if let Some(solution) = check_examples(&spec, &rules, source) {
@@ -110,6 +111,7 @@ impl Challenge {
             claims: claim::check_all(&spec.claims, &runs, source),
             allowed: Allowed::new(&spec.names, &runs),
         };
+        // The prose may mention and label every offered value, even one that no run uses.
         let mut setting_names = Vec::new();
         for (name, values) in &rules.settings {
             let assignments = values.iter().map(|value| format!("{name}={value}"));
@@ -127,7 +129,7 @@ impl Challenge {
                     (0, AnnotationKind::Label) => setting_names.clone(),
                     _ => Vec::new(),
                 };
-                section.check_sentence_counts([0, 0], source);
+                section.check_no_walkthrough(source);
                 section.annotations.check_names(offered, source);
             }
         });
@@ -147,6 +149,10 @@ impl Challenge {
             prose,
         })
     }
+}
+
+fn meets_every_goal(rules: &Rules, result: &RunResult) -> bool {
+    !rules.grade(result).contains(&false)
 }
 
 fn read_rules(spec: &Spec, setup: &Script, source: &mut Source) -> Rules {
@@ -213,7 +219,7 @@ fn check_examples(spec: &Spec, rules: &Rules, source: &mut Source) -> Option<Arc
     for example in &spec.near_miss {
         if source
             .take(example, run(example))
-            .is_some_and(|result| !rules.grade(&result).contains(&false))
+            .is_some_and(|result| meets_every_goal(rules, &result))
         {
             source.error_at(example, "this near miss meets every goal");
         }
@@ -225,6 +231,7 @@ fn check_examples(spec: &Spec, rules: &Rules, source: &mut Source) -> Option<Arc
         for ((Goal { check, .. }, goal), met) in
             spec.goal.iter().zip(&rules.goals).zip(rules.grade(&result))
         {
+            // `grade` counts an invalid goal as missed, so evaluate it again to get its error.
             let valid = source
                 .take(check, goal.holds(&result, present(&result)))
                 .is_some();

@@ -28,6 +28,7 @@ fn same_script([a, b]: [&RunResult; 2]) -> bool {
 /// The settings that differ, with both values. Those that only follow from the Kafka version are left out.
 fn changed_settings(runs: [&RunResult; 2]) -> Vec<(&'static str, [String; 2])> {
     let [a, b] = runs.map(|result| &result.run.scenario.settings);
+    // Run A's settings on run B's version. Whatever still differs from B was chosen separately.
     let mut upgraded = a.clone();
     if let Some(version) = names::get(b, VERSION)
         && names::get(a, VERSION).as_ref() != Some(&version)

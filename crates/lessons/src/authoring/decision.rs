@@ -1,6 +1,9 @@
 //! Writes the decision line of an event, from the event, its cause and the state then.
 //!
 //! The result in a line is always the engine's. The tests check that it follows from the values beside it.
+//!
+//! A decision line shows the values that a node compared and what it did, such as "acks=all: in
+//! sync 1 < min ISR 2 → reject m3".
 
 mod controller;
 pub mod placement;
@@ -63,6 +66,7 @@ impl Decision {
         }
     }
 
+    /// Splits the line by emphasis. Before the arrow, each [`DECIDING`] switches it on or off.
     fn spans(&self) -> Vec<(Emphasis, String)> {
         let arrow = self.line.find(ARROW).unwrap_or(self.line.len());
         let (values, result) = self.line.split_at(arrow);

@@ -11,6 +11,7 @@ use super::step::parse_figure_parts;
 use crate::lanes::StepLanes;
 use crate::query::{Mismatch, anchor};
 
+/// The words that the key `faults` accepts.
 const INCIDENTS: [(&str, IncidentKind); 7] = [
     ("broker", IncidentKind::Broker),
     ("hold", IncidentKind::Hold),
@@ -42,6 +43,7 @@ pub fn resolve(
 
     let from = match &spec.from {
         Some(from) => instants(from, runs, source).into_iter().min()?,
+        // A still picture plays nothing, so its lanes begin with the run.
         None if pause == outcome => Instant::default(),
         None => pause,
     };

@@ -68,6 +68,7 @@ impl Lesson {
             .collect();
         let prose = prose::load(context, slug, &facts, source, |sections, source| {
             check_sections(&spec, sections, source);
+            // Invalid steps are missing or incomplete, so their annotations would be false errors.
             if are_steps_valid && sections.len() == steps.len() {
                 for (section, step) in sections.iter().zip(&steps) {
                     check_annotations(section, step, source);
@@ -243,6 +244,7 @@ fn script_for_run(
     Some(script)
 }
 
+/// The id and the Kafka version of a recording.
 fn recording(root: &Path, id: &str) -> Result<(String, String), Mismatch> {
     const FOLDER: &str = "core/cases/cluster-traces";
     let json = std::fs::read_to_string(root.join(FOLDER).join(format!("{id}.json"))).ok();
@@ -264,7 +266,8 @@ fn check_sections(spec: &spec::Lesson, sections: &[Section], source: &mut Source
 
     // A quotation in the last step is the takeaway.
     let mut earlier = sections.iter().rev().skip(1);
-    let refutes = earlier.any(|section| !section.quote.is_empty() && section.prompt.is_some());
+    let answer_quotes_misconception =
+        earlier.any(|section| !section.quote.is_empty() && section.prompt.is_some());
 
     for (index, (section, step)) in sections.iter().zip(&spec.steps).enumerate() {
         section.check_sentence_counts(
@@ -275,7 +278,7 @@ fn check_sections(spec: &spec::Lesson, sections: &[Section], source: &mut Source
             (None, Some(_)) => "this step has `ask` in lesson.toml, but no question (`### `)",
             (Some(_), None) => "this step has a question (`### `), but no `ask` in lesson.toml",
             _ if !section.quote.is_empty() => continue,
-            _ if index == 0 && !spec.introduction && !refutes => {
+            _ if index == 0 && !spec.introduction && !answer_quotes_misconception => {
                 "the first step must quote a misconception (`> `), unless the answer to a question does"
             }
             _ if index + 1 == sections.len() => "the last step must quote the takeaway (`> `)",

@@ -1,4 +1,7 @@
 //! Resolves the keys `marks` and `request`.
+//!
+//! `marks` switches on extra details of the cluster view. `request` adds a row that shows one
+//! *exchange*: a request and its response.
 
 use highwater_core::kafka::message::Body;
 use highwater_core::sim::Instant;
@@ -49,6 +52,7 @@ pub fn exchange_row(
         return None;
     }
 
+    // Checks the listed fields against the request or the response, whichever `message` picks.
     let mut names = |names: &Option<Expression>, message: fn(Exchange) -> Option<usize>| {
         let Some(names) = names else {
             return Some(Vec::new());

@@ -54,9 +54,9 @@ impl Allowed {
 }
 
 /// Words after which a number names a broker.
-const BROKER: [&str; 3] = ["broker", "brokers", "브로커"];
+const BROKER_WORDS: [&str; 3] = ["broker", "brokers", "브로커"];
 /// Separators in a list of brokers.
-const BETWEEN: [&str; 9] = [
+const BROKER_SEPARATORS: [&str; 9] = [
     ", ",
     " and ",
     "와 ",
@@ -70,7 +70,7 @@ const BETWEEN: [&str; 9] = [
 
 /// The words of a line that have a digit, and are neither a placeholder nor [`Allowed`].
 pub fn bare(line: &str, allowed: &Allowed) -> Vec<String> {
-    let line = without_slots(line);
+    let line = without_placeholder_digits(line);
     let mut found = Vec::new();
     // The end of the last broker id, from which a list such as "brokers 1 and 2" may continue.
     let mut broker_until: Option<usize> = None;
@@ -80,19 +80,19 @@ pub fn bare(line: &str, allowed: &Allowed) -> Vec<String> {
         }
 
         let before = line.get(..start).unwrap_or("");
-        let after_broker = BROKER
+        let after_broker = BROKER_WORDS
             .iter()
             .any(|b| before.trim_end().to_lowercase().ends_with(b) && before.ends_with(' '));
         let continues_list = broker_until
             .and_then(|end| line.get(end..start))
-            .is_some_and(|between| BETWEEN.contains(&between));
+            .is_some_and(|between| BROKER_SEPARATORS.contains(&between));
         if (after_broker || continues_list) && is_broker(word, allowed) {
             broker_until = Some(start + word.len());
             continue;
         }
 
         let after = line.get(start + word.len()..).unwrap_or("");
-        if !is_item(before, word, after) && !is_name(before, word, allowed) {
+        if !is_list_number(before, word, after) && !is_name(before, word, allowed) {
             found.push(word.to_owned());
         }
     }
@@ -100,7 +100,7 @@ pub fn bare(line: &str, allowed: &Allowed) -> Vec<String> {
 }
 
 /// Removes the digits in placeholders.
-fn without_slots(line: &str) -> String {
+fn without_placeholder_digits(line: &str) -> String {
     let mut out = String::new();
     let mut inside = false;
     for c in line.chars() {
@@ -143,10 +143,11 @@ fn digits(text: &str) -> bool {
 }
 
 /// Whether the word is the number of a list item.
-fn is_item(before: &str, word: &str, after: &str) -> bool {
+fn is_list_number(before: &str, word: &str, after: &str) -> bool {
     before.trim().is_empty() && digits(word) && after.starts_with(". ")
 }
 
+/// Whether `word`, which follows the text `before`, names something instead of stating a value.
 fn is_name(before: &str, word: &str, allowed: &Allowed) -> bool {
     let record = word
         .strip_prefix('m')

@@ -31,6 +31,7 @@ pub fn offset_choices(run: &Run) -> BTreeSet<u64> {
             {
                 offsets.extend(batch.base.0..=batch.end().0);
             }
+            // A large batch, or one that predates the script, offers only its two ends.
             EventKind::Appended { batch, .. } => offsets.extend([batch.base.0, batch.end().0]),
             EventKind::Truncated { from, to, .. } => offsets.extend([from.0, to.0]),
             EventKind::Incident {

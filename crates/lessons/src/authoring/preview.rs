@@ -15,8 +15,9 @@ pub const SIZE: (u32, u32) = (1200, 630);
 
 const MARGIN: u32 = 56;
 const FONT_SIZE: u32 = 46;
-/// The most lines of a title.
-const LINES: usize = 2;
+const FIRST_TITLE_BASELINE: u32 = 122;
+const TITLE_LINE_HEIGHT: u32 = 58;
+const MAX_TITLE_LINES: usize = 2;
 
 /// The preview as SVG. Chat apps need it rasterized.
 pub fn card(lesson: &Lesson, text: &Text) -> Option<String> {
@@ -31,22 +32,22 @@ pub fn card(lesson: &Lesson, text: &Text) -> Option<String> {
         locale.tag(),
         fonts(locale)
     );
-    let small = format!("Highwater · {}", say!(text, NavLessons));
+    let site_label = format!("Highwater · {}", say!(text, NavLessons));
     let _ = write!(
         out,
         "<text x=\"{MARGIN}\" y=\"62\" font-size=\"24\" fill=\"#5a6068\">{}</text>",
-        escaped(&small)
+        escaped(&site_label)
     );
 
     let lines = title_lines(&prose.title.replace('`', ""));
-    let mut y = 122;
+    let mut y = FIRST_TITLE_BASELINE;
     for line in &lines {
         let _ = write!(
             out,
             "<text x=\"{MARGIN}\" y=\"{y}\" font-size=\"{FONT_SIZE}\" font-weight=\"600\">{}</text>",
             escaped(line)
         );
-        y += 58;
+        y += TITLE_LINE_HEIGHT;
     }
 
     out.push_str("</g>");
@@ -70,7 +71,7 @@ fn cropped_picture(picture: &str, top: u32) -> Option<String> {
     ))
 }
 
-/// Wraps the title, and ends it with an ellipsis if it needs more than [`LINES`] lines.
+/// Wraps the title, and ends it with an ellipsis if it needs more than [`MAX_TITLE_LINES`] lines.
 fn title_lines(title: &str) -> Vec<String> {
     let font = Font {
         size: FONT_SIZE,
@@ -79,11 +80,11 @@ fn title_lines(title: &str) -> Vec<String> {
     let lines = wrap(title, font, 0, SIZE.0 - 2 * MARGIN);
     let mut shown: Vec<String> = lines
         .iter()
-        .take(LINES)
+        .take(MAX_TITLE_LINES)
         .map(|line| line.to_string())
         .collect();
-    if lines.len() > LINES {
-        shown[LINES - 1].push('…');
+    if lines.len() > MAX_TITLE_LINES {
+        shown[MAX_TITLE_LINES - 1].push('…');
     }
     shown
 }
@@ -108,6 +109,6 @@ mod tests {
     #[test]
     fn a_long_title_ends_with_an_ellipsis() {
         let long = title_lines(&"word ".repeat(60));
-        assert!(long.len() == LINES && long[1].ends_with('…'));
+        assert!(long.len() == MAX_TITLE_LINES && long[1].ends_with('…'));
     }
 }

@@ -57,6 +57,11 @@ pub struct Section {
 }
 
 impl Section {
+    /// Reports any walkthrough sentences, for a page that cannot play them.
+    pub fn check_no_walkthrough(&self, source: &mut Source) {
+        self.check_sentence_counts([0, 0], source);
+    }
+
     /// Checks the numbers of walkthrough sentences above and below the question against those of the TOML file.
     pub fn check_sentence_counts(&self, [above, below]: [usize; 2], source: &mut Source) {
         for (written, expected, list) in [
@@ -275,6 +280,8 @@ fn fill(line: &str, facts: &Facts, text: &Text) -> Result<String, Mismatch> {
     Ok(output)
 }
 
+/// Writes a claim's value as its placeholder asks: alone, with a Korean particle, or as the
+/// singular or plural word that it selects.
 fn inflect(value: &Value, form: Form<'_>, text: &Text) -> String {
     let word = match (value, text.locale()) {
         // Korean and Chinese prose spells out the unit that pictures abbreviate.

@@ -246,22 +246,22 @@ fn recording_links(lesson: &Lesson, text: &Text) -> impl Iterator<Item = Link> {
 
 fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) -> content::Step {
     let result: &RunResult = &lesson.runs[&step.show[0]];
-    let mut trace = events(lesson, step, &step.because, text);
-    let written = &section.annotations;
+    let mut trace = trace_lines(lesson, step, &step.because, text);
+    let annotations = &section.annotations;
 
     let runs = step.show.get(1).map(|other| [result, &*lesson.runs[other]]);
     let comparison = runs.map(|runs| {
         trace.extend(comparison::differences(runs, step.clip.record, text));
         let labels = comparison::run_labels(&lesson.titles, &step.show, runs, text);
         [0, 1].map(|side| {
-            let label = written.get(AnnotationKind::Label, &RUN_LETTERS[side].to_string());
+            let label = annotations.get(AnnotationKind::Label, &RUN_LETTERS[side].to_string());
             label.unwrap_or_else(|| labels[side].clone())
         })
     });
 
     let prediction = step.question.as_ref().map(|key| Prediction {
         prompt: section.prompt.clone().unwrap_or_default(),
-        question: narration::question(text, result, key, written),
+        question: narration::question(text, result, key, annotations),
         hw_choices: hw_choices(step, key, result),
         optional: step.optional,
         sentences_html: section.answer_sentences.clone(),
@@ -269,7 +269,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         trace: [
             // Move the step's trace lines into the solution, because they could reveal the answer.
             std::mem::take(&mut trace),
-            events(lesson, step, &key.because, text),
+            trace_lines(lesson, step, &key.because, text),
         ]
         .concat(),
     });
@@ -288,6 +288,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
 
     let setting = step.setting.as_ref();
     let lists_settings = step.clip.narrate && comparison.is_none() && setting.is_none();
+    // A step with a setting opens with the clip of its initial value.
     let opening = setting.map_or(step, |setting| &setting.values[setting.initial].step);
 
     content::Step {
@@ -295,7 +296,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         body_html: body.to_owned(),
         sentences_html: section.sentences.clone(),
         after_html: after.to_owned(),
-        action: written
+        action: annotations
             .get(AnnotationKind::Label, annotation::BUTTON)
             .or(default_action),
         clip: localized_clip(lesson, opening, text),
@@ -305,10 +306,10 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
             None
         },
         comparison,
-        results: runs.and_then(|runs| results::lines(written, runs, &step.clip, text)),
+        results: runs.and_then(|runs| results::lines(annotations, runs, &step.clip, text)),
         trace,
         prediction,
-        setting: setting.map(|setting| setting_content(lesson, setting, written, text)),
+        setting: setting.map(|setting| setting_content(lesson, setting, annotations, text)),
     }
 }
 
@@ -328,13 +329,16 @@ fn localized_clip(lesson: &Lesson, step: &Step, text: &Text) -> LessonClip {
 fn setting_content(
     lesson: &Lesson,
     setting: &Setting,
-    written: &Annotations,
+    annotations: &Annotations,
     text: &Text,
 ) -> content::Setting {
-    let label = |name: &str| Some(written.get(AnnotationKind::Label, name)?.replace('`', ""));
+    let label = |name: &str| {
+        let markdown = annotations.get(AnnotationKind::Label, name)?;
+        Some(markdown.replace('`', ""))
+    };
     let values = setting.values.iter().map(|value| content::SettingValue {
         label: label(value.run_name()).unwrap_or_else(|| value_label(text, &value.value)),
-        result: written
+        result: annotations
             .get(AnnotationKind::Result, value.run_name())
             .unwrap_or_default(),
         clip: localized_clip(lesson, &value.step, text),
@@ -349,7 +353,8 @@ fn setting_content(
     }
 }
 
-fn events(
+/// Describes `events`, each given with its run's name. A comparison adds the run's letter.
+fn trace_lines(
     lesson: &Lesson,
     step: &Step,
     events: &[(String, EventId)],

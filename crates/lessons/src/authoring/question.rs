@@ -24,16 +24,22 @@ use crate::query::{Fact, Mismatch, Query, Value, anchor, fetch, value};
 pub enum QuestionKind {
     /// The offset that this query returns.
     Offset(Query),
+    /// The record that has a fact, such as `lost`.
     Record(Query),
+    /// Whether a record is kept or lost.
     Fate,
     /// The response to a produce request.
     Answer,
     /// The response to a fetch.
     Reply,
+    /// The order of several events.
     Order,
+    /// The leader.
     Broker,
+    /// The members of a set, such as the ISR.
     Brokers(Query),
     Duration,
+    /// A number, from those that the author lists.
     Value(Query),
 }
 
@@ -86,6 +92,7 @@ impl fmt::Display for ChoiceValue {
     }
 }
 
+/// One choice of a question. In a question about order, all are correct.
 pub struct Candidate {
     pub pick: ChoiceValue,
     correct: bool,
@@ -112,6 +119,7 @@ impl AnswerKey {
         }
     }
 
+    /// The indices of the correct choices. Events are in the order in which they happen.
     pub fn solution(&self) -> Vec<usize> {
         let mut solution: Vec<usize> = (0..self.choices.len())
             .filter(|index| self.choices[*index].correct)
@@ -200,6 +208,7 @@ type BuiltQuestion = (QuestionKind, Vec<Candidate>, Instant);
 struct Builder<'a> {
     result: &'a RunResult,
     at: Instant,
+    /// The choices that the author listed, if any.
     among: &'a [Expression],
 }
 
@@ -217,6 +226,7 @@ impl Builder<'_> {
                     .as_ref()
                     .map(|field| source.take(field, build(self, field.get_ref())))
             };
+        // An entry is `None` if its key is absent, and `Some(None)` if its error was reported.
         let kinds = [
             kind(&ask.offset, Self::offset_question),
             kind(&ask.record, Self::which_record_question),

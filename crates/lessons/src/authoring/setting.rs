@@ -62,7 +62,7 @@ impl Setting {
 
         let name = setting.name.get_ref();
         let shown = &step.show[0];
-        let others = |run: &str| without_setting(lesson.runs[run].get_ref(), name);
+        let rest_of_entry = |run: &str| without_setting(lesson.runs[run].get_ref(), name);
         let mut values: Vec<SettingValue> = Vec::new();
         for entry in &setting.values {
             let run = entry.run.get_ref();
@@ -73,7 +73,7 @@ impl Setting {
                 step: Step::resolve(&step_of_value(written, entry), lesson, runs, source)?,
             };
 
-            if others(value.run_name()) != others(shown) {
+            if rest_of_entry(value.run_name()) != rest_of_entry(shown) {
                 let expected = format!("a run that differs from {shown} only in `{name}`");
                 source.error_at(&entry.run, Mismatch::new(run, expected));
             } else if values.iter().any(|other| other.value == value.value) {

@@ -152,7 +152,8 @@ impl Bounds {
     }
 }
 
-/// The instants of a step's playback. See the fields of the same names in [`LessonClip`].
+/// The instants of a step's playback. It waits for the reader at `pause` and then plays to
+/// `outcome`. The reader can play on until `end`.
 struct Playback {
     pause: Instant,
     outcome: Instant,
@@ -183,6 +184,8 @@ impl ClipBuilder<'_> {
             .as_ref()
             .and_then(|ask| ask.get_ref().hide.as_ref());
         let hidden = parse_figure_parts(hide, PartView::IN_CLUSTER_VIEW, source);
+        // The sentences that lead up to a question mask only what `hide` names. The question also
+        // masks the value that it asks for.
         let (_, lead_up_masks) = masks::resolve(hidden.clone(), &[]);
         let (spoilers, masks) = masks::resolve(hidden, self.answer_masks());
 

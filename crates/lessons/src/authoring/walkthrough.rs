@@ -1,4 +1,8 @@
 //! Resolves and checks the `walkthrough` lists of a step.
+//!
+//! A walkthrough ties each sentence to a *moment*: an instant and a subject to highlight. Moments
+//! must be in order. The *lead-up* is the sentences before the step's question, and the rest tell
+//! the outcome. A *side* is the index of a run among the one or two that the step shows.
 
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::history;
@@ -82,6 +86,7 @@ pub fn resolve(
         moments.push(moment);
     }
 
+    // The sentences that tell the outcome must leave something to play.
     if lead_up < moments.len() && earliest.instant == question.unwrap_or(opening) {
         let found = format!("{}ms", earliest.instant.at.0);
         let expected = "a last moment after the one at which the step waits";
@@ -101,7 +106,9 @@ struct Limit {
     name: &'static str,
 }
 
-fn misplaced(found: Instant, side: &str, limit: Limit) -> Mismatch {
+/// The error for a moment that is "earlier" or "later" than `limit`. Within one millisecond, it
+/// tells the two apart by their events.
+fn misplaced(found: Instant, direction: &str, limit: Limit) -> Mismatch {
     let name = limit.name;
     let [found, limit] = [found, limit.instant].map(|instant| {
         if found.at != limit.instant.at {
@@ -112,7 +119,10 @@ fn misplaced(found: Instant, side: &str, limit: Limit) -> Mismatch {
             format!("event {} of {}ms", instant.position, instant.at.0)
         }
     });
-    Mismatch::new(found, format!("a moment no {side} than {name}, at {limit}"))
+    Mismatch::new(
+        found,
+        format!("a moment no {direction} than {name}, at {limit}"),
+    )
 }
 
 /// Reports each sentence whose subject the step's picture does not show at its moment.

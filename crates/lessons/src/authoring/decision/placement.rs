@@ -41,12 +41,14 @@ impl PlacedDecision {
 struct Entry<'a> {
     names: &'a Spanned<EventNames>,
     moment: Instant,
+    /// The index of its walkthrough sentence. `None` for the key of the step or of its answer.
     sentence: Option<usize>,
     /// The run that the sentence is about, if it is about only one.
     side: Option<usize>,
     stage: Stage,
 }
 
+/// When a decision appears, relative to the step's question. Entries are sorted in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Stage {
     NoQuestion,
@@ -88,7 +90,7 @@ pub fn resolve(
 
 fn entries<'a>(spec: &'a spec::Step, clip: &LessonClip) -> Vec<Entry<'a>> {
     let ask = spec.ask.as_ref().map(Spanned::get_ref);
-    let (own_stage, own_moment) = match ask {
+    let (step_stage, step_moment) = match ask {
         Some(_) => (Stage::BeforeAnswer, clip.pause),
         None => (Stage::NoQuestion, clip.outcome),
     };
@@ -96,14 +98,14 @@ fn entries<'a>(spec: &'a spec::Step, clip: &LessonClip) -> Vec<Entry<'a>> {
 
     let moments = clip.walkthrough.iter().flat_map(|own| &own.moments);
     for (index, (sentence, moment)) in spec.sentences().zip(moments).enumerate() {
-        let is_own = index < spec.walkthrough.len();
+        let precedes_answer = index < spec.walkthrough.len();
         entries.extend(sentence.get_ref().decision.as_ref().map(|names| Entry {
             names,
             moment: moment.instant(),
             sentence: Some(index),
             side: moment.side,
-            stage: if is_own {
-                own_stage
+            stage: if precedes_answer {
+                step_stage
             } else {
                 Stage::AfterAnswer
             },
@@ -112,7 +114,7 @@ fn entries<'a>(spec: &'a spec::Step, clip: &LessonClip) -> Vec<Entry<'a>> {
 
     let of_answer = ask.and_then(|ask| ask.decision.as_ref());
     for (names, moment, stage) in [
-        (spec.decision.as_ref(), own_moment, own_stage),
+        (spec.decision.as_ref(), step_moment, step_stage),
         (of_answer, clip.outcome, Stage::AfterAnswer),
     ] {
         entries.extend(names.map(|names| Entry {
@@ -129,6 +131,7 @@ fn entries<'a>(spec: &'a spec::Step, clip: &LessonClip) -> Vec<Entry<'a>> {
 }
 
 impl Entry<'_> {
+    /// Places each named event in the run that it or its sentence names, or else in every run.
     fn place_all(
         &self,
         clip: &LessonClip,
@@ -156,6 +159,8 @@ impl Entry<'_> {
         Ok(placed)
     }
 
+    /// Finds the event `name` in the step's run number `side`. Fails unless it has a line, its node
+    /// is drawn, and the line reveals nothing that the question hides.
     fn place(
         &self,
         name: &str,

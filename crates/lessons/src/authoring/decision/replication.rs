@@ -1,4 +1,7 @@
 //! A broker's decisions about its HW, its LSO and the ISR.
+//!
+//! Each returns `None` if the event lacks a value that its line needs. `reveals` lists the values
+//! that the line prints, so that it is never shown while a question masks one of them.
 
 use highwater_core::kafka::cause::{Quantity, Rule};
 use highwater_core::kafka::event::EventKind;

@@ -1,4 +1,7 @@
 //! The leader's decisions about a write: whether to append it, and when to respond.
+//!
+//! Each returns `None` if the event lacks a value that its line needs. A decision's masks are the
+//! values that its line gives away, so that it is never shown while a question hides one of them.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::context::Context;
@@ -97,6 +100,7 @@ impl LineWriter<'_> {
         Some(Decision::of_broker(leader, &[Mask::Duplicates], line))
     }
 
+    /// Says why `batch` is not a retry, by comparing it with its producer's previous batch.
     fn new_batch(self, leader: BrokerId, batch: Batch, send: SendId) -> Option<String> {
         let record = self.record_names(send)?;
         let Some(stamp) = batch.producer else {
