@@ -5,6 +5,9 @@ use highwater_lab::link::query::{encode, parameters};
 
 use crate::content::{RecapScope, Step};
 
+/// Longer parameter values are cut, because an error message quotes them.
+const MAX_VALUE_CHARS: usize = 40;
+
 /// The page that the Next button returns to after the reader has retried a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReturnPage {
@@ -55,7 +58,7 @@ impl Address {
             let found = parameters
                 .iter()
                 .find(|p| p.name.eq_ignore_ascii_case(name));
-            found.map(|p| p.value.chars().take(40).collect::<String>())
+            found.map(|p| p.value.chars().take(MAX_VALUE_CHARS).collect::<String>())
         };
         let existing = |number: &str| {
             number

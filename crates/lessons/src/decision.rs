@@ -47,6 +47,7 @@ impl Place {
             .map_or(Node::Controller, |id| Node::Broker(BrokerId(id)))
     }
 
+    /// A line is shown from its event until its moment, unless another `sentence` is marked.
     fn is_shown(self, sentence: Option<usize>, playhead: Instant) -> bool {
         let moment = Instant::from(self.moment);
         // The lanes move the playhead by whole ms.
@@ -54,7 +55,9 @@ impl Place {
 
         match (self.sentence, sentence) {
             (Some(own), Some(marked)) => own == marked && is_current,
+            // With no sentence marked, a sentence's line appears only at its exact moment.
             (Some(_), None) => playhead == moment,
+            // A marked sentence hides the step's own line, but not that of the answer.
             (None, Some(_)) => self.is_answer && is_current,
             (None, None) => is_current,
         }

@@ -64,6 +64,7 @@ impl Rules {
             } = explainer
                 .explain(goal)
                 .unwrap_or_else(|| Explanation::of_present(say!(text, GoalUndecided), None));
+            // The move to blame is the last one made at or before the damage.
             let culprit = failed_at.and_then(|at| {
                 move_steps
                     .iter()
@@ -125,6 +126,8 @@ struct Explainer<'a> {
 }
 
 impl Explainer<'_> {
+    /// Picks the explanation by the form of the goal, such as `lost = none`. `None` if the run hit
+    /// the simulation limit or does not show a reason yet.
     fn explain(&self, condition: &Condition) -> Option<Explanation> {
         let Explainer { result, now, .. } = *self;
         if result.run.cut_off {
@@ -241,6 +244,7 @@ impl Explainer<'_> {
         ))
     }
 
+    /// Explains a missing ack by the outage in which the record was sent, or else by its own wait.
     fn unacknowledged(&self, record: &RecordVerdict) -> Option<Explanation> {
         let Explainer { result, text, .. } = *self;
         let (outcome, answered) = record.last_outcome?;

@@ -63,6 +63,7 @@ fn flush_point(
     assumed: Option<Offset>,
 ) -> Option<Offset> {
     let (past, later) = run.events.split_at(history::events(run, now).len());
+    // The broker's next power loss shows how much it has flushed.
     let mut losses = later.iter().filter_map(power_loss);
     if let Some((_, keep)) = losses.find(|(broker, _)| *broker == replica.id) {
         return Some(keep);

@@ -129,10 +129,12 @@ fn record_event(
         ("appended", Some(broker)) => {
             nth_event(result, nth, |event| appends(event, broker, number))
         }
+        // The broker knows that the record is committed.
         ("known", Some(broker)) => {
             let offset = record.appended.last().map(|a| a.offset)?;
             nth_event(result, nth, |event| hw_passes(event, broker, offset))
         }
+        // The leader learns that this follower has the record.
         ("noted", Some(broker)) => {
             let offset = record.appended.last().map(|a| a.offset)?;
             nth_event(result, nth, |event| {
@@ -156,18 +158,18 @@ fn nth_event(result: &RunResult, nth: usize, matches: impl Fn(&Event) -> bool) -
     found.nth(nth.saturating_sub(1)).map(|event| event.id)
 }
 
-fn appends(event: &Event, of: BrokerId, number: u64) -> bool {
+fn appends(event: &Event, wanted: BrokerId, number: u64) -> bool {
     let EventKind::Appended { broker, .. } = &event.kind else {
         return false;
     };
     let records = event.kind.records();
-    *broker == of && records.is_some_and(|(first, n)| (first..first + n).contains(&number))
+    *broker == wanted && records.is_some_and(|(first, n)| (first..first + n).contains(&number))
 }
 
 /// Whether the HW of a broker passes an offset.
-fn hw_passes(event: &Event, of: BrokerId, offset: Offset) -> bool {
+fn hw_passes(event: &Event, wanted: BrokerId, offset: Offset) -> bool {
     matches!(&event.kind, EventKind::HwChanged { broker, from, to, .. }
-        if *broker == of && *from <= offset && offset < *to)
+        if *broker == wanted && *from <= offset && offset < *to)
 }
 
 type Predicate = Box<dyn Fn(&Event) -> bool>;

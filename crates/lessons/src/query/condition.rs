@@ -68,6 +68,7 @@ impl Condition {
         let wanted = literal.map_or_else(|| value(result, at, &self.target_query.clone()?), Ok);
 
         if self.ordering.is_eq() {
+            // A literal such as `1,2` or `none` is not a query, so `wanted` may be an error here.
             return Ok(actual.matches(&self.target) || wanted == Ok(actual));
         }
         match (actual, wanted?) {

@@ -19,8 +19,8 @@ use super::{anchor, fetch, operator};
 /// Evaluates a query at an instant of a run.
 pub fn value(result: &RunResult, when: Instant, query: &Query) -> Result<Value, Mismatch> {
     let found = match query.quantity() {
-        Quantity::Replica(value, id) => of_replica(&result.run.at(when), *value, *id),
-        Quantity::Cluster(value) => of_cluster(&result.run.at(when), *value),
+        Quantity::Replica(value, id) => replica_value(&result.run.at(when), *value, *id),
+        Quantity::Cluster(value) => cluster_value(&result.run.at(when), *value),
         Quantity::Records(facts) => Some(records_with(result, when, facts)),
         Quantity::Count(set) => {
             let set = value(result, when, set)?;
@@ -36,12 +36,12 @@ pub fn value(result: &RunResult, when: Instant, query: &Query) -> Result<Value, 
             Some(Value::Word(outcome_word(outcome).to_owned()))
         }
         Quantity::Metric(name, node) => operator::metric(result, when, name, *node),
-        Quantity::Run(value) => return of_run(result, when, value, query.text()),
+        Quantity::Run(value) => return run_value(result, when, value, query.text()),
     };
     found.ok_or_else(|| invalid(query.text()))
 }
 
-fn of_run(
+fn run_value(
     result: &RunResult,
     when: Instant,
     value: &RunValue,
@@ -174,7 +174,7 @@ pub fn records_with(result: &RunResult, when: Instant, facts: &[Fact]) -> Value 
     Value::Records(matching.map(|record| record.record).collect())
 }
 
-fn of_cluster(state: &State, value: ClusterValue) -> Option<Value> {
+fn cluster_value(state: &State, value: ClusterValue) -> Option<Value> {
     let cluster = state.cluster();
     let partition = &cluster.controller.partition;
     Some(match value {
@@ -221,7 +221,7 @@ fn of_cluster(state: &State, value: ClusterValue) -> Option<Value> {
     })
 }
 
-fn of_replica(state: &State, value: ReplicaValue, id: BrokerId) -> Option<Value> {
+fn replica_value(state: &State, value: ReplicaValue, id: BrokerId) -> Option<Value> {
     let broker = state.cluster().broker(id)?;
     Some(match value {
         ReplicaValue::Hw => Value::Number(broker.hw().0),

@@ -16,7 +16,9 @@ pub enum Fact {
     Lost,
     Refused,
     Duplicated,
+    /// The producer does not know whether the record was written.
     Unknown,
+    /// The record is in the final log.
     Kept,
 }
 

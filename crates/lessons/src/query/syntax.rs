@@ -49,6 +49,7 @@ pub enum ClusterValue {
     Isr,
     Elr,
     LastKnownElr,
+    /// The leader's ISR, with any members that it has proposed to add.
     MaximalIsr,
     Leader,
     LeaderEpoch,
@@ -56,6 +57,7 @@ pub enum ClusterValue {
     EffectiveMinIsr,
     Running,
     Fenced,
+    /// The latest offset that the leader reports to a `read_uncommitted` consumer.
     ConsumerEnd,
 }
 
@@ -76,7 +78,9 @@ pub enum RunValue {
     Restarted,
     Truncated,
     Unavailable,
+    /// The total length of the write outages so far.
     Downtime,
+    /// The length of the run's longest write outage.
     WritesStopped,
     LongestAck,
     RecordCount,

@@ -1,4 +1,7 @@
 //! The reader's position in a walkthrough, and the playback from one sentence to the next.
+//!
+//! A sentence starts in [`Phase::Playing`], goes through [`Phase::Travelling`] if it is about a
+//! message, and ends in [`Phase::Resting`]. The caller keeps the time and ends each phase.
 
 use std::ops::RangeInclusive;
 
@@ -69,6 +72,7 @@ impl Cursor {
         if session.playhead() < target {
             self.phase = Phase::Playing(session.play_within(target, duration));
         } else {
+            // There is nothing to play, but a message must still travel.
             self.phase = Phase::Playing(0.0);
             self.end_phase(walkthrough, session);
         }
