@@ -24,6 +24,9 @@ const PROBE_ATTEMPTS: usize = 3;
 /// The time that a retrying send needs to get its ack once an outage has ended: one back-off and the round trips.
 const MAX_ACK_DELAY_AFTER_OUTAGE: Millis = Millis(1_200);
 
+/// The delay that the summary gives to an outage or a wait that outlasts the run.
+const UNFINISHED_DELAY: Millis = Millis(u64::MAX);
+
 impl SummarizedRun {
     fn simulate(scenario: &Scenario) -> Option<SummarizedRun> {
         SummarizedRun::simulate_with_event_limit(scenario, 5 * MOST_EVENTS)
@@ -175,7 +178,7 @@ fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<
     });
 
     let stays_blocked = reads.has_outage_ahead()
-        || (reads.delay() == Millis(u64::MAX)
+        || (reads.delay() == UNFINISHED_DELAY
             && (!reads.ends_by_itself || before.summary.answer.records_stay_hidden));
     if reads.needs_repair() && is_read {
         return Err("reads are said to stay stopped, but a later record is read".to_owned());
@@ -332,7 +335,7 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
     // Skip runs that end during an outage or a wait, because its length is unknown and so cannot be compared.
     if [answer.writes, answer.reads]
         .iter()
-        .any(|part| part.delay() == Millis(u64::MAX))
+        .any(|part| part.delay() == UNFINISHED_DELAY)
     {
         return Ok(0);
     }
@@ -345,6 +348,7 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
             names::set(&mut changed.settings, setting, &value.to_string()).ok()?;
             Some(changed)
         };
+        // Setting the reported value must change nothing, and a fixed timeout must not be settable.
         match with(value.0) {
             None if timeout.is_fixed => continue,
             Some(same) if same == *scenario && !timeout.is_fixed => {}

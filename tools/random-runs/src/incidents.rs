@@ -36,7 +36,7 @@ pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
 
     let mut repairs: Vec<String> = Vec::new();
     let mut steps = vec!["produce".to_owned()];
-    let mut is_open = false;
+    let mut is_in_transaction = false;
     for _ in 0..2 + random.below(7) {
         match random.below(6) {
             0 | 1 => {
@@ -46,8 +46,8 @@ pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
             }
             2 if !repairs.is_empty() => steps.push(repairs.remove(0)),
             3 if has_transactions => {
-                is_open = !is_open;
-                let step = if is_open {
+                is_in_transaction = !is_in_transaction;
+                let step = if is_in_transaction {
                     "begin-transaction\nthen produce transactional"
                 } else {
                     "commit-transaction"
@@ -139,6 +139,7 @@ fn random_fault_and_repair(random: &mut Random) -> (String, String) {
     (fault.replace('#', broker), repair.replace('#', broker))
 }
 
+/// Picks uniformly, so a choice that is listed twice is twice as likely.
 fn pick<'a>(random: &mut Random, choices: &[&'a str]) -> &'a str {
     random.pick(choices).unwrap_or_default()
 }

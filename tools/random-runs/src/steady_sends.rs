@@ -71,6 +71,7 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
 
         let [first_read, second_read] =
             [0, 1].map(|index| received_at.get(&records[index].record).copied());
+        // The outages that overlap the time from serving the first send to making the second.
         let between = |outages: &[ServiceOutage], served_at: Option<Millis>| -> Vec<Period> {
             let periods = outages.iter().map(|outage| outage.period);
             periods

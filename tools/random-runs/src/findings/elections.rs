@@ -108,6 +108,8 @@ impl<'a> History<'a> {
             .any(|(leader, event, _)| self.lacked(leader, record, event))
     }
 
+    /// Whether `broker` won an unclean election while it lacked all of `records`, and the `initial`
+    /// offsets, which predate the script.
     pub fn elected_uncleanly_without(
         &self,
         broker: BrokerId,
@@ -199,6 +201,7 @@ impl<'a> History<'a> {
             return true;
         }
 
+        // The other reasons describe the change in which the broker last ceased to be eligible.
         let exit = self
             .changes
             .iter()
@@ -240,6 +243,8 @@ impl<'a> History<'a> {
         latest.unwrap_or_else(|| self.starts_down(id))
     }
 
+    /// Whether the controller could not elect the broker just before `event`: it was fenced, newly
+    /// registered or shutting down.
     pub fn was_fenced(&self, id: BrokerId, event: EventId) -> bool {
         let latest = self
             .before(event)

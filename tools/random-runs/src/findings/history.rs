@@ -23,9 +23,11 @@ pub struct History<'a> {
 /// A success response that reached the producer.
 pub struct Ack {
     pub broker: BrokerId,
+    /// The event in which the broker sent the response.
     pub sent: EventId,
     pub acks: Acks,
     pub records: Range<u64>,
+    /// The offset of the first record.
     pub base: Offset,
 }
 

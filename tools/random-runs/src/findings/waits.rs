@@ -1,6 +1,8 @@
 //! Checks that the stated cause of an outage or a wait applied during it.
 //!
 //! `claims` checks the timeout that a cause names.
+//!
+//! Throughout, `next` identifies a state of the run by the event that follows it.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{EventKind, Incident, LinkState};

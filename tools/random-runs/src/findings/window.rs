@@ -53,6 +53,7 @@ impl<'a> Window<'a> {
     }
 }
 
+/// Whether a condition that held may stop holding at this event, so the state before it counts.
 fn changes_state(kind: &EventKind) -> bool {
     matches!(
         kind,

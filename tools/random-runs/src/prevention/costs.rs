@@ -1,4 +1,7 @@
 //! Checks that a remedy states what it makes worse. The outages and waits are measured here, from the two runs.
+//!
+//! A *clause* is one stated cost, a [`Slowdown`]. `old` is the original run, and `new` the rerun
+//! with the remedy.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::ServiceOutage;
@@ -8,6 +11,9 @@ use highwater_summary::prevention::{
 };
 
 use crate::SummarizedRun;
+
+/// A remedy need not state a delay, or an increase of one, that is shorter than this.
+const NOTICEABLE_MS: u64 = 1_000;
 
 /// Describes something that is worse in the second run and is not among `costs`.
 pub fn find_unstated(runs: [&SummarizedRun; 2], costs: &[ChangeCost]) -> Option<String> {
@@ -53,7 +59,7 @@ pub fn states_remaining_delays(problem: &Problem, rerun: &SummarizedRun, remedy:
 
     let wait = Service::measure(rerun, Traffic::Reads).longest_wait;
     if remedy.remaining.is_empty() {
-        !matches!(problem, Problem::Stall { .. }) || wait < 1_000
+        !matches!(problem, Problem::Stall { .. }) || wait < NOTICEABLE_MS
     } else {
         remedy.remaining == [RemainingDelay::Hidden(Millis(wait))]
     }
@@ -125,7 +131,10 @@ impl Service {
     }
 
     fn count(&self) -> usize {
-        let long = self.outages.iter().filter(|length| **length >= 1_000);
+        let long = self
+            .outages
+            .iter()
+            .filter(|length| **length >= NOTICEABLE_MS);
         long.count() + usize::from(self.is_stopped_at_end)
     }
 }
@@ -210,10 +219,12 @@ fn find_unstated_delay(
     }
 
     let expected = Expectation::new(stated, old);
-    let is_worse = |old: u64, new: u64| new.saturating_sub(old) > (new / 10).max(1_000);
+    // An increase counts if it exceeds 10 % of the new time. A stated time may be 20 % too low.
+    let is_worse = |old: u64, new: u64| new.saturating_sub(old) > (new / 10).max(NOTICEABLE_MS);
     let covers = |said: u64, time: u64| said >= time - time / 5;
     // An outage that now ends has become shorter, however long it is.
     let now_ends = old.is_stopped_at_end && !new.is_stopped_at_end;
+    // Each entry is (what, whether it got worse, whether a clause says so).
     let checks = [
         (
             "the endless outage",

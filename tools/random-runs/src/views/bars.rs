@@ -140,6 +140,7 @@ fn check_send_bars(
 
 /// When the producer stopped waiting for a record's ack, and how its label must end.
 fn ack_wait(views: &ViewInputs, record: &RecordVerdict) -> (Millis, String) {
+    // The time of the send's final result, and its outcome unless the delivery timed out.
     let ending = views.run.events.iter().find_map(|event| match event.kind {
         EventKind::ProduceAnswered {
             send,
@@ -251,6 +252,7 @@ fn read_pieces(tag: &str) -> impl Iterator<Item = (i32, i32)> {
         let numbers = shape
             .split([' ', 'h', 'v', 'l'])
             .map_while(|n| n.parse().ok());
+        // They are x, y, the width and, in a pointed shape, the width of the point.
         let numbers: Vec<i32> = numbers.collect();
         let point = if shape.contains('l') {
             *numbers.get(3)?

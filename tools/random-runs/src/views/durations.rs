@@ -39,6 +39,7 @@ pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
         + check_charts(&whole_charts, &steps, &lags)?
         + check_outages(&whole_charts, &views)?;
 
+    // Crop in the middle of the longest lag, or of the run if it has none.
     let longest = lags.periods.iter().max_by_key(|lag| lag.duration());
     let middle = longest.map_or(views.run.end.0, |lag| {
         lag.start.0 + lag.caught_up.unwrap_or(views.run.end).0
@@ -312,6 +313,7 @@ fn chart_labels(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Vec<Stri
 
 /// Whether a broker's label in Charts is one like "down for 9 s", which Steps must have too.
 fn is_fault_with_duration(state: &str) -> bool {
+    // A duration ends in "s" or "ms".
     state.ends_with('s')
         && !state.ends_with("records")
         && !state.starts_with("holds")
@@ -363,6 +365,7 @@ fn check_outages(labels: &[String], views: &ViewInputs) -> Result<u64, String> {
         let own = labels
             .iter()
             .filter_map(|label| without_count(label).strip_prefix(name));
+        // The printed length of each outage, or `None` for one that does not end.
         let shown: Vec<Option<String>> = own
             .map(|words| Some(words.split_once(" for ")?.1.to_owned()))
             .collect();

@@ -1,4 +1,7 @@
 //! Measures the followers' HW lags in the simulator's states, independently of the timeline.
+//!
+//! If the leader's HW moves to 1 and then to 2 before a follower learns of either, the follower has
+//! one *period* of lag, but two *waits*: one for each HW.
 
 use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
 use highwater_core::scenario::Scenario;
@@ -133,6 +136,8 @@ fn find_waits(states: &[HwState], run: &Run) -> Vec<Lag> {
             }
 
             let knows = |state: &&HwState| state.hws(broker).is_some_and(|(own, _)| own >= hw);
+            // The wait also ends if the leader's HW falls below `hw`, or if either loses its role:
+            // `None` is less than any `Some`.
             let end = states[index..]
                 .iter()
                 .find(|later| knows(later) || lacked(later) < Some(hw));

@@ -95,6 +95,7 @@ pub fn check_record_marks(scenario: &Scenario) -> Result<u64, String> {
             let Some(broker) = oracle.cluster.broker(id) else {
                 continue;
             };
+            // Match the blocks to offsets backwards from the LEO. Dropped records take no offset.
             let mut offsets = (0..broker.leo().0).rev().map(Offset);
             for block in cell.blocks.iter().rev() {
                 let Some(mark) = block.mark.filter(|mark| *mark != RecordMark::Dropped) else {
@@ -146,6 +147,8 @@ struct Oracle<'a> {
 }
 
 impl Oracle<'_> {
+    /// In a release without leader epochs, two copies of a record at one offset are the same even
+    /// if the model gives them different epochs.
     fn is_same(&self, a: Batch, b: Batch) -> bool {
         let is_same_record =
             (a.base, a.payload) == (b.base, b.payload) && a.payload != Payload::Before;

@@ -101,6 +101,7 @@ fn check_story_shows_outages(
     });
     let expected: Vec<_> = expected.collect();
 
+    // Like `expected`, this has each outage's first row and, if it ends, its last row and length.
     let mut shown = Vec::new();
     for row in &story.rows {
         for label in client_labels(row).map(|label| label.replace('\u{a0}', " ")) {
