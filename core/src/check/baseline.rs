@@ -64,6 +64,7 @@ pub(super) fn normalise_controller(settings: &Settings, controller: &mut Control
         registration.epoch = current_epoch(id);
         registration.incarnation = 0;
         registration.controlled_shutdown_offset = None;
+        // No controlled shutdown has to wait for this broker to catch up on metadata.
         registration.metadata_offset = MetadataOffset(u64::MAX);
         registration.registered_at = MetadataOffset(0);
         registration.last_contact = NOW;

@@ -1,5 +1,8 @@
 //! The search's events that involve the controller: session expiry, fencing, restarts, shutdowns and leader moves. If
 //! several replicas could win an election, each winner is a separate outcome, forced by reordering the replica list.
+//!
+//! The `u32` arguments `broker` and `controller` are ids of states in the `World`, and `index` is
+//! a broker's position among the replicas.
 
 use super::baseline::{self, NOW};
 use super::outbox::Outbox;
@@ -42,7 +45,7 @@ impl World {
         }
 
         let first = self.decisions.len();
-        let before = self.controllers.get(controller).partition.leader_epoch;
+        let epoch_before = self.controllers.get(controller).partition.leader_epoch;
         for winner in 0..self.ids.len() {
             let mut deciding = self.controllers.get(controller).clone();
             // Moving a replica to the front makes it win the election, if it is eligible.
@@ -53,8 +56,9 @@ impl World {
                 break;
             }
 
+            // Every stored controller state has the base partition epoch.
             let wrote = deciding.partition.partition_epoch != baseline::BASE_PARTITION_EPOCH;
-            let elected = deciding.partition.leader_epoch != before;
+            let elected = deciding.partition.leader_epoch != epoch_before;
             let decision = Decision {
                 broker: process.map_or(0, |process| self.intern_broker(&process)),
                 controller: self.intern_controller(deciding),

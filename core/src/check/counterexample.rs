@@ -70,6 +70,7 @@ impl Checker {
     /// swap broker ids between stored states, so this finds an equivalent path on which every broker keeps its id.
     fn concrete_path(&self, world: &mut World, to: u32) -> Vec<(Choice, State)> {
         let mut symmetry = self.symmetry.clone();
+        // `stored` follows the path as the search stored it, and `real` the one with fixed ids.
         let mut stored = self.start;
         if let Some(symmetry) = &mut symmetry {
             stored = symmetry.canonical(world, &stored);
@@ -142,7 +143,7 @@ fn describe_choice(world: &World, before: &State, choice: Choice, after: &State)
     match choice.act {
         Act::Produce => CheckEvent::Produce {
             broker,
-            record: after.next - 1,
+            record: after.next_record - 1,
         },
         Act::Retry(record) => CheckEvent::Retry { broker, record },
         Act::Fetch => describe_fetch(world, before, choice.index, false),
@@ -152,7 +153,7 @@ fn describe_choice(world: &World, before: &State, choice: Choice, after: &State)
             CheckEvent::ChangeIsr {
                 leader: broker,
                 replica: id(other),
-                joins: leader.committed >> other & 1 == 0,
+                joins: leader.committed_isr >> other & 1 == 0,
                 lost: matches!(choice.act, Act::ChangeIsrLost(_)),
             }
         }

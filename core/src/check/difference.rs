@@ -30,6 +30,7 @@ pub(super) fn period(settings: &Settings) -> Millis {
         .max(settings.replica_lag_time_max.0)
         .max(settings.hw_checkpoint_interval.0)
         .max(settings.heartbeat_interval.0);
+    // Round up to a whole second, with a margin of more than one second.
     Millis((longest / 1_000 + 2) * 1_000)
 }
 

@@ -1,8 +1,14 @@
 //! Computes the successors of a state: the enabled events and their results.
+//!
+//! Throughout, `index` is the acting broker's position among the replicas, and `broker` is the id
+//! of its state in the `World`. Each successor begins as a copy of the current state, which is
+//! then changed in place and either finished or discarded.
 
 use super::event::{Act, Choice};
 use super::question::Fault;
-use super::state::{CONFLICT, DUPLICATE, EPOCH_DECREASED, NO_POSITION, State, TWO_LEADERS};
+use super::state::{
+    CONFLICT, DUPLICATE, EPOCH_DECREASED, NO_POSITION, State, TWO_LEADERS, UNLIMITED_FAULTS,
+};
 use super::world::{Effect, View, World};
 
 /// Records which of the search's limits kept it from exploring an event.
@@ -29,6 +35,7 @@ pub(super) struct Expansion<'a> {
 /// because copying states is a large part of the search time, especially in wasm.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Successors {
+    /// Only the first `count` slots are in use. The others are kept for reuse.
     slots: Vec<(Choice, State)>,
     count: usize,
 }
@@ -100,10 +107,10 @@ impl Expansion<'_> {
     /// Adds the write of the next record, and the retry of each unacknowledged one.
     fn add_produces(&mut self, index: u8) {
         let broker = self.state.brokers[usize::from(index)];
-        let next = self.state.next;
+        let next = self.state.next_record;
         if let Some(effect) = self.world.produce(broker, next) {
             if next <= self.world.bounds.records {
-                self.add(index, Act::Produce).next += 1;
+                self.add(index, Act::Produce).next_record += 1;
                 self.apply_effect(index, effect);
             } else {
                 self.hit.records = true;
@@ -167,6 +174,7 @@ impl Expansion<'_> {
             self.found.discard_last();
             return;
         }
+        // Otherwise the response itself brings the leader up to date.
         if !lost && keeps_epoch {
             after.positions[usize::from(index)] = after.newest();
         }
@@ -222,11 +230,11 @@ impl Expansion<'_> {
         let broker = self.state.brokers[usize::from(index)];
         // Whether one of the skipped records names another leader, or none.
         let mut missed = false;
-        for position in self.state.positions[usize::from(index)] + 1..self.state.length {
+        for position in self.state.positions[usize::from(index)] + 1..self.state.history_len {
             let record = self.state.record(position);
             let demoted = missed;
             missed |= record.leader() != Some(index);
-            if !self.state.is_target(index, position) {
+            if !self.state.needs_change(index, position) {
                 continue;
             }
 
@@ -253,7 +261,8 @@ impl Expansion<'_> {
         }
 
         let view = self.world.controller_view(self.state.controller);
-        if view.fenced >> index & 1 == 1 {
+        let is_fenced = view.fenced >> index & 1 == 1;
+        if is_fenced {
             self.add_controller_event(index, Act::Unfence);
             return;
         }
@@ -281,6 +290,7 @@ impl Expansion<'_> {
             Act::Unfence => world.unfence(broker, controller),
             Act::Fence => world.fence(controller, index),
             Act::Move => world.move_leader(controller, index),
+            // A crash or a power loss, which the controller notices at once.
             _ => world.session_expires(controller, index),
         };
 
@@ -349,7 +359,7 @@ impl Expansion<'_> {
         };
         if let Some(fault) = choice.act.fault() {
             after.faults = after.faults.after(fault);
-            if after.faults_left != u8::MAX {
+            if after.faults_left != UNLIMITED_FAULTS {
                 after.faults_left -= 1;
             }
         }
@@ -406,7 +416,11 @@ fn expose(world: &mut World, after: &mut State, leader: u32) {
     let view = world.view(leader);
     let exposed = &view.log[..usize::from(view.hw).min(view.log.len())];
     let visible = world.sequences.get(after.visible);
-    if visible.iter().zip(exposed).any(|(a, b)| *a != b.0) {
+    if visible
+        .iter()
+        .zip(exposed)
+        .any(|(seen, (number, _))| seen != number)
+    {
         after.flags |= CONFLICT;
     }
 

@@ -20,6 +20,8 @@ const LAG_TIME: Millis = Millis(1_000);
 const LATENCY: Millis = Millis(1);
 /// The produce request timeout in an exported scenario. It is longer than any such scenario lasts.
 const PRODUCE_TIMEOUT: Millis = Millis(86_400_000);
+/// The gap in ms between two steps of one event. It leaves time for a few round trips.
+const STEP_GAP: u64 = 10;
 
 impl Counterexample {
     /// Exports the counterexample as a scenario. Replica order decides elections, so this tries
@@ -54,13 +56,13 @@ impl Counterexample {
         let mut writer = Writer {
             period: period(&settings),
             steps: Vec::new(),
-            waiting: Vec::new(),
+            held: Vec::new(),
             clean: BrokerSet::new(),
             attempts: 0,
         };
 
         for &broker in &settings.brokers {
-            writer.waiting.push((broker, Vec::new()));
+            writer.held.push((broker, Vec::new()));
             writer.step(Millis(0), Action::HoldMetadata(broker));
         }
 
@@ -92,6 +94,7 @@ impl Counterexample {
 /// simulator behaves as the search does.
 fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
     let asked = &question.settings;
+    // As in the search, sequence numbers matter only with both retries and idempotence.
     let stamped = asked.idempotence && question.faults.allows(super::question::Fault::Retry);
     let mut brokers = order.clone();
     brokers.sort_unstable();
@@ -144,7 +147,7 @@ struct Writer {
     period: Millis,
     steps: Vec<Step>,
     /// The undelivered metadata images for each broker.
-    waiting: Vec<(BrokerId, Vec<HeldImage>)>,
+    held: Vec<(BrokerId, Vec<HeldImage>)>,
     /// The brokers that must report a clean shutdown when they next register.
     clean: BrokerSet,
     /// The number of produce steps so far, which makes the id of each retry unique.
@@ -160,15 +163,15 @@ impl Writer {
     }
 
     fn held_images(&mut self, broker: BrokerId) -> Option<&mut Vec<HeldImage>> {
-        let (_, images) = self.waiting.iter_mut().find(|(id, _)| *id == broker)?;
+        let (_, images) = self.held.iter_mut().find(|(id, _)| *id == broker)?;
         Some(images)
     }
 
     /// Records that the controller sent the state of `partition` to every broker. `times` is the number of updates.
     fn published(&mut self, times: usize, partition: &PartitionState) {
-        for (_, waiting) in &mut self.waiting {
+        for (_, held) in &mut self.held {
             for _ in 0..times {
-                waiting.push(HeldImage {
+                held.push(HeldImage {
                     epoch: partition.leader_epoch,
                     isr: partition.isr.clone(),
                 });
@@ -226,7 +229,7 @@ impl Writer {
     fn change_isr(&mut self, at: Millis, leader: BrokerId, lost: bool, partition: &PartitionState) {
         // The leader already has every partition change. Also deliver the broker registration
         // changes that were held back, so that it knows which brokers may join the ISR.
-        self.deliver_all(Millis(at.0 - 20), leader);
+        self.deliver_all(Millis(at.0 - 2 * STEP_GAP), leader);
 
         if lost {
             self.step(at, Action::LoseAlterPartitionResponse(leader));
@@ -235,7 +238,10 @@ impl Writer {
         if lost {
             // The leader retries AlterPartition after the lost response. Let the retry through: the
             // controller rejects it as stale, so the leader waits for metadata.
-            self.step(Millis(at.0 + 20), Action::ReleaseAlterPartition(leader));
+            self.step(
+                Millis(at.0 + 2 * STEP_GAP),
+                Action::ReleaseAlterPartition(leader),
+            );
         }
 
         self.published(1, partition);
@@ -264,7 +270,7 @@ impl Writer {
     fn fetch(&mut self, at: Millis, broker: BrokerId, lost: bool, asked: &[Asked]) {
         let rounds = asked.split_inclusive(|request| *request == Asked::Fetch);
         for (index, round) in rounds.enumerate() {
-            let begin = at.0 + 10 * index as u64;
+            let begin = at.0 + STEP_GAP * index as u64;
             let fetch = Action::Fetch {
                 broker,
                 rounds: 1,
@@ -288,7 +294,7 @@ impl Writer {
         before: &Snapshot,
         after: &Snapshot,
     ) {
-        let Some(waiting) = self.held_images(broker) else {
+        let Some(held) = self.held_images(broker) else {
             return;
         };
 
@@ -296,24 +302,24 @@ impl Writer {
         let find = |snapshot: &Snapshot| snapshot.brokers.iter().find(|b| b.id == broker).cloned();
         let isr = find(after).map(|b| b.committed_isr()).unwrap_or_default();
         let wanted = |image: &HeldImage| image.epoch == epoch && (!leads || image.isr == isr);
-        let count = waiting
-            .iter()
-            .rposition(wanted)
-            .map_or(0, |index| index + 1);
+        let count = held.iter().rposition(wanted).map_or(0, |index| index + 1);
 
         // If the broker lost and then regained leadership in the held metadata, deliver the loss separately, so that
         // the broker steps down first.
         let led = find(before).and_then(|b| b.leader().map(|leader| leader.epoch));
-        let demoted = match led {
+        let before_reelection = match led {
             Some(old) if leads && old < epoch => {
-                let taken = waiting.get(..count).unwrap_or_default();
+                let taken = held.get(..count).unwrap_or_default();
                 taken.iter().take_while(|image| image.epoch < epoch).count()
             }
             _ => 0,
         };
 
-        waiting.drain(..count.min(waiting.len()));
-        for (later, images) in [(0, demoted), (10, count.saturating_sub(demoted))] {
+        held.drain(..count.min(held.len()));
+        for (later, images) in [
+            (0, before_reelection),
+            (STEP_GAP, count.saturating_sub(before_reelection)),
+        ] {
             if images > 0 {
                 self.step(
                     Millis(at.0 + later),
@@ -327,11 +333,11 @@ impl Writer {
     }
 
     fn deliver_all(&mut self, at: Millis, broker: BrokerId) {
-        let Some(waiting) = self.held_images(broker) else {
+        let Some(held) = self.held_images(broker) else {
             return;
         };
-        let count = u32::try_from(waiting.len()).unwrap_or(u32::MAX);
-        waiting.clear();
+        let count = u32::try_from(held.len()).unwrap_or(u32::MAX);
+        held.clear();
         if count > 0 {
             let count = Some(count);
             self.step(at, Action::DeliverMetadata { broker, count });
@@ -367,9 +373,10 @@ impl Writer {
         }
 
         self.step(at, action);
-        if let Some(waiting) = self.held_images(broker) {
-            waiting.clear();
+        if let Some(held) = self.held_images(broker) {
+            held.clear();
         }
+        // The controller publishes the fencing, unless the broker was fenced already.
         self.published(usize::from(!was_fenced), &after.partition);
     }
 
@@ -384,7 +391,7 @@ impl Writer {
             },
         );
         self.step(
-            Millis(at.0 + 10),
+            Millis(at.0 + STEP_GAP),
             Action::Start {
                 broker,
                 clean,
@@ -396,8 +403,8 @@ impl Writer {
         self.step(later, Action::HoldMetadata(broker));
         // The controller publishes metadata twice: when the broker registers and when it is unfenced.
         self.published(2, partition);
-        if let Some(waiting) = self.held_images(broker) {
-            waiting.clear();
+        if let Some(held) = self.held_images(broker) {
+            held.clear();
         }
     }
 }

@@ -70,6 +70,7 @@ pub struct Faults {
     crashed: BrokerSet,
     /// Retention ran, and may have deleted the batches by which a replica recognises a retry.
     records_deleted: bool,
+    /// The controller's current leader, to tell whether a `bounce` hits it.
     leader: Option<BrokerId>,
 }
 
@@ -135,6 +136,7 @@ impl Faults {
                 reason,
             } => {
                 self.note_replica_change(&scenario.settings, before, after);
+                // A cancelled reassignment can put a replica into the ISR without a proposal.
                 self.isr_forced |= *reason == ChangeReason::ReassignmentCancelled
                     && !after.isr.minus(&before.isr).is_empty();
                 self.leader = after.leader;

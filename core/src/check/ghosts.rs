@@ -119,6 +119,7 @@ impl Ghosts {
 
     /// Marks a leader's records below its HW as visible.
     fn expose(&mut self, log: &Log) {
+        // The visible prefix begins at the log start, which need not be offset 0.
         if self.visible.batches().is_empty() && self.visible.leo() < log.log_start() {
             self.visible = Log::new(log.log_start());
         }

@@ -99,6 +99,7 @@ impl<T: Hash + Eq> Interner<T> {
         Q: Hash + Eq + ?Sized,
         T: Borrow<Q>,
     {
+        // Keeping half of the slots free makes the probe below short, and ensures that it ends.
         if self.items.len() * 2 >= self.slots.len() {
             self.grow();
         }
@@ -153,6 +154,7 @@ impl<T: Hash + Eq> Interner<T> {
 /// A hash table from nonzero 64-bit keys to small values.
 #[derive(Clone, Debug)]
 pub(super) struct Table<V> {
+    /// An open-addressing table in which key 0 marks a free slot. Its length is a power of two.
     slots: Vec<(u64, V)>,
     used: usize,
 }

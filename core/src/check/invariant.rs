@@ -80,10 +80,10 @@ fn check_log(log: &Log, up: bool, relaxed: bool) -> Option<String> {
         .find(|pair| pair[0].end() != pair[1].base);
 
     let entries = log.epochs().entries();
-    let ascending = entries
+    let cache_ascends = entries
         .windows(2)
         .all(|pair| pair[0].0 < pair[1].0 && pair[0].1 < pair[1].1);
-    let sorted = batches
+    let log_epochs_ascend = batches
         .windows(2)
         .all(|pair| pair[0].epoch <= pair[1].epoch);
 
@@ -101,8 +101,8 @@ fn check_log(log: &Log, up: bool, relaxed: bool) -> Option<String> {
         batches.iter().all(|batch| batch.count > 0) => "an empty batch";
         batches.last().is_none_or(|last| last.end() == leo) => "LEO {leo} is not the end of the last batch";
         batches.first().is_some_and(|first| first.base <= start) || start == leo => "log start {start} is before the first batch";
-        ascending => "the epoch cache does not ascend: {entries:?}";
-        relaxed || !sorted || mismatched.is_none() => "the epoch cache {entries:?} does not match {mismatched:?}";
+        cache_ascends => "the epoch cache does not ascend: {entries:?}";
+        relaxed || !log_epochs_ascend || mismatched.is_none() => "the epoch cache {entries:?} does not match {mismatched:?}";
         log.lso() <= hw => "LSO {} is beyond HW {hw}", log.lso();
     }
 }

@@ -38,7 +38,7 @@ pub(super) fn violated(world: &World, state: &State, asked: PropertySet) -> Prop
         let min_isr = world
             .settings
             .effective_min_isr(world.settings.min_insync_replicas);
-        let committed_isr_size = leader.committed.count_ones();
+        let committed_isr_size = leader.committed_isr.count_ones();
         let meets_min_isr = committed_isr_size >= min_isr;
 
         require(Property::AckedDurable, acked & !leader.records == 0);
@@ -50,7 +50,7 @@ pub(super) fn violated(world: &World, state: &State, asked: PropertySet) -> Prop
         require(Property::NaiveHwMonotone, hw_covers_visible);
         require(
             Property::EffIsrSuperset,
-            !meets_min_isr || candidates & !leader.maximal == 0,
+            !meets_min_isr || candidates & !leader.maximal_isr == 0,
         );
     }
 

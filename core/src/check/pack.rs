@@ -3,6 +3,9 @@
 //! Monotonic counters (metadata offset, partition epoch, broker epoch, incarnation, message ids) reduce to "current" or
 //! "older". Timestamps are dropped because any time may pass between events, as are values that the next event
 //! overwrites.
+//!
+//! Each `unpack_*` function reads the bytes in the order in which they were packed. An optional
+//! index or offset is stored plus one, so that 0 can mean `None`.
 
 use super::baseline::{self, BASE_PARTITION_EPOCH, current_epoch};
 use super::replica_ids::ReplicaIds;

@@ -95,7 +95,9 @@ pub struct Budget(u64);
 impl Budget {
     /// The largest number of times that a fault can be allowed, short of allowing it without limit.
     pub const MOST: u8 = 14;
+    /// Each fault has a four-bit count, whose highest value means "any number of times".
     const UNBOUNDED: u64 = 15;
+    const COUNT_MASK: u64 = 0b1111;
 
     /// A budget that allows no faults.
     pub const NONE: Budget = Budget(0);
@@ -158,11 +160,11 @@ impl Budget {
     }
 
     fn left(self, fault: Fault) -> u64 {
-        (self.0 >> fault.shift()) & 15
+        (self.0 >> fault.shift()) & Budget::COUNT_MASK
     }
 
     fn put(self, fault: Fault, value: u64) -> Budget {
-        Budget((self.0 & !(15 << fault.shift())) | (value << fault.shift()))
+        Budget((self.0 & !(Budget::COUNT_MASK << fault.shift())) | (value << fault.shift()))
     }
 }
 

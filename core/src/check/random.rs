@@ -108,6 +108,7 @@ impl Draft {
             .collect()
     }
 
+    /// A random duration. Its scale is drawn first, so that short and long ones are both common.
     fn time(&mut self) -> Millis {
         let most = self.random.one_of(&[2, 20, 600, 3_000, 12_000]);
         Millis(self.random.below(most))

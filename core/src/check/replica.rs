@@ -1,11 +1,14 @@
 //! The search's replica events (append, fetch, metadata, ISR changes), run on the broker state machine. Results are
 //! cached by the states of the participants, so a transition runs once per pair of broker states instead of once per
 //! search state.
+//!
+//! A `u32` that stands for a broker or the controller is the id of its state in the `World`. An
+//! event returns `None` if it is impossible or changes nothing.
 
 use super::event::Asked;
 use super::outbox::Outbox;
 use super::pack;
-use super::world::{Effect, Record, World};
+use super::world::{Effect, PartitionRecord, World};
 use crate::kafka::broker::Broker;
 use crate::kafka::ids::{MessageId, Millis, Offset, SendId};
 use crate::kafka::message::{Body, FetchResponse, Message, ProduceRequest};
@@ -17,6 +20,7 @@ const MAX_EXCHANGES: usize = 40;
 /// The kind of a search event, as part of the key under which the event's result is cached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
+    // The kinds start at 1, because a cache key must not be 0.
     Produce = 1,
     Learn,
     Stop,
@@ -35,6 +39,7 @@ pub(super) enum Kind {
 }
 
 /// Packs the cache key for an event's result from its kind, two state ids or values, and an argument.
+/// From the top, they take 6, 26, 26 and 6 bits.
 pub(super) fn key(kind: Kind, first: u32, second: u32, argument: u8) -> u64 {
     (kind as u64) << 58
         | u64::from(first & 0x3FF_FFFF) << 32
@@ -102,13 +107,17 @@ impl World {
     /// Applies the partition metadata in `record` to a running broker. `missed` means that the broker lost its
     /// leadership in an earlier metadata change that it never applied. The broker then steps down first, dropping its
     /// delayed requests and its followers' fetch positions.
-    pub fn learn(&mut self, broker: u32, record: Record, missed: bool) -> Option<Effect> {
+    pub fn learn(&mut self, broker: u32, record: PartitionRecord, missed: bool) -> Option<Effect> {
         let leads = self.view(broker).leads;
         let missed = missed && leads && record.epoch() > 0;
         let key = key(Kind::Learn, broker, u32::from(record.0), u8::from(missed));
         self.memoized(key, |world| {
             let mut image = world.image(record);
-            let demotion = world.image(Record::new(None, record.epoch().saturating_sub(1), 0));
+            let demotion = world.image(PartitionRecord::new(
+                None,
+                record.epoch().saturating_sub(1),
+                0,
+            ));
             let effect = world.update_broker(broker, |world, copy, outbox| {
                 if missed {
                     copy.apply_metadata(&world.context(), &demotion, outbox);
@@ -141,7 +150,12 @@ impl World {
 
     /// Restarts a broker without the controller noticing. It resumes from the partition `record`
     /// that it last applied.
-    pub fn bounce(&mut self, broker: u32, record: Record, keep: Option<u8>) -> Option<Effect> {
+    pub fn bounce(
+        &mut self,
+        broker: u32,
+        record: PartitionRecord,
+        keep: Option<u8>,
+    ) -> Option<Effect> {
         let argument = keep.map_or(0, |keep| keep + 1);
         let key = key(Kind::Bounce, broker, u32::from(record.0), argument);
         self.memoized(key, |world| {
@@ -167,6 +181,7 @@ impl World {
     /// Runs one fetch by `follower`, including any truncation requests before it. If the follower truncates records,
     /// the event ends without the fetch. `lost` drops the fetch response, so it cannot apply to an event that only
     /// truncates.
+    /// `Effect::first` is the leader's new state, and `Effect::second` the follower's.
     pub fn fetch(&mut self, leader: u32, follower: u32, lost: bool) -> Option<Effect> {
         let kind = if lost { Kind::FetchLost } else { Kind::Fetch };
         self.memoized(key(kind, leader, follower, 0), |world| {
@@ -202,7 +217,7 @@ impl World {
         outbox: &mut Outbox,
     ) -> Option<()> {
         let context = self.context();
-        let leo = following.leo();
+        let leo_before = following.leo();
         following.follower_fetch_due(&context, 0, outbox);
 
         for _ in 0..MAX_EXCHANGES {
@@ -211,7 +226,7 @@ impl World {
                 let diverges = leading
                     .read(fetch, &context)
                     .is_ok_and(|read| read.diverging.is_some());
-                if !diverges && following.leo() < leo {
+                if !diverges && following.leo() < leo_before {
                     // The follower has finished truncating, which is an event of its own.
                     return (!lost).then_some(());
                 }
@@ -338,8 +353,8 @@ impl World {
         if !drops {
             isr.insert(replica);
         }
-        if (drops && !out_of_sync.contains(replica)) || !leading.propose_isr(&context, &isr, outbox)
-        {
+        let drops_in_sync_replica = drops && !out_of_sync.contains(replica);
+        if drops_in_sync_replica || !leading.propose_isr(&context, &isr, outbox) {
             return None;
         }
 

@@ -1,15 +1,18 @@
 //! Breadth-first search, so the first counterexample is a shortest one. The caller can advance it a limited number of
 //! states at a time, which keeps the web page responsive.
+//!
+//! A *level* holds the states at one depth. States are numbered as they are found and expanded in
+//! the same order, so the queues need not store those numbers.
 
 use super::event::Choice;
 use super::expand::{BoundsHit, Expansion, Successors};
 use super::judge::violated;
 use super::property::{Property, PropertySet};
 use super::question::{InvalidQuestion, Question};
-use super::state::{MAX_HISTORY, NO_POSITION, State, Words};
+use super::state::{MAX_HISTORY, NO_POSITION, State, UNLIMITED_FAULTS, Words};
 use super::store::{ChunkedVec, Fingerprints, Queue};
 use super::symmetry::Symmetry;
-use super::world::{MAX_REPLICAS, Record, World};
+use super::world::{MAX_REPLICAS, PartitionRecord, World};
 
 /// The predecessor of the initial state.
 const NO_PARENT: u32 = u32::MAX;
@@ -199,6 +202,7 @@ impl Checker {
 
     /// Whether the search has explored every reachable state.
     pub fn exhausted(&self) -> bool {
+        // A state whose history did not fit was dropped, although it is within the bounds.
         self.level.is_empty() && self.next_level.is_empty() && !self.hit.history
     }
 
@@ -350,12 +354,12 @@ fn initial_state(world: &mut World, question: &Question) -> State {
         visible: 0,
         acked: 0,
         faults: question.faults,
-        faults_left: question.most_faults.unwrap_or(u8::MAX),
-        next: 1,
+        faults_left: question.most_faults.unwrap_or(UNLIMITED_FAULTS),
+        next_record: 1,
         flags: 0,
         positions: [NO_POSITION; MAX_REPLICAS],
-        history: [Record::default(); MAX_HISTORY],
-        length: 0,
+        history: [PartitionRecord::default(); MAX_HISTORY],
+        history_len: 0,
     };
 
     for (index, number) in brokers.into_iter().enumerate() {

@@ -3,7 +3,7 @@
 
 use super::intern::mix;
 use super::question::Budget;
-use super::world::{MAX_REPLICAS, Record, World};
+use super::world::{MAX_REPLICAS, PartitionRecord, World};
 
 /// The maximum number of partition changes in `State::history`. A state that needs more is dropped, and the search
 /// reports that it hit this bound.
@@ -11,6 +11,9 @@ pub(super) const MAX_HISTORY: usize = 20;
 
 /// The value in `State::positions` for a stopped broker, which applies no metadata.
 pub(super) const NO_POSITION: u8 = u8::MAX;
+
+/// The value of `State::faults_left` if the total number of faults has no limit.
+pub(super) const UNLIMITED_FAULTS: u8 = u8::MAX;
 
 /// The flag that is set once consumers could read two different records at the same offset.
 pub(super) const CONFLICT: u8 = 1;
@@ -23,6 +26,7 @@ pub(super) const EPOCH_DECREASED: u8 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct State {
+    /// The id of each broker's state in the `World`, by replica index.
     pub brokers: [u32; MAX_REPLICAS],
     pub controller: u32,
     /// The interned id of the longest log prefix that was ever visible to consumers.
@@ -31,18 +35,18 @@ pub(super) struct State {
     pub acked: u32,
     /// How many more times each kind of fault may happen.
     pub faults: Budget,
-    /// How many more faults of any kind may happen, or 255 for no limit.
+    /// How many more faults of any kind may happen, or `UNLIMITED_FAULTS`.
     pub faults_left: u8,
     /// The number that the next produced record gets.
-    pub next: u8,
+    pub next_record: u8,
     /// Past violations, such as [`CONFLICT`]. These bits are never cleared.
     pub flags: u8,
     /// For each broker, the index in `history` of the last partition change that it applied.
     pub positions: [u8; MAX_REPLICAS],
     /// The partition changes that some broker still needs, oldest first. The last is the controller's current state.
-    pub history: [Record; MAX_HISTORY],
+    pub history: [PartitionRecord; MAX_HISTORY],
     /// The number of entries of `history` that are in use.
-    pub length: u8,
+    pub history_len: u8,
 }
 
 /// A search state serialized as 32-bit words, for the queue of states to expand.
@@ -62,11 +66,12 @@ fn step(hash: u64, bits: u64) -> u64 {
 }
 
 impl State {
+    /// The position in `history` of the controller's current partition record.
     pub fn newest(&self) -> u8 {
-        self.length - 1
+        self.history_len - 1
     }
 
-    pub fn record(&self, position: u8) -> Record {
+    pub fn record(&self, position: u8) -> PartitionRecord {
         self.history
             .get(usize::from(position))
             .copied()
@@ -74,11 +79,11 @@ impl State {
     }
 
     /// Appends a partition record to the history. Returns false if the history is full.
-    pub fn push(&mut self, record: Record) -> bool {
-        match self.history.get_mut(usize::from(self.length)) {
+    pub fn push(&mut self, record: PartitionRecord) -> bool {
+        match self.history.get_mut(usize::from(self.history_len)) {
             Some(free) => {
                 *free = record;
-                self.length += 1;
+                self.history_len += 1;
                 true
             }
             None => false,
@@ -87,10 +92,10 @@ impl State {
 
     /// Whether the replica at `index` needs the partition change at `position` in `history`. It does if the change
     /// names it as leader or is the last change of a leader epoch.
-    pub fn is_target(&self, index: u8, position: u8) -> bool {
+    pub fn needs_change(&self, index: u8, position: u8) -> bool {
         let record = self.record(position);
         let last_of_epoch =
-            position + 1 >= self.length || self.record(position + 1).epoch() != record.epoch();
+            position + 1 >= self.history_len || self.record(position + 1).epoch() != record.epoch();
         last_of_epoch || record.leader() == Some(index)
     }
 
@@ -99,30 +104,31 @@ impl State {
     /// it names has applied it.
     pub fn normalise(&mut self, world: &World) {
         let newest = self.newest();
-        let (last, led) = self.targets();
+        let (last, led) = self.needed_changes();
         // Entry `i + 1` is a bit mask of the partition changes that replica `i` has yet to apply. Entry 0 means "no
         // leader" and stays empty.
         let mut learnable = [0_u32; 8];
 
         // Advance each broker to the first change that affects it, and mark the changes to keep.
-        let mut wanted = 1 << newest;
+        let mut kept = 1 << newest;
         for index in 0..world.ids.len() {
             if !world.view(self.brokers[index]).up {
                 self.positions[index] = NO_POSITION;
                 continue;
             }
-            let targets = last | led[index + 1];
+            let needed = last | led[index + 1];
             let from = self.positions[index].min(newest);
-            // `targets >> from` is never 0, because every broker has to apply the newest partition change.
-            let at = u32::from(from) + (targets >> from).trailing_zeros();
+            // `needed >> from` is never 0, because every broker has to apply the newest partition change.
+            let at = u32::from(from) + (needed >> from).trailing_zeros();
             self.positions[index] = at as u8;
-            learnable[index + 1] = targets & !((2 << at) - 1);
-            wanted |= 1 << at | learnable[index + 1];
+            let applied: u32 = (2 << at) - 1;
+            learnable[index + 1] = needed & !applied;
+            kept |= 1 << at | learnable[index + 1];
         }
 
         // Move the marked changes to the front of the history.
         let mut length = 0;
-        let mut rest: u32 = wanted;
+        let mut rest: u32 = kept;
         while rest != 0 {
             let position = rest.trailing_zeros();
             rest &= rest - 1;
@@ -136,26 +142,29 @@ impl State {
             length += 1;
         }
         // Clear the unused slots, because states are compared and hashed whole.
-        for record in &mut self.history[length..usize::from(self.length)] {
-            *record = Record::default();
+        for record in &mut self.history[length..usize::from(self.history_len)] {
+            *record = PartitionRecord::default();
         }
 
         // A change's new position is the number of kept changes before it.
         for position in &mut self.positions[..world.ids.len()] {
             if *position != NO_POSITION {
-                *position = (wanted & ((1 << *position) - 1)).count_ones() as u8;
+                *position = (kept & ((1 << *position) - 1)).count_ones() as u8;
             }
         }
-        self.length = length as u8;
+        self.history_len = length as u8;
     }
 
     /// Returns bit masks over the partition changes in `history`. The first marks the last change of each leader epoch.
     /// In the array, entry `i + 1` marks the changes that name replica `i` as leader.
-    fn targets(&self) -> (u32, [u32; 8]) {
+    fn needed_changes(&self) -> (u32, [u32; 8]) {
         let mut last = 1 << self.newest();
         let mut led = [0_u32; 8];
         let mut before = None;
-        for (position, record) in self.history[..usize::from(self.length)].iter().enumerate() {
+        for (position, record) in self.history[..usize::from(self.history_len)]
+            .iter()
+            .enumerate()
+        {
             led[record.leader_slot()] |= 1 << position;
             if before.is_some_and(|epoch| epoch != record.epoch()) {
                 last |= 1 << (position - 1);
@@ -176,7 +185,7 @@ impl State {
         two = step(two, both(first, second));
         one = step(one, both(third, fourth));
         two = step(two, both(fifth, self.packed_positions(MAX_REPLICAS)));
-        for four in self.history[..usize::from(self.length)].chunks(4) {
+        for four in self.history[..usize::from(self.history_len)].chunks(4) {
             let word = four.iter().fold(0, |word, r| word << 16 | u64::from(r.0));
             one = step(one, word);
         }
@@ -185,9 +194,9 @@ impl State {
 
     /// Packs the four one-byte fields into a word.
     fn head(&self) -> u32 {
-        u32::from(self.next)
+        u32::from(self.next_record)
             | u32::from(self.flags) << 8
-            | u32::from(self.length) << 16
+            | u32::from(self.history_len) << 16
             | u32::from(self.faults_left) << 24
     }
 
@@ -212,7 +221,7 @@ impl State {
         ]);
         to.extend_from_slice(&self.brokers[..replicas]);
         to.push(self.packed_positions(replicas));
-        for pair in self.history[..usize::from(self.length)].chunks(2) {
+        for pair in self.history[..usize::from(self.history_len)].chunks(2) {
             let second = pair.get(1).map_or(0, |record| u32::from(record.0));
             to.push(pair.first().map_or(0, |record| u32::from(record.0)) | second << 16);
         }
@@ -229,11 +238,11 @@ impl State {
             acked: word(3),
             faults: Budget::from_bits(u64::from(word(4)) | u64::from(word(5)) << 32),
             faults_left: (head >> 24) as u8,
-            next: head as u8,
+            next_record: head as u8,
             flags: (head >> 8) as u8,
             positions: [NO_POSITION; MAX_REPLICAS],
-            history: [Record::default(); MAX_HISTORY],
-            length: ((head >> 16) as u8).min(MAX_HISTORY as u8),
+            history: [PartitionRecord::default(); MAX_HISTORY],
+            history_len: ((head >> 16) as u8).min(MAX_HISTORY as u8),
         };
 
         let mut positions = word(HEADER_WORDS + replicas);
@@ -247,10 +256,10 @@ impl State {
         }
 
         let first = HEADER_WORDS + replicas + 1;
-        for index in 0..usize::from(state.length) {
+        for index in 0..usize::from(state.history_len) {
             let pair = word(first + index / 2);
-            state.history[index] = Record((pair >> (16 * (index % 2))) as u16);
+            state.history[index] = PartitionRecord((pair >> (16 * (index % 2))) as u16);
         }
-        (state, first + usize::from(state.length).div_ceil(2))
+        (state, first + usize::from(state.history_len).div_ceil(2))
     }
 }

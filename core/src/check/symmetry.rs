@@ -7,7 +7,7 @@
 use super::baseline::current_epoch;
 use super::intern::{Table, mix};
 use super::state::{State, Words};
-use super::world::{MAX_REPLICAS, Record, View, World};
+use super::world::{MAX_REPLICAS, PartitionRecord, View, World};
 use crate::kafka::broker::{Broker, Role};
 use crate::kafka::controller::Controller;
 use crate::kafka::ids::{BrokerId, BrokerSet};
@@ -44,6 +44,7 @@ impl Symmetry {
 
     /// Returns the one representative of all the states that differ from `state` only by a permutation of brokers.
     pub fn canonical(&mut self, world: &mut World, state: &State) -> State {
+        // Each entry is a replica's colour and its current index.
         let mut places = [(0_u64, 0_u8); MAX_REPLICAS];
         let order = &mut places[..self.replicas];
         for (index, entry) in order.iter_mut().enumerate() {
@@ -127,7 +128,7 @@ impl Symmetry {
             found
         });
 
-        for record in &mut renamed.history[..usize::from(state.length)] {
+        for record in &mut renamed.history[..usize::from(state.history_len)] {
             *record = rename_record(*record, renaming, self.replicas);
         }
         renamed
@@ -147,8 +148,8 @@ fn broker_colour(view: &View) -> u64 {
         | u64::from(view.epoch) << 8
         | u64::from(view.epoch_start) << 16
         | u64::from(view.hw) << 24
-        | u64::from(view.committed.count_ones()) << 32
-        | u64::from(view.maximal.count_ones()) << 40);
+        | u64::from(view.committed_isr.count_ones()) << 32
+        | u64::from(view.maximal_isr.count_ones()) << 40);
     for (number, epoch) in &view.log {
         hash = mix(hash ^ (u64::from(*number) << 8 | u64::from(*epoch)));
     }
@@ -196,12 +197,12 @@ fn next_permutation(group: &mut [(u64, u8)]) -> bool {
     true
 }
 
-fn rename_record(record: Record, renaming: &Renaming, replicas: usize) -> Record {
+fn rename_record(record: PartitionRecord, renaming: &Renaming, replicas: usize) -> PartitionRecord {
     let isr = (0..replicas)
         .filter(|index| record.isr() >> index & 1 == 1)
         .fold(0, |mask, index| mask | 1 << renaming[index]);
     let leader = record.leader().map(|index| renaming[usize::from(index)]);
-    Record::new(leader, record.epoch(), isr)
+    PartitionRecord::new(leader, record.epoch(), isr)
 }
 
 fn rename_broker(world: &World, mut renamed: Broker, renaming: &Renaming) -> Broker {

@@ -82,6 +82,7 @@ struct Sample {
 /// The cluster state after a sampled event, saved both just after the event and at the end of that event's millisecond.
 /// `Run::at` must reproduce the first if the next event has the same timestamp, and the second otherwise.
 struct Candidate {
+    /// The number of events up to and including the sampled one.
     events: usize,
     at: Millis,
     just_after: Cluster,
@@ -108,6 +109,8 @@ impl Candidate {
 /// The number of simulator inputs after which the cluster state is first saved, to check that `Run::at` reproduces it.
 const FIRST_SAMPLE: u64 = 3;
 
+/// Checks each state of a run and saves a few. A saved state is a `candidate` until the next event
+/// turns it into one of the `samples`.
 #[derive(Default)]
 struct Watcher {
     guard: Guard,
@@ -160,7 +163,9 @@ impl Watcher {
 fn check_event_order(run: &Run) -> Result<(), String> {
     let mut before: Option<&Event> = None;
     for (index, event) in run.events.iter().enumerate() {
-        let expected = before.map_or(0, |b| if b.at == event.at { b.sequence + 1 } else { 0 });
+        // Sequence numbers restart at 0 in each millisecond.
+        let expected_sequence =
+            before.map_or(0, |b| if b.at == event.at { b.sequence + 1 } else { 0 });
         let follows_trigger = event.cause.trigger.is_none_or(|trigger| trigger < event.id);
         let set_before = event
             .cause
@@ -169,7 +174,7 @@ fn check_event_order(run: &Run) -> Result<(), String> {
             .all(|number| number.set_by.is_none_or(|by| by < event.id));
 
         if event.id.0 as usize != index
-            || event.sequence != expected
+            || event.sequence != expected_sequence
             || before.is_some_and(|b| b.at > event.at)
             || event.at > run.end && !run.cut_off && !event.idle
             || !follows_trigger

@@ -1,5 +1,8 @@
 //! Stores each distinct broker and controller state of a search once, with a summary of the fields that the search
 //! reads often.
+//!
+//! A *state id* is the `u32` under which such a state is stored. A *replica index* is a broker's
+//! position in `World::ids`, and its bit in a mask of replicas.
 
 use super::baseline::{self, BASE_METADATA_OFFSET, NOW};
 use super::intern::{Interner, Table};
@@ -39,9 +42,9 @@ pub(super) struct View {
     /// A bit mask of the records that the log contains, by record number.
     pub records: u32,
     /// A leader's committed ISR, as a bit mask of replica indices.
-    pub committed: u8,
+    pub committed_isr: u8,
     /// A leader's maximal ISR, as a bit mask of replica indices.
-    pub maximal: u8,
+    pub maximal_isr: u8,
     /// Whether a leader has an ISR proposal pending.
     pub pending: bool,
 }
@@ -69,19 +72,21 @@ impl View {
 /// The controller's partition record, with the ELR and the fenced brokers as bit masks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ControllerView {
-    pub record: Record,
+    pub record: PartitionRecord,
     pub elr: u8,
     pub fenced: u8,
 }
 
 /// A partition record's leader, leader epoch and ISR, packed in 16 bits.
+///
+/// Bits 0 to 2 hold `Self::leader_slot`, bits 3 to 7 the epoch, and the high byte the ISR's mask.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Record(pub u16);
+pub(super) struct PartitionRecord(pub u16);
 
-impl Record {
-    pub fn new(leader: Option<u8>, epoch: u8, isr: u8) -> Record {
+impl PartitionRecord {
+    pub fn new(leader: Option<u8>, epoch: u8, isr: u8) -> PartitionRecord {
         let leader = leader.map_or(0, |index| u16::from(index) + 1);
-        Record(leader | u16::from(epoch) << 3 | u16::from(isr) << 8)
+        PartitionRecord(leader | u16::from(epoch) << 3 | u16::from(isr) << 8)
     }
 
     /// The leader's replica index.
@@ -102,8 +107,8 @@ impl Record {
         (self.0 >> 8) as u8
     }
 
-    pub fn without_isr(self) -> Record {
-        Record(self.0 & 0xFF)
+    pub fn without_isr(self) -> PartitionRecord {
+        PartitionRecord(self.0 & 0xFF)
     }
 }
 
@@ -130,6 +135,7 @@ impl Effect {
         }
     }
 
+    /// Turns the cached form of "no effect", `Effect::none`, back into `None`.
     pub fn some(self) -> Option<Effect> {
         (self.first != Effect::NOTHING).then_some(self)
     }
@@ -158,6 +164,7 @@ pub(super) struct World {
     brokers: Interner<Packed>,
     /// A reusable buffer for encoding a broker as bytes, so that looking up a known broker state allocates nothing.
     packing: Vec<u8>,
+    /// The summary of each broker state, by state id.
     views: Vec<View>,
     pub controllers: Interner<Controller>,
     controller_views: Vec<ControllerView>,
@@ -165,6 +172,7 @@ pub(super) struct World {
     pub sequences: Interner<Vec<u8>>,
     /// The cached results of replica events.
     pub memo: Table<Effect>,
+    /// The outcomes of all controller events so far. The spans in `decided` point into it.
     pub decisions: Vec<Decision>,
     /// The cached results of controller events.
     pub decided: Table<DecisionSpan>,
@@ -261,8 +269,8 @@ impl World {
         number
     }
 
-    pub fn record_of(&self, partition: &PartitionState) -> Record {
-        Record::new(
+    pub fn record_of(&self, partition: &PartitionState) -> PartitionRecord {
+        PartitionRecord::new(
             partition.leader.map(|id| self.ids.index_of(id)),
             partition.leader_epoch.0 as u8,
             self.ids.mask(&partition.isr),
@@ -271,7 +279,7 @@ impl World {
 
     /// Builds the metadata image for a partition change. Its partition epoch and metadata offset are one above the
     /// values that brokers are reset to between events, so that brokers accept the image as new.
-    pub fn image(&self, record: Record) -> crate::kafka::message::MetadataImage {
+    pub fn image(&self, record: PartitionRecord) -> crate::kafka::message::MetadataImage {
         let mut image = baseline::image(&self.settings, baseline::blank_partition(&self.settings));
         image.offset.0 = BASE_METADATA_OFFSET.0 + 1;
 
@@ -324,8 +332,8 @@ impl World {
             log,
             prefix,
             records,
-            committed: 0,
-            maximal: 0,
+            committed_isr: 0,
+            maximal_isr: 0,
             pending: false,
         };
 
@@ -335,8 +343,8 @@ impl World {
                 view.leads = true;
                 view.epoch = leader.epoch.0 as u8;
                 view.epoch_start = offset_byte(leader.epoch_start);
-                view.committed = self.ids.mask(&leader.committed_isr);
-                view.maximal = self.ids.mask(&leader.maximal_isr(&self.context()));
+                view.committed_isr = self.ids.mask(&leader.committed_isr);
+                view.maximal_isr = self.ids.mask(&leader.maximal_isr(&self.context()));
                 view.pending = leader.pending.is_some();
             }
             Role::Follower(follower) => {

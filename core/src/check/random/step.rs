@@ -113,6 +113,7 @@ fn process(draft: &mut Draft) -> Action {
             clean: None,
             wait: draft.random.once_in(2),
         },
+        // The parity of the random offset chooses between the two controller faults.
         14 if keep.0 % 2 == 1 => {
             draft.remedies.push(Action::CONTROLLER_RETURN);
             Action::CONTROLLER_FAILOVER
