@@ -60,6 +60,7 @@ fn reaches_controller(simulation: &Simulation, broker: BrokerId) -> bool {
             .is_cut(Node::Broker(broker), Node::Controller)
 }
 
+/// The topic line and the partition line, according to this broker's metadata.
 fn of_broker(simulation: &Simulation, broker: &Broker, topic: &Topic) -> Vec<String> {
     let version = simulation.cluster.settings.version;
     let isr = simulation.isr_order.list(&broker.metadata.partition.isr);

@@ -55,6 +55,7 @@ pub struct Journal {
     lines: Vec<Line>,
     /// The lines logged when applying metadata records. A restarted controller logs them again.
     replayed: Vec<Line>,
+    /// The time and id of the event being processed, which each new line carries.
     at: Millis,
     event: EventId,
 }
@@ -105,6 +106,8 @@ impl Journal {
         for (place, event) in events.iter().enumerate() {
             self.at = event.at;
             self.event = event.id;
+            // The lines for a fencing mention the partition change that it causes, which is the
+            // next event.
             let next = events.get(place + 1);
             let changes_partition = next.is_some_and(|next| {
                 let changed = matches!(next.kind, EventKind::PartitionChanged { .. });
@@ -203,6 +206,7 @@ impl Journal {
                 state.role = None;
                 state.leads = false;
             }
+            // A follower that is behind the leader's log start empties its log and restarts there.
             EventKind::Truncated { from, to, .. } if to > from => state.log.truncate_fully(*to),
             EventKind::Truncated { to, hw, .. } => {
                 state.log.truncate_to(*to);

@@ -206,7 +206,7 @@ fn add_broker_gauges(broker: &Broker, context: &Context<'_>, topic: &Topic, list
         );
     }
 
-    let behind = broker.hw().since(broker.log.lso());
+    let lso_lag = broker.hw().since(broker.log.lso());
     let partition = [
         ("UnderReplicated", under_replicated),
         ("UnderMinIsr", under_min_isr),
@@ -215,7 +215,7 @@ fn add_broker_gauges(broker: &Broker, context: &Context<'_>, topic: &Topic, list
         ("ReplicasCount", replicas),
         (
             "LastStableOffsetLag",
-            if leader.is_some() { behind } else { 0 },
+            if leader.is_some() { lso_lag } else { 0 },
         ),
     ];
     for (name, value) in partition {

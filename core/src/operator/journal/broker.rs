@@ -1,4 +1,7 @@
 //! Generates a broker's log lines (Kafka's `Partition`, `ReplicaFetcherThread`, `UnifiedLog` and state-change loggers).
+//!
+//! An event is logged before it is applied to the journal's state, so `self.brokers` still shows
+//! each broker as it was before the event.
 
 use super::Journal;
 use crate::kafka::cause::{Cause, Quantity, Rule, Value};

@@ -47,7 +47,7 @@ impl Journal {
         // its log.
         self.lines.truncate(before);
 
-        let message = self.created();
+        let message = self.creation_message();
         self.log_replayed(REPLICATION, message);
         if !created {
             self.lines.truncate(before);
@@ -180,14 +180,14 @@ impl Journal {
         }
 
         if before.recovery != after.recovery && after.recovery.name() == "RECOVERING" {
-            let message = self.unclean(before, after);
+            let message = self.unclean_election_message(before, after);
             self.log_replayed(REPLICATION, message);
         }
     }
 
     /// Formats the log line that Kafka's `ReplicationControlManager.replay(PartitionRecord)` prints for a new
     /// partition.
-    fn created(&self) -> String {
+    fn creation_message(&self) -> String {
         let partition = &self.partition;
         let replicas = java_list(&joined(&partition.replicas));
         let version = self.version();
@@ -226,7 +226,7 @@ impl Journal {
 
     /// Formats an unclean election, listing only the changed fields
     /// (`PartitionRegistration.maybeLogPartitionChange`).
-    fn unclean(&self, before: &PartitionState, after: &PartitionState) -> String {
+    fn unclean_election_message(&self, before: &PartitionState, after: &PartitionState) -> String {
         let set = |set: &BrokerSet| java_list(&set.to_string());
         let list = |list: &[BrokerId]| java_list(&joined(list));
         let pairs = [
