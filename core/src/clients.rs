@@ -180,6 +180,7 @@ impl Client {
         Client::ALL.iter().copied().find(|client| {
             let mut applied = settings.clone();
             client.apply(&mut applied);
+            // Only the value of idempotence counts, not whether it was set explicitly.
             applied.idempotence_by_default = settings.idempotence_by_default;
             applied == *settings
         })

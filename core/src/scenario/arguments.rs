@@ -25,6 +25,7 @@ pub(super) fn option_words(verb: &Verb) -> Expected {
 pub(super) type Arguments = (Form, Vec<(&'static str, Mark)>);
 
 /// Parses the tokens after a verb according to its parameters.
+/// A missing argument is reported at `end`, the end of the line.
 pub(super) fn arguments(
     verb: &'static Verb,
     tokens: &[Token<'_>],
@@ -93,6 +94,7 @@ fn missing_argument(param: &Param) -> Expected {
 
 fn unknown_option(verb: &Verb, token: &Token<'_>) -> ScriptError {
     let word = token.key.unwrap_or(token.text);
+    // With `SettingName`, the message says that the setting exists but is not modelled.
     if verb.word == "config" && unmodelled::find(word).is_some() {
         return token.mark.error(word, Expected::SettingName);
     }

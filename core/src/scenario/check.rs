@@ -257,6 +257,7 @@ impl Checker<'_> {
                 total = total.plus(time);
             }
 
+            // A single time beyond the limit was already reported above.
             if total > time::LONGEST && time <= time::LONGEST {
                 let expected = Expected::AtMost {
                     what: Counted::Duration,
@@ -271,7 +272,7 @@ impl Checker<'_> {
     /// Checks that the total record count is within the limit, that produce ids are unique and defined before use, and
     /// that no `keep` offset exceeds the longest possible log.
     fn check_calls(&mut self, scenario: &Scenario) {
-        let mut names: Map<&str, u64> = Map::new();
+        let mut records_by_id: Map<&str, u64> = Map::new();
         let mut sent = 0u64;
         // Automatic retries can append duplicates, so the script then gives no bound on log length.
         let is_bounded = scenario.settings.retries == 0;
@@ -280,7 +281,7 @@ impl Checker<'_> {
         for (index, step) in scenario.steps.iter().enumerate() {
             match &step.action {
                 Action::Produce(call) => {
-                    self.check_call(index, call, &names);
+                    self.check_call(index, call, &records_by_id);
                     sent = sent.saturating_add(call.records);
                     longest = longest.saturating_add(call.records);
                     // Only the step that crosses the limit is reported.
@@ -293,12 +294,13 @@ impl Checker<'_> {
                         self.report(place, &sent.to_string(), expected);
                     }
                     if let Some(id) = &call.id {
-                        names.insert(id, call.records);
+                        records_by_id.insert(id, call.records);
                     }
                 }
+                // The transaction marker takes an offset.
                 Action::TransactionEnd { .. } => longest = longest.saturating_add(1),
                 Action::AwaitAck(name) => {
-                    self.require_earlier_call(Place::Step(index, "id"), name, &names)
+                    self.require_earlier_call(Place::Step(index, "id"), name, &records_by_id)
                 }
                 Action::PowerLoss { keep, .. }
                 | Action::Bounce {
@@ -312,16 +314,20 @@ impl Checker<'_> {
         }
     }
 
-    fn require_earlier_call(&mut self, place: Place, name: &str, names: &Map<&str, u64>) {
-        if !names.contains_key(name) {
-            let known = names.keys().take(8).map(|n| (*n).to_owned()).collect();
+    fn require_earlier_call(&mut self, place: Place, name: &str, records_by_id: &Map<&str, u64>) {
+        if !records_by_id.contains_key(name) {
+            let known = records_by_id
+                .keys()
+                .take(8)
+                .map(|n| (*n).to_owned())
+                .collect();
             self.report(place, name, Expected::EarlierCall(known));
         }
     }
 
-    fn check_call(&mut self, index: usize, call: &Produce, names: &Map<&str, u64>) {
+    fn check_call(&mut self, index: usize, call: &Produce, records_by_id: &Map<&str, u64>) {
         if let Some(id) = &call.id
-            && names.contains_key(id.as_str())
+            && records_by_id.contains_key(id.as_str())
         {
             self.report(Place::Step(index, "id"), id, Expected::UnusedName);
         }
@@ -339,8 +345,8 @@ impl Checker<'_> {
         let Some(retried) = &call.retry_of else {
             return;
         };
-        self.require_earlier_call(Place::Step(index, "retry-of"), retried, names);
-        if let Some(records) = names.get(retried.as_str())
+        self.require_earlier_call(Place::Step(index, "retry-of"), retried, records_by_id);
+        if let Some(records) = records_by_id.get(retried.as_str())
             && *records != call.records
         {
             let place = Place::Step(index, "records");
@@ -393,6 +399,7 @@ impl Checker<'_> {
                     self.require_broker(place("replicas"), *broker);
                 }
             }
+            // These two are encoded as a link from the controller to itself.
             &Action::CONTROLLER_FAILOVER | &Action::CONTROLLER_RETURN => {}
             Action::Cut(a, b)
             | Action::HealLink(a, b)

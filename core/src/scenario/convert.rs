@@ -43,7 +43,7 @@ fn id(broker: BrokerId) -> Value {
 
 fn produce_form(produce: &Produce) -> Form {
     // A retry resends an earlier batch, so it has no record count of its own.
-    let number = produce.retry_of.is_none() && produce.records != 1;
+    let prints_count = produce.retry_of.is_none() && produce.records != 1;
     let lost = match (produce.lose_request, produce.lose_response) {
         (false, false) => None,
         (true, false) => Some("request"),
@@ -51,7 +51,7 @@ fn produce_form(produce: &Produce) -> Form {
         (true, true) => Some("both"),
     };
     Form::default()
-        .maybe_number("records", number.then_some(produce.records))
+        .maybe_number("records", prints_count.then_some(produce.records))
         .maybe("acks", produce.acks.map(acks_word))
         .maybe("to", produce.to.map(id))
         .maybe("timeout", produce.timeout.map(Value::Time))
@@ -252,6 +252,7 @@ fn config(form: &Form) -> Result<ConfigChange, Expected> {
 /// Builds an action from a verb and its arguments. The caller has checked their types and that the
 /// required ones are present.
 pub(crate) fn action_of(word: &str, form: &Form) -> Result<Action, Expected> {
+    // A verb without these arguments gets placeholders, which its arm does not use.
     let broker = form.broker();
     let (from, to) = (form.node("from"), form.node("to"));
     Ok(match word {

@@ -3,6 +3,10 @@
 //! The simulator has a single controller, which represents the whole quorum. It is stopped while the voters have no
 //! majority, and cut off from the brokers that cannot reach the majority. It fails over when the voter that the script
 //! marks as `:active` leaves the majority (KRaft only).
+//!
+//! A line first updates `quorum`, the state of the hosts. `sync_controller_with_quorum` then
+//! compares it with what the simulator has been told (`controller_down` and `controller_cuts`), and
+//! adds the actions that make up the difference.
 
 use super::check::check;
 use super::placement::Placement;
@@ -44,6 +48,7 @@ pub(super) struct Expander {
     /// before the election ends, unless its process has stopped.
     previous_active: Option<Host>,
     simulation_count: u32,
+    /// The actions of the line that is being expanded.
     actions: Vec<Action>,
 }
 
@@ -438,6 +443,7 @@ impl Expander {
         for broker in voters {
             let host = Host::Broker(broker);
             match state.cluster().broker(broker).map(|broker| broker.process) {
+                // A broker that is still starting or stopping stays unconfirmed.
                 Some(Process::Registering) => continue,
                 Some(Process::ShuttingDown) => {
                     self.quorum.stopping.insert(host);

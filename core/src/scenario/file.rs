@@ -56,6 +56,7 @@ pub fn read_script(bytes: &[u8]) -> Result<Script, Vec<ScriptError>> {
         File::Scenario(scenario) => *scenario,
         File::Trace(trace) => trace.scenario(),
     });
+    // A `Scenario` keeps only the values that `client` sets, so read the name separately.
     let client = client_library_from_json(&repair(&text));
     script.setup = ScriptSetup::new(script.settings().clone(), client);
     Ok(script)

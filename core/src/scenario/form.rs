@@ -209,6 +209,7 @@ impl Kind {
                 .map(Value::Time),
             Kind::Name => valid_name(text).then(|| Value::Name(text.to_owned())),
             Kind::Word(words) => word_of(words, text),
+            // Kafka accepts -1 for `all`.
             Kind::Acks => word_of(ACKS, if text == "-1" { "all" } else { text }),
             Kind::Bool | Kind::Flag => match text {
                 "true" | "on" => Some(Value::Bool(true)),

@@ -69,11 +69,14 @@ fn path_of(place: Place) -> Vec<Segment> {
     }
 }
 
+/// Reads the document. Invalid settings are collected in `errors`; any other error ends the
+/// reading.
 fn scenario(root: &Item<'_>, errors: &mut Vec<JsonError>) -> Read<Scenario> {
     root.allow_only(&["title", "settings", "start", "steps"])?;
 
     let mut scenario = Scenario::default();
     if let Some(title) = root.field("title") {
+        // A title is one line, so Unicode line and paragraph separators become spaces.
         scenario.title = title.text()?.replace(['\u{2028}', '\u{2029}'], " ");
     }
     if let Some(settings) = root.field("settings") {
@@ -155,6 +158,7 @@ fn arguments(verb: &'static Verb, item: &Item<'_>, others: &[&'static str]) -> R
             }
             Some(item) => form = form.with(param.name, item.value(param.kind)?),
             None if matches!(param.syntax, Syntax::Required | Syntax::RequiredNamed) => {
+                // The field is absent, so this returns the error for a missing argument.
                 item.required_field(param.name)?;
             }
             None => {}

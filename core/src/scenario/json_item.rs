@@ -246,6 +246,7 @@ pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
 /// The byte offset of the key or array element at `path`, or of its deepest existing ancestor.
 fn find(text: &str, path: &[Segment]) -> usize {
     let mut place = skip_space(text.as_bytes(), 0);
+    // If the path ends early, `place` stays at the last part that was found.
     let _ = walk(text, path, &mut place);
     place
 }

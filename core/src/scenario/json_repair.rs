@@ -46,6 +46,7 @@ pub(super) fn repair(text: &str) -> String {
     letters.into_iter().collect()
 }
 
+/// The length of the comment or code fence at the start of `rest`, if there is one.
 fn comment_length(rest: &[char]) -> Option<usize> {
     let end = match rest {
         ['/', '/', ..] | ['#', ..] | ['`', '`', '`', ..] | ['~', '~', '~', ..] => {
@@ -54,13 +55,14 @@ fn comment_length(rest: &[char]) -> Option<usize> {
         ['/', '*', body @ ..] => body
             .windows(2)
             .position(|pair| pair == ['*', '/'])
-            .map(|at| at + 4),
+            .map(|at| at + "/**/".len()),
         _ => return None,
     };
     Some(end.unwrap_or(rest.len()))
 }
 
 /// Replaces the quotes of the string at the start of `rest` with ASCII double quotes. Returns its length with them.
+/// If the opening mark was `typographic`, any look-alike of it closes the string.
 fn requote(rest: &mut [char], typographic: bool) -> usize {
     let quote = std::mem::replace(&mut rest[0], '"');
     let mut at = 1;

@@ -81,6 +81,9 @@ pub struct Setting {
 }
 
 /// Builds the [`Kind`] of a setting that is stored in one field of [`Settings`].
+///
+/// A number after the field is its minimum. `kafka`, `ours` and `rule` are booleans: a setting of
+/// Kafka, one of Highwater, and a field of the rules.
 macro_rules! field {
     (time $field:ident $min:literal $unit:ident) => {
         Kind::Time($min, Unit::$unit, |s| s.$field, |s, v| s.$field = v)
@@ -128,6 +131,7 @@ macro_rules! settings {
     };
 }
 
+// Each list of values is paired by position with the `_WORDS` list that spells them.
 const DEFAULTS: &[Defaults] = &[Defaults::Lab, Defaults::Kafka];
 const DEFAULTS_WORDS: &[&str] = &["lab", "kafka"];
 const IDEMPOTENCE: &str = "enable.idempotence";
@@ -396,6 +400,7 @@ pub fn set_all(
                 errors.push((place, SettingError::new(name, Expected::Once)));
             }
             Some(index) => known.push((index, place)),
+            // The name is unknown, so `set` only builds the error.
             None => errors.extend(set(settings, name, value).err().map(|e| (place, e))),
         }
     }
@@ -461,6 +466,8 @@ pub(super) fn entries_with_client_library(
                 _ => &defaults,
             };
             let value = setting.get(settings);
+            // Explicit and default idempotence differ even when both are on: only the explicit one
+            // conflicts with `acks=1`.
             let explicit = setting.name == IDEMPOTENCE && !settings.same_idempotence(compared);
             (explicit || value != setting.get(compared)).then_some((setting.name, value))
         })

@@ -98,19 +98,20 @@ fn invalid_producer_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
         "enable.idempotence=true"
     };
     if is_explicit {
-        let weak_call = scenario.steps.iter().any(|step| match &step.action {
+        let has_weaker_acks = scenario.steps.iter().any(|step| match &step.action {
             Action::Produce(call) => {
                 call.transactional && call.acks.is_some_and(|acks| acks != Acks::All)
             }
             _ => false,
         });
         require(
-            settings.acks == Acks::All && !weak_call,
+            settings.acks == Acks::All && !has_weaker_acks,
             setting,
             "acks=all",
         );
         require(settings.retries > 0, setting, "retries ≥ 1");
         require(
+            // Transactions imply idempotence, so only turning it off is an error.
             settings.idempotence || !settings.baseline().idempotence,
             setting,
             "enable.idempotence=true",
@@ -168,7 +169,8 @@ fn missing_for_settings(
 ) -> impl Iterator<Item = MissingFeature> {
     let settings = &scenario.settings;
     let rules = &settings.rules;
-    let unset = settings.baseline();
+    let defaults = settings.baseline();
+    // A producer that a step names is always idempotent.
     let idempotent = settings.idempotence
         || scenario
             .steps
@@ -187,12 +189,12 @@ fn missing_for_settings(
             Feature::Transactions,
         ),
         (
-            settings.delivery_timeout != unset.delivery_timeout && !rules.delivery_timeout,
+            settings.delivery_timeout != defaults.delivery_timeout && !rules.delivery_timeout,
             "delivery.timeout.ms",
             Feature::DeliveryTimeout,
         ),
         (
-            settings.retry_backoff_max != unset.retry_backoff_max && !rules.exponential_backoff,
+            settings.retry_backoff_max != defaults.retry_backoff_max && !rules.exponential_backoff,
             "retry.backoff.max.ms",
             Feature::ExponentialRetryBackoff,
         ),
@@ -217,7 +219,7 @@ fn missing_for_settings(
             Feature::KRaftUncleanElection,
         ),
         (
-            settings.unclean_election_interval != unset.unclean_election_interval
+            settings.unclean_election_interval != defaults.unclean_election_interval
                 && !rules.unclean_election_timer,
             "unclean.leader.election.interval.ms",
             Feature::KRaftUncleanElection,

@@ -1,4 +1,8 @@
 //! Parses text into a scenario, recording the line of each step and the position of each error.
+//!
+//! The text is read in the exact syntax first, and rewritten from informal input only if that
+//! fails. Each attempt reads the `set` lines, then the other lines, and then validates the whole
+//! scenario. A parameter named `end` is the end of the line, where a missing word is reported.
 
 use std::sync::Arc;
 
@@ -201,6 +205,7 @@ struct Pair {
 #[derive(Default)]
 struct Parser {
     parsed: Parsed,
+    /// The pairs of all `set` lines. They are applied together, so their order does not matter.
     pairs: Vec<Pair>,
     setup: ScriptSetup,
     /// Whether a setting is invalid. The zones are then unknown, so errors about them are suppressed.
@@ -275,10 +280,10 @@ impl Parser {
         let mark = Mark {
             line: number,
             column: u32::try_from(indent + 1).unwrap_or(u32::MAX),
-            length: 5,
+            length: "title".len() as u32,
         };
 
-        self.before_steps(mark, "title")?;
+        self.require_before_steps(mark, "title")?;
         if core::mem::replace(&mut self.has_title, true) {
             return Err(mark.error("title", Expected::Once));
         }
@@ -289,7 +294,8 @@ impl Parser {
         Ok(())
     }
 
-    fn before_steps(&self, mark: Mark, word: &str) -> LineResult<()> {
+    /// Rejects a header line, such as `set` or `title`, that follows a step.
+    fn require_before_steps(&self, mark: Mark, word: &str) -> LineResult<()> {
         if self.has_steps {
             return Err(mark.error(word, Expected::BeforeSteps));
         }
@@ -297,7 +303,7 @@ impl Parser {
     }
 
     fn settings(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> LineResult<()> {
-        self.before_steps(first.mark, first.text)?;
+        self.require_before_steps(first.mark, first.text)?;
         if rest.is_empty() {
             return Err(end.error("", Expected::NameAndValue));
         }
@@ -329,7 +335,7 @@ impl Parser {
     }
 
     fn start(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> LineResult<()> {
-        self.before_steps(first.mark, first.text)?;
+        self.require_before_steps(first.mark, first.text)?;
         // A line such as `start 1` is meant to start a broker but lacks a time, so suggest `then start 1`.
         if let [token, ..] = rest
             && token.key.is_none()
@@ -357,7 +363,7 @@ impl Parser {
     }
 
     fn replica(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> LineResult<()> {
-        self.before_steps(first.mark, first.text)?;
+        self.require_before_steps(first.mark, first.text)?;
         let Some(start) = &mut self.parsed.scenario.start else {
             return Err(first.mark.error(first.text, Expected::AfterStart));
         };

@@ -264,6 +264,7 @@ impl Script {
         setup: ScriptSetup,
         pairs: &[(&str, &str)],
     ) -> Result<Script, Vec<(usize, SettingError)>> {
+        // Without zones or voters, the steps are the same under any settings.
         if !self.depends_on_placement() && setup.placement.voters().is_empty() {
             let mut script = self.clone();
             script.parsed.scenario.settings = setup.settings.clone();

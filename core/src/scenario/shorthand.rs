@@ -103,6 +103,7 @@ fn error_at_list_item(list: &Token<'_>, error: SettingError) -> ScriptError {
 
 /// Whether broker `id` is down after the scenario's initial state and the steps parsed so far.
 pub(super) fn leaves_down(scenario: &Scenario, id: BrokerId) -> bool {
+    // The last step that stops or starts the broker decides.
     let by_steps = scenario
         .steps
         .iter()

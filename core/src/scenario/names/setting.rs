@@ -225,6 +225,7 @@ impl Setting {
                 brokers.sort();
                 settings.brokers = brokers;
             }
+            // `replicas` or `replication.factor`, which also replace the brokers.
             _ => {
                 settings.replicas = match self.kind {
                     Kind::ReplicationFactor => {

@@ -1,4 +1,7 @@
 //! The settings that a script names. They keep their values when a change of settings alters the defaults.
+//!
+//! For example, with `version=2.8 defaults=kafka`, `acks` is 1 whether or not the script says so.
+//! After a change to 3.0 it stays 1 if the script names it, and becomes `all` otherwise.
 
 use super::{ScriptSetup, SettingErrors, blamed_pair_index};
 use crate::clients::Client;
@@ -68,6 +71,7 @@ impl ScriptSetup {
     /// Returns the setup of the same script with `pairs` typed into its `set` lines.
     pub fn changed(&self, pairs: &[(&str, &str)]) -> Result<ScriptSetup, SettingErrors> {
         let kept = self.entries_kept_by(pairs);
+        // The new pairs come first, so their errors keep their indices.
         let mut all = pairs.to_vec();
         all.extend(as_pairs(&kept));
         let (setup, mut errors) = ScriptSetup::read(&all);
@@ -115,6 +119,7 @@ impl ScriptSetup {
             .unwrap_or_else(|| names::entries(&self.settings));
 
         let client = client_of(&differing);
+        // Naming idempotence would make it explicit, which conflicts with `acks=1`.
         let is_implicit =
             |name: &str| name == "enable.idempotence" && self.settings.idempotence_by_default;
         self.named = self.entries_where(
@@ -154,6 +159,7 @@ impl ScriptSetup {
             kept.retain(|(name, _)| !SET_BY_CLIENT.contains(name));
         }
 
+        // Apply the pairs directly, to see which defaults and brokers they lead to.
         // Invalid pairs are skipped here, and reported when the result is read.
         let mut direct = self.settings.clone();
         let _ = names::set_all(&mut direct, pairs);

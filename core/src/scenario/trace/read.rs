@@ -180,6 +180,7 @@ fn acks_as_setting(settings: &mut Settings, steps: &mut [TraceStep]) {
     let Some(weakest) = actions().filter_map(acks_of).min() else {
         return;
     };
+    // A new setting would change the sends that have no `acks` of their own.
     if actions().any(uses_setting) {
         return;
     }
@@ -189,8 +190,8 @@ fn acks_as_setting(settings: &mut Settings, steps: &mut [TraceStep]) {
         if let Action::Produce(produce) = action {
             // Retries and transactional sends may need their explicit `acks`: without it a retry inherits the first
             // attempt's value, and a transaction allows only `acks=all`.
-            let again = produce.retry_of.is_some() && weakest != Acks::All;
-            let keeps = again || produce.transactional;
+            let is_weak_retry = produce.retry_of.is_some() && weakest != Acks::All;
+            let keeps = is_weak_retry || produce.transactional;
             produce.acks = produce.acks.filter(|acks| *acks != weakest || keeps);
         }
     }
