@@ -1,10 +1,12 @@
-//! The time axis of the playback slider. It is linear around events, and long idle periods between events are collapsed
-//! ("folded") to a fixed height. The Messages view uses the same idle periods.
+//! The time axis of the playback slider, which gives little room to long idle periods.
 //!
-//! All linear parts share one scale. An idle period is collapsed if it lasts more than 20 ms and, at that scale, would
-//! be more than twice its collapsed height.
+//! The axis is a sequence of [`Segment`]s. Those with events are linear and share one scale. An
+//! idle period between them is a *fold*, and has a fixed length: a short one while it is *folded*,
+//! and a longer one once the user has *opened* it. The Messages view uses the same folds. An idle
+//! period becomes a fold if it lasts more than 20 ms and folding would more than halve its length.
 //!
-//! "Height" and `y` are distances along the axis, which the slider scales to its own range.
+//! A position on the axis is called `y`, and grows from the `top` (time 0) to the `bottom`. It is
+//! not a screen coordinate: the slider scales it to its own range.
 
 #[cfg(test)]
 mod tests;
@@ -18,19 +20,19 @@ use highwater_summary::Prominence;
 
 use crate::svg::{Tenths, px};
 
-/// The available scales of the time axis, as the height of 1 ms. The largest that fits in [`MAX_HEIGHT`] is used.
+/// The available scales of the time axis, as the length of 1 ms. The largest that fits in [`MAX_LENGTH`] is used.
 const RATES: [Tenths; 8] = [74, 52, 37, 24, 15, 10, 6, 3];
-const MAX_HEIGHT: Tenths = px(12_000);
-/// An idle period of up to this many ms is never collapsed.
-const MAX_UNCOLLAPSED_IDLE_MS: u64 = 20;
-/// The margin before the first event of an uncollapsed part of the time axis, in ms.
+const MAX_LENGTH: Tenths = px(12_000);
+/// An idle period of up to this many ms is never folded.
+const MAX_LINEAR_IDLE_MS: u64 = 20;
+/// The margin before the first event of a linear part of the time axis, in ms.
 const MARGIN_BEFORE_EVENTS_MS: u64 = 2;
-/// The margin after the last event of an uncollapsed part of the time axis, in ms.
+/// The margin after the last event of a linear part of the time axis, in ms.
 const MARGIN_AFTER_EVENTS_MS: u64 = 3;
-/// The height of a collapsed idle period on the time axis.
-const COLLAPSED_IDLE_HEIGHT: Tenths = px(30);
-/// The height on the time axis of an idle period that the user has expanded.
-const EXPANDED_IDLE_HEIGHT: Tenths = px(240);
+/// The length of a folded idle period on the time axis.
+const FOLDED_LENGTH: Tenths = px(30);
+/// The length on the time axis of an idle period that the user has opened.
+const OPENED_LENGTH: Tenths = px(240);
 /// The maximum y coordinate on the time axis. The limit keeps callers' arithmetic from overflowing.
 const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 
@@ -39,13 +41,13 @@ const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 pub enum SegmentKind {
     /// A period with events, drawn at the normal scale of the time axis.
     Span,
-    /// An idle period that is collapsed to a fixed height.
+    /// An idle period that is folded to a fixed length.
     Folded,
-    /// An idle period that the user has expanded. It has its own scale.
+    /// An idle period that the user has opened. It has its own scale.
     Opened,
 }
 
-/// A time range that maps linearly to a vertical range.
+/// A time range that maps linearly to a range of positions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Segment {
     pub from: Millis,
@@ -58,16 +60,16 @@ pub struct Segment {
     pub kind: SegmentKind,
 }
 
-/// A vertical time axis, which converts between simulated time and y coordinates. Time 0 is at y = 0.
+/// A time axis, which converts between simulated time and y coordinates. Time 0 is at y = 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clock {
     segments: Vec<Segment>,
 }
 
 impl Clock {
-    /// Builds the time axis of one run, or of two compared runs. A period is collapsed only if every run is idle during
-    /// it. `unfolded` holds the start times of the idle periods that the user has expanded.
-    pub fn new(runs: &[&Run], unfolded: &Set<Millis>) -> Clock {
+    /// Builds the time axis of one run, or of two compared runs. A period is folded only if every run is idle during
+    /// it. `opened` holds the start times of the idle periods that the user has opened.
+    pub fn new(runs: &[&Run], opened: &Set<Millis>) -> Clock {
         let mut times = BTreeSet::new();
         for run in runs {
             times.extend(
@@ -82,15 +84,15 @@ impl Clock {
 
         let mut clock = Clock::default();
         for rate in RATES {
-            clock.segments = segments(&times, rate, unfolded);
-            if clock.bottom() <= MAX_HEIGHT {
+            clock.segments = segments(&times, rate, opened);
+            if clock.bottom() <= MAX_LENGTH {
                 break;
             }
         }
         clock
     }
 
-    /// The idle periods, whether collapsed or expanded, from top to bottom.
+    /// The idle periods, whether folded or opened, from top to bottom.
     pub fn folds(&self) -> impl Iterator<Item = &Segment> {
         self.segments.iter().filter(|s| s.kind != SegmentKind::Span)
     }
@@ -120,46 +122,46 @@ impl Clock {
 impl Segment {
     fn y(&self, t: Millis) -> Tenths {
         let span = i128::from(self.to.since(self.from).0);
-        let past = i128::from(t.since(self.from).0).min(span);
-        let down = past * i128::from(self.bottom - self.top) / span.max(1);
-        self.top + Tenths::try_from(down).unwrap_or(0)
+        let elapsed = i128::from(t.since(self.from).0).min(span);
+        let distance = elapsed * i128::from(self.bottom - self.top) / span.max(1);
+        self.top + Tenths::try_from(distance).unwrap_or(0)
     }
 
     /// The time at `y`, rounded to the nearest ms. If one unit of `y` covers a ms or more, rounds up instead, so that
     /// `y(at(y)) == y`.
     fn at(&self, y: Tenths) -> Millis {
         let span = i128::from(self.to.since(self.from).0);
-        let height = i128::from(self.bottom) - i128::from(self.top);
-        if height <= 0 {
+        let length = i128::from(self.bottom) - i128::from(self.top);
+        if length <= 0 {
             return self.from;
         }
 
-        let down = (i128::from(y) - i128::from(self.top)).clamp(0, height);
-        let round = if height <= span {
-            height - 1
+        let distance = (i128::from(y) - i128::from(self.top)).clamp(0, length);
+        let round = if length <= span {
+            length - 1
         } else {
-            height / 2
+            length / 2
         };
-        let past = (down * span + round) / height;
-        self.from.plus(Millis(u64::try_from(past).unwrap_or(0)))
+        let elapsed = (distance * span + round) / length;
+        self.from.plus(Millis(u64::try_from(elapsed).unwrap_or(0)))
     }
 }
 
-/// Divides the axis at the long pauses between the sorted `times`. `rate` is the height of 1 ms.
-fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment> {
-    let ms_in_two_collapsed_heights = (2 * COLLAPSED_IDLE_HEIGHT / rate.max(1)).unsigned_abs();
-    let longest_uncollapsed = MAX_UNCOLLAPSED_IDLE_MS.max(u64::from(ms_in_two_collapsed_heights));
+/// Divides the axis at the long pauses between the sorted `times`. `rate` is the length of 1 ms.
+fn segments(times: &[u64], rate: Tenths, opened: &Set<Millis>) -> Vec<Segment> {
+    let ms_in_two_folded_lengths = (2 * FOLDED_LENGTH / rate.max(1)).unsigned_abs();
+    let longest_linear = MAX_LINEAR_IDLE_MS.max(u64::from(ms_in_two_folded_lengths));
 
     let mut segments = Vec::new();
     for pair in times.windows(2) {
         let [before, after] = pair else { continue };
-        if after.saturating_sub(*before) <= longest_uncollapsed {
+        if after.saturating_sub(*before) <= longest_linear {
             continue;
         }
 
         let idle_start = Millis(before.saturating_add(MARGIN_AFTER_EVENTS_MS));
         let idle_end = Millis(after.saturating_sub(MARGIN_BEFORE_EVENTS_MS));
-        let idle_kind = if unfolded.contains(&idle_start) {
+        let idle_kind = if opened.contains(&idle_start) {
             SegmentKind::Opened
         } else {
             SegmentKind::Folded
@@ -178,17 +180,17 @@ fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment>
 fn push_segment(segments: &mut Vec<Segment>, to: Millis, kind: SegmentKind, rate: Tenths) {
     let from = segments.last().map_or(Millis(0), |last| last.to);
     let top = segments.last().map_or(0, |last| last.bottom);
-    let height = match kind {
+    let length = match kind {
         SegmentKind::Span => i64::from(rate).saturating_mul(saturating_i64(to.since(from))),
-        SegmentKind::Folded => i64::from(COLLAPSED_IDLE_HEIGHT),
-        SegmentKind::Opened => i64::from(EXPANDED_IDLE_HEIGHT),
+        SegmentKind::Folded => i64::from(FOLDED_LENGTH),
+        SegmentKind::Opened => i64::from(OPENED_LENGTH),
     };
 
     segments.push(Segment {
         from,
         to,
         top,
-        bottom: clamp_y(i64::from(top).saturating_add(height)),
+        bottom: clamp_y(i64::from(top).saturating_add(length)),
         kind,
     });
 }

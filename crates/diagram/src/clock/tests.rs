@@ -35,11 +35,11 @@ fn expanding_a_pause_moves_everything_below_it() {
     unfolded.insert(closed.folds().next().expect("a pause").from);
     assert_eq!(
         clock(LOSS, &unfolded).bottom() - closed.bottom(),
-        EXPANDED_IDLE_HEIGHT - COLLAPSED_IDLE_HEIGHT
+        OPENED_LENGTH - FOLDED_LENGTH
     );
 }
 
 #[test]
 fn a_long_busy_run_uses_a_smaller_scale() {
-    assert!(clock("repeat 400 after 15ms produce", &Set::new()).bottom() <= MAX_HEIGHT);
+    assert!(clock("repeat 400 after 15ms produce", &Set::new()).bottom() <= MAX_LENGTH);
 }
