@@ -36,11 +36,13 @@ pub struct Charts {
     form: Form,
     /// Whether the time axis has ticks and labels.
     has_scale: bool,
+    /// Run A, then run B if there is one. Lanes may append further sides that only fix the layout.
     sides: Vec<RunCharts>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Form {
+    /// The Charts view of the lab and of pictures.
     Full,
     /// A lesson's [`Lanes`]. A wait that has not ended reaches to `now`.
     Lanes {
@@ -80,6 +82,7 @@ impl Charts {
             .max()
             .unwrap_or_default();
         let (from, to) = options.range.unwrap_or((Millis(0), end));
+        // The axis is at least 1 ms long, because `fraction` divides by its length.
         let range = (from, to.max(from.plus(Millis(1))));
 
         let side = |source: &Source<'_>| {

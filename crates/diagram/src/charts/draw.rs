@@ -1,4 +1,7 @@
 //! Writes the charts of one run as SVG. All lengths are in px.
+//!
+//! A chart is drawn as labelled *bars* if it has few sends, and otherwise as a *plot* with a y
+//! axis. Its *peers* are the same chart in each compared run, including its own.
 
 mod bars;
 
@@ -41,6 +44,8 @@ pub(super) const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
 /// The vertical offset between the followers' lines, so that equal values do not cover each other.
 const LINE_SHIFT: i32 = 2;
 const LEGEND_SAMPLE_WIDTH: i32 = 20;
+/// The least width of the drawing for each interval between ticks of the time axis.
+const WIDTH_PER_TIME_TICK: u32 = 70;
 const MAX_PEAK_LABELS: usize = 4;
 /// The height of the solid edge above an outage's shading, which keeps a short outage visible.
 const OUTAGE_EDGE_HEIGHT: i32 = 2;
@@ -348,18 +353,19 @@ impl ChartWriter<'_> {
 
     /// Draws a chart's series. Each series of symbols gets its own strip, from `top` downwards.
     fn draw_all_series(&mut self, chart: &Chart, y: &dyn Fn(u64) -> i32, top: i32) {
-        let mut strip = top + SYMBOL_STRIP_HEIGHT / 2;
+        let mut strip_y = top + SYMBOL_STRIP_HEIGHT / 2;
         let mut lines = 0;
         for series in &chart.series {
             // Followers often have the same lag. A small shift keeps each of their lines visible.
             let shift = lines % 3 * LINE_SHIFT;
-            self.draw_series(series, &|value| y(value) - shift, strip);
+            self.draw_series(series, &|value| y(value) - shift, strip_y);
 
+            // A follower has an unnamed LEO line and then a named HW line, which share a shift.
             if series.style == SeriesStyle::Line && !series.name.is_empty() {
                 lines += 1;
             }
             if matches!(series.style, SeriesStyle::Symbol(_)) {
-                strip += SYMBOL_STRIP_HEIGHT;
+                strip_y += SYMBOL_STRIP_HEIGHT;
             }
         }
     }
@@ -413,7 +419,8 @@ impl ChartWriter<'_> {
     fn draw_time_axis(&mut self, y: i32) {
         let (from, to) = self.charts.range;
         let origin = self.charts.origin();
-        let step = tick_step(to.since(from).0, u64::from(self.width.unsigned_abs() / 70));
+        let intervals = self.width.unsigned_abs() / WIDTH_PER_TIME_TICK;
+        let step = tick_step(to.since(from).0, u64::from(intervals));
         let mut path = format!("M{} {y}H{}", self.drawing.axis.start, self.drawing.axis.end);
 
         if self.charts.has_scale {
@@ -432,13 +439,14 @@ impl ChartWriter<'_> {
         self.write_path("chart-axis", "", &path);
     }
 
-    fn draw_series(&mut self, series: &Series, y: &dyn Fn(u64) -> i32, strip: i32) {
+    /// `y` maps a value to its position. Symbols ignore their values and are drawn at `strip_y`.
+    fn draw_series(&mut self, series: &Series, y: &dyn Fn(u64) -> i32, strip_y: i32) {
         let (mut path, mut dots) = (String::new(), String::new());
         let mut previous_end = None;
         for point in &series.points {
             let (x, top) = (self.x(point.from), y(point.value));
             let _ = match series.style {
-                SeriesStyle::Symbol(symbol) => write!(path, "M{x} {strip}{symbol}"),
+                SeriesStyle::Symbol(symbol) => write!(path, "M{x} {strip_y}{symbol}"),
                 SeriesStyle::Stems => {
                     write!(path, "M{x} {}V{top}", y(0)).and(write!(dots, "M{x} {top}h.1"))
                 }

@@ -27,7 +27,9 @@ pub fn outage_bars(
     // While a question hides the rest of the run, an unfinished outage could reveal the answer.
     let is_shown = |outage: &&ServiceOutage| {
         let end = outage.period.end.unwrap_or(Millis(u64::MAX));
-        start(outage) <= to && from < end && (end <= timeline.end || timeline.end == source.run.end)
+        let is_in_range = start(outage) <= to && from < end;
+        let shows_whole_run = timeline.end == source.run.end;
+        is_in_range && (end <= timeline.end || shows_whole_run)
     };
     let outages: Vec<&ServiceOutage> = outages.iter().filter(is_shown).collect();
 
@@ -40,6 +42,7 @@ pub fn outage_bars(
         .collect();
     let label = |index: usize| {
         let outage = outages[index];
+        // A write outage is hypothetical if no send was in progress: writes only "would" stop.
         match (outage.period.duration().map(duration), outage.hypothetical) {
             (Some(wait), None) => say!(text, StoryStopsFor, name, wait),
             (Some(wait), Some(_)) => say!(text, StoryWouldStopFor, name, wait),

@@ -197,6 +197,7 @@ impl Chart {
         points.map(|point| point.value).fold(least, u64::max)
     }
 
+    /// Plots each wait that has a length. `class` styles those that ended well.
     fn add_waits(&mut self, waits: &[(&SendLatency, Wait)], class: &str, text: &Text) {
         let measured = || waits.iter().filter(|(_, wait)| wait.length.is_some());
         let points: Vec<Point> = measured().map(Point::of_wait).collect();
@@ -252,6 +253,8 @@ impl Chart {
         }
     }
 
+    /// Adds two lines for each follower: a thin one for its LEO lag, then a named one for its HW
+    /// lag.
     fn add_lags(&mut self, timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) {
         let line = |class, name, points| Series {
             style: SeriesStyle::Line,
@@ -305,6 +308,8 @@ impl Chart {
 
     fn lag_peak_label(&self, broker: BrokerId, peak: Point, text: &Text) -> String {
         let value = say!(text, SomeRecords, n = peak.value);
+        // Only the HW lines have names so far: the LEO lines' legend entry is added after the
+        // peaks.
         let hw_lines = self.series.iter().filter(|series| !series.name.is_empty());
 
         // If several followers reach this lag, naming one would suggest that the others have none.

@@ -1,4 +1,7 @@
 //! Draws labelled bars: the incidents above the charts, and the rows of a chart that has few sends.
+//!
+//! Incidents that do not fit the height are *folded*: left out, with a button that shows them. A
+//! bar has one *piece* for each of its time intervals.
 
 use std::fmt::Write;
 use std::ops::Range;
@@ -16,8 +19,8 @@ const ROW_GAP: i32 = 3;
 const THIN_BAR: i32 = 4;
 /// The least width of a row's bar, which keeps a very short wait visible.
 const MIN_BAR_WIDTH: i32 = 4;
-/// The width of the point at the end of a wait that has not ended.
-const POINT_WIDTH: i32 = 6;
+/// The width of the pointed tip at the end of a wait that has not ended.
+const TIP_WIDTH: i32 = 6;
 /// The distance between a label and the edge of its bar.
 const LABEL_GAP: i32 = 6;
 /// The room for the button that shows the folded incidents.
@@ -113,15 +116,15 @@ impl ChartWriter<'_> {
             .collect();
         let width = text_width(&row.label);
         let axis_start = self.drawing.axis.start;
-        let own = pieces
+        let labelled = pieces
             .get(row.labelled)
             .cloned()
             .unwrap_or(axis_start..axis_start);
 
-        let Some(x) = self.place_label(&pieces, &own, width) else {
+        let Some(x) = self.place_label(&pieces, &labelled, width) else {
             let path = self.rectangles_path(&row.intervals, top + height - THIN_BAR + 1, THIN_BAR);
             self.write_path("chart-bar", row.class, &path);
-            let x = own.start.min(self.width - width).max(0);
+            let x = labelled.start.min(self.width - width).max(0);
             return self.write_text(TextKind::Row, x, top + height - 7, &row.label);
         };
 
@@ -134,12 +137,12 @@ impl ChartWriter<'_> {
         let (mut solid, mut outlined) = (String::new(), String::new());
         for piece in pieces {
             let (left, width) = (piece.start, piece.end - piece.start);
-            let _ = if width <= POINT_WIDTH {
+            let _ = if width <= TIP_WIDTH {
                 write!(solid, "M{left} {top}h{width}v{height}h-{width}z")
             } else if row.is_open {
-                let (side, half) = (width - POINT_WIDTH, height / 2);
-                let point = format!("l{POINT_WIDTH} {half}l-{POINT_WIDTH} {half}");
-                write!(outlined, "M{left} {top}h{side}{point}h-{side}z")
+                let (side, half) = (width - TIP_WIDTH, height / 2);
+                let tip = format!("l{TIP_WIDTH} {half}l-{TIP_WIDTH} {half}");
+                write!(outlined, "M{left} {top}h{side}{tip}h-{side}z")
             } else {
                 write!(outlined, "M{left} {top}h{width}v{height}h-{width}z")
             };
@@ -152,18 +155,21 @@ impl ChartWriter<'_> {
         }
     }
 
-    /// Finds the x of a label that is `width` wide: inside the piece that it describes (`own`), or else as close as possible
+    /// Finds the x of a label that is `width` wide: inside the piece that it describes (`labelled`), or else as close as possible
     /// after or before it. Returns `None` if the pieces leave no room.
-    fn place_label(&self, pieces: &[Range<i32>], own: &Range<i32>, width: i32) -> Option<i32> {
-        if own.start + width + 2 * LABEL_GAP <= own.end {
-            return Some(own.start + LABEL_GAP);
+    fn place_label(&self, pieces: &[Range<i32>], labelled: &Range<i32>, width: i32) -> Option<i32> {
+        if labelled.start + width + 2 * LABEL_GAP <= labelled.end {
+            return Some(labelled.start + LABEL_GAP);
         }
 
-        let later = pieces.iter().filter(|piece| piece.start > own.start);
-        let after = std::iter::once(own)
+        let later = pieces.iter().filter(|piece| piece.start > labelled.start);
+        let after = std::iter::once(labelled)
             .chain(later)
             .map(|piece| piece.end + LABEL_GAP);
-        let earlier = pieces.iter().rev().filter(|piece| piece.start <= own.start);
+        let earlier = pieces
+            .iter()
+            .rev()
+            .filter(|piece| piece.start <= labelled.start);
         let before = earlier.map(|piece| piece.start - LABEL_GAP - width);
 
         after.chain(before).find(|&x| {
