@@ -177,13 +177,13 @@ pub(super) fn producer_target(run: &Run, cluster: &Cluster, events: &[Event]) ->
             let travels = record
                 .end_event
                 .is_some_and(|end| end.0 as usize >= events.len());
-            let is_open = is_awaited || (travels && record.arrived_at.is_some());
-            Some((to, is_open))
+            let is_in_progress = is_awaited || (travels && record.arrived_at.is_some());
+            Some((to, is_in_progress))
         });
 
     let leads = |id| cluster.broker(id).and_then(Broker::leader).is_some();
     match last_request {
-        Some((broker, is_open)) if is_open || leads(broker) => Some(broker),
+        Some((broker, is_in_progress)) if is_in_progress || leads(broker) => Some(broker),
         _ => cluster.controller.partition.leader,
     }
 }
@@ -225,7 +225,7 @@ impl Consumer {
             .and_then(|id| cluster.broker(id))
             .filter(|broker| broker.is_up());
 
-        let bound = |broker: &Broker| {
+        let read_limit = |broker: &Broker| {
             if read_committed {
                 broker.log.lso()
             } else {
@@ -233,16 +233,16 @@ impl Consumer {
             }
         };
         let offsets = serving.map(|broker| {
-            let bound = bound(broker).min(broker.leo());
-            [broker.log.log_start()..bound, bound..broker.leo()]
+            let read_limit = read_limit(broker).min(broker.leo());
+            [broker.log.log_start()..read_limit, read_limit..broker.leo()]
         });
         let hidden = serving.into_iter().flat_map(|broker| {
-            let bound = bound(broker).max(cluster.consumer.position);
+            let read_limit = read_limit(broker).max(cluster.consumer.position);
             broker
                 .log
                 .batches()
                 .iter()
-                .filter_map(move |batch| batch.starting_at(bound))
+                .filter_map(move |batch| batch.starting_at(read_limit))
         });
 
         let read = Records::of(consumed_batches(run, cluster, events));
@@ -282,6 +282,8 @@ fn consumed_batches(run: &Run, cluster: &Cluster, events: &[Event]) -> Vec<Batch
                 let batches = response
                     .iter()
                     .filter_map(|batch| batch.starting_at(from)?.up_to(to));
+                // `is_aborted` uses what the brokers know now, so apply it only if the consumer
+                // skipped offsets at the time.
                 let delivered_all = skipped == 0;
                 read.extend(batches.filter(|batch| delivered_all || !is_aborted(batch)));
             }

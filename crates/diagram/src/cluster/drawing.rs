@@ -1,4 +1,8 @@
 //! Serializes a [`ClusterSnapshot`] to SVG. Lengths are whole pixels; the classes are in `style/cluster-svg.css`.
+//!
+//! Each node is a box (a *card*) with labels in rounded *pills*. Connections are *wires* in the
+//! *gutter* left of the cards, and attach to a card at its *port*. A *pitch* is the distance from
+//! the start of one repeated element to the start of the next.
 
 mod tree;
 
@@ -59,8 +63,8 @@ pub fn draw_cluster(
         0
     };
 
-    let narrowest = if parts.tree { width / 2 } else { width - left };
-    let columns = COLUMNS.min(narrowest as u64 / min_cell_pitch(run));
+    let narrowest_card = if parts.tree { width / 2 } else { width - left };
+    let columns = COLUMNS.min(narrowest_card as u64 / min_cell_pitch(run));
     let mut snapshot = ClusterSnapshot::with_zones(script, run, instant, columns);
     if !shows_messages {
         snapshot.keep_only_held_messages();
@@ -248,13 +252,13 @@ impl Canvas<'_> {
             self.write_text(&class("cl-offset"), middle, top + 31, &cell.offset);
         }
 
-        let names = left + columns * pitch + 5;
-        let first = top + (CELL_HEIGHT - marks.len() as i32 * OFFSET_LABEL_HEIGHT) / 2;
+        let marks_left = left + columns * pitch + 5;
+        let marks_top = top + (CELL_HEIGHT - marks.len() as i32 * OFFSET_LABEL_HEIGHT) / 2;
         // Draw the LEO line first, so that the thicker HW and LSO lines cover it.
         for (row, mark) in marks.iter().enumerate().rev() {
             let would_cover_hw = mark.term == "lso" && replica.lso == replica.hw;
             let class = format!("cl-{}", mark.term);
-            let y = first + row as i32 * OFFSET_LABEL_HEIGHT;
+            let y = marks_top + row as i32 * OFFSET_LABEL_HEIGHT;
             let thickness = if mark.term == "leo" { 1 } else { 3 };
             if let Some(column) = mark.column
                 && !would_cover_hw
@@ -262,7 +266,7 @@ impl Canvas<'_> {
                 let x = left + column as i32 * pitch - thickness / 2;
                 self.rect(&class, [x, top - 2, thickness, CELL_HEIGHT + 4], 0);
             }
-            self.write_text(&class, names + 5, y + 11, &mark.label());
+            self.write_text(&class, marks_left + 5, y + 11, &mark.label());
         }
 
         self.draw_bands(replica, pitch, top + CELL_HEIGHT + 3) + 2

@@ -9,7 +9,9 @@ use highwater_core::sim::{Instant, MessageRecord, Run};
 /// The events reflected in the state `run.at(instant)`. One state transition can emit several events. If `instant`
 /// falls among them, the rest are included too, because `run.at` never stops partway through a transition.
 pub fn events(run: &Run, instant: Instant) -> &[Event] {
-    let continues = |event: &&Event| {
+    // An arrival or a script step starts a new transition, as does an event without a trigger in
+    // the same millisecond.
+    let is_same_transition = |event: &&Event| {
         let trigger = event
             .cause
             .trigger
@@ -23,7 +25,8 @@ pub fn events(run: &Run, instant: Instant) -> &[Event] {
     };
 
     let before = run.events_before(instant);
-    &run.events[..before + run.events[before..].iter().take_while(continues).count()]
+    let rest = run.events[before..].iter().take_while(is_same_transition);
+    &run.events[..before + rest.count()]
 }
 
 /// The messages that were sent in `events`, the first events of `run`.

@@ -57,6 +57,8 @@ impl Cell {
         };
         let last = batch_at(Offset(offsets.end.0.saturating_sub(1)));
 
+        // `first` and `last` begin at their own offsets, so they are equal only in a one-offset
+        // cell.
         let is_aborted = last == Some(first)
             && !matches!(first.payload, Payload::Marker { .. })
             && log.producers().is_aborted(&first)
@@ -135,6 +137,7 @@ pub(super) fn duplicates(log: &Log) -> Vec<Range<Offset>> {
 ///
 /// Long logs are condensed into `wanted` columns. More are used if needed to put every HW, LEO, LSO and log start,
 /// every change of a record's state and the start of each recent epoch on a column boundary.
+/// Each of `logs` comes with every batch that its broker has held.
 pub(super) fn column_ranges(
     logs: &[(LogMarks<'_>, Vec<Batch>)],
     wanted: u64,

@@ -86,11 +86,13 @@ pub(super) fn slow_links(events: &[Event], usual: Millis) -> SlowLinks {
     links
 }
 
+/// Whether messages from `from` to `to` get stuck while the connection stays open.
 fn is_stalled(simulation: &Simulation, from: Node, to: Node) -> bool {
     matches!(from, Node::Broker(id) if simulation.is_blackholed(id))
         || matches!(to, Node::Broker(id) if simulation.is_unresponsive(id))
 }
 
+/// Whether the script has paused the node's fetches, which then wait at its *gate* in the network.
 pub(super) fn is_paused(simulation: &Simulation, node: Node) -> bool {
     let Node::Broker(id) = node else { return false };
     simulation
@@ -163,9 +165,9 @@ impl Flight {
             return resting;
         };
 
-        let still = resting.min(arrival.since(now).0 as f64);
-        let ahead = motion.map_or(still, |motion| motion.ms_ahead_of(now));
-        (now.since(departure).0 as f64 + ahead) / arrival.since(departure).0.max(1) as f64
+        let unanimated_ms = resting.min(arrival.since(now).0 as f64);
+        let ahead_ms = motion.map_or(unanimated_ms, |motion| motion.ms_ahead_of(now));
+        (now.since(departure).0 as f64 + ahead_ms) / arrival.since(departure).0.max(1) as f64
     }
 }
 
@@ -211,6 +213,7 @@ fn flight_state(
     now: Millis,
     record: &MessageRecord,
 ) -> Option<FlightState> {
+    // `record` covers the whole run, so its arrival or loss may come after the last of `events`.
     let end = record.end_event.map(|id| id.0 as usize);
     if let Some(end) = end.and_then(|end| events.get(end)) {
         let is_just_lost = record.arrived_at.is_none() && end.at == now && !end.idle;
@@ -229,6 +232,7 @@ fn flight_state(
     let arrival = end.map(|end| run.events[end].at);
     let latency = simulation.cluster.settings.link_latency;
     if was_held(record, events) {
+        // A held message is drawn as moving only for the last `latency` before it arrives.
         return match arrival.filter(|arrival| arrival.since(latency) <= now) {
             Some(arrival) => Some(FlightState::Travelling {
                 departure: arrival.since(latency),

@@ -163,6 +163,7 @@ impl Replica {
     }
 }
 
+/// Everything that the cluster view shows at one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterSnapshot {
     pub at: Millis,
@@ -207,6 +208,7 @@ pub struct ClusterSnapshot {
     pub zones: Zones,
 }
 
+/// The in-sync followers that have not reported the LEO that the oldest pending write requires.
 fn awaited_followers(cluster: &Cluster) -> Option<BrokerSet> {
     let partition = &cluster.controller.partition;
     let leader = cluster.broker(partition.leader?)?.leader()?;

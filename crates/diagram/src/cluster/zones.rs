@@ -1,4 +1,7 @@
 //! The availability zones and controller quorum voters of the cluster view.
+//!
+//! A voter's `place` is its index in the script's list of voters. A script statement can expand to
+//! several steps, and records which voters it leaves failed and which one active.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;

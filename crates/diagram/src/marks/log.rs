@@ -105,6 +105,8 @@ impl<'a> LogMarks<'a> {
 }
 
 /// Whether `other` has the first entry of `own` at the same offset. Without epochs, a resent record equals its first copy.
+/// Entries from before the run (`Payload::Before`) have no numbers, so equal payloads prove
+/// nothing.
 fn is_same_entry(own: &Batch, other: &Batch, has_epochs: bool) -> bool {
     let payload = other.starting_at(own.base).map(|other| other.payload);
     own.agrees_at(other, own.base)

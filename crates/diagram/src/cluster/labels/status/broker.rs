@@ -1,4 +1,8 @@
 //! The labels on a broker's card.
+//!
+//! `parts.has` tells whether the figure draws an element at all. `parts.masks` tells whether an
+//! open question asks for a value, which is then drawn as "?" or left out. `parts.tree` selects the
+//! layout with the leader above its followers, instead of a row for each node.
 
 use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::event::Stop;
@@ -213,6 +217,7 @@ fn cuts_to_name(snapshot: &ClusterSnapshot, replica: &Replica, parts: Parts) -> 
         return Vec::new();
     }
 
+    // A greater rank is worse off. The fields are compared in order, and the id breaks a tie.
     let rank = |broker: &Replica| {
         let has_lost_controller = broker.cut_from.contains(&Node::Controller);
         (

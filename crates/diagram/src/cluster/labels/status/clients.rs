@@ -103,6 +103,7 @@ pub(super) fn consumer_status_labels(
     parts: Parts,
 ) -> Vec<Label> {
     let consumer = &snapshot.consumer;
+    // A figure without record names shows the offsets that can be read, not the records that were.
     let [read, hidden] = if parts.has(FigurePart::Names) {
         [&consumer.read, &consumer.hidden]
             .map(|list| (!list.is_empty()).then(|| records(text, list)))
