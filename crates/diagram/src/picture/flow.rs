@@ -79,6 +79,7 @@ impl TextFlow {
             .into_iter()
             .enumerate()
         {
+            // Only the first line can continue the current one.
             if index > 0 || self.x == 0 {
                 self.x = 0;
                 self.figure.height += LINE_HEIGHT;

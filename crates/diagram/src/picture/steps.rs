@@ -1,4 +1,7 @@
 //! Draws the Steps view (a table of a run's changes) as SVG, for an exported picture.
+//!
+//! A *lane* is the column of the producer, a broker or the consumer. The *story* is the "What
+//! happens" column. A *side* is one of the compared runs.
 
 use std::fmt::Write;
 
@@ -20,7 +23,7 @@ const PREFERRED_BROKER_COLUMN_WIDTH: u32 = 96;
 /// Columns divide the table's width in proportion to their weights.
 const BROKER_COLUMN_WEIGHT: u32 = 4;
 const CLIENT_COLUMN_WEIGHT: u32 = 5;
-const DESCRIPTION_COLUMN_WEIGHT: u32 = 6;
+const STORY_COLUMN_WEIGHT: u32 = 6;
 /// The space reserved for the vertical status line at the left edge of a table column.
 const INDENT: u32 = 12;
 const GAP: u32 = 4;
@@ -98,23 +101,19 @@ struct Columns {
 
 impl Columns {
     fn new(heading: &StepsHeading, side: usize, left: u32, width: u32) -> Columns {
-        let lanes: u32 = column_weights(heading).sum();
+        let lanes_weight: u32 = column_weights(heading).sum();
         let has_story = width * BROKER_COLUMN_WEIGHT
-            >= (lanes + DESCRIPTION_COLUMN_WEIGHT) * PREFERRED_BROKER_COLUMN_WIDTH;
-        let story = if has_story {
-            DESCRIPTION_COLUMN_WEIGHT
-        } else {
-            0
-        };
-        let width = width.max(lanes * MIN_BROKER_COLUMN_WIDTH / BROKER_COLUMN_WEIGHT);
+            >= (lanes_weight + STORY_COLUMN_WEIGHT) * PREFERRED_BROKER_COLUMN_WIDTH;
+        let story_weight = if has_story { STORY_COLUMN_WEIGHT } else { 0 };
+        let width = width.max(lanes_weight * MIN_BROKER_COLUMN_WIDTH / BROKER_COLUMN_WEIGHT);
 
         let mut used = 0;
-        let edges = [story]
+        let edges = [story_weight]
             .into_iter()
             .chain(column_weights(heading))
             .map(|weight| {
                 used += weight;
-                left + width * used / (lanes + story).max(1)
+                left + width * used / (lanes_weight + story_weight).max(1)
             });
         Columns {
             side,

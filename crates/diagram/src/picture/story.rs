@@ -52,7 +52,8 @@ fn total_weight(columns: &[Column]) -> u32 {
 struct Grid {
     width: u32,
     /// The width of the title column in px, or zero if titles go above the cells.
-    title: u32,
+    title_width: u32,
+    /// The columns on each line of a row. If cells wrap, the brokers come first, then the clients.
     lines: Vec<Vec<Column>>,
     /// Whether each cell starts with a name such as "Producer". A narrow picture wraps its cells, so it has no column headings.
     has_cell_names: bool,
@@ -72,7 +73,8 @@ impl Grid {
             .collect();
 
         let needed = total_weight(&all) * MIN_BROKER_COLUMN_WIDTH / BROKER_COLUMN_WEIGHT;
-        let title =
+        // The title is as wide as two average columns, as far as the cells leave room.
+        let title_width =
             if width >= MIN_WIDTH_FOR_SIDE_TITLES && needed + MIN_TITLE_COLUMN_WIDTH <= width {
                 MIN_TITLE_COLUMN_WIDTH
                     .max(2 * width / (all.len() as u32 + 2))
@@ -81,7 +83,7 @@ impl Grid {
                 0
             };
 
-        let has_cell_names = title == 0 && shown(Panel::Lag);
+        let has_cell_names = title_width == 0 && shown(Panel::Lag);
         let mut lines = vec![all];
         if has_cell_names {
             let replicas: Vec<Column> = replicas.collect();
@@ -94,7 +96,7 @@ impl Grid {
 
         Grid {
             width,
-            title,
+            title_width,
             lines,
             has_cell_names,
         }
@@ -108,37 +110,42 @@ impl Grid {
         paint: impl Fn(&mut Figure, Column, [u32; 4]),
     ) -> Figure {
         let mut row = Figure::default();
-        let title = title(if self.title > 0 {
-            self.title - PADDING
+        let title = title(if self.title_width > 0 {
+            self.title_width - PADDING
         } else {
             self.width
         });
         row.place(&title, 0, PADDING);
 
-        let mut top = if self.title > 0 || title.height == 0 {
+        let mut top = if self.title_width > 0 || title.height == 0 {
             0
         } else {
             row.height + PADDING
         };
         for line in self.lines.iter().filter(|line| !line.is_empty()) {
-            let lane =
-                |column: Column| (self.width - self.title) * column.weight() / total_weight(line);
+            let width_of = |column: Column| {
+                (self.width - self.title_width) * column.weight() / total_weight(line)
+            };
             let cells: Vec<Figure> = line
                 .iter()
-                .map(|c| content(*c, lane(*c) - CELL_INDENT - PADDING))
+                .map(|c| content(*c, width_of(*c) - CELL_INDENT - PADDING))
                 .collect();
             let tallest = cells.iter().map(|cell| cell.height).max().unwrap_or(0);
             if tallest == 0 && self.lines.len() > 1 {
                 continue;
             }
 
-            let beside = if self.title > 0 { title.height } else { 0 };
+            let beside = if self.title_width > 0 {
+                title.height
+            } else {
+                0
+            };
             let height = tallest.max(beside) + 2 * PADDING;
-            let mut left = self.title;
+            let mut left = self.title_width;
             for (&column, cell) in line.iter().zip(&cells) {
-                paint(&mut row, column, [left, top, lane(column), height]);
+                paint(&mut row, column, [left, top, width_of(column), height]);
                 row.place(cell, left + CELL_INDENT, top + PADDING);
-                left += lane(column);
+                left += width_of(column);
             }
             top += height;
         }
@@ -230,7 +237,7 @@ fn draw_story_row(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]
     let cells = grid.layout_row(|width| draw_row_heading(row, width), content, paint);
 
     // A title above its cells needs a margin to set it apart from the previous row.
-    let margin = if grid.title == 0 { PADDING } else { 0 };
+    let margin = if grid.title_width == 0 { PADDING } else { 0 };
     let mut figure = Figure::default();
     let height = cells.height + 3 * margin;
     if row.heading.role == Role::Loss {

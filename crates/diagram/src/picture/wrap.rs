@@ -35,6 +35,7 @@ fn glyph_widths(c: char) -> [u32; 2] {
         'w' | 'M' | '=' | '+' | '<' | '>' | '#' | '✓' | '✕' => [85, 94],
         'a' | 'e' | 'k' | 'o' | 'v' | 'x' | 'y' | 'E' | 'F' | 'T' => [62, 68],
         'a'..='z' | '0'..='9' | '{' | '}' | 'P' | 'S' => [64, 72],
+        // Full-width characters begin at U+1100, with Hangul.
         ..'\u{1100}' => [77, 84],
         _ => [100, 100],
     }
@@ -57,26 +58,27 @@ pub fn wrap(mut text: &str, font: Font, mut indent: u32, width: u32) -> Vec<&str
 /// (`NOT_ENOUGH_|REPLICAS`). Without `may_split_word`, the result is 0, which moves the whole word to the next line.
 fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     // The last places so far at which the line can break: between words, and inside a word.
-    let (mut word, mut punctuation) = (None, None);
+    let (mut between_words, mut inside_word) = (None, None);
     let mut previous = None;
     for (index, c) in text.char_indices() {
         match previous {
-            Some(' ') if !is_space_in_duration(text, index - 1) => word = Some(index),
+            Some(' ') if !is_space_in_duration(text, index - 1) => between_words = Some(index),
             Some(previous) if can_break_chinese_line(previous, c) => {
                 if splits_chinese_word(text, index) {
-                    punctuation = Some(index);
+                    inside_word = Some(index);
                 } else {
-                    word = Some(index);
+                    between_words = Some(index);
                 }
             }
-            Some('_' | '.' | '=' | '-' | '–' | ' ' | '\u{a0}') => punctuation = Some(index),
+            Some('_' | '.' | '=' | '-' | '–' | ' ' | '\u{a0}') => inside_word = Some(index),
             _ => {}
         }
 
         let end = index + c.len_utf8();
         if c != ' ' && font.width(&text[..end]) > width {
-            let split = punctuation.unwrap_or(if index == 0 { end } else { index });
-            return word.unwrap_or(if may_split_word { split } else { 0 });
+            // A line takes at least one character, so that wrapping always advances.
+            let split = inside_word.unwrap_or(if index == 0 { end } else { index });
+            return between_words.unwrap_or(if may_split_word { split } else { 0 });
         }
         previous = Some(c);
     }
