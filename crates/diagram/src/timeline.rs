@@ -312,8 +312,8 @@ impl Timeline {
             ..Timeline::default()
         };
         events::add_event_marks(&mut timeline, &visible_run);
-        let acks = producer::add_sends(&mut timeline, &visible_run);
-        consumer::add_record_visibility(&mut timeline, &visible_run, &acks);
+        let calls = producer::add_sends(&mut timeline, &visible_run);
+        consumer::add_record_visibility(&mut timeline, &visible_run, &calls);
         replicas::add_replica_lanes(&mut timeline, &visible_run);
         timeline.add_outages(&visible_run);
         stalls::add_hw_stalls(&mut timeline, &visible_run);

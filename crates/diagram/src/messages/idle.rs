@@ -68,19 +68,20 @@ impl MessageIndex {
     /// Marks a message as significant if its arrival led to a significant event. An event's trigger always precedes the
     /// event, so one forward pass can trace every event back to the arrival that caused it.
     fn classify_by_effects(&mut self, run: &Run) {
-        let mut roots: Vec<Option<MessageId>> = Vec::with_capacity(run.events.len());
-        let mut followers: Map<_, _> = Map::default();
+        // For each event so far, the message whose arrival led to it.
+        let mut causing_messages: Vec<Option<MessageId>> = Vec::with_capacity(run.events.len());
+        let mut reported_leos: Map<_, _> = Map::default();
         for event in &run.events {
             let trigger = event.cause.trigger.map(|id| id.0 as usize);
-            let root = match &event.kind {
+            let causing_message = match &event.kind {
                 EventKind::MessageArrived { message } => Some(*message),
                 EventKind::MessageSent { .. } => None,
-                _ => trigger.and_then(|place| roots.get(place).copied().flatten()),
+                _ => trigger.and_then(|place| causing_messages.get(place).copied().flatten()),
             };
-            roots.push(root);
+            causing_messages.push(causing_message);
 
             if let EventKind::BecameLeader { broker, .. } = event.kind {
-                followers.retain(|(leader, _), _| *leader != broker);
+                reported_leos.retain(|(leader, _), _| *leader != broker);
             }
             let has_effect = match &event.kind {
                 // This update is significant only if the follower's fetch reported a different LEO than before.
@@ -89,12 +90,12 @@ impl MessageIndex {
                     follower,
                     leo,
                     ..
-                } => followers.insert((*leader, *follower), *leo) != Some(*leo),
+                } => reported_leos.insert((*leader, *follower), *leo) != Some(*leo),
                 _ => {
                     Prominence::Activity.is_reached_by(event) || is_failed_or_diverging_fetch(event)
                 }
             };
-            if has_effect && let Some(id) = root {
+            if has_effect && let Some(id) = causing_message {
                 self.is_significant[id.0 as usize] = true;
             }
         }

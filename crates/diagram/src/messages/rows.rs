@@ -1,6 +1,10 @@
 //! Chooses the rows of the sequence diagram and writes their labels.
 //!
 //! Rows are in event order. A delivered message's row is at its arrival, so its effects are directly below it.
+//!
+//! *Idle* messages are polling, heartbeats and repeated failures. They are collected until the next
+//! row is added. A pause row then counts them, and they get rows of their own if the user has
+//! expanded their *fold*, an idle period of the [`Clock`].
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, EventId, MessageId, Millis};
@@ -122,7 +126,7 @@ pub fn build_rows(
 ) -> UnplacedRows {
     let run = source.run;
     let (from, to) = layout.range.unwrap_or((Millis(0), clock.end()));
-    let known = layout
+    let visible_events = layout
         .until
         .map_or(run.events.len(), |until| run.events_before(until));
 
@@ -136,20 +140,21 @@ pub fn build_rows(
     let labeller = Labeller::new(text, source);
     let retries = Retries::new(run);
     let mut notes = NoteWriter::new(run, &retries);
-    let mut start = source.index.status_after_events(0);
-    let mut list = RowCollector {
+    let mut initial_status = source.index.status_after_events(0);
+    let mut collector = RowCollector {
         text,
         run,
         folds: clock.folds().copied().collect(),
         rows: Vec::new(),
-        latest: from,
+        last_row_at: from,
         idle: Vec::new(),
         omits_idle: false,
     };
 
     // Remember whether the last message was idle or hidden, because an idle or hidden fetch gets no note when it is parked.
     let mut is_idle_or_hidden = false;
-    let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
+    let events =
+        &run.events[..visible_events.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
         let later = &events[place + 1..];
         let note = notes.note_for_event(text, source.index, event, later);
@@ -157,7 +162,7 @@ pub fn build_rows(
         let new_row = |kind, label| MessageRow::new(kind, label, event, status);
 
         if event.at < from {
-            start = status;
+            initial_status = status;
         } else if let Some((record, end)) = message_drawn_at(run, event) {
             let ends = [record.message.from, record.message.to];
             if !ends.into_iter().all(|node| layout.parts.has_node(node)) {
@@ -165,27 +170,27 @@ pub fn build_rows(
                 continue;
             }
 
-            let is_ack = end == ArrowEnd::Arrived && notes.is_follower_ack(later);
+            let is_follower_ack = end == ArrowEnd::Arrived && notes.is_follower_ack(later);
             let is_routine = end == ArrowEnd::Arrived
-                && !is_ack
+                && !is_follower_ack
                 && is_fetch_without_records(&record.message.body);
             is_idle_or_hidden = index.is_idle(record.id) || (layout.brief && is_routine);
-            if is_idle_or_hidden && !layout.idle && !list.is_near_expanded_period(event.at) {
-                list.idle.push(None);
+            if is_idle_or_hidden && !layout.idle && !collector.is_near_expanded_period(event.at) {
+                collector.idle.push(None);
                 continue;
             }
 
             let (mut arrow, label) =
-                arrow_and_label(text, run, &retries, record, end, event.at, is_ack);
+                arrow_and_label(text, run, &retries, record, end, event.at, is_follower_ack);
             arrow.idle = is_idle_or_hidden;
             arrow.carries = layout
                 .record
                 .is_some_and(|number| index.carries(record.id, number));
             let row = new_row(RowKind::Message(arrow), label);
             if is_idle_or_hidden && !layout.idle {
-                list.idle.push(Some(row));
+                collector.idle.push(Some(row));
             } else {
-                list.push(row);
+                collector.push(row);
             }
         } else if let Some(label) = steps
             .get(&Some(event.id))
@@ -193,25 +198,25 @@ pub fn build_rows(
         {
             let mut parts = vec![label.strong, label.rest];
             parts.retain(|part| !part.is_empty());
-            list.push(new_row(RowKind::Step, parts.join(" · ")));
+            collector.push(new_row(RowKind::Step, parts.join(" · ")));
         } else if layout.brief && is_detail_of_fetch(event) {
             continue;
         } else if let Some((broker, note)) = note {
-            list.push(new_row(RowKind::Note(broker), note));
+            collector.push(new_row(RowKind::Note(broker), note));
         } else if let EventKind::FetchParked { broker, .. } = event.kind
             && !is_idle_or_hidden
         {
-            list.push(new_row(RowKind::Note(broker), say!(text, MessagesParked)));
+            collector.push(new_row(RowKind::Note(broker), say!(text, MessagesParked)));
         }
     }
 
     // Add a final pause row if the range ends with a long stretch of only idle messages, such as minutes of retries.
     if !layout.brief
-        && !list.idle.is_empty()
+        && !collector.idle.is_empty()
         && let Some(last) = events.last()
-        && last.at.since(list.latest) > LONG_PAUSE
+        && last.at.since(collector.last_row_at) > LONG_PAUSE
     {
-        list.fill_gap_before(&MessageRow::new(
+        collector.fill_gap_before(&MessageRow::new(
             RowKind::Pause(None),
             String::new(),
             last,
@@ -220,9 +225,9 @@ pub fn build_rows(
     }
 
     UnplacedRows {
-        initial_roles: start.into(),
-        omits_idle: list.omits_idle || !list.idle.is_empty(),
-        rows: list.rows,
+        initial_roles: initial_status.into(),
+        omits_idle: collector.omits_idle || !collector.idle.is_empty(),
+        rows: collector.rows,
     }
 }
 
@@ -256,7 +261,7 @@ fn arrow_and_label(
     record: &MessageRecord,
     end: ArrowEnd,
     at: Millis,
-    is_ack: bool,
+    is_follower_ack: bool,
 ) -> (Arrow, String) {
     let message = &record.message;
     let truncation = run.scenario.settings.rules.truncation;
@@ -269,7 +274,7 @@ fn arrow_and_label(
     if retries.acks_of_skipped.contains(&record.id) {
         label.text = say!(text, MessagesDuplicateSkipped, message = label.text);
     }
-    if is_ack {
+    if is_follower_ack {
         label.text = say!(text, MessagesActsAsAck, message = label.text);
         label.tone = Tone::Good;
     }
@@ -306,7 +311,7 @@ struct RowCollector<'a> {
     folds: Vec<Segment>,
     rows: Vec<MessageRow>,
     /// The time of the last row, or the start of the layout's range if there is no row yet.
-    latest: Millis,
+    last_row_at: Millis,
     /// The idle messages since the last row. Those outside an expanded period are only counted, so they are `None`.
     idle: Vec<Option<MessageRow>>,
     omits_idle: bool,
@@ -334,9 +339,9 @@ impl RowCollector<'_> {
 
     /// Adds a pause row before `next` if the gap is long enough, and the gap's idle messages if the user has expanded them.
     fn fill_gap_before(&mut self, next: &MessageRow) {
-        let wait = next.at.since(self.latest);
+        let wait = next.at.since(self.last_row_at);
         let n = self.idle.len();
-        let middle = self.latest.plus(Millis(wait.0 / 2));
+        let middle = self.last_row_at.plus(Millis(wait.0 / 2));
         let fold = if n > 0 {
             self.idle_period_at(middle).copied()
         } else {
@@ -363,7 +368,7 @@ impl RowCollector<'_> {
             let text = self.text;
             let mut label = say!(text, TimelineLater, wait = duration(wait));
             if let Some(reason) =
-                pause::describe_timer_that_ended_pause(text, self.run, self.latest, next.event)
+                pause::describe_timer_that_ended_pause(text, self.run, self.last_row_at, next.event)
             {
                 label = say!(text, TimelineDetail, a = label, b = reason);
             }
@@ -372,7 +377,7 @@ impl RowCollector<'_> {
             }
             self.push_pause(fold, label, next);
         }
-        self.latest = next.at;
+        self.last_row_at = next.at;
     }
 
     fn push(&mut self, row: MessageRow) {

@@ -215,6 +215,7 @@ impl Diagram {
             12
         };
         let tip = along(span.saturating_sub(gap_to_receiver));
+        // An arrowhead to the right or left, a cross, or a vertical bar.
         let shape = match (arrow.end, from < to) {
             (ArrowEnd::Arrived, true) => "l-7-4v8z",
             (ArrowEnd::Arrived, false) => "l7-4v8z",

@@ -46,12 +46,12 @@ impl Steps {
             .iter()
             .take_while(|row| row.sides.first() == row.sides.last())
             .count();
-        let apart = rows.split_off(common);
+        let differing = rows.split_off(common);
         for row in &mut rows {
             row.sides.truncate(1);
         }
 
-        let shared_name = match (sources.len(), apart.is_empty()) {
+        let shared_name = match (sources.len(), differing.is_empty()) {
             (1, _) => String::new(),
             (_, true) => say!(text, TimelineNoDifference),
             (_, false) => say!(text, TimelineCommon),
@@ -62,7 +62,7 @@ impl Steps {
             .map(|one| build_heading(one[0].name.clone(), one, &lanes, text));
         let mut sections = vec![
             build_section(shared, rows),
-            build_section(own.collect(), apart),
+            build_section(own.collect(), differing),
         ];
         sections.retain(|section| !section.rows.is_empty());
         Steps { sections }
@@ -199,6 +199,7 @@ fn apply_spans_to_column<'a>(
         for cell in &mut cells[first..end] {
             cell.line = line.or(cell.line);
             cell.fill = match (cell.fill, fill_of(span)) {
+                // Only a lag and a stall can overlap, because a broker that is down has no lag.
                 (Some(_), Some(_)) => Some(Fill::StalledLag),
                 (old, new) => old.or(new),
             };
@@ -210,7 +211,9 @@ fn apply_spans_to_column<'a>(
 
     let mut waits = 0;
     for (cell, change) in cells.iter_mut().zip(wait_changes) {
-        cell.line = match (waits > 0, waits + change > 0) {
+        let was_waiting = waits > 0;
+        let is_waiting = waits + change > 0;
+        cell.line = match (was_waiting, is_waiting) {
             (false, false) => cell.line,
             (false, true) => Some(Line::WaitStart),
             (true, true) => Some(Line::Wait),

@@ -168,6 +168,7 @@ impl<'a> Labeller<'a> {
         })
     }
 
+    /// Labels a point event, and adds how often it occurred if repeats were merged into it.
     pub fn mark(&self, mark: &Mark) -> Option<Label> {
         let mut label = self.phrase(mark)?;
         if mark.times > 1 {
@@ -190,6 +191,7 @@ impl<'a> Labeller<'a> {
         let names = mark
             .records
             .map(|records| record_range(records.first, records.count));
+        // Transaction markers and entries from before the run have no names such as "m1".
         let named = names.is_some();
         let records = names.unwrap_or_default();
         let within = |wait| say!(text, TimelineIn, wait = format_latency_range(wait));

@@ -40,15 +40,17 @@ fn client_cell(
         Service::Writes => producer_labels(context),
         Service::Reads => consumer_labels(context),
     };
-    let mut offline = is_offline.then(|| describe_offline(context));
+    let mut offline_reason = is_offline.then(|| describe_offline(context));
 
     // Repeat an ongoing read outage if the cell has other labels. Otherwise a newly readable record
     // would seem to reach a consumer that is stuck.
-    let repeats = service == Service::Reads && !is_offline && !labels.is_empty();
-    let outage_labels = outages::outage_labels(context, service, repeats, &mut offline);
+    let repeats_outage = service == Service::Reads && !is_offline && !labels.is_empty();
+    let outage_labels =
+        outages::outage_labels(context, service, repeats_outage, &mut offline_reason);
     labels.extend(outage_labels);
+    // `outage_labels` has taken the reason if one of its labels includes it.
     if !was_offline || context.is_last {
-        labels.extend(offline.map(plain_label));
+        labels.extend(offline_reason.map(plain_label));
     }
 
     let outage = outages::outages_overlapping_row(context, service).next();

@@ -32,6 +32,7 @@ pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &S
 
 /// Builds the line under a row's title: what delayed the scene, if known, then effects such as "broker 2 leads".
 pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scene) -> String {
+    // A row that shows offsets has a separate line for the ISR.
     let with_isr = !context.shows_offsets();
     let delay = describe_script_wait(context, scene)
         .or_else(|| outages::explain_ended_outage(context, scene));
@@ -233,7 +234,9 @@ fn describe_unexpected_replication(
     // With `fetch=manual`, each fetch is a step with its own scene title, and needs no explanation.
     let is_manual = run.scenario.settings.fetch_mode == FetchMode::Manual;
 
-    let (mut removed, mut seen) = (BrokerSet::new(), BrokerSet::new());
+    // An append without a `send` is a follower's. Only a follower's first append can come from a
+    // fetch that was pending when it was paused.
+    let (mut removed, mut has_appended) = (BrokerSet::new(), BrokerSet::new());
     events.iter().find_map(|event| match &event.kind {
         EventKind::PartitionChanged { before, after, .. } => {
             removed = before
@@ -248,7 +251,7 @@ fn describe_unexpected_replication(
         } if removed.contains(*broker) => Some(say!(text, SceneCopiesLater, broker = *broker)),
         EventKind::Appended {
             broker, send: None, ..
-        } if !is_manual && seen.insert(*broker) => {
+        } if !is_manual && has_appended.insert(*broker) => {
             let is_last_fetch = is_paused(*broker, first) && is_paused(*broker, event);
             is_last_fetch.then(|| say!(text, SceneLastFetch, broker = *broker))
         }

@@ -20,7 +20,9 @@ pub struct SceneContext<'a> {
     pub input: &'a StorySource<'a>,
     /// The ids of the scene's events, up to the instant [`SceneContext::end`].
     pub events: Range<u32>,
+    /// The time of the scene's first event.
     pub start: Millis,
+    /// The end of the scene, or of the story if that is earlier. The cells show the state then.
     pub end: Instant,
     /// The time at which the next scene opens, or `None` if the story shows no later scene.
     pub next: Option<Millis>,

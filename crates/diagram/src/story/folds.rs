@@ -1,4 +1,8 @@
 //! The line that stands for scenes that a story leaves out.
+//!
+//! A scene is hidden in one of two ways. A *folded* scene has a row, which the view hides to save
+//! height. An *omitted* scene has no row, because the story exceeds its row limit; the next row
+//! counts it. So the scenes hidden above a visible row include that row's omitted ones.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
@@ -132,6 +136,7 @@ impl Story {
     fn describe_folded_time(&self, first: usize, end: usize) -> Option<String> {
         let times = ["A", "B"].map(|run| {
             let rows = self.rows.iter().enumerate().take(end + 1).skip(first);
+            // A row without a run name belongs to both runs.
             let own = rows.filter(|(_, row)| ["", run].contains(&row.heading.run));
             own.fold(Millis(0), |sum, (index, row)| {
                 let elapsed = if index < end { row.elapsed } else { Millis(0) };

@@ -84,7 +84,7 @@ fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> V
         .brokers
         .iter()
         .filter(|other| replicas.contains(&other.id));
-    let shared = others
+    let common_prefix_end = others
         .map(|other| {
             broker
                 .log
@@ -93,7 +93,11 @@ fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> V
         })
         .min()
         .unwrap_or_default();
-    let mut borders: Vec<Offset> = marks.borders().chain([shared, Offset(u64::MAX)]).collect();
+    // The last border lies beyond every log, so the loop below reaches the end of each batch.
+    let mut borders: Vec<Offset> = marks
+        .borders()
+        .chain([common_prefix_end, Offset(u64::MAX)])
+        .collect();
     borders.sort();
 
     let mut groups = Vec::new();
@@ -105,7 +109,7 @@ fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> V
                 push_or_merge(
                     &mut groups,
                     EntryGroup::new(batch, mark, with_epochs),
-                    Some(shared),
+                    Some(common_prefix_end),
                 );
                 from = batch.end();
             }

@@ -54,6 +54,8 @@ pub fn heading_abbreviations(
     isr: &str,
 ) -> Vec<StoryTerm> {
     let steps = &context.run().scenario.steps;
+    // These cases follow the wording of the row's title and effects. For example, an expired
+    // session changes the ISR, but its title names only the broker.
     let of_event = context
         .events()
         .iter()

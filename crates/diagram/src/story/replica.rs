@@ -36,12 +36,13 @@ pub fn replica_cells(
     let roles = cells.iter().map(|cell| cell.role.clone()).collect();
     let before = previous.replace(roles);
     for (index, cell) in cells.iter_mut().enumerate() {
-        let is_plain = cell.line == Some(Line::InSync) && cell.fill.is_none();
+        let is_healthy_follower = cell.line == Some(Line::InSync) && cell.fill.is_none();
+        // The first row names every role but that of a healthy follower.
         let is_unchanged = before
             .as_ref()
-            .map_or(is_plain, |before| before[index] == cell.role);
+            .map_or(is_healthy_follower, |before| before[index] == cell.role);
         // Repeat an unchanged role where the reader needs it: to interpret LEO and HW, and to see who leads in the end.
-        let is_needed = (context.shows_offsets() && !is_plain)
+        let is_needed = (context.shows_offsets() && !is_healthy_follower)
             || (context.is_last && cell.line == Some(Line::Leader));
         if is_unchanged && !is_needed {
             cell.role.clear();
@@ -102,6 +103,7 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
 /// Shows the follower's longest wait for one HW. Only waits that began in this scene count, so that none is drawn twice.
 fn hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> {
     let lags = context.timeline().hw_waits(broker);
+    // A wait that begins in the millisecond in which the next scene opens belongs to that scene.
     let began_here = |lag: &&Span| {
         (context.start..=context.end.at).contains(&lag.start) && Some(lag.start) != context.next
     };

@@ -22,6 +22,7 @@ use crate::view::Panel;
 /// The most scenes of one run that get a row. Each row is costly, because it replays the run up to its scene.
 /// [`shown_scene_indexes`] chooses among the scenes of a longer run.
 const MAX_SCENES: usize = 60;
+const SCENES_KEPT_AT_EACH_END: usize = 3;
 
 impl Story {
     /// Builds the story of one run, or of two compared runs. It shows up to 60 scenes per run that overlap `range`, and
@@ -37,18 +38,18 @@ impl Story {
         let (from, to) = range.unwrap_or((Millis(0), Millis(u64::MAX)));
         let limit = until.map_or(Instant::end_of(to), |until| until.min(Instant::end_of(to)));
 
-        let places = |input: &StorySource<'_>| -> Vec<_> {
+        let positions = |input: &StorySource<'_>| -> Vec<_> {
             let count = input.scenes.index_at(limit) + 1;
             input.scenes.script_positions().take(count).collect()
         };
         // Number the scenes by their position in the script, so that matching scenes of two compared runs get the same number.
-        let mut all: Vec<_> = sources.iter().flat_map(places).collect();
+        let mut all: Vec<_> = sources.iter().flat_map(positions).collect();
         all.sort();
         all.dedup();
         let number = |place| all.partition_point(|other| *other <= place);
 
-        let mut each = sources.iter().map(|input| {
-            let numbers: Vec<_> = places(input).into_iter().map(number).collect();
+        let mut rows_by_run = sources.iter().map(|input| {
+            let numbers: Vec<_> = positions(input).into_iter().map(number).collect();
             let last = input.scenes.all().last();
             let hides_future = until
                 .zip(last)
@@ -64,7 +65,7 @@ impl Story {
                 sources.len() == 1 && partition::elects_from_elr(input.source.run, limit);
             build_rows(input, &brokers, extent, parts, shows_elr, text)
         });
-        let rows = match (each.next().unwrap_or_default(), each.next()) {
+        let rows = match (rows_by_run.next().unwrap_or_default(), rows_by_run.next()) {
             (a, Some(b)) => merge_compared_rows(a, b),
             (only, None) => only,
         };
@@ -123,6 +124,7 @@ fn build_rows(
     let run = input.source.run;
     let scenes = input.scenes.all();
     let count = numbers.len();
+    // The last scene is left out of the search, so that the story has at least one row.
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
     let has_loss = scenes.iter().any(|scene| scene.role == Role::Loss);
     let shows_epochs = log::shows_epochs(run);
@@ -143,11 +145,11 @@ fn build_rows(
     let mut last_roles = None;
     let mut last_isr = None;
     // The scene that the next row shows unless scenes are omitted.
-    let mut expected = first;
+    let mut next_unshown = first;
     for index in shown_scene_indexes(&scenes[..count], first) {
         let scene = &scenes[index];
         let end = scene.end.min(limit);
-        let known = if end == scene.end {
+        let events_end = if end == scene.end {
             scene.events.end
         } else {
             run.events_before(end) as u32
@@ -164,7 +166,7 @@ fn build_rows(
         let context = SceneContext {
             text,
             input,
-            events: scene.events.start..known.max(scene.events.start),
+            events: scene.events.start..events_end.max(scene.events.start),
             start: run
                 .events
                 .get(scene.events.start as usize)
@@ -203,14 +205,14 @@ fn build_rows(
             start: scene.start,
             end,
             elapsed: pause_start(index + 1).since(pause_start(index)),
-            omitted: index - expected,
-            omitted_time: pause_start(index).since(pause_start(expected)),
-            first_omitted_title: scenes[expected..index]
+            omitted: index - next_unshown,
+            omitted_time: pause_start(index).since(pause_start(next_unshown)),
+            first_omitted_title: scenes[next_unshown..index]
                 .first()
                 .map(|omitted| scene_title(text, run, input.source.index, omitted, end))
                 .unwrap_or_default(),
         });
-        expected = index + 1;
+        next_unshown = index + 1;
     }
     rows
 }
@@ -255,7 +257,7 @@ fn shown_scene_indexes(scenes: &[Scene], first: usize) -> Vec<usize> {
         let from_edge = |index: usize| (index - first).min(scenes.len() - 1 - index);
         indexes.sort_by_key(|&index| {
             (
-                from_edge(index) > 2,
+                from_edge(index) >= SCENES_KEPT_AT_EACH_END,
                 std::cmp::Reverse(scenes[index].role),
                 from_edge(index),
             )

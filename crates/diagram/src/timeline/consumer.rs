@@ -1,4 +1,8 @@
 //! Builds the consumer's timeline, which shows whether each record is not yet readable, readable, discarded or lost.
+//!
+//! A write's `hidden` wait lasts from its append until consumers can read it. It consists of
+//! `holds`, each a period with one reason for the wait. Independently of that, a question can
+//! conceal the run from `VisibleRun::hidden_from` on.
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
@@ -134,13 +138,13 @@ fn add_visibility(
     // The first append must be in the visible part of the run.
     visible_run.event(record.appended.first()?.since.event)?;
 
-    let exposure = record
+    let readable_event = record
         .visible
         .and_then(|since| visible_run.event(since.event))
         .filter(|event| Some(event.at) == hidden.end);
     let readable = hidden
         .end
-        .filter(|end| exposure.is_some() || visible_run.covers(*end));
+        .filter(|end| readable_event.is_some() || visible_run.covers(*end));
 
     // A dropped record may reappear later. Show it as discarded only if no later events are hidden, or if its
     // transaction was aborted.
@@ -150,6 +154,7 @@ fn add_visibility(
         .filter(|at| is_final && visible_run.covers(*at));
     let mark = |at, kind| Mark::new(Lane::Consumer, at, kind, Some(records));
 
+    // The timeline stops within the millisecond of the append, so the loop below adds no mark.
     if !visible_run.covers(hidden.start) && readable.is_none() {
         timeline
             .marks
@@ -182,7 +187,7 @@ fn add_visibility(
     if let Some(at) = readable {
         let kind = MarkKind::Readable((at.since(start), at.since(start)));
         timeline.marks.push(Mark {
-            event: exposure.map(|event| event.id),
+            event: readable_event.map(|event| event.id),
             ..mark(at, kind)
         });
     }

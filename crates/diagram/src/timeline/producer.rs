@@ -10,6 +10,7 @@ use super::{Lane, Mark, MarkKind, NoLatency, RecordRange, Span, SpanKind, Timeli
 /// A produce call and its result so far.
 pub(super) struct ProduceCall {
     pub at: Millis,
+    /// The time from the call to its ack, or why there is none.
     pub ack: Result<Millis, NoLatency>,
     pub ended_without_ack: Option<Millis>,
     records: RecordRange,
@@ -130,12 +131,13 @@ impl ProduceCall {
 }
 
 /// Adds a timeline entry whenever the reason that writes are waiting changes.
+/// A `Hold` is a part of a write's wait with a single reason, `by`.
 fn add_wait_reasons(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     // The last wait that was added to the timeline. Another write that starts waiting for the same reason before this
     // wait ends is not added again.
     let mut last_added: Option<&Hold> = None;
     for write in &visible_run.impact.writes {
-        let mut previous = None;
+        let mut previous_reason = None;
         for hold in write.ack.iter().flat_map(|wait| &wait.holds) {
             let is_worth_showing = match hold.by {
                 Blocker::Network | Blocker::ProducerQueue => false,
@@ -146,7 +148,7 @@ fn add_wait_reasons(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
             };
             if !is_worth_showing
                 || !visible_run.covers(hold.start)
-                || previous.replace(&hold.by) == Some(&hold.by)
+                || previous_reason.replace(&hold.by) == Some(&hold.by)
             {
                 continue;
             }

@@ -28,7 +28,7 @@ struct ReplicaLog {
 /// One replica's unfinished spans.
 #[derive(Clone, Default)]
 struct OpenSpans {
-    /// Indexes in [`Timeline::spans`].
+    /// Indexes in [`Timeline::spans`], in the order of [`current_span_kinds`].
     states: [Option<usize>; MAX_OPEN_SPANS_PER_REPLICA],
     hws: UnlearnedHws,
 }
@@ -36,7 +36,7 @@ struct OpenSpans {
 pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     let mut replicas = init_replica_logs(timeline, visible_run);
     let mut open = vec![OpenSpans::default(); replicas.len()];
-    let mut leader_hw = Offset(0);
+    let mut last_leader_hw = Offset(0);
 
     // The initial state's spans begin at time 0, even if no event happens then.
     if visible_run
@@ -45,7 +45,14 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
         .is_none_or(|event| event.at > Millis(0))
     {
         let status = visible_run.index.status_after_events(0);
-        update_spans(&replicas, status, timeline, &mut open, &mut leader_hw, &[]);
+        update_spans(
+            &replicas,
+            status,
+            timeline,
+            &mut open,
+            &mut last_leader_hw,
+            &[],
+        );
     }
 
     for events in visible_run.events.chunk_by(|a, b| a.at == b.at) {
@@ -64,7 +71,7 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
             status,
             timeline,
             &mut open,
-            &mut leader_hw,
+            &mut last_leader_hw,
             events,
         );
     }
@@ -121,7 +128,7 @@ fn affected_broker(kind: &EventKind) -> Option<BrokerId> {
 }
 
 /// Brings `spans` up to date after one millisecond's `events`. For example, if a follower has left the ISR, its in-sync span
-/// ends and an out-of-sync span starts. `leader_hw` is the leader's HW at the previous call.
+/// ends and an out-of-sync span starts. `last_leader_hw` is the leader's HW at the previous call.
 fn update_spans(
     replicas: &[ReplicaLog],
     status: &ClusterStatus,
@@ -129,7 +136,7 @@ fn update_spans(
         spans, hw_waits, ..
     }: &mut Timeline,
     open: &mut [OpenSpans],
-    leader_hw: &mut Offset,
+    last_leader_hw: &mut Offset,
     events: &[Event],
 ) {
     let at = events.first().map_or(Millis(0), |event| event.at);
@@ -157,7 +164,7 @@ fn update_spans(
                 let has_own_ending = match span.kind {
                     // The lag also drops to zero if a new leader has a lower HW, but then the follower has learned nothing.
                     SpanKind::HwLag(_) => {
-                        kind == Some(SpanKind::HwLag(0)) && replica.hw >= *leader_hw
+                        kind == Some(SpanKind::HwLag(0)) && replica.hw >= *last_leader_hw
                     }
                     SpanKind::Fault(fault) => is_repaired(status, events, replica.id, fault),
                     SpanKind::ShuttingDown => !status.crashed.contains(replica.id),
@@ -172,7 +179,7 @@ fn update_spans(
         }
     }
 
-    *leader_hw = leader.map_or(*leader_hw, |leader| leader.hw);
+    *last_leader_hw = leader.map_or(*last_leader_hw, |leader| leader.hw);
 }
 
 /// Whether a fault that the broker no longer shows has ended. It may instead be hidden by a worse one, or have stopped
@@ -199,6 +206,7 @@ fn is_repaired(
     }
 }
 
+/// The replica's role, controlled shutdown, fault, HW lag and LEO lag, each if it has one.
 fn current_span_kinds(
     replica: &ReplicaLog,
     leader: Option<&ReplicaLog>,
@@ -264,6 +272,7 @@ impl ReplicaLog {
             EventKind::BrokerStarted { leo, hw, .. } => {
                 self.truncate(leo, &mut mark);
                 self.hw = hw;
+                // Name the records only if one range, such as m1–m3, covers the whole log.
                 let whole_log = merge_adjacent(self.records_between(Offset(0), leo))
                     .pop()
                     .filter(|records| records.count == leo.0);

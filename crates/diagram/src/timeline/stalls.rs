@@ -1,4 +1,7 @@
 //! The intervals in which a follower keeps the leader's HW from advancing.
+//!
+//! A write's `hidden` wait lasts from its append until it is readable. Each [`Hold`] is a part of
+//! that wait with a single reason.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Hold};
