@@ -25,6 +25,8 @@ pub struct Claim {
     body: Key,
     /// The ids of the supporting recordings. An id `x` also matches variants with a dotted suffix, such as `x.elr`.
     pub recordings: &'static [&'static str],
+    /// Checks the claim against its recordings, oldest release first, and returns the values for
+    /// `body`.
     confirm: fn(&[SupportingRecording<'_>]) -> Result<PlaceholderValues>,
 }
 
@@ -65,6 +67,7 @@ pub fn confirm_all(all: &[Replay]) -> Result<Vec<ConfirmedClaim<'_>>> {
 impl ConfirmedClaim<'_> {
     /// Returns the claim's text, with its placeholders filled in from the recordings.
     pub fn describe(&self, text: &Text) -> String {
+        // The catalogue identifies a placeholder by the position of its name in `SLOTS`.
         let arguments: Vec<_> = (0..)
             .zip(keys::SLOTS)
             .filter_map(|(slot, name)| {

@@ -1,5 +1,8 @@
 //! Derives facts from a sequence of cluster states: lost records, truncations, diverged logs, errors after an append,
 //! and an emptied ELR.
+//!
+//! A field of an [`Observation`] is `None` if it was not recorded. So a `leader` of `Some(None)`
+//! means that the partition is known to have no leader.
 
 use std::collections::{BTreeMap, BTreeSet};
 

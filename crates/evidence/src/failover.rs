@@ -182,6 +182,7 @@ impl FailoverRecording {
             active,
             ..
         } = measurements[0];
+        // Broker 1 leads the partition, and broker 2 is a follower.
         let (victim, voters) = match (leader, active) {
             (true, true) => (1, "1:active,2,3"),
             (true, false) => (1, "1,2,3:active"),

@@ -1,4 +1,7 @@
 //! A recording as a sequence of states, as the cluster reported them and as the model computes them.
+//!
+//! [`Known`] accumulates the recorded values step by step. Its `unknown` set names those that the
+//! recording does not determine at that step, such as `hw/2`.
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -87,16 +90,16 @@ impl Replay {
 /// Reduces `state` to the values that the evidence page uses and the recording has at this step, so that real and
 /// simulated states can be compared.
 fn filter_to_recorded_fields(state: &Observation, known: &Known) -> Observation {
-    let seen = &known.state;
+    let recorded = &known.state;
     Observation {
-        leader: filter_to_recorded_value("leader", &state.leader, &seen.leader, known),
-        isr: filter_to_recorded_value("isr", &state.isr, &seen.isr, known),
-        elr: filter_to_recorded_value("elr", &state.elr, &seen.elr, known),
-        running: filter_to_recorded_value("running", &state.running, &seen.running, known),
-        leo: filter_to_recorded_keys("leo", &state.leo, &seen.leo, known),
-        hw: filter_to_recorded_keys("hw", &state.hw, &seen.hw, known),
-        logs: filter_to_recorded_keys("logs", &state.logs, &seen.logs, known),
-        acks: filter_to_recorded_keys("acks", &state.acks, &seen.acks, known),
+        leader: filter_to_recorded_value("leader", &state.leader, &recorded.leader, known),
+        isr: filter_to_recorded_value("isr", &state.isr, &recorded.isr, known),
+        elr: filter_to_recorded_value("elr", &state.elr, &recorded.elr, known),
+        running: filter_to_recorded_value("running", &state.running, &recorded.running, known),
+        leo: filter_to_recorded_keys("leo", &state.leo, &recorded.leo, known),
+        hw: filter_to_recorded_keys("hw", &state.hw, &recorded.hw, known),
+        logs: filter_to_recorded_keys("logs", &state.logs, &recorded.logs, known),
+        acks: filter_to_recorded_keys("acks", &state.acks, &recorded.acks, known),
         ..Observation::default()
     }
 }
@@ -105,10 +108,10 @@ fn filter_to_recorded_fields(state: &Observation, known: &Known) -> Observation 
 fn filter_to_recorded_value<T: Clone>(
     name: &str,
     value: &Option<T>,
-    seen: &Option<T>,
+    recorded: &Option<T>,
     known: &Known,
 ) -> Option<T> {
-    if seen.is_some() && !known.unknown.contains(name) {
+    if recorded.is_some() && !known.unknown.contains(name) {
         value.clone()
     } else {
         None
@@ -119,12 +122,12 @@ fn filter_to_recorded_value<T: Clone>(
 fn filter_to_recorded_keys<K: Clone + Ord + Display, V: Clone>(
     name: &str,
     values: &BTreeMap<K, V>,
-    seen: &BTreeMap<K, V>,
+    recorded: &BTreeMap<K, V>,
     known: &Known,
 ) -> BTreeMap<K, V> {
     let mut values = values.clone();
     values.retain(|key, _| {
-        seen.contains_key(key) && !known.unknown.contains(&format!("{name}/{key}"))
+        recorded.contains_key(key) && !known.unknown.contains(&format!("{name}/{key}"))
     });
     values
 }

@@ -26,6 +26,7 @@ impl PageMetadata {
     /// The URL of this page's file in a language, relative to the site root.
     pub fn path(&self, locale: Locale) -> String {
         match self.route {
+            // One `index.html` serves the lab in every language.
             Route::Lab => String::new(),
             _ => self.route.path(locale),
         }
@@ -41,6 +42,7 @@ pub fn UntilReady(children: Children) -> impl IntoView {
     }
 }
 
+/// A whole page. `address` is the site's public URL, if the build has one.
 #[component]
 pub fn Document(
     page: PageMetadata,

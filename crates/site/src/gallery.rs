@@ -127,10 +127,12 @@ fn write_page(site: &Site, locale: Locale, translations: &[Vec<GalleryFigure>]) 
 
 /// A figure or a walkthrough on the gallery page.
 struct Section {
+    /// The position among all figures and walkthroughs, which identifies the section's buttons.
     index: usize,
     heading: String,
     snippet: String,
     item: GalleryItem,
+    /// `item` as JSON, from which the app rebuilds the buttons in the browser.
     item_json: String,
 }
 

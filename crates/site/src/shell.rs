@@ -13,6 +13,7 @@ use highwater_i18n::Locale;
 /// The shared parts of `<head>`. File names are relative to the site root.
 #[derive(Clone)]
 pub struct Shell {
+    /// The content security policy.
     pub policy: String,
     pub stylesheet: String,
     pub boot: String,
@@ -20,6 +21,7 @@ pub struct Shell {
     widget: Module,
     pages: Module,
     pub worker: Module,
+    /// The file of the Korean messages. English has none, because it is in the wasm.
     pub korean: String,
     pub chinese: String,
     /// The inline script that `trunk serve` adds to reload the page.

@@ -1,4 +1,7 @@
 //! The evidence page's claims about Kafka, and the function that confirms each from its recordings.
+//!
+//! Each function gets its recordings oldest release first, and returns the values for the claim's
+//! text. Where a loop overwrites those values, the text quotes the newest recording in that loop.
 
 use std::collections::BTreeSet;
 

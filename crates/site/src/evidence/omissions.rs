@@ -36,6 +36,7 @@ pub fn NotComparedSection<'a>(
         ));
     }
 
+    // These suites report their reasons in English only.
     for (name, label) in [
         (source::OPERATOR, say!(text, EvidenceOperator)),
         (source::UNIT_CASES, say!(text, EvidenceUnit)),

@@ -151,6 +151,7 @@ pub fn ExhaustiveSearchesSection<'a>(
     let rows = searches
         .iter()
         .map(|search| {
+            // The length of the shortest counterexample that loses an acknowledged record, if any.
             let loss = search.expect.get("AckedDurable").copied().flatten();
             let verdict = match loss {
                 Some(length) => say!(text, EvidenceCanLose, n = length),
@@ -199,6 +200,7 @@ pub fn RandomRunsSection<'a>(measured: &'a TestResults) -> impl IntoView + use<>
         .suite(source::RANDOM)
         .into_iter()
         .flat_map(|results| results.figures.clone())
+        // Every other figure counts the violations of a property.
         .filter(|(name, _)| name != "events")
         .map(|(name, count)| view! { <CountRow name count /> })
         .collect_view();

@@ -10,6 +10,7 @@ use super::layout::{NumberCell, Section, Table};
 #[component]
 pub fn TestTotals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
     let text = use_text();
+    // A suite that compares with Kafka also has columns for the releases and the value counts.
     let row = |name, label: String, against_kafka: bool| {
         measured.suite(name).map(|results| {
             view! {

@@ -33,6 +33,7 @@ struct FigureEntry {
     rows: Vec<RowOrColumnSpec>,
     #[serde(default)]
     columns: Vec<RowOrColumnSpec>,
+    /// The entry's other keys: a table for each language, such as `ko`.
     #[serde(flatten)]
     languages: BTreeMap<String, FigureText>,
 }
@@ -107,6 +108,7 @@ struct FigureText {
     caption: String,
     #[serde(default)]
     labels: Vec<String>,
+    /// The widget's `height` parameter for this language.
     height: String,
 }
 

@@ -15,7 +15,9 @@ use super::figure::GalleryFigure;
 #[derive(Deserialize)]
 pub struct WalkthroughEntry {
     pub id: String,
+    /// The name of the lesson's folder.
     lesson: String,
+    /// The step's number, from 1.
     step: usize,
     #[serde(flatten)]
     languages: BTreeMap<String, WalkthroughText>,
