@@ -13,7 +13,8 @@ use crate::route::Route;
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
-/// Loads the language and calls `mount_page`, which returns `None` if it cannot replace the static page.
+/// Loads the language and calls `mount_page`, which returns `None` if it cannot replace the static
+/// page.
 pub fn start(mount_page: impl AsyncFnOnce(Language) -> Option<()> + 'static) {
     // A panic also traps, and the boot script reports the trap to the user.
     std::panic::set_hook(Box::new(|info| leptos::logging::error!("{info}")));

@@ -1,4 +1,5 @@
-//! Thin wrappers around web APIs. They panic outside a browser, so call them from effects and event handlers.
+//! Thin wrappers around web APIs. They panic outside a browser, so call them from effects and event
+//! handlers.
 
 pub mod assets;
 pub mod clipboard;

@@ -1,7 +1,7 @@
 //! The current language.
 //!
-//! Components take their messages from [`use_text`], which is not reactive. A page that switches language in place keeps
-//! its state above a [`Localized`], which rebuilds the view.
+//! Components take their messages from [`use_text`], which is not reactive. A page that switches
+//! language in place keeps its state above a [`Localized`], which rebuilds the view.
 
 use std::sync::OnceLock;
 

@@ -1,4 +1,5 @@
-//! Carries text to the "My cluster" page. It may contain passwords, so it goes through `sessionStorage`, never the URL.
+//! Carries text to the "My cluster" page. It may contain passwords, so it goes through
+//! `sessionStorage`, never the URL.
 
 use highwater_i18n::Locale;
 use leptos::prelude::{location, window};
@@ -6,11 +7,13 @@ use leptos::prelude::{location, window};
 use crate::browser::root;
 use crate::route::Route;
 
-/// Holds Kafka text that was pasted, dropped or opened in the lab, until the "My cluster" page reads it.
+/// Holds Kafka text that was pasted, dropped or opened in the lab, until the "My cluster" page
+/// reads it.
 const PASTED_TEXT_STORAGE_KEY: &str = "highwater.import";
 /// The storage key that keeps the input of the "My cluster" page across a reload.
 const DRAFT_STORAGE_KEY: &str = "highwater.import.draft";
-/// Appended to the URL of "My cluster" when the lab could not store the pasted text, because storage was blocked or full.
+/// Appended to the URL of "My cluster" when the lab could not store the pasted text, because
+/// storage was blocked or full.
 const STORAGE_FAILED_FRAGMENT: &str = "#paste-again";
 
 /// If `text` is Kafka tool output or a config file, opens it in "My cluster" and returns true.
@@ -34,7 +37,8 @@ pub fn take_pasted_text() -> Option<String> {
     remove(PASTED_TEXT_STORAGE_KEY)
 }
 
-/// Stores the import page's input for its next load in this tab. Returns false if storage is blocked or full.
+/// Stores the import page's input for its next load in this tab. Returns false if storage is
+/// blocked or full.
 pub fn store_draft(json: &str) -> bool {
     store(DRAFT_STORAGE_KEY, json)
 }

@@ -1,4 +1,5 @@
-//! The Leptos front end. The binaries in `src/bin` mount it in the browser; `highwater-site` renders its static pages.
+//! The Leptos front end. The binaries in `src/bin` mount it in the browser; `highwater-site`
+//! renders its static pages.
 
 #[cfg(target_arch = "wasm32")]
 pub mod app;

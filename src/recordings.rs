@@ -48,7 +48,8 @@ async fn fetch_file(id: &str) -> Result<String, DataFileError> {
     Ok(file)
 }
 
-/// Opens the recording that the session's link names, if any. An unknown id becomes a link error in the session.
+/// Opens the recording that the session's link names, if any. An unknown id becomes a link error in
+/// the session.
 pub async fn open_requested_recording(lab: Lab) -> Result<(), RecordingLoadError> {
     let requested = || lab.peek(|session| session.wanted_recording().map(str::to_owned));
     let Some(id) = requested() else {

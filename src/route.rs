@@ -1,9 +1,11 @@
-//! The pages of the site and their URLs. Every URL is a file, and links are relative, so any host path works.
+//! The pages of the site and their URLs. Every URL is a file, and links are relative, so any host
+//! path works.
 
 use highwater_i18n::Locale;
 use highwater_lab::link::NEW_CLUSTER_QUERY;
 
-/// A URL fragment that makes the lab play its run once when it opens. The next URL update removes it.
+/// A URL fragment that makes the lab play its run once when it opens. The next URL update removes
+/// it.
 pub const AUTOPLAY_FRAGMENT: &str = "#autoplay";
 
 /// A page of the site.
@@ -76,8 +78,8 @@ impl Route {
         }
     }
 
-    /// The URL that opens the lab with a healthy, empty cluster, relative to the site root. [`Route::path`] of
-    /// [`Route::Lab`] opens the front page instead.
+    /// The URL that opens the lab with a healthy, empty cluster, relative to the site root.
+    /// [`Route::path`] of [`Route::Lab`] opens the front page instead.
     pub fn new_cluster_path(locale: Locale) -> String {
         format!("{NEW_CLUSTER_QUERY}&lang={}&v=1", locale.folder())
     }

@@ -1,6 +1,7 @@
 //! The reactive handle on a [`Session`].
 //!
-//! It touches neither the address bar nor storage, so the lab, each widget and each lesson figure can hold its own.
+//! It touches neither the address bar nor storage, so the lab, each widget and each lesson figure
+//! can hold its own.
 
 use std::sync::Arc;
 
@@ -17,8 +18,9 @@ use leptos::prelude::*;
 #[derive(Clone, Copy)]
 pub struct Lab {
     session: RwSignal<Session>,
-    // Leptos wakes every effect that depends on a signal, even through memos whose values stay the same. Separate
-    // triggers keep a moving playhead from waking the views that do not depend on it.
+    // Leptos wakes every effect that depends on a signal, even through memos whose values stay the
+    // same. Separate triggers keep a moving playhead from waking the views that do not depend on
+    // it.
     /// Notifies when the script or either run is replaced.
     content_changed: Trigger,
     /// Notifies when another record is selected, or playback starts or stops.
@@ -38,7 +40,8 @@ pub struct Lab {
     pub playing: Memo<bool>,
     /// The record under the pointer or the keyboard focus.
     pub hovered: RwSignal<Option<u64>>,
-    /// One list of legend entries for each view on screen. The first view merges all lists into a single legend.
+    /// One list of legend entries for each view on screen. The first view merges all lists into a
+    /// single legend.
     pub legends: RwSignal<Vec<Memo<Vec<LegendEntry>>>>,
 }
 
@@ -92,7 +95,8 @@ impl Lab {
         self.notify_after(|| self.session.update(change));
     }
 
-    /// Advances playback by `elapsed` ms of real time. Between two scenes only [`Lab::motion`] changes.
+    /// Advances playback by `elapsed` ms of real time. Between two scenes only [`Lab::motion`]
+    /// changes.
     pub fn tick(self, elapsed: f64) {
         self.notify_after(|| {
             self.session.maybe_update(|session| {
@@ -181,7 +185,8 @@ impl Lab {
     }
 }
 
-/// A session's script and runs. Comparing snapshots by pointer shows whether an update replaced any of them.
+/// A session's script and runs. Comparing snapshots by pointer shows whether an update replaced any
+/// of them.
 struct ContentSnapshot {
     script: Arc<str>,
     a: Arc<RunResult>,

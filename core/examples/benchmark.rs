@@ -1,4 +1,5 @@
-//! One round of the native benchmarks. `cargo xtask bench` also compiles this file against the baseline release.
+//! One round of the native benchmarks. `cargo xtask bench` also compiles this file against the
+//! baseline release.
 
 use std::hint::black_box;
 use std::time::Instant;

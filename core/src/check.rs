@@ -30,36 +30,39 @@
 //!
 //! # How events map to transitions
 //!
-//! Every event calls the same [`crate::kafka`] functions as the simulator, with a sink that records no events. This
-//! module only decides how much of the protocol counts as *one* event. With the conventions below, counterexample
-//! lengths match the reference tables (`checker-golden.json`).
+//! Every event calls the same [`crate::kafka`] functions as the simulator, with a sink that records
+//! no events. This module only decides how much of the protocol counts as *one* event. With the
+//! conventions below, counterexample lengths match the reference tables (`checker-golden.json`).
 //!
-//! - **Requests are atomic.** A fetch or an AlterPartition includes its response. A crash ends both the process and its
-//!   session. A restart loads the log, registers, reads the latest metadata and sends the heartbeat that unfences.
-//!   Losing a response is a separate event.
-//! - **A fetch reconciles the log first.** It includes the preceding exchanges (OffsetsForLeaderEpoch, diverging
-//!   responses, ListOffsets); if they truncate the log, the event ends there. The response carries the HW from before
-//!   the fetch (max.wait is 0).
-//! - **Any time may pass between two events**, including more than the lag time, session timeout and checkpoint
-//!   interval. A replica is therefore caught up only while its LEO equals the leader's, and a crashed broker finds its
-//!   last HW in the checkpoint.
-//! - **ISR proposals are explicit events** (`isr=manual`), allowed only while the leader knows the latest partition
-//!   record. It may remove a member whose LEO differs from its own, or add a replica that its rules admit.
-//!   AlterPartition, the controller's validation and the response use the normal transitions.
-//! - **Brokers learn partition records one or several at a time.** A proposing leader always knows the broker records
-//!   (fenced, broker epoch).
-//! - **A leader that missed its demotion** and learns that it leads again applies both changes: it drops its pending
-//!   produce requests and its followers' positions.
+//! - **Requests are atomic.** A fetch or an AlterPartition includes its response. A crash ends both
+//!   the process and its session. A restart loads the log, registers, reads the latest metadata and
+//!   sends the heartbeat that unfences. Losing a response is a separate event.
+//! - **A fetch reconciles the log first.** It includes the preceding exchanges
+//!   (OffsetsForLeaderEpoch, diverging responses, ListOffsets); if they truncate the log, the event
+//!   ends there. The response carries the HW from before the fetch (max.wait is 0).
+//! - **Any time may pass between two events**, including more than the lag time, session timeout
+//!   and checkpoint interval. A replica is therefore caught up only while its LEO equals the
+//!   leader's, and a crashed broker finds its last HW in the checkpoint.
+//! - **ISR proposals are explicit events** (`isr=manual`), allowed only while the leader knows the
+//!   latest partition record. It may remove a member whose LEO differs from its own, or add a
+//!   replica that its rules admit. AlterPartition, the controller's validation and the response use
+//!   the normal transitions.
+//! - **Brokers learn partition records one or several at a time.** A proposing leader always knows
+//!   the broker records (fenced, broker epoch).
+//! - **A leader that missed its demotion** and learns that it leads again applies both changes: it
+//!   drops its pending produce requests and its followers' positions.
 //! - **An election may have any winner** that some order of the replicas would choose.
-//! - Each record is its own batch. Batches carry a producer stamp only when retries and idempotence are both on.
+//! - Each record is its own batch. Batches carry a producer stamp only when retries and idempotence
+//!   are both on.
 //!
 //! Leader epochs start at 0, as in Kafka; the reference tables count from 1.
 //!
 //! # State storage
 //!
-//! Broker and controller states are interned, so a search state is a few numbers, and a transition runs once per
-//! combination of participants instead of once per state. Only two levels are stored in full; other states are 64-bit
-//! fingerprints with a parent and an event. `pack` describes what is discarded between events.
+//! Broker and controller states are interned, so a search state is a few numbers, and a transition
+//! runs once per combination of participants instead of once per state. Only two levels are stored
+//! in full; other states are 64-bit fingerprints with a parent and an event. `pack` describes what
+//! is discarded between events.
 
 mod baseline;
 mod control;

@@ -1,7 +1,7 @@
 //! The producer defaults of common Kafka client libraries.
 //!
-//! The model has one producer, which follows the Java client. [`Client::apply`] gives it another library's default
-//! settings, not that library's logic.
+//! The model has one producer, which follows the Java client. [`Client::apply`] gives it another
+//! library's default settings, not that library's logic.
 //!
 //! ```
 //! use highwater_core::clients::Client;
@@ -33,7 +33,8 @@ pub enum Client {
     KafkaPython2,
     /// IBM's Sarama.
     Sarama,
-    /// Segment's kafka-go, with a `Writer` literal. The deprecated `NewWriter` uses `acks=all` instead.
+    /// Segment's kafka-go, with a `Writer` literal. The deprecated `NewWriter` uses `acks=all`
+    /// instead.
     KafkaGo,
     /// KafkaJS.
     KafkaJs,
@@ -136,8 +137,9 @@ impl Client {
         }
     }
 
-    /// Returns the name and default of the setting that limits this client's wait for a response, such as `socket.timeout.ms`.
-    /// If the client has one, [`ProducerDefaults::request_timeout`] limits only how long the broker waits for the replicas.
+    /// Returns the name and default of the setting that limits this client's wait for a response,
+    /// such as `socket.timeout.ms`. If the client has one, [`ProducerDefaults::request_timeout`]
+    /// limits only how long the broker waits for the replicas.
     pub fn response_timeout(self) -> Option<(&'static str, Millis)> {
         match self {
             Client::Librdkafka => Some(("socket.timeout.ms", Millis(60_000))),
@@ -151,7 +153,8 @@ impl Client {
         self != Client::KafkaGo
     }
 
-    /// Replaces the producer's settings with this client's defaults. Set the Kafka release in `settings` first.
+    /// Replaces the producer's settings with this client's defaults. Set the Kafka release in
+    /// `settings` first.
     ///
     /// A setting that the client or the release lacks gets the Java client's default.
     pub fn apply(self, settings: &mut Settings) {

@@ -1,11 +1,13 @@
-//! The operator's view of a run at an instant: `kafka-topics.sh --describe` output, checkpoint files, server and
-//! state-change logs, and changed metrics (formats: `docs/kafka-rules.md` section 10). Also parses pasted output.
+//! The operator's view of a run at an instant: `kafka-topics.sh --describe` output, checkpoint
+//! files, server and state-change logs, and changed metrics (formats: `docs/kafka-rules.md` section
+//! 10). Also parses pasted output.
 //!
-//! This is in the core so that the command line, the tests and the page show the same text. It is separate from `sim`
-//! because a run does not depend on it.
+//! This is in the core so that the command line, the tests and the page show the same text. It is
+//! separate from `sim` because a run does not depend on it.
 //!
-//! The Kafka 4.4 formats are tested against output from a real cluster (`core/cases/operator-output`). Older formats
-//! follow their version's source. A line is omitted when its wording in that version is unknown.
+//! The Kafka 4.4 formats are tested against output from a real cluster
+//! (`core/cases/operator-output`). Older formats follow their version's source. A line is omitted
+//! when its wording in that version is unknown.
 //!
 //! ```
 //! use highwater_core::operator::{self, Described, Topic};

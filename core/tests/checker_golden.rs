@@ -1,7 +1,8 @@
-//! Tests of the checker against the golden table that the conformance run omits, and replays of its counterexamples.
+//! Tests of the checker against the golden table that the conformance run omits, and replays of its
+//! counterexamples.
 //!
-//! `tests/conformance` checks every row, using symmetry reduction for the large ones. The ignored tests take minutes:
-//! `cargo test --release -p highwater-core --test checker_golden -- --ignored`.
+//! `tests/conformance` checks every row, using symmetry reduction for the large ones. The ignored
+//! tests take minutes: `cargo test --release -p highwater-core --test checker_golden -- --ignored`.
 
 #[allow(dead_code, reason = "other test files use the rest")]
 #[path = "support/golden.rs"]
@@ -108,8 +109,8 @@ fn slices_lead_to_what_one_run_leads_to() {
     }
 }
 
-/// A search can stop after any slice and report only what it has found. Resuming or restarting it gives the same
-/// result.
+/// A search can stop after any slice and report only what it has found. Resuming or restarting it
+/// gives the same result.
 #[test]
 fn a_search_may_be_stopped_and_taken_up_again() {
     let question = named("R1").question;
@@ -204,8 +205,8 @@ fn nothing_is_lost_without_faults() {
     assert!(checker.exhausted() && checker.progress().states > 50);
 }
 
-/// In a replay, every step runs, and every event that changes state is caused by an earlier event, a step or a session
-/// expiry. A fetch round may consist of nothing but a truncation.
+/// In a replay, every step runs, and every event that changes state is caused by an earlier event,
+/// a step or a session expiry. A fetch round may consist of nothing but a truncation.
 #[test]
 fn what_happens_in_a_replay_has_a_cause() {
     let mut looked_at = 0;

@@ -1,5 +1,6 @@
-//! The lab and the checker run the same protocol. Changing any rule or setting that `checker-golden.json` names changes
-//! both the checker's result and the lab's run of the counterexample.
+//! The lab and the checker run the same protocol. Changing any rule or setting that
+//! `checker-golden.json` names changes both the checker's result and the lab's run of the
+//! counterexample.
 
 #[allow(dead_code, reason = "other test files use the rest")]
 #[path = "support/golden.rs"]
@@ -19,8 +20,9 @@ fn row(id: &str) -> Question {
     found.unwrap_or_else(|| panic!("no row {id}")).question
 }
 
-/// Asserts that the property holds with `holds` and is violated with `breaks`. The lab must replay the counterexample
-/// through the same states, and behave differently when the same scenario uses `holds`.
+/// Asserts that the property holds with `holds` and is violated with `breaks`. The lab must replay
+/// the counterexample through the same states, and behave differently when the same scenario uses
+/// `holds`.
 fn assert_switch(
     question: Question,
     property: Property,

@@ -1,5 +1,5 @@
-//! Fetch from follower (KIP-392; `kafka-rules.md` 7): which replica the consumer is sent to, and what it can read
-//! there.
+//! Fetch from follower (KIP-392; `kafka-rules.md` 7): which replica the consumer is sent to, and
+//! what it can read there.
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::EventKind;
@@ -74,7 +74,8 @@ fn a_dead_replica_is_left_and_not_offered_again() {
         [
             Seen::SentTo(1, 2),
             Seen::Read(0, 1, 2),
-            // The leader keeps naming that follower until its session expires, and then serves the consumer itself.
+            // The leader keeps naming that follower until its session expires, and then serves the
+            // consumer itself.
             Seen::SentTo(1, 2),
             Seen::Read(1, 2, 1)
         ]
@@ -101,7 +102,8 @@ fn a_reader_at_a_follower_is_bounded_by_that_followers_hw() {
     };
     let (near, far) = (when(&near), when(&far));
     assert!(near.is_some() && far.is_some());
-    // The follower learns the HW from its next response, which takes replica.fetch.wait.max.ms on a quiet partition.
+    // The follower learns the HW from its next response, which takes replica.fetch.wait.max.ms on a
+    // quiet partition.
     assert!(far > near, "{near:?} {far:?}");
 }
 

@@ -1,5 +1,5 @@
-//! Each named property can be violated, and holds where it is guaranteed. The properties are also checked at every step
-//! of every recording, scenario and user case.
+//! Each named property can be violated, and holds where it is guaranteed. The properties are also
+//! checked at every step of every recording, scenario and user case.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 #![allow(dead_code)] // Other test files use the rest of the support.
 
@@ -29,8 +29,8 @@ fn outcome(script: &str) -> (PropertySet, PropertySet) {
     (broken, observer.must_hold(run.last().cluster()))
 }
 
-/// Asserts that the first script violates the property without a guarantee, and that the second is guaranteed to keep
-/// it and does.
+/// Asserts that the first script violates the property without a guarantee, and that the second is
+/// guaranteed to keep it and does.
 #[track_caller]
 fn broken_and_kept(property: Property, breaks: &str, keeps: &str) {
     let (broken, must) = outcome(breaks);
@@ -47,7 +47,8 @@ fn broken_and_kept(property: Property, breaks: &str, keeps: &str) {
     assert!(!broken.contains(property), "{property} breaks in\n{keeps}");
 }
 
-/// The leader acknowledges a record and crashes. It returns under a new leader that never had the record.
+/// The leader acknowledges a record and crashes. It returns under a new leader that never had the
+/// record.
 const LEADER_DIES: &str = "
     then produce 3
     then kill 1
@@ -114,8 +115,8 @@ fn last_replica_standing_loses_its_tail_without_elr_only() {
         then start 1
         then check
     ";
-    // Without ELR the last ISR member is elected again, whatever it lost. ELR tolerates one unclean shutdown, but this
-    // script has three. With clean shutdowns the property is guaranteed.
+    // Without ELR the last ISR member is elected again, whatever it lost. ELR tolerates one unclean
+    // shutdown, but this script has three. With clean shutdowns the property is guaranteed.
     let clean = script.replace("kill", "stop");
     let off = format!("set eligible.leader.replicas=off\n{clean}");
     broken_and_kept(Property::AckedDurable, &off, &clean);
@@ -159,8 +160,8 @@ fn a_retry_is_appended_again_without_idempotence_only() {
 
 #[test]
 fn the_controller_elects_nobody_whom_the_leader_does_not_count() {
-    // The controller accepts broker 3. Without the maximal ISR, the leader does not count it until the response
-    // arrives.
+    // The controller accepts broker 3. Without the maximal ISR, the leader does not count it until
+    // the response arrives.
     let script = "
         set replica.lag.time.max.ms=10000
         then pause-fetch 3
@@ -175,8 +176,9 @@ fn the_controller_elects_nobody_whom_the_leader_does_not_count() {
 
 #[test]
 fn a_leader_that_lost_its_tail_unnoticed_gives_its_epoch_two_histories() {
-    // Found by random runs (seed 4002548): epoch 1 starts at offset 3, and again at 1 after the bounce. Broker 2's
-    // records there have epoch 1, and broker 3, whose epoch 1 ends at 4, then appends the end of epoch 0 after them.
+    // Found by random runs (seed 4002548): epoch 1 starts at offset 3, and again at 1 after the
+    // bounce. Broker 2's records there have epoch 1, and broker 3, whose epoch 1 ends at 4, then
+    // appends the end of epoch 0 after them.
     let script = |bounced: u32| {
         format!(
             "set acks=all
@@ -266,7 +268,8 @@ fn files(folder: &str, ending: &str) -> Vec<PathBuf> {
     files
 }
 
-/// Checks every general invariant on these scenarios, and prints how often each property had an allowed violation.
+/// Checks every general invariant on these scenarios, and prints how often each property had an
+/// allowed violation.
 fn try_all(scenarios: impl Iterator<Item = (String, Scenario)>) -> BTreeMap<Property, u32> {
     let mut findings = BTreeMap::new();
     for (name, scenario) in scenarios {

@@ -1,4 +1,5 @@
-//! Every user case converts to scenarios, and every action of the checker can be written as script steps.
+//! Every user case converts to scenarios, and every action of the checker can be written as script
+//! steps.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 #![allow(dead_code)] // Other test files use the rest of the support.
 
@@ -264,7 +265,8 @@ fn every_action_of_the_checkers_model_has_words() {
     assert_eq!(from_json(&to_json(&scenario)), Ok(scenario));
 }
 
-/// Below min ISR the HW does not advance, so a follower joins while far behind and is then removed again (UC-29).
+/// Below min ISR the HW does not advance, so a follower joins while far behind and is then removed
+/// again (UC-29).
 #[test]
 fn a_follower_with_a_limit_flaps_as_the_case_says() {
     use highwater_core::check::trial;

@@ -1,4 +1,5 @@
-//! Every recorded trace can be read and converted, and an invalid one is rejected with the error's position.
+//! Every recorded trace can be read and converted, and an invalid one is rejected with the error's
+//! position.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use std::collections::BTreeMap;
@@ -279,8 +280,8 @@ fn what_the_format_does_not_know_is_refused_with_its_place() {
     assert!(message(&" ".repeat(10_000_001)).contains("at most 10000000 bytes"));
 }
 
-/// Recorded on 4.4.0: two brokers crash 2.4 s apart, before the first session expires. Each gets its own partition
-/// record.
+/// Recorded on 4.4.0: two brokers crash 2.4 s apart, before the first session expires. Each gets
+/// its own partition record.
 #[test]
 fn brokers_that_die_one_after_the_other_are_fenced_in_that_order() {
     let text = r#"{"id": "t", "kafka": "4.4.0",
@@ -299,7 +300,8 @@ fn brokers_that_die_one_after_the_other_are_fenced_in_that_order() {
     }
 }
 
-/// The send times out 1.3 s after the crash. The dead broker's session lasts 5 s, so it is not fenced yet.
+/// The send times out 1.3 s after the crash. The dead broker's session lasts 5 s, so it is not
+/// fenced yet.
 #[test]
 fn a_call_that_times_out_while_a_broker_is_killed_does_not_outlast_its_session() {
     let text = r#"{"id": "t", "kafka": "4.4.0",
@@ -336,7 +338,8 @@ fn the_controller_of_3_9_reads_the_unclean_config() {
     }
 }
 
-/// A broker sends whole batches, so a fetch of m2 also returns m1. A recorder that filters like a client sees only m2.
+/// A broker sends whole batches, so a fetch of m2 also returns m1. A recorder that filters like a
+/// client sees only m2.
 #[test]
 fn a_fetch_from_within_a_batch_brings_the_whole_batch() {
     let differs = |values: &str| {

@@ -26,7 +26,8 @@ fn main() {
                 mount("app", language, move || view! { <CheckerPage search /> });
             }
             Route::Import => mount("app", language, ImportPage),
-            // Mount only the form and the buttons, because replacing the whole page would reload its embedded widgets.
+            // Mount only the form and the buttons, because replacing the whole page would reload
+            // its embedded widgets.
             Route::Gallery => {
                 mount(DESTINATION_FORM_ID, language, DestinationForm);
                 for (index, item) in (0..).map_while(GalleryItem::read).enumerate() {

@@ -10,7 +10,8 @@ pub fn path(name: &str) -> String {
         .unwrap_or_default()
 }
 
-/// The lab's URL followed by `query`. `None` in a self-hosted widget that was built without the lab's URL.
+/// The lab's URL followed by `query`. `None` in a self-hosted widget that was built without the
+/// lab's URL.
 pub fn lab_link(query: &str) -> Option<String> {
     let lab = path("lab");
     (!lab.is_empty()).then(|| lab + query)

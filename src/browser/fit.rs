@@ -12,10 +12,11 @@ pub fn excess_height(element: &Element) -> u32 {
     u32::try_from(element.scroll_height() - element.client_height() - 1).unwrap_or(0)
 }
 
-/// Calls `shrink` with the [`excess_height`] of `node` until the content fits or `shrink` returns false.
+/// Calls `shrink` with the [`excess_height`] of `node` until the content fits or `shrink` returns
+/// false.
 ///
-/// It starts over when `node` or its parent is resized, or a signal that `restore` reads changes. `restore` brings back the
-/// full content, and returns whether to shrink it.
+/// It starts over when `node` or its parent is resized, or a signal that `restore` reads changes.
+/// `restore` brings back the full content, and returns whether to shrink it.
 pub fn shrink_to_fit(
     node: NodeRef<Div>,
     restore: impl Fn() -> bool + 'static,
@@ -34,7 +35,8 @@ pub fn shrink_to_fit(
             return;
         }
 
-        // `tick` waits for the DOM update but not for a paint, so the user sees only the final result.
+        // `tick` waits for the DOM update but not for a paint, so the user sees only the final
+        // result.
         spawn_local(async move {
             tick().await;
             while attempt.try_get_value() == Some(this_attempt)

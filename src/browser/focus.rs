@@ -4,7 +4,8 @@ use leptos::prelude::{document, request_animation_frame};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-/// Focuses the element `id` once pending changes have been rendered, which also scrolls it into view.
+/// Focuses the element `id` once pending changes have been rendered, which also scrolls it into
+/// view.
 pub fn after_render(id: impl Into<String>) {
     let id = id.into();
     request_animation_frame(move || {
@@ -27,7 +28,8 @@ pub fn without_scrolling(id: &str) {
     }
 }
 
-/// Moves the focus through the buttons in `menu` for an arrow key, Home or End. Returns false for any other key.
+/// Moves the focus through the buttons in `menu` for an arrow key, Home or End. Returns false for
+/// any other key.
 pub fn move_with_arrow_keys(menu: &Element, key: &str) -> bool {
     // The second selector is the fallback, which wraps around at either end of the menu.
     let selectors = match key {

@@ -35,8 +35,9 @@ pub fn frame_height() -> Option<u32> {
     Some(window().inner_height().ok()?.as_f64()? as u32)
 }
 
-/// Listens for messages from the parent window, if there is one, and passes the requests of each valid message to `handle`.
-/// Over the rate limit, only the newest message is handled, after a delay.
+/// Listens for messages from the parent window, if there is one, and passes the requests of each
+/// valid message to `handle`. Over the rate limit, only the newest message is handled, after a
+/// delay.
 pub fn on_requests(handle: impl Fn(Vec<HostRequest>) + Copy + 'static) {
     let Some(parent) = parent() else {
         return;

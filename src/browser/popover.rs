@@ -5,8 +5,8 @@ use web_sys::Element;
 
 const MARGIN: f64 = 8.0;
 
-/// The inline style that puts a popover of `width` pixels next to `anchor`, on the side with more room and inside the
-/// viewport.
+/// The inline style that puts a popover of `width` pixels next to `anchor`, on the side with more
+/// room and inside the viewport.
 pub fn style_near(anchor: &Element, width: f64) -> String {
     let Some(root) = document().document_element() else {
         return String::new();

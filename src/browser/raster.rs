@@ -52,7 +52,8 @@ async fn draw(svg: &str, width: u32, height: u32) -> Result<Vec<u8>, JsValue> {
 
     let reader: &PixelReader = context.unchecked_ref();
     let pixels = reader.get_image_data(0, 0, width, height)?.data().0;
-    // The picture is opaque, so a transparent first pixel means that the canvas was too large to draw on.
+    // The picture is opaque, so a transparent first pixel means that the canvas was too large to
+    // draw on.
     if pixels.get(3).is_none_or(|alpha| *alpha == 0) {
         return Err(JsValue::NULL);
     }
@@ -66,7 +67,8 @@ async fn draw(svg: &str, width: u32, height: u32) -> Result<Vec<u8>, JsValue> {
     ))
 }
 
-// These bindings are declared here, because `web-sys` marks them unstable or needs further features for them.
+// These bindings are declared here, because `web-sys` marks them unstable or needs further features
+// for them.
 #[wasm_bindgen]
 extern "C" {
     type CompressionStream;

@@ -14,7 +14,8 @@ pub fn reveal(node: NodeRef<Div>) {
     });
 }
 
-/// Scrolls the first match of `selector` into view in the next frame, unless the user has already scrolled past its top.
+/// Scrolls the first match of `selector` into view in the next frame, unless the user has already
+/// scrolled past its top.
 pub fn reveal_unless_passed(selector: &'static str) {
     request_animation_frame(move || {
         if let Some(element) = find(selector)
@@ -25,7 +26,8 @@ pub fn reveal_unless_passed(selector: &'static str) {
     });
 }
 
-/// Scrolls just far enough to show the first match of each selector in turn. If they do not fit together, the last one wins.
+/// Scrolls just far enough to show the first match of each selector in turn. If they do not fit
+/// together, the last one wins.
 pub fn to_each(selectors: &[&str]) {
     for element in selectors.iter().filter_map(|selector| find(selector)) {
         bring_into_view(&element);
@@ -55,8 +57,8 @@ pub fn window_height() -> f64 {
         .unwrap_or_default()
 }
 
-/// The distance in px from the viewport's top to the bottom of the lowest element that matches `selector` and begins
-/// left of `right`. At least 0.
+/// The distance in px from the viewport's top to the bottom of the lowest element that matches
+/// `selector` and begins left of `right`. At least 0.
 pub fn lowest_bottom_edge(selector: &str, right: f64) -> f64 {
     let Ok(nodes) = document().query_selector_all(selector) else {
         return 0.0;
@@ -69,7 +71,8 @@ pub fn lowest_bottom_edge(selector: &str, right: f64) -> f64 {
         .fold(0.0, f64::max)
 }
 
-/// Scrolls down by `distance` px plus a margin, but at most 80% of the viewport's height, so that nothing is skipped.
+/// Scrolls down by `distance` px plus a margin, but at most 80% of the viewport's height, so that
+/// nothing is skipped.
 pub fn down_by(distance: f64) {
     const MARGIN: f64 = 16.0;
     window().scroll_by_with_x_and_y(0.0, (distance + MARGIN).min(window_height() * 0.8));

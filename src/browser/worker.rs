@@ -1,6 +1,7 @@
 //! Runs jobs in the page's one web worker, which is loaded on first use.
 //!
-//! This uses `web_sys::Worker` directly, because gloo-worker reports neither a failed load nor a crash.
+//! This uses `web_sys::Worker` directly, because gloo-worker reports neither a failed load nor a
+//! crash.
 
 mod in_page;
 
@@ -19,7 +20,8 @@ use web_sys::{MessageChannel, MessageEvent, MessagePort, Worker};
 
 use super::{assets, root};
 
-/// How long to wait for each response from the worker. The timeout keeps a stalled worker download from hanging the job.
+/// How long to wait for each response from the worker. The timeout keeps a stalled worker download
+/// from hanging the job.
 const TIMEOUT_MS: u32 = 45_000;
 
 thread_local! {
@@ -38,7 +40,8 @@ impl From<JsValue> for WorkerError {
     }
 }
 
-/// Returns the worker, starting it if necessary. Returns `None` where workers are forbidden, as in a sandboxed frame.
+/// Returns the worker, starting it if necessary. Returns `None` where workers are forbidden, as in
+/// a sandboxed frame.
 pub fn start() -> Option<Worker> {
     WORKER.with_borrow_mut(|worker| {
         if worker.is_none() {
@@ -62,7 +65,8 @@ fn discard() {
     }
 }
 
-/// The paths of the worker's script and module. After a failure they bypass the cache, which may hold the error.
+/// The paths of the worker's script and module. After a failure they bypass the cache, which may
+/// hold the error.
 fn files() -> [String; 2] {
     ["worker-js", "worker-wasm"].map(assets::path).map(|path| {
         if HAS_FAILED.get() {

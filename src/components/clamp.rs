@@ -1,4 +1,5 @@
-//! A box that keeps its height while its text changes, and ends in "2 more" instead of cutting a sentence.
+//! A box that keeps its height while its text changes, and ends in "2 more" instead of cutting a
+//! sentence.
 
 use highwater_i18n::say;
 use highwater_lab::session::Session;
@@ -16,14 +17,16 @@ const OPTIONAL_PARTS: &str =
     ".verdict-cause:not([hidden]), .prevention:not([hidden]) > span, [role=note]";
 /// The costs that are still shown. They fold after the notes, and before any remedy's name.
 const SHOWN_COSTS: &str = ".prevention:not([hidden]) .prevention-cost:not([data-folded])";
-/// The parts that "2 more" counts. A cost is not one, because the reader would expect another remedy.
+/// The parts that "2 more" counts. A cost is not one, because the reader would expect another
+/// remedy.
 const FOLDED_PARTS: &str = "[data-folded]:not(.prevention-cost)";
 const FOLDED_ATTRIBUTE: &str = "data-folded";
 
 #[derive(Clone, Copy)]
 struct Remeasure(Trigger);
 
-/// Makes the enclosing [`Clamp`], if there is one, measure again whenever a signal that `track` reads changes.
+/// Makes the enclosing [`Clamp`], if there is one, measure again whenever a signal that `track`
+/// reads changes.
 pub fn remeasure_on(track: impl Fn() + 'static) {
     if let Some(Remeasure(trigger)) = use_context() {
         Effect::new(move || {
@@ -43,8 +46,8 @@ fn next_to_fold(clamp: &Element) -> Option<Element> {
     select_all(clamp, SHOWN_COSTS).pop().or(Some(last))
 }
 
-/// Fits the answer or its remedies into the height that CSS gives `.clamp`, by leaving out the last sentences. The box grows
-/// when the user asks for them, or if the rest does not fit either.
+/// Fits the answer or its remedies into the height that CSS gives `.clamp`, by leaving out the last
+/// sentences. The box grows when the user asks for them, or if the rest does not fit either.
 #[component]
 pub fn Clamp(children: Children) -> impl IntoView {
     let lab = use_lab();

@@ -1,7 +1,7 @@
 //! The cluster at the playhead.
 //!
-//! Each node is one row of a CSS grid, and connections span the rows of their endpoints. Nothing is measured, so the
-//! static HTML has the same layout as the live view.
+//! Each node is one row of a CSS grid, and connections span the rows of their endpoints. Nothing is
+//! measured, so the static HTML has the same layout as the live view.
 
 mod actions;
 mod board;
@@ -36,7 +36,8 @@ use super::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Replacement names and extra buttons for a [`ClusterView`]. Lessons and challenges provide this as context.
+/// Replacement names and extra buttons for a [`ClusterView`]. Lessons and challenges provide this
+/// as context.
 #[derive(Clone, Default)]
 pub struct ClusterOverrides {
     /// Labels to show instead of the default names of runs A and B.
@@ -47,7 +48,8 @@ pub struct ClusterOverrides {
     pub buttons: Vec<(Node, ViewFn)>,
 }
 
-/// The producer, the brokers' logs, the consumer and the controller. During a comparison it shows A beside B.
+/// The producer, the brokers' logs, the consumer and the controller. During a comparison it shows A
+/// beside B.
 #[component]
 pub fn ClusterView(
     /// The buttons that the nodes show, such as Crash and Send. None by default.
@@ -96,7 +98,8 @@ pub fn ClusterView(
     let a = board(false, hw_guess);
     let b = board(true, None);
 
-    // During playback, legend entries are added but never removed, so that the legend does not flicker.
+    // During playback, legend entries are added but never removed, so that the legend does not
+    // flicker.
     let entries = Memo::new(move |previous: Option<&Vec<LegendEntry>>| {
         let kept = if lab.playing.get() {
             previous.cloned().unwrap_or_default()
@@ -133,7 +136,8 @@ pub fn ClusterView(
     }
 }
 
-/// A setting and its value. The two longest toggle names are shortened to fit half of a phone's width.
+/// A setting and its value. The two longest toggle names are shortened to fit half of a phone's
+/// width.
 fn setting_label(text: &Text, name: &str, value: &str) -> String {
     match Toggle::from_name(name) {
         Some(toggle @ (Toggle::Unclean | Toggle::Elr)) => {

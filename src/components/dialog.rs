@@ -7,7 +7,8 @@ use leptos::prelude::*;
 
 use crate::i18n::use_text;
 
-/// A modal dialog that opens when it is mounted. Escape, the close button and a click outside all close it.
+/// A modal dialog that opens when it is mounted. Escape, the close button and a click outside all
+/// close it.
 #[component]
 pub fn Dialog(
     /// The heading, which is also the dialog's accessible name.
@@ -29,7 +30,8 @@ pub fn Dialog(
 
     let close = move || on_close.run(());
     let press = move |event: MouseEvent| {
-        // Close on a press on the backdrop. Only such a press targets the `<dialog>` itself, because its children fill it.
+        // Close on a press on the backdrop. Only such a press targets the `<dialog>` itself,
+        // because its children fill it.
         if event.target() == event.current_target() {
             close();
         }

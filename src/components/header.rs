@@ -1,4 +1,5 @@
-//! The site header. Its menus are HTML popovers and its languages are links, so it also works without scripts.
+//! The site header. Its menus are HTML popovers and its languages are links, so it also works
+//! without scripts.
 //!
 //! `src/boot/preferences.js` applies the theme and stores the choices.
 

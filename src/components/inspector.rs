@@ -17,7 +17,8 @@ use state::InternalState;
 
 const REFRESH_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Shows run A or B at the playhead: either the nodes' internal state, or what an operator's tools would report.
+/// Shows run A or B at the playhead: either the nodes' internal state, or what an operator's tools
+/// would report.
 #[component]
 pub fn Inspector() -> impl IntoView {
     let lab = use_lab();
@@ -47,8 +48,8 @@ pub fn Inspector() -> impl IntoView {
     }
 }
 
-/// Returns a copy of the playhead that updates at most once every [`REFRESH_INTERVAL`]. Rebuilding a long run's state and
-/// logs on every frame is too slow.
+/// Returns a copy of the playhead that updates at most once every [`REFRESH_INTERVAL`]. Rebuilding
+/// a long run's state and logs on every frame is too slow.
 fn use_throttled_playhead() -> ReadSignal<Instant> {
     let playhead = use_lab().playhead;
     let (instant, set_instant) = signal(playhead.get_untracked());

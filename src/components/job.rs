@@ -20,7 +20,8 @@ pub struct JobState {
     retry: Trigger,
 }
 
-/// Runs `request` in the worker. When a signal that it reads changes, the job is cancelled and started again.
+/// Runs `request` in the worker. When a signal that it reads changes, the job is cancelled and
+/// started again.
 pub fn use_job(
     request: impl Fn() -> Option<Request> + 'static,
     on_update: impl Fn(Update) + Copy + 'static,

@@ -8,13 +8,14 @@ use super::term::Term;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Explains the symbols and colours of a view. When several views show one session, only one legend is rendered, and it
-/// lists the entries of every view.
+/// Explains the symbols and colours of a view. When several views show one session, only one legend
+/// is rendered, and it lists the entries of every view.
 #[component]
 pub fn Legend(
     /// An entry for each symbol or colour that the view draws.
     entries: Memo<Vec<LegendEntry>>,
-    /// Places the shared legend here. By default it is under the first view mounted. The last `is_main` legend mounted wins.
+    /// Places the shared legend here. By default it is under the first view mounted. The last
+    /// `is_main` legend mounted wins.
     #[prop(optional)]
     is_main: bool,
 ) -> impl IntoView {

@@ -1,4 +1,5 @@
-//! The message diagram, with a list as its text alternative and the details of the selected message.
+//! The message diagram, with a list as its text alternative and the details of the selected
+//! message.
 
 mod arrows;
 mod details;

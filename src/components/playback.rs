@@ -16,7 +16,8 @@ use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
 
-/// The element id that lets a page focus its Play button. Only a player with `space_key` has it, so a page may have only one.
+/// The element id that lets a page focus its Play button. Only a player with `space_key` has it, so
+/// a page may have only one.
 pub const PLAY_BUTTON_ID: &str = "play";
 const SCRUBBER_STEPS: i32 = 10_000;
 pub(crate) const PLAY_ICON: &str = "M3 1l10 6-10 6z";
@@ -52,7 +53,8 @@ pub fn Playback(
     /// Replaces the caption while it is set.
     #[prop(optional, into)]
     note: MaybeProp<String>,
-    /// Shows Space as the Play button's shortcut and gives the button [`PLAY_BUTTON_ID`]. The page must handle the key.
+    /// Shows Space as the Play button's shortcut and gives the button [`PLAY_BUTTON_ID`]. The page
+    /// must handle the key.
     #[prop(optional)]
     space_key: bool,
 ) -> impl IntoView {
@@ -60,7 +62,8 @@ pub fn Playback(
     let text = use_text();
     use_frame_loop();
 
-    // Turn announcements off during playback, because captions change faster than a screen reader can speak them.
+    // Turn announcements off during playback, because captions change faster than a screen reader
+    // can speak them.
     let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
         <div class="player" role="group" aria-label=say!(text, PlayerName)>
@@ -247,7 +250,8 @@ fn caption_text(text: &Text, lab: Lab, caption: Caption) -> String {
     }
 }
 
-/// The caption of run A (`side` 0) or run B (`side` 1), if it has one. Script steps after `limit` are left out of the title.
+/// The caption of run A (`side` 0) or run B (`side` 1), if it has one. Script steps after `limit`
+/// are left out of the title.
 fn caption_for_run(
     text: &Text,
     result: &RunResult,

@@ -62,8 +62,9 @@ fn remedy_line(line: RemedyLine<'_>) -> impl IntoView + use<> {
     }
 }
 
-/// Searches for settings that prevent the run's bad outcome, and returns `None` until the search ends. To keep the page
-/// responsive, it tries one setting change per browser task and waits during playback.
+/// Searches for settings that prevent the run's bad outcome, and returns `None` until the search
+/// ends. To keep the page responsive, it tries one setting change per browser task and waits during
+/// playback.
 fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
     let search = RwSignal::new(None::<PreventionSearch>);
     let is_painted = RwSignal::new(false);
@@ -71,8 +72,9 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
         lab.run.with(|_| ());
         search.set(None);
         is_painted.set(false);
-        // Delay the search until the new run is on screen. Setting the flag in an animation frame is enough, because the
-        // search starts from a timeout, which fires after that frame is painted.
+        // Delay the search until the new run is on screen. Setting the flag in an animation frame
+        // is enough, because the search starts from a timeout, which fires after that frame is
+        // painted.
         request_animation_frame(move || _ = is_painted.try_set(true));
     });
 
@@ -86,7 +88,8 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
     let found = Memo::new(move |_| search.with(|search| search.as_ref()?.result().cloned()));
     super::clamp::remeasure_on(move || found.track());
 
-    // Each step changes `search`, which reruns this effect to schedule the next step. Dropping the timeout cancels it.
+    // Each step changes `search`, which reruns this effect to schedule the next step. Dropping the
+    // timeout cancels it.
     Effect::new(move |_: Option<Option<Timeout>>| {
         search.track();
         let is_due = is_painted.get() && is_wanted.get() && !lab.playing.get();
@@ -99,7 +102,8 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
     found
 }
 
-/// Shows a button that applies a suggested setting change, followed by the drawbacks of that change.
+/// Shows a button that applies a suggested setting change, followed by the drawbacks of that
+/// change.
 #[component]
 fn RemedyItem(remedy: Remedy) -> impl IntoView {
     let lab = use_lab();

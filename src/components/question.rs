@@ -1,4 +1,5 @@
-//! A prediction question. In static HTML, a `<details>` element and the style sheet grade it without scripts.
+//! A prediction question. In static HTML, a `<details>` element and the style sheet grade it
+//! without scripts.
 
 use highwater_i18n::arg::list;
 use highwater_i18n::{Text, say};
@@ -12,7 +13,8 @@ use crate::i18n::use_text;
 
 const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
-/// The playback that shows the run's outcome after the reader answers. The feedback appears when it ends.
+/// The playback that shows the run's outcome after the reader answers. The feedback appears when it
+/// ends.
 #[derive(Clone, Copy)]
 pub struct OutcomePlayback {
     pub playing: Signal<bool>,
@@ -107,8 +109,8 @@ pub fn Question(
     #[prop(into)] prompt: ViewFn,
     /// `None` until the reader answers.
     response: RwSignal<Option<Response>>,
-    /// The indexes of the selected choices. For an ordering question, it lists all choices in the reader's order. Pass
-    /// this if the parent also changes the selection.
+    /// The indexes of the selected choices. For an ordering question, it lists all choices in the
+    /// reader's order. Pass this if the parent also changes the selection.
     #[prop(optional)]
     picks: Option<RwSignal<Vec<usize>>>,
     /// Replaces the default instruction.
@@ -311,7 +313,8 @@ fn SortableChoices(form: QuestionForm) -> impl IntoView {
     }
 }
 
-/// Replaces the reader's list once it is graded, and says where the reader put each misplaced event.
+/// Replaces the reader's list once it is graded, and says where the reader put each misplaced
+/// event.
 #[component]
 fn CorrectOrder(form: QuestionForm) -> impl IntoView {
     let text = use_text();
@@ -455,7 +458,8 @@ fn graded_answer(text: &Text, form: QuestionForm, picks: &[usize]) -> AnyView {
         return view! { <Grade correct /><SolutionText form chosen /> }.into_any();
     }
 
-    // After the solution, a reply such as "That is the offset of m3" would seem to describe the solution.
+    // After the solution, a reply such as "That is the offset of m3" would seem to describe the
+    // solution.
     let reply = text.sentences(chosen.into_iter().chain(reasons));
     view! {
         <Grade correct />

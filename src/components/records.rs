@@ -13,7 +13,8 @@ use crate::store::use_lab;
 
 const PAGE_SIZE: usize = 100;
 
-/// Shows a table of record outcomes for each run. It is hidden during a prediction question, whose answer it would reveal.
+/// Shows a table of record outcomes for each run. It is hidden during a prediction question, whose
+/// answer it would reveal.
 #[component]
 pub fn RecordsTable() -> impl IntoView {
     let lab = use_lab();
@@ -143,7 +144,8 @@ fn RecordRow(
                 >
                     {record_range(number, 1)}
                 </button>
-                // Repeat "lost" in the row's heading, because a narrow screen scrolls the Lost column out of view.
+                // Repeat "lost" in the row's heading, because a narrow screen scrolls the Lost
+                // column out of view.
                 {record.lost.is_some().then(|| view! {
                     <small class="record-lost">{say!(text, ColumnLost)}</small>
                 })}

@@ -1,4 +1,5 @@
-//! Explains the effect of the last setting change, in a note under the summary of the run's outcome.
+//! Explains the effect of the last setting change, in a note under the summary of the run's
+//! outcome.
 
 use highwater_i18n::{prevention, say};
 use highwater_lab::explain::{ChangeRemark, NoEffect};
@@ -11,11 +12,12 @@ use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 use crate::store::use_lab;
 
-/// The element id of the remark's Undo button. The button gets the focus after the user applies a suggested change.
+/// The element id of the remark's Undo button. The button gets the focus after the user applies a
+/// suggested change.
 pub const UNDO_BUTTON_ID: &str = "undo-change";
 
-/// Shows the effect of the last setting change: the bad outcome that it prevented, how it changed a record's outcome or
-/// waiting time, or why it changed nothing.
+/// Shows the effect of the last setting change: the bad outcome that it prevented, how it changed a
+/// record's outcome or waiting time, or why it changed nothing.
 #[component]
 pub fn SettingChangeRemark() -> impl IntoView {
     let lab = use_lab();

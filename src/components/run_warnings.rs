@@ -1,4 +1,5 @@
-//! Warnings and notes about a run, such as where the script's client library differs from the simulated Java client.
+//! Warnings and notes about a run, such as where the script's client library differs from the
+//! simulated Java client.
 
 use highwater_i18n::say;
 use highwater_i18n::warnings::{WarningSeverity, script_warnings};

@@ -7,7 +7,8 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::route::{AUTOPLAY_FRAGMENT, Route, use_route};
 
-/// Longer titles are truncated, because a long topic name could make the script's `title` line invalid.
+/// Longer titles are truncated, because a long topic name could make the script's `title` line
+/// invalid.
 const MAX_TITLE_CHARS: usize = 100;
 
 /// A link to the lab, with `script` encoded in its URL.
@@ -21,7 +22,8 @@ pub fn ScriptLink(
     /// Opens at the end of the run, where a counterexample shows its violation.
     #[prop(optional)]
     at_end: bool,
-    /// Makes the lab play the run from its start when the link is opened, unless the user prefers reduced motion.
+    /// Makes the lab play the run from its start when the link is opened, unless the user prefers
+    /// reduced motion.
     #[prop(optional)]
     plays: bool,
 ) -> impl IntoView {
@@ -37,7 +39,8 @@ pub fn ScriptLink(
         ..View::default()
     });
 
-    // On the import page, open the lab in a new tab, because leaving the page would discard what the user entered.
+    // On the import page, open the lab in a new tab, because leaving the page would discard what
+    // the user entered.
     let target = (route == Route::Import).then_some("_blank");
     let fragment = if plays { AUTOPLAY_FRAGMENT } else { "" };
     view! { <a href=format!("{}{query}{fragment}", route.root()) target=target>{label}</a> }

@@ -5,7 +5,8 @@ use std::cell::Cell;
 use leptos::prelude::*;
 
 thread_local! {
-    /// A counter that gives each radio group a unique `name`. It is per thread, so pages rendered in parallel do not share it.
+    /// A counter that gives each radio group a unique `name`. It is per thread, so pages rendered
+    /// in parallel do not share it.
     static NEXT_GROUP: Cell<usize> = const { Cell::new(0) };
 }
 

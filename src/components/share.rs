@@ -1,4 +1,5 @@
-//! The Share dialog. It offers a link, and builds figures for blog posts. A figure is exported as a snippet or a picture.
+//! The Share dialog. It offers a link, and builds figures for blog posts. A figure is exported as a
+//! snippet or a picture.
 
 pub mod destination;
 pub mod drafts;
@@ -44,19 +45,24 @@ struct ShareState {
     translations: StoredValue<Vec<FigureSpec>>,
     /// The translations for the figure's language, which can differ from the dialog's.
     text: ReadSignal<&'static Text>,
-    /// The figure built from `form` and the hosting options, without the measured `heights` or the fallback text.
+    /// The figure built from `form` and the hosting options, without the measured `heights` or the
+    /// fallback text.
     embed: Memo<Embed>,
-    /// The widget's heights in px as `[blog column, phone]`. Each is `None` until the preview has measured it.
+    /// The widget's heights in px as `[blog column, phone]`. Each is `None` until the preview has
+    /// measured it.
     heights: RwSignal<[Option<u32>; 2]>,
-    /// Whether the preview is waiting for `heights`. Copying the snippet is disabled until both arrive or it times out.
+    /// Whether the preview is waiting for `heights`. Copying the snippet is disabled until both
+    /// arrive or it times out.
     measuring: RwSignal<bool>,
-    /// The error messages for the current options. Any error disables copying the snippet and saving the picture.
+    /// The error messages for the current options. Any error disables copying the snippet and
+    /// saving the picture.
     errors: RwSignal<Vec<String>>,
 }
 
 /// A figure of the gallery that the dialog starts from.
 pub struct ReadyFigure {
-    /// Until the figure is edited, the snippet can show the gallery's picture with this id while the widget loads.
+    /// Until the figure is edited, the snippet can show the gallery's picture with this id while
+    /// the widget loads.
     pub id: String,
     /// The figure in each language, in the order of `Locale::ALL`.
     pub translations: Vec<FigureSpec>,
@@ -66,10 +72,12 @@ fn use_share() -> ShareState {
     expect_context()
 }
 
-/// Offers a link to the current view and a builder for blog figures. Without a usable link, it starts in the builder.
+/// Offers a link to the current view and a builder for blog figures. Without a usable link, it
+/// starts in the builder.
 #[component]
 pub fn ShareDialog(
-    /// The session that the figure shows. It is a copy, so playback behind the dialog does not change the snippet.
+    /// The session that the figure shows. It is a copy, so playback behind the dialog does not
+    /// change the snippet.
     session: Session,
     /// The figure options that the dialog starts with, unless the author has a draft.
     form: EmbedForm,
@@ -92,7 +100,8 @@ pub fn ShareDialog(
 ) -> impl IntoView {
     let text = use_text();
 
-    // Treat an overlong link as missing, so that the builder opens. It explains the limit and can still save a picture.
+    // Treat an overlong link as missing, so that the builder opens. It explains the limit and can
+    // still save a picture.
     let link = link.filter(|url| url.len() <= LONGEST);
     let is_building = RwSignal::new(starts_in_builder || link.is_none());
     let build = move |_| {
@@ -198,7 +207,8 @@ fn FigureBuilder(
     }
 }
 
-/// Saves the form from the author's first change on. The platform does not count, because it is saved for all figures.
+/// Saves the form from the author's first change on. The platform does not count, because it is
+/// saved for all figures.
 fn keep_draft(
     key: String,
     session: StoredValue<Session>,
@@ -225,14 +235,16 @@ fn keep_draft(
     });
 }
 
-/// Loads the translations for the figure's language. While they load, the signal keeps the previous language.
+/// Loads the translations for the figure's language. While they load, the signal keeps the previous
+/// language.
 fn use_figure_text(form: RwSignal<EmbedForm>) -> ReadSignal<&'static Text> {
     let (text, set_text) = signal(use_text());
     let locale = Memo::new(move |_| form.read().locale);
     Effect::new(move || {
         let requested = locale.get();
         task::spawn_local(async move {
-            // Ignore a failed load here, because the preview requests the same file and reports the error.
+            // Ignore a failed load here, because the preview requests the same file and reports the
+            // error.
             if let Ok(loaded) = i18n::load(requested).await
                 && locale.try_get_untracked() == Some(requested)
             {

@@ -25,7 +25,8 @@ pub fn Term(
     view! { <button type="button" class="term" data-term=id>{children()}</button> }
 }
 
-/// The page's one tooltip. It serves every element with `data-term`, including those in rendered Markdown.
+/// The page's one tooltip. It serves every element with `data-term`, including those in rendered
+/// Markdown.
 #[component]
 pub fn TermTooltip(language: Language) -> impl IntoView {
     let tooltip = NodeRef::<html::Aside>::new();
@@ -52,7 +53,8 @@ pub fn TermTooltip(language: Language) -> impl IntoView {
         }
     });
 
-    // Reposition the tooltip on any scroll. Scroll events do not bubble, so listen in the capture phase.
+    // Reposition the tooltip on any scroll. Scroll events do not bubble, so listen in the capture
+    // phase.
     let capture = EventListenerOptions::run_in_capture_phase();
     EventListener::new_with_options(&window(), "scroll", capture, move |_| anchor.notify())
         .forget();

@@ -28,7 +28,8 @@ use story::StoryView;
 /// The timeline of run A, and of run B during a comparison.
 pub type RunTimelines = Memo<Arc<[Timeline]>>;
 
-/// Derives the timelines of the [`Lab`](crate::store::Lab) in context. Moving the playhead does not recompute them.
+/// Derives the timelines of the [`Lab`](crate::store::Lab) in context. Moving the playhead does not
+/// recompute them.
 pub fn use_timelines() -> RunTimelines {
     let lab = use_lab();
     let until = lab.select(Session::until);
@@ -38,15 +39,19 @@ pub fn use_timelines() -> RunTimelines {
     })
 }
 
-/// Shows the run of the [`Lab`](crate::store::Lab) in context, within the session's time range and up to its question.
+/// Shows the run of the [`Lab`](crate::store::Lab) in context, within the session's time range and
+/// up to its question.
 ///
-/// If CSS limits the height of `.timelines`, the rows scroll under their headings and follow the playhead, and Charts shrink.
+/// If CSS limits the height of `.timelines`, the rows scroll under their headings and follow the
+/// playhead, and Charts shrink.
 #[component]
 pub fn Timelines(
-    /// Selects which of the producer, broker and consumer timelines are shown. By default all three are.
+    /// Selects which of the producer, broker and consumer timelines are shown. By default all three
+    /// are.
     #[prop(into, default = Signal::stored(Parts::ALL))]
     panels: Signal<Parts>,
-    /// Fits the view into an embedded widget that is not expanded. Charts get shorter, and Story hides rows that do not fit.
+    /// Fits the view into an embedded widget that is not expanded. Charts get shorter, and Story
+    /// hides rows that do not fit.
     #[prop(optional, into)]
     compact: Signal<bool>,
     /// Expands that widget.

@@ -1,4 +1,5 @@
-//! The switches for the four main settings: `acks`, `min.insync.replicas`, unclean leader election and ELR.
+//! The switches for the four main settings: `acks`, `min.insync.replicas`, unclean leader election
+//! and ELR.
 
 use highwater_i18n::say;
 use highwater_lab::session::Command;

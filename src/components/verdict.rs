@@ -1,4 +1,5 @@
-//! Shows a run's outcome as four tiles (data, copies, writes, reads), a cause and an expandable explanation.
+//! Shows a run's outcome as four tiles (data, copies, writes, reads), a cause and an expandable
+//! explanation.
 
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{self, Part, PartText, Severity};
@@ -11,11 +12,12 @@ use super::remark::SettingChangeRemark;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Shows the outcome of run A, and of run B during a comparison. It is hidden while [`Session::until`] is set, so that it
-/// does not give away the answer to a prediction question.
+/// Shows the outcome of run A, and of run B during a comparison. It is hidden while
+/// [`Session::until`] is set, so that it does not give away the answer to a prediction question.
 #[component]
 pub fn Verdict(
-    /// Says that the answer looks ahead while the playhead is before the end, for a user who can still change the run there.
+    /// Says that the answer looks ahead while the playhead is before the end, for a user who can
+    /// still change the run there.
     #[prop(optional)]
     looks_ahead: bool,
 ) -> impl IntoView {
@@ -69,8 +71,8 @@ pub fn severity_class(severity: Severity) -> &'static str {
     }
 }
 
-/// Shows the data, copies, writes or reads result of run A. During a comparison it adds run B's result, if that is better
-/// or worse.
+/// Shows the data, copies, writes or reads result of run A. During a comparison it adds run B's
+/// result, if that is better or worse.
 #[component]
 pub fn AnswerTile(part: Part) -> impl IntoView {
     let lab = use_lab();

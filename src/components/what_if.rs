@@ -17,12 +17,12 @@ use super::job::{JobError, JobState, use_job};
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
-/// Simulates each failure in a worker and shows the results. The effects on writes and reads appear first, and each
-/// Data cell is filled in when its search for data loss ends.
+/// Simulates each failure in a worker and shows the results. The effects on writes and reads appear
+/// first, and each Data cell is filled in when its search for data loss ends.
 #[component]
 pub fn WhatIfTable(
-    /// The cluster's settings, which must be valid. They may include `broker.rack`, `voters` and `client` (the client
-    /// library).
+    /// The cluster's settings, which must be valid. They may include `broker.rack`, `voters` and
+    /// `client` (the client library).
     #[prop(into)]
     settings: Signal<SettingOverrides>,
     /// Receives the settings to change when the user applies a suggestion or adds zones.
@@ -193,8 +193,8 @@ fn use_simulation(settings: Signal<SettingOverrides>, cluster: Memo<Script>) -> 
     }
 }
 
-/// Describes which settings differ between two finished reports, and how the results changed. `None` if no setting differs
-/// or either query is invalid.
+/// Describes which settings differ between two finished reports, and how the results changed.
+/// `None` if no setting differs or either query is invalid.
 fn describe_change_effects(
     text: &Text,
     (old_query, old_report): &(SettingOverrides, WhatIfReport),

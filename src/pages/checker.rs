@@ -1,4 +1,5 @@
-//! The "What if?" page: a table of what each failure does under the chosen settings, and a custom model-checker search.
+//! The "What if?" page: a table of what each failure does under the chosen settings, and a custom
+//! model-checker search.
 
 mod custom;
 mod form;

@@ -1,6 +1,7 @@
 //! The course: its index, lessons, challenges and recaps.
 //!
-//! The build renders each page to static HTML and embeds its content as JSON. The app reads that and mounts over it.
+//! The build renders each page to static HTML and embeds its content as JSON. The app reads that
+//! and mounts over it.
 
 mod challenge;
 mod draft;
@@ -53,7 +54,8 @@ pub fn CoursePage(
     }
 }
 
-/// Whether a lesson or challenge has its picture within its text, instead of beside it. The width is that of `lesson.css`.
+/// Whether a lesson or challenge has its picture within its text, instead of beside it. The width
+/// is that of `lesson.css`.
 fn has_one_column() -> bool {
     crate::browser::root::matches_media("(max-width: 959px)")
 }

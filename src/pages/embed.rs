@@ -1,4 +1,5 @@
-//! The widget that other sites show in a frame. It uses no storage, and the reader's changes do not reach its URL.
+//! The widget that other sites show in a frame. It uses no storage, and the reader's changes do not
+//! reach its URL.
 
 mod diagrams;
 mod errors;
@@ -81,7 +82,8 @@ pub fn EmbedPage(
         >
             <Localized>
                 <Errors widget />
-                // Hide the content if the recording failed to load, because the session then holds an unrelated default scenario.
+                // Hide the content if the recording failed to load, because the session then holds
+                // an unrelated default scenario.
                 {widget.load_error.read_value().is_none().then(content)}
             </Localized>
         </main>
@@ -124,7 +126,8 @@ fn Content(widget: Widget) -> impl IntoView {
     }
 }
 
-/// The author's caption. It may be false once the reader has changed a setting, so it then gets a label.
+/// The author's caption. It may be false once the reader has changed a setting, so it then gets a
+/// label.
 #[component]
 fn Caption(widget: Widget) -> impl IntoView {
     let text = use_text();
@@ -192,7 +195,8 @@ fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
     let expanded = widget.expanded;
     let text = use_text();
 
-    // The cluster view depends on `acks` but does not name it, so name it here unless a toggle does.
+    // The cluster view depends on `acks` but does not name it, so name it here unless a toggle
+    // does.
     let figure = widget.options.read_value().figure.clone();
     let names_acks = figure.parts.has(FigurePart::Cluster)
         && figure.parts.has(FigurePart::Settings)
@@ -209,7 +213,8 @@ fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
         None => lab.with_content(|session| missing_retries(&session.runs().collect::<Vec<_>>())),
     });
 
-    // Building the link is too slow for every frame, so during playback it is updated only when the script or a run changes.
+    // Building the link is too slow for every frame, so during playback it is updated only when the
+    // script or a run changes.
     let href = move || {
         let link =
             |session: &Session| assets::lab_link(&widget.lab_link(session, text.locale().tag()));

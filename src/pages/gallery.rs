@@ -1,4 +1,5 @@
-//! The interactive parts of the gallery page: the destination form and the buttons under each figure.
+//! The interactive parts of the gallery page: the destination form and the buttons under each
+//! figure.
 
 use highwater_i18n::say;
 use highwater_lab::link::widget;
@@ -23,7 +24,8 @@ const NARROW: bool = true;
 /// The DOM id of the element in which [`DestinationForm`] is mounted.
 pub const DESTINATION_FORM_ID: &str = "destination";
 
-/// The DOM id of the element in which a figure's [`FigureButtons`] are mounted. Its `data-item` has their [`GalleryItem`].
+/// The DOM id of the element in which a figure's [`FigureButtons`] are mounted. Its `data-item` has
+/// their [`GalleryItem`].
 pub fn figure_buttons_id(index: usize) -> String {
     format!("actions-{index}")
 }
@@ -33,7 +35,8 @@ pub fn figure_buttons_id(index: usize) -> String {
 pub struct GalleryItem {
     /// Its id in `gallery/figures.toml`.
     pub id: String,
-    /// The query strings that make `embed.html` show the figure, in the order of `Locale::ALL` and separated by spaces.
+    /// The query strings that make `embed.html` show the figure, in the order of `Locale::ALL` and
+    /// separated by spaces.
     pub queries: String,
     /// The lesson step, for a walkthrough. The figure is then its picture.
     pub step: Option<LessonStep>,
@@ -47,13 +50,15 @@ impl GalleryItem {
     }
 }
 
-/// Lets the user choose the publishing platform and the hosting URLs for every snippet in the gallery.
+/// Lets the user choose the publishing platform and the hosting URLs for every snippet in the
+/// gallery.
 #[component]
 pub fn DestinationForm() -> impl IntoView {
     let destination = use_destination();
     let text = use_text();
 
-    // Hide the instructions if the platform needs a picture: they name one figure's file, so the Share dialog shows them.
+    // Hide the instructions if the platform needs a picture: they name one figure's file, so the
+    // Share dialog shows them.
     let is_live = Memo::new(move |_| !destination.platform.get().needs_picture());
     let is_self_hosted =
         Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
@@ -75,7 +80,8 @@ pub fn DestinationForm() -> impl IntoView {
     }
 }
 
-/// The buttons under a gallery figure, which copy its snippet, save its picture or open it in the Share dialog.
+/// The buttons under a gallery figure, which copy its snippet, save its picture or open it in the
+/// Share dialog.
 #[component]
 pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
     let GalleryItem { id, queries, step } = item;
@@ -134,7 +140,8 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
         }
 
         let (session, mut form) = simulate();
-        // Drop the gallery's preset height, so that the dialog measures the height of the customized figure.
+        // Drop the gallery's preset height, so that the dialog measures the height of the
+        // customized figure.
         form.height.clear();
         let translations = queries.split(' ').map(|query| widget::read(query).figure);
         let ready = ReadyFigure {
@@ -144,7 +151,8 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
         Some(view! { <ShareDialog session form draft_key=id.get_value() ready on_close /> })
     };
 
-    // If the platform needs a picture, the copy button opens the Share dialog, which says to upload the picture first.
+    // If the platform needs a picture, the copy button opens the Share dialog, which says to upload
+    // the picture first.
     let needs_picture = move || destination.platform.get().needs_picture();
     let copy_in_dialog = move || {
         view! {

@@ -78,7 +78,8 @@ pub fn ImportPage() -> impl IntoView {
 
     // Receives the user's value for a setting that the input left unknown.
     let on_answer = Callback::new(move |edit| {
-        // Move the focus to the report's headline, because the answered question's buttons are about to disappear.
+        // Move the focus to the report's headline, because the answered question's buttons are
+        // about to disappear.
         if let Some(answer) = answer.get() {
             let _ = answer.focus();
         }
@@ -107,7 +108,8 @@ pub fn ImportPage() -> impl IntoView {
                     <Show when=is_idle>
                         <p class="import-empty">{say!(text, ImportFormats)}</p>
                     </Show>
-                    // Keyed by the report's pointer, so that a new report resets which sections are open.
+                    // Keyed by the report's pointer, so that a new report resets which sections are
+                    // open.
                     <For
                         each=move || report.get()
                         key=|report| Arc::as_ptr(report).addr()

@@ -43,8 +43,8 @@ use state::{Modal, Page, use_page};
 use toolbar::Toolbar;
 use workspace::Workspace;
 
-/// Shows the lab or the front page, which share a session that survives a change of language. The prerendered HTML is
-/// always the front page, because there is no query string at build time.
+/// Shows the lab or the front page, which share a session that survives a change of language. The
+/// prerendered HTML is always the front page, because there is no query string at build time.
 #[component]
 pub fn LabPage() -> impl IntoView {
     let query = root::query();

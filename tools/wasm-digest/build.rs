@@ -1,9 +1,11 @@
-//! Generates the list of cases for the native/wasm comparison: one per scenario file and one per cluster recording.
+//! Generates the list of cases for the native/wasm comparison: one per scenario file and one per
+//! cluster recording.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
-/// The input directories, each as a path from the repository root, a file extension and an `Input` variant.
+/// The input directories, each as a path from the repository root, a file extension and an `Input`
+/// variant.
 const FOLDERS: [(&str, &str, &str); 2] = [
     ("scenarios", ".hw", "Scenario"),
     ("core/cases/cluster-traces", ".json", "Trace"),
@@ -27,7 +29,8 @@ fn main() -> io::Result<()> {
     fs::write(out.join("files.rs"), format!("&[\n{cases}]\n"))
 }
 
-/// Lists the files in `folder` whose names end in `ending`, as sorted pairs of name (without the ending) and path.
+/// Lists the files in `folder` whose names end in `ending`, as sorted pairs of name (without the
+/// ending) and path.
 fn files(folder: &Path, ending: &str) -> Vec<(String, PathBuf)> {
     let mut found: Vec<(String, PathBuf)> = fs::read_dir(folder)
         .into_iter()

@@ -15,7 +15,8 @@ const BASELINE_COMMIT: &str = "13d9045a";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 
-/// The budget of a measurement that must not get worse than the baseline. Five rounds cannot settle a smaller difference.
+/// The budget of a measurement that must not get worse than the baseline. Five rounds cannot settle
+/// a smaller difference.
 const NO_REGRESSION: Budget = TimesBaseline(1.25);
 /// The same for frame times, which vary by half between rounds.
 const NO_SLOWER_FRAMES: Budget = TimesBaseline(1.5);
@@ -96,7 +97,8 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     compare(&budgets, &pairs, |command| Ok(command.read()?))
 }
 
-/// Measures each `(current, baseline)` pair in alternation, which exposes both to the same background load.
+/// Measures each `(current, baseline)` pair in alternation, which exposes both to the same
+/// background load.
 fn compare<T>(
     budgets: &[(&str, Budget)],
     pairs: &[(T, T)],
@@ -152,7 +154,8 @@ fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Uses the `fuzz` profile (optimized, with overflow checks), because the baseline commit defines it identically.
+/// Uses the `fuzz` profile (optimized, with overflow checks), because the baseline commit defines
+/// it identically.
 fn model_benchmark_command<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
     let manifest = checkout.join("core/Cargo.toml");
     cmd!(

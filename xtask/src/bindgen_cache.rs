@@ -1,7 +1,8 @@
 //! Skips wasm-bindgen for a wasm module that has not changed.
 //!
-//! Trunk runs wasm-bindgen on every module after every edit, even a CSS edit, which is slow for large debug modules.
-//! Under `--watch`, a copy of this program takes wasm-bindgen's place on Trunk's PATH.
+//! Trunk runs wasm-bindgen on every module after every edit, even a CSS edit, which is slow for
+//! large debug modules. Under `--watch`, a copy of this program takes wasm-bindgen's place on
+//! Trunk's PATH.
 
 use std::env;
 use std::ffi::OsString;
@@ -34,7 +35,8 @@ pub fn real_bindgen_path() -> Option<PathBuf> {
     env::var_os(REAL_BINDGEN_VARIABLE).map(PathBuf::from)
 }
 
-/// Runs the real wasm-bindgen (`program`), unless its existing output was generated from an identical input module.
+/// Runs the real wasm-bindgen (`program`), unless its existing output was generated from an
+/// identical input module.
 pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
     let bind = || {
         let status = Command::new(program).args(arguments).status()?;
@@ -45,12 +47,14 @@ pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
         return bind();
     };
 
-    // Compare the module with a saved copy, because Cargo updates its timestamp even when the contents do not change.
+    // Compare the module with a saved copy, because Cargo updates its timestamp even when the
+    // contents do not change.
     let module = fs::read(input).with_context(|| format!("cannot read {}", input.display()))?;
     let last_input = output.with_extension("input");
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
 
-    // Distrust an output newer than the saved copy: a plain `trunk build` may have generated it from another module.
+    // Distrust an output newer than the saved copy: a plain `trunk build` may have generated it
+    // from another module.
     let is_ours = modified(&output).is_some_and(|time| Some(time) <= modified(&last_input));
     let is_up_to_date = is_ours && fs::read(&last_input)? == module;
     if !is_up_to_date {
@@ -60,7 +64,8 @@ pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
     Ok(())
 }
 
-/// Returns the paths of the wasm modules that wasm-bindgen reads and writes, or `None` if `arguments` do not give both.
+/// Returns the paths of the wasm modules that wasm-bindgen reads and writes, or `None` if
+/// `arguments` do not give both.
 fn input_and_output_paths(arguments: &[OsString]) -> Option<(&Path, PathBuf)> {
     let words = || arguments.iter().filter_map(|word| word.to_str());
     let value = |flag| words().find_map(|word| word.strip_prefix(flag));

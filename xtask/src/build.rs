@@ -11,18 +11,20 @@ use xshell::{Shell, cmd};
 use crate::phases::Phases;
 use crate::tools::{self, Trunk, WASM_TARGET};
 
-/// A Trunk warning that is hidden from the build output. Trunk's minifier cannot parse `export { … as default }` in
-/// wasm-bindgen's scripts, so it warns and copies them unchanged. Trunk has no option to skip those scripts.
+/// A Trunk warning that is hidden from the build output. Trunk's minifier cannot parse
+/// `export { … as default }` in wasm-bindgen's scripts, so it warns and copies them unchanged.
+/// Trunk has no option to skip those scripts.
 const IGNORED_MINIFIER_WARNING: &str =
     "Failed to minify JS: RequiredTokenNotFound(Identifier) [token=Some(KeywordDefault)]";
 
-/// Selects the app as Trunk does, without `--package`. Another selection has other features, and Trunk would compile again.
+/// Selects the app as Trunk does, without `--package`. Another selection has other features, and
+/// Trunk would compile again.
 const APP_BINARIES: &[&str] = &["--bin=lab", "--bin=widget", "--bin=pages"];
 /// Trunk builds the worker from its own manifest, which selects only that package.
 const WORKER_BINARY: &[&str] = &["--package=highwater-worker", "--bin=worker"];
 
-/// Keeps `--cfg=erase_components` in effect when the user sets `RUSTFLAGS` or `CARGO_ENCODED_RUSTFLAGS`. Either variable
-/// makes Cargo ignore the flags in `.cargo/config.toml`.
+/// Keeps `--cfg=erase_components` in effect when the user sets `RUSTFLAGS` or
+/// `CARGO_ENCODED_RUSTFLAGS`. Either variable makes Cargo ignore the flags in `.cargo/config.toml`.
 pub fn add_erase_components_to_rustflags(sh: &Shell) {
     for (variable, separator) in [("RUSTFLAGS", " "), ("CARGO_ENCODED_RUSTFLAGS", "\x1f")] {
         if let Ok(flags) = sh.var(variable) {
@@ -37,8 +39,9 @@ pub fn add_erase_components_to_rustflags(sh: &Shell) {
 
 /// Builds the release site into `dist/`.
 ///
-/// Trunk would compile the wasm binaries one at a time, leaving cores idle during each link. To save time, Cargo compiles
-/// them beforehand, in parallel with installing Trunk and compiling the page renderer.
+/// Trunk would compile the wasm binaries one at a time, leaving cores idle during each link. To
+/// save time, Cargo compiles them beforehand, in parallel with installing Trunk and compiling the
+/// page renderer.
 pub fn release(sh: &Shell) -> Result<()> {
     tools::ensure_wasm_target(sh)?;
     let phases = &Phases::new(5);

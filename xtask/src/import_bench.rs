@@ -23,7 +23,8 @@ const SETTINGS: [(usize, usize); 10] = [
     (5, 3),
 ];
 
-/// Times `highwater import` on generated topics, using the binary at `highwater`. Returns `name: value` lines.
+/// Times `highwater import` on generated topics, using the binary at `highwater`. Returns
+/// `name: value` lines.
 pub fn measure(sh: &Shell, highwater: &Path) -> Result<String> {
     let input: String = (0..TOPICS).map(describe).collect();
     let time = |options: &[&str]| -> Result<u128> {
@@ -41,7 +42,8 @@ pub fn measure(sh: &Shell, highwater: &Path) -> Result<String> {
     ))
 }
 
-/// One topic as `kafka-topics.sh --describe` prints it. One partition in thirteen has a lagging replica.
+/// One topic as `kafka-topics.sh --describe` prints it. One partition in thirteen has a lagging
+/// replica.
 fn describe(topic: usize) -> String {
     let (factor, min_isr) = SETTINGS[topic % SETTINGS.len()];
     let unclean = topic / SETTINGS.len() % 2 == 1;

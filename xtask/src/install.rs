@@ -1,4 +1,5 @@
-//! Installs a Rust program into a cache folder: prebuilt through micromamba or cargo-binstall, or else from source.
+//! Installs a Rust program into a cache folder: prebuilt through micromamba or cargo-binstall, or
+//! else from source.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -14,12 +15,14 @@ pub struct Tool<'a> {
     pub version: &'a str,
     /// Whether a build from source needs the package's default features.
     pub default_features: bool,
-    /// Whether a build from source is optimized. An optimized Trunk takes 15 minutes to build on two cores.
+    /// Whether a build from source is optimized. An optimized Trunk takes 15 minutes to build on
+    /// two cores.
     pub optimized: bool,
 }
 
 impl Tool<'_> {
-    /// Returns the path of this version of the program, from PATH or [`tools_folder`]. Installs it if neither has it.
+    /// Returns the path of this version of the program, from PATH or [`tools_folder`]. Installs it
+    /// if neither has it.
     pub fn find_or_install(&self, sh: &Shell) -> Result<PathBuf> {
         let Tool {
             package,
@@ -34,7 +37,8 @@ impl Tool<'_> {
         let folder = tools_folder(sh)?;
         let suffix = if self.optimized { "-optimized" } else { "" };
         let name = format!("{package}-{version}{suffix}");
-        // Use separate folders, because micromamba refuses to install into a folder that another installer has written to.
+        // Use separate folders, because micromamba refuses to install into a folder that another
+        // installer has written to.
         let cargo_root = folder.join(&name);
         let conda_root = folder.join("conda");
         let conda_prefix = conda_root.join("envs").join(&name);
@@ -60,7 +64,8 @@ impl Tool<'_> {
         ];
         for (manager, download) in downloads {
             let Some(download) = download else { continue };
-            // Test the installed program instead of the exit status, because a prebuilt binary may not run on this system.
+            // Test the installed program instead of the exit status, because a prebuilt binary may
+            // not run on this system.
             let _ = download.output();
             if let Some(found) = installed() {
                 println!("Installed {package} {version} with {manager}");
@@ -93,7 +98,8 @@ impl Tool<'_> {
         )
     }
 
-    /// Returns `None` if binstall is not on PATH. `--strategies crate-meta-data` rules out third-party builds.
+    /// Returns `None` if binstall is not on PATH. `--strategies crate-meta-data` rules out
+    /// third-party builds.
     fn binstall_command<'s>(&self, sh: &'s Shell, root: &Path) -> Option<Cmd<'s>> {
         let (package, version) = (self.package, self.version);
         let binstall = find_on_path(sh, "cargo-binstall").next()?;
@@ -106,7 +112,8 @@ impl Tool<'_> {
     fn cargo_install_command<'s>(&self, sh: &'s Shell, root: &Path) -> Cmd<'s> {
         let (package, program, version) = (self.package, self.program, self.version);
         let features = (!self.default_features).then_some("--no-default-features");
-        // `--force` overwrites a prebuilt binary that was downloaded but does not run on this system.
+        // `--force` overwrites a prebuilt binary that was downloaded but does not run on this
+        // system.
         let command = cmd!(
             sh,
             "cargo install {package}@{version} --locked --force {features...} --bin {program} --root {root}"
@@ -164,7 +171,8 @@ mod tests {
         )
     }
 
-    /// Asks for the tool twice, with only these scripts on PATH. Returns the scripts that ran and the tool's folder.
+    /// Asks for the tool twice, with only these scripts on PATH. Returns the scripts that ran and
+    /// the tool's folder.
     fn install_with(scripts: &[(&str, &str)]) -> (String, PathBuf) {
         let sh = Shell::new().unwrap();
         let temporary = sh.create_temp_dir().unwrap();

@@ -8,7 +8,8 @@ use crate::{paths, tools};
 
 const LAST_RELEASE_COMMIT: &str = "13d9045a";
 
-/// Runs the checks of `cargo semver-checks`. One fails if a program written against the last release could stop compiling.
+/// Runs the checks of `cargo semver-checks`. One fails if a program written against the last
+/// release could stop compiling.
 pub fn test_api(sh: &Shell) -> Result<Counts> {
     let tool = tools::find_or_install_semver_checks(sh)?;
     let command = cmd!(
@@ -30,7 +31,8 @@ pub fn test_api(sh: &Shell) -> Result<Counts> {
     })
 }
 
-/// Reads the number of passed checks from a line such as `Checked [0.2s] 196 checks: 196 pass, 58 skip`.
+/// Reads the number of passed checks from a line such as
+/// `Checked [0.2s] 196 checks: 196 pass, 58 skip`.
 fn passed_api_checks(log: &str) -> Result<u64> {
     let count = |line: &str| {
         let (_, results) = line.split_once(" checks: ")?;
@@ -51,9 +53,11 @@ pub fn check_docs(sh: &Shell) -> Result<()> {
     .run()?)
 }
 
-/// Runs the released programs in a crate outside the checkout that depends on the last commit through git.
+/// Runs the released programs in a crate outside the checkout that depends on the last commit
+/// through git.
 pub fn test_as_dependency(sh: &Shell) -> Result<Counts> {
-    // Pin other versions than `Cargo.lock` has, to check that the core's dependency requirements are not too narrow.
+    // Pin other versions than `Cargo.lock` has, to check that the core's dependency requirements
+    // are not too narrow.
     let manifest = format!(
         r#"[package]
 name = "dependent"

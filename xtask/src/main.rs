@@ -54,7 +54,8 @@ enum Command {
         #[arg(long)]
         as_tested: bool,
     },
-    /// Take the manual's screenshots and write them to docs/images (needs Node.js, Chromium and pngquant)
+    /// Take the manual's screenshots and write them to docs/images (needs Node.js, Chromium and
+    /// pngquant)
     Screenshots(screenshots::Options),
     /// Check or preview the lessons
     #[command(subcommand)]
@@ -140,7 +141,8 @@ fn run(command: Command) -> Result<()> {
     }
 }
 
-/// Runs a workspace binary with the caller's directory and standard streams, and exits with its status.
+/// Runs a workspace binary with the caller's directory and standard streams, and exits with its
+/// status.
 fn forward(binary: &str, command: &[&str], arguments: &[OsString]) -> Result<()> {
     let status = process::Command::new("cargo")
         .args([

@@ -29,7 +29,8 @@ pub fn test_archive(sh: &Shell) -> Result<Counts> {
     browser::test(sh, folder, &["site.spec", "nginx.spec"].map(str::to_owned))
 }
 
-/// Installs the CLI from the working tree and from the last commit, and runs both in a temporary folder.
+/// Installs the CLI from the working tree and from the last commit, and runs both in a temporary
+/// folder.
 pub fn test_installs(sh: &Shell) -> Result<()> {
     let url = paths::git_url();
     let build = paths::target();

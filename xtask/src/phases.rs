@@ -21,7 +21,8 @@ impl Phases {
         }
     }
 
-    /// Runs `work` as phase `number`, counted from 1. Prints a line at the start and, on success, one with the duration.
+    /// Runs `work` as phase `number`, counted from 1. Prints a line at the start and, on success,
+    /// one with the duration.
     pub fn run<T>(&self, number: usize, name: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
         let label = format!("[{number}/{}] {name}", self.count);
         println!("{label} ...");
@@ -35,7 +36,8 @@ impl Phases {
         Ok(value)
     }
 
-    /// Returns the total time and repeats each phase's time, because Cargo's output scrolls the earlier lines off the screen.
+    /// Returns the total time and repeats each phase's time, because Cargo's output scrolls the
+    /// earlier lines off the screen.
     pub fn summary(&self) -> String {
         let mut finished = self.finished.lock().unwrap_or_else(PoisonError::into_inner);
         finished.sort();

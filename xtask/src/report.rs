@@ -16,7 +16,8 @@ pub struct Counts {
 }
 
 impl Counts {
-    /// Runs a command and sums the `N passed, N failed` of its output lines that satisfy `is_total`.
+    /// Runs a command and sums the `N passed, N failed` of its output lines that satisfy
+    /// `is_total`.
     pub fn of(command: Cmd<'_>, is_total: fn(&str) -> bool) -> Result<Counts> {
         let mut child = Command::from(command).stdout(Stdio::piped()).spawn()?;
         let mut counts = Counts::default();

@@ -1,4 +1,5 @@
-//! `cargo xtask screenshots`: regenerates the manual's pictures, which `e2e/manual/screenshots.spec.ts` describes.
+//! `cargo xtask screenshots`: regenerates the manual's pictures, which
+//! `e2e/manual/screenshots.spec.ts` describes.
 
 use anyhow::{Context, Result, ensure};
 use clap::Args;

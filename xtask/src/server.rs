@@ -19,7 +19,8 @@ pub fn listen(port: u16) -> Result<TcpListener> {
         .with_context(|| format!("found no free port from {port} on"))
 }
 
-/// Serves `folder` under `prefix` (empty, or such as `/a/b`) until the process ends, and returns its URL.
+/// Serves `folder` under `prefix` (empty, or such as `/a/b`) until the process ends, and returns
+/// its URL.
 pub fn spawn(folder: &Path, port: u16, prefix: &str) -> Result<String> {
     let files = ServeDir::new(folder)
         .precompressed_br()
@@ -49,7 +50,8 @@ pub fn spawn(folder: &Path, port: u16, prefix: &str) -> Result<String> {
     Ok(url)
 }
 
-/// `ServeDir` redirects `folder` to `folder/` without knowing the prefix, so the redirect is made relative.
+/// `ServeDir` redirects `folder` to `folder/` without knowing the prefix, so the redirect is made
+/// relative.
 async fn keep_prefix(request: Request, next: Next) -> Response {
     let uri = request.uri().clone();
     let response = next.run(request).await;

@@ -53,7 +53,8 @@ pub fn run(sh: &Shell) -> Result<()> {
     figures::judge(&budgets, &samples, &Samples::default())
 }
 
-/// The files in the site root that a page loads on start-up. The worker and other languages load on demand.
+/// The files in the site root that a page loads on start-up. The worker and other languages load on
+/// demand.
 fn assets(html: &str) -> BTreeSet<&str> {
     [" href=\"", " src=\"", " data-js=\"", " data-wasm=\""]
         .into_iter()

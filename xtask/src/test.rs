@@ -13,12 +13,14 @@ use crate::{browser, build, evidence, fuzz, library, package, paths};
 /// The seed that `.cargo/config.toml` gives to every program that Cargo runs, including this one.
 const DEFAULT_SEED: &str = "1";
 
-/// Ends the name of each test that draws text. Those tests are ignored, so that `cargo test` needs only the toolchain.
+/// Ends the name of each test that draws text. Those tests are ignored, so that `cargo test` needs
+/// only the toolchain.
 const FONT_TESTS: &str = "with_system_fonts";
 
 #[derive(Args)]
 pub struct Options {
-    /// Add the slow tests: large searches, fresh seeds, the API check, other browsers, nginx, blog tools, installs and a real Kafka cluster
+    /// Add the slow tests: large searches, fresh seeds, the API check, other browsers, nginx, blog
+    /// tools, installs and a real Kafka cluster
     #[arg(long)]
     full: bool,
     /// Only the lints, the native tests and the wasm comparison
@@ -103,7 +105,8 @@ fn configure(sh: &Shell, full: bool) -> Result<()> {
     Ok(())
 }
 
-/// Chooses the seed of the property tests. `--full` tries new inputs, unless the user has chosen another seed.
+/// Chooses the seed of the property tests. `--full` tries new inputs, unless the user has chosen
+/// another seed.
 fn choose_seed(given: Option<&str>, full: bool, clock: u64) -> String {
     match given.unwrap_or(DEFAULT_SEED) {
         DEFAULT_SEED if full => clock.to_string(),

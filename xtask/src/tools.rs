@@ -18,18 +18,21 @@ const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 pub struct Trunk {
     program: PathBuf,
     bindgen: PathBuf,
-    /// The PATH that Trunk runs with. It starts with wasm-bindgen's folder, so that Trunk does not download its own copy.
+    /// The PATH that Trunk runs with. It starts with wasm-bindgen's folder, so that Trunk does not
+    /// download its own copy.
     path: OsString,
 }
 
 impl Trunk {
-    /// Finds or installs Trunk and wasm-bindgen. A tool built from source is unoptimized, so that it installs quickly.
+    /// Finds or installs Trunk and wasm-bindgen. A tool built from source is unoptimized, so that
+    /// it installs quickly.
     pub fn find_or_install(sh: &Shell) -> Result<Trunk> {
         Trunk::find_or_install_tools(sh, false)
     }
 
-    /// Finds or installs Trunk and wasm-bindgen for `--watch`, where rebuild speed matters more than install time. A
-    /// wasm-bindgen built from source is optimized, and [`bindgen_cache`] skips unchanged modules.
+    /// Finds or installs Trunk and wasm-bindgen for `--watch`, where rebuild speed matters more
+    /// than install time. A wasm-bindgen built from source is optimized, and [`bindgen_cache`]
+    /// skips unchanged modules.
     pub fn find_or_install_for_watch(sh: &Shell) -> Result<Trunk> {
         let trunk = Trunk::find_or_install_tools(sh, true)?;
         let folder = paths::target().join("watch-tools");
@@ -44,7 +47,8 @@ impl Trunk {
             .rsplit_once('@')
             .context("Cargo.lock has no wasm-bindgen version")?;
 
-        // Neither Trunk nor wasm-bindgen needs its default features, which are TLS and an update check.
+        // Neither Trunk nor wasm-bindgen needs its default features, which are TLS and an update
+        // check.
         let tool = |package, program, version, optimized| Tool {
             package,
             program,

@@ -1,5 +1,5 @@
-//! Constants for the exhaustive search: its settings, its clock, and the values that counters are reset to after every
-//! event so that equivalent states compare equal.
+//! Constants for the exhaustive search: its settings, its clock, and the values that counters are
+//! reset to after every event so that equivalent states compare equal.
 
 use crate::kafka::controller::Controller;
 use crate::kafka::ids::{BrokerEpoch, BrokerId, MetadataOffset, Millis, PartitionEpoch};
@@ -20,8 +20,8 @@ pub(super) fn current_epoch(broker: BrokerId) -> BrokerEpoch {
     BrokerEpoch(u64::from(broker.0) + 1)
 }
 
-/// Builds a metadata image of `partition` in which every broker is unfenced. The metadata offset is always
-/// [`BASE_METADATA_OFFSET`], and each broker's epoch is its [`current_epoch`].
+/// Builds a metadata image of `partition` in which every broker is unfenced. The metadata offset is
+/// always [`BASE_METADATA_OFFSET`], and each broker's epoch is its [`current_epoch`].
 pub(super) fn image(settings: &Settings, partition: PartitionState) -> MetadataImage {
     let brokers = settings.brokers.iter().map(|&id| BrokerImage {
         id,
@@ -38,8 +38,8 @@ pub(super) fn image(settings: &Settings, partition: PartitionState) -> MetadataI
     }
 }
 
-/// A partition with replicas but no leader or ISR. The replicas are in ascending order; the search reorders them to
-/// choose an election's winner.
+/// A partition with replicas but no leader or ISR. The replicas are in ascending order; the search
+/// reorders them to choose an election's winner.
 pub(super) fn blank_partition(settings: &Settings) -> PartitionState {
     PartitionState {
         replicas: settings.replicas.clone(),
@@ -75,8 +75,9 @@ pub(super) fn normalise_controller(settings: &Settings, controller: &mut Control
     }
 }
 
-/// Returns the `asked` settings, adjusted for the search: fetches never wait, and retries, ISR changes and leader
-/// rebalancing never happen automatically. `stamped` turns producer idempotence on.
+/// Returns the `asked` settings, adjusted for the search: fetches never wait, and retries, ISR
+/// changes and leader rebalancing never happen automatically. `stamped` turns producer idempotence
+/// on.
 pub(super) fn settings(asked: &Settings, stamped: bool) -> Settings {
     let mut replicas = asked.replicas.clone();
     replicas.sort_unstable();

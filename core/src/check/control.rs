@@ -1,5 +1,6 @@
-//! The search's events that involve the controller: session expiry, fencing, restarts, shutdowns and leader moves. If
-//! several replicas could win an election, each winner is a separate outcome, forced by reordering the replica list.
+//! The search's events that involve the controller: session expiry, fencing, restarts, shutdowns
+//! and leader moves. If several replicas could win an election, each winner is a separate outcome,
+//! forced by reordering the replica list.
 //!
 //! The `u32` arguments `broker` and `controller` are ids of states in the `World`, and `index` is
 //! a broker's position among the replicas.
@@ -79,7 +80,8 @@ impl World {
         found
     }
 
-    /// Computes the distinct election outcomes of an event that changes a broker as well as the controller.
+    /// Computes the distinct election outcomes of an event that changes a broker as well as the
+    /// controller.
     fn broker_outcomes(
         &mut self,
         kind: Kind,
@@ -203,8 +205,8 @@ impl World {
 
     /// Delivers the pending heartbeat to the controller, and the response to the broker.
     fn heartbeat(&self, broker: &mut Broker, controller: &mut Controller, outbox: &mut Outbox) {
-        // A broker that just became a follower may have queued a fetch request. Skip it, because fetching is a separate
-        // event.
+        // A broker that just became a follower may have queued a fetch request. Skip it, because
+        // fetching is a separate event.
         let is_heartbeat = |body: &Body| matches!(body, Body::HeartbeatRequest(_));
         let request = core::iter::from_fn(|| outbox.take()).find(|(_, m)| is_heartbeat(&m.body));
         let Some((id, request)) = request else {

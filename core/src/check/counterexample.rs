@@ -66,8 +66,9 @@ impl Checker {
         }
     }
 
-    /// Replays the events that lead to state `to`, and returns each with the resulting state. Symmetry reduction may
-    /// swap broker ids between stored states, so this finds an equivalent path on which every broker keeps its id.
+    /// Replays the events that lead to state `to`, and returns each with the resulting state.
+    /// Symmetry reduction may swap broker ids between stored states, so this finds an equivalent
+    /// path on which every broker keeps its id.
     fn concrete_path(&self, world: &mut World, to: u32) -> Vec<(Choice, State)> {
         let mut symmetry = self.symmetry.clone();
         // `stored` follows the path as the search stored it, and `real` the one with fixed ids.

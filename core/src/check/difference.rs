@@ -1,5 +1,5 @@
-//! Checks that a counterexample, once exported as a scenario and simulated, passes through the same states as it did in
-//! the search.
+//! Checks that a counterexample, once exported as a scenario and simulated, passes through the same
+//! states as it did in the search.
 
 use super::counterexample::{Counterexample, Snapshot};
 use crate::kafka::broker::Broker;
@@ -16,14 +16,16 @@ use crate::sim::{Instant, Run};
 /// The first difference between a counterexample and the run of its exported scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// The number of counterexample events after which the simulated run first differs from the search.
+    /// The number of counterexample events after which the simulated run first differs from the
+    /// search.
     pub events: usize,
     /// A description of the difference.
     pub what: String,
 }
 
-/// The time between consecutive counterexample events in an exported scenario. It is longer than each of the
-/// timers for the broker session, the follower lag, the HW checkpoint and the heartbeat.
+/// The time between consecutive counterexample events in an exported scenario. It is longer than
+/// each of the timers for the broker session, the follower lag, the HW checkpoint and the
+/// heartbeat.
 pub(super) fn period(settings: &Settings) -> Millis {
     let session = settings.session_timeout.0 + settings.session_check_period().0;
     let longest = session
@@ -137,8 +139,8 @@ fn controller_difference(snapshot: &Snapshot, cluster: &Cluster) -> Option<Strin
     })
 }
 
-/// Describes a difference, if any, between the records acknowledged in `snapshot` and those acknowledged in `run` up to
-/// the time `by`.
+/// Describes a difference, if any, between the records acknowledged in `snapshot` and those
+/// acknowledged in `run` up to the time `by`.
 fn acked_difference(snapshot: &Snapshot, run: &Run, by: Millis) -> Option<String> {
     let mut first_record_by_send = Map::new();
     let mut acked = Set::new();

@@ -7,8 +7,8 @@ use crate::kafka::rules::Rules;
 use crate::scenario::value::StepOutcome;
 use crate::sim::Run;
 
-/// Checks that every error code in the run's events, responses and steps exists in its Kafka release. A run with
-/// overridden rules matches no release, so it is skipped.
+/// Checks that every error code in the run's events, responses and steps exists in its Kafka
+/// release. A run with overridden rules matches no release, so it is skipped.
 pub(super) fn check(run: &Run) -> Result<(), String> {
     let settings = &run.scenario.settings;
     let release = settings.release();

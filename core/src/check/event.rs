@@ -5,7 +5,8 @@ use core::fmt;
 use super::question::Fault;
 use crate::kafka::ids::BrokerId;
 
-/// An action that the model checker can explore. Brokers are identified by their index in the replica list.
+/// An action that the model checker can explore. Brokers are identified by their index in the
+/// replica list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Act {
     Produce,
@@ -16,7 +17,8 @@ pub(super) enum Act {
     /// The leader proposes adding this replica to the ISR, or removing it.
     ChangeIsr(u8),
     ChangeIsrLost(u8),
-    /// The broker catches up on metadata: it applies the partition changes up to this index in `State::history`.
+    /// The broker catches up on metadata: it applies the partition changes up to this index in
+    /// `State::history`.
     Learn(u8),
     /// A controlled shutdown.
     Clean,
@@ -85,8 +87,8 @@ impl Act {
 }
 
 impl Choice {
-    /// Packs the event into 16 bits: 4 for the kind of action, 3 for the replica index, 5 for the action's argument and
-    /// 3 for the election outcome.
+    /// Packs the event into 16 bits: 4 for the kind of action, 3 for the replica index, 5 for the
+    /// action's argument and 3 for the election outcome.
     pub fn pack(self) -> u16 {
         let (kind, argument) = self.act.parts();
         kind | u16::from(self.index) << 4
@@ -140,7 +142,8 @@ pub enum CheckEvent {
     Produce {
         /// The broker that receives the record.
         broker: BrokerId,
-        /// The record's number. Records are numbered from 1 in the order in which they are produced.
+        /// The record's number. Records are numbered from 1 in the order in which they are
+        /// produced.
         record: u8,
     },
     /// The producer retries a record.
@@ -212,7 +215,8 @@ pub enum CheckEvent {
     Bounce {
         /// The broker.
         broker: BrokerId,
-        /// The number of records left in the broker's log after the restart, or `None` if it loses none.
+        /// The number of records left in the broker's log after the restart, or `None` if it loses
+        /// none.
         keep: Option<u8>,
     },
 }

@@ -14,11 +14,14 @@ use super::world::{Effect, View, World};
 /// Records which of the search's limits kept it from exploring an event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct BoundsHit {
-    /// Whether the search skipped a write because it had reached its bound on the number of records.
+    /// Whether the search skipped a write because it had reached its bound on the number of
+    /// records.
     pub records: bool,
-    /// Whether the search skipped an event because it would exceed the bound on the number of leader epochs.
+    /// Whether the search skipped an event because it would exceed the bound on the number of
+    /// leader epochs.
     pub epochs: bool,
-    /// Whether the search dropped a state because a broker had more unapplied partition changes than a state can store.
+    /// Whether the search dropped a state because a broker had more unapplied partition changes
+    /// than a state can store.
     pub history: bool,
 }
 
@@ -164,8 +167,8 @@ impl Expansion<'_> {
             return;
         }
 
-        // Before Kafka 3.6, shrinking the ISR starts a new leader epoch, which the leader learns only later from
-        // metadata.
+        // Before Kafka 3.6, shrinking the ISR starts a new leader epoch, which the leader learns
+        // only later from metadata.
         let keeps_epoch = record.epoch() == self.world.view(broker).epoch;
         let after = self.add(index, act);
         after.controller = effect.second;
@@ -330,8 +333,8 @@ impl Expansion<'_> {
         }
     }
 
-    /// Adds a copy of the current state as a successor and returns it, so that the caller can apply the action `act` of
-    /// the replica at `index`.
+    /// Adds a copy of the current state as a successor and returns it, so that the caller can apply
+    /// the action `act` of the replica at `index`.
     fn add(&mut self, index: u8, act: Act) -> &mut State {
         let choice = Choice {
             index,
@@ -341,8 +344,8 @@ impl Expansion<'_> {
         self.found.add(choice, self.state)
     }
 
-    /// Applies an event's `effect` to the newest successor state, then finishes that state. `changed` is the index of
-    /// the broker that the event changed.
+    /// Applies an event's `effect` to the newest successor state, then finishes that state.
+    /// `changed` is the index of the broker that the event changed.
     fn apply_effect(&mut self, changed: u8, effect: Effect) {
         if let Some((_, after)) = self.found.found_mut().last_mut() {
             after.brokers[usize::from(changed)] = effect.first;
@@ -351,8 +354,8 @@ impl Expansion<'_> {
         self.finish();
     }
 
-    /// Finishes the newest successor state: deducts any fault from the budget, normalises the state, and records which
-    /// records became visible to consumers.
+    /// Finishes the newest successor state: deducts any fault from the budget, normalises the
+    /// state, and records which records became visible to consumers.
     fn finish(&mut self) {
         let Some((choice, after)) = self.found.found_mut().last_mut() else {
             return;
@@ -380,8 +383,8 @@ fn registration_ends(world: &mut World, index: u8, after: &mut State) {
     }
 }
 
-/// Records in `after` which records became visible to consumers, and whether a broker's leader epoch decreased or two
-/// brokers lead in the same epoch.
+/// Records in `after` which records became visible to consumers, and whether a broker's leader
+/// epoch decreased or two brokers lead in the same epoch.
 fn update_ghosts(world: &mut World, before: &State, after: &mut State) {
     for index in 0..world.ids.len() {
         let (old, new) = (before.brokers[index], after.brokers[index]);
@@ -410,8 +413,8 @@ fn update_ghosts(world: &mut World, before: &State, after: &mut State) {
     }
 }
 
-/// Marks the records below a leader's HW as visible to consumers. Flags a violation if one offset has shown two
-/// different records, or one record has appeared at two offsets.
+/// Marks the records below a leader's HW as visible to consumers. Flags a violation if one offset
+/// has shown two different records, or one record has appeared at two offsets.
 fn expose(world: &mut World, after: &mut State, leader: u32) {
     let view = world.view(leader);
     let exposed = &view.log[..usize::from(view.hw).min(view.log.len())];

@@ -1,8 +1,9 @@
-//! Exports a counterexample as a scenario script that the simulator can run, with each event at its own time.
+//! Exports a counterexample as a scenario script that the simulator can run, with each event at its
+//! own time.
 //!
-//! The script behaves as the search does. Fetches and ISR proposals happen only in explicit steps, and every broker's
-//! metadata is held back and delivered step by step. The gap between events exceeds `replica.lag.time.max.ms`, the
-//! session timeout and the HW checkpoint interval.
+//! The script behaves as the search does. Fetches and ISR proposals happen only in explicit steps,
+//! and every broker's metadata is held back and delivered step by step. The gap between events
+//! exceeds `replica.lag.time.max.ms`, the session timeout and the HW checkpoint interval.
 
 use super::counterexample::{Counterexample, Snapshot};
 use super::difference::{Difference, period};
@@ -90,8 +91,8 @@ impl Counterexample {
     }
 }
 
-/// The settings for the exported scenario: those of `question`, with the replicas in `order`, adjusted so that the
-/// simulator behaves as the search does.
+/// The settings for the exported scenario: those of `question`, with the replicas in `order`,
+/// adjusted so that the simulator behaves as the search does.
 fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
     let asked = &question.settings;
     // As in the search, sequence numbers matter only with both retries and idempotence.
@@ -167,7 +168,8 @@ impl Writer {
         Some(images)
     }
 
-    /// Records that the controller sent the state of `partition` to every broker. `times` is the number of updates.
+    /// Records that the controller sent the state of `partition` to every broker. `times` is the
+    /// number of updates.
     fn published(&mut self, times: usize, partition: &PartitionState) {
         for (_, held) in &mut self.held {
             for _ in 0..times {
@@ -264,9 +266,10 @@ impl Writer {
         self.step(at, Action::Produce(produce));
     }
 
-    /// Writes the script steps for a follower's requests in `asked`: one `fetch` step per Fetch request, which also
-    /// covers the OffsetsForLeaderEpoch and ListOffsets requests before it. If `asked` does not end with a Fetch, the
-    /// last `fetch` step is interrupted by a `check` step before the follower can send one.
+    /// Writes the script steps for a follower's requests in `asked`: one `fetch` step per Fetch
+    /// request, which also covers the OffsetsForLeaderEpoch and ListOffsets requests before it. If
+    /// `asked` does not end with a Fetch, the last `fetch` step is interrupted by a `check` step
+    /// before the follower can send one.
     fn fetch(&mut self, at: Millis, broker: BrokerId, lost: bool, asked: &[Asked]) {
         let rounds = asked.split_inclusive(|request| *request == Asked::Fetch);
         for (index, round) in rounds.enumerate() {
@@ -304,8 +307,8 @@ impl Writer {
         let wanted = |image: &HeldImage| image.epoch == epoch && (!leads || image.isr == isr);
         let count = held.iter().rposition(wanted).map_or(0, |index| index + 1);
 
-        // If the broker lost and then regained leadership in the held metadata, deliver the loss separately, so that
-        // the broker steps down first.
+        // If the broker lost and then regained leadership in the held metadata, deliver the loss
+        // separately, so that the broker steps down first.
         let led = find(before).and_then(|b| b.leader().map(|leader| leader.epoch));
         let before_reelection = match led {
             Some(old) if leads && old < epoch => {
@@ -401,7 +404,8 @@ impl Writer {
 
         let later = Millis(at.0 + self.period.0 / 2);
         self.step(later, Action::HoldMetadata(broker));
-        // The controller publishes metadata twice: when the broker registers and when it is unfenced.
+        // The controller publishes metadata twice: when the broker registers and when it is
+        // unfenced.
         self.published(2, partition);
         if let Some(held) = self.held_images(broker) {
             held.clear();

@@ -19,10 +19,12 @@ use crate::scenario::{Action, ConfigChange, Scenario};
 /// The faults so far in a run that can void a guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Faults {
-    /// The script sets its own initial state (a start section), so the history before that state is unknown.
+    /// The script sets its own initial state (a start section), so the history before that state is
+    /// unknown.
     pub start_section: bool,
-    /// The initial state has both a leader and a last known leader (`LastKnownElr`). Kafka clears the last known leader
-    /// at the next partition change (`PartitionChangeBuilder.maybeUpdateLastKnownLeader`).
+    /// The initial state has both a leader and a last known leader (`LastKnownElr`). Kafka clears
+    /// the last known leader at the next partition change
+    /// (`PartitionChangeBuilder.maybeUpdateLastKnownLeader`).
     pub leads_and_is_remembered: bool,
     /// The leader epoch that the run began with.
     pub first_epoch: LeaderEpoch,
@@ -30,17 +32,20 @@ pub struct Faults {
     pub leader_moved: bool,
     /// Whether any broker's process has ended, cleanly or not.
     pub stopped: bool,
-    /// The number of unclean shutdowns: kills, power losses, and registrations that do not report a clean shutdown.
+    /// The number of unclean shutdowns: kills, power losses, and registrations that do not report a
+    /// clean shutdown.
     pub unclean_shutdowns: u32,
     /// Whether any broker has lost unflushed records from its log.
     pub tail_lost: bool,
-    /// A broker lost records and restarted without the controller noticing (`checker-golden.json` row R21).
+    /// A broker lost records and restarted without the controller noticing (`checker-golden.json`
+    /// row R21).
     pub lost_unnoticed: bool,
-    /// The leader lost records and restarted unnoticed. Its epoch then has two histories, which epoch-based truncation
-    /// cannot distinguish. `checker-golden.json` row R21 covers only followers.
+    /// The leader lost records and restarted unnoticed. Its epoch then has two histories, which
+    /// epoch-based truncation cannot distinguish. `checker-golden.json` row R21 covers only
+    /// followers.
     pub leader_lost_unnoticed: bool,
-    /// A broker restarted without the controller noticing. If it was the leader, it forgot any pending ISR proposal,
-    /// which the controller may have accepted.
+    /// A broker restarted without the controller noticing. If it was the leader, it forgot any
+    /// pending ISR proposal, which the controller may have accepted.
     pub bounced: bool,
     /// Whether the script forced a restarting broker to report a clean shutdown when it registered.
     pub false_proof: bool,
@@ -50,18 +55,19 @@ pub struct Faults {
     pub last_known_leader_elected: bool,
     /// Whether the script forced an ISR change, instead of leaving it to the leader.
     pub isr_forced: bool,
-    /// Whether the script set `min.insync.replicas` during the run, or a reassignment changed its effective value.
+    /// Whether the script set `min.insync.replicas` during the run, or a reassignment changed its
+    /// effective value.
     pub min_isr_changed: bool,
-    /// Metadata may reach the leader after the AlterPartition response for the same partition epoch. Applying that
-    /// metadata discards any newer ISR proposal (`Partition.makeLeader`, `updateAssignmentAndIsr`), so the leader's ISR
-    /// can briefly be smaller than the controller's.
+    /// Metadata may reach the leader after the AlterPartition response for the same partition
+    /// epoch. Applying that metadata discards any newer ISR proposal (`Partition.makeLeader`,
+    /// `updateAssignmentAndIsr`), so the leader's ISR can briefly be smaller than the controller's.
     pub metadata_late: bool,
     /// The smallest effective `min.insync.replicas` at any time in the run.
     pub least_min_isr: u32,
     /// Whether the producer sent any batch more than once.
     pub sent_again: bool,
-    /// A `produce` step of the script used a separate producer or its own `acks`, so the default producer's idempotence
-    /// may not cover its records.
+    /// A `produce` step of the script used a separate producer or its own `acks`, so the default
+    /// producer's idempotence may not cover its records.
     pub own_producer: bool,
     /// A produce step set its own sequence number, so a broker may acknowledge it as a duplicate of
     /// a different batch.
@@ -171,8 +177,8 @@ impl Faults {
         }
     }
 
-    /// Counts an unclean shutdown that a broker's registration reveals, unless it was already counted when the broker
-    /// crashed.
+    /// Counts an unclean shutdown that a broker's registration reveals, unless it was already
+    /// counted when the broker crashed.
     fn note_unclean_registration(&mut self, broker: BrokerId) {
         if !self.crashed.remove(broker) {
             self.unclean_shutdowns = self.unclean_shutdowns.saturating_add(1);
@@ -223,8 +229,8 @@ impl Faults {
     }
 }
 
-/// Returns the properties that must hold under these settings after these faults. `ghosts`, the run's history, shows
-/// whether any record was acknowledged with `acks=1`.
+/// Returns the properties that must hold under these settings after these faults. `ghosts`, the
+/// run's history, shows whether any record was acknowledged with `acks=1`.
 pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> PropertySet {
     let mut must: PropertySet = [
         // `PartitionChangeBuilder` elects from the target ISR, or makes the winner its only member.
@@ -238,8 +244,8 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
     .collect();
 
     if faults.start_section {
-        // A script's custom initial state can have logs that Kafka could never produce, so no property of the logs is
-        // guaranteed.
+        // A script's custom initial state can have logs that Kafka could never produce, so no
+        // property of the logs is guaranteed.
         if faults.leads_and_is_remembered && !settings.rules.last_known_leader_must_be_live {
             // Kafka 4.0 elects the last known leader even if it is fenced (KAFKA-19522), so a
             // leader can keep leading after its removal from the ISR.
@@ -270,7 +276,8 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
     }
 
     if ghosts.acked_by_leader_alone {
-        // With `acks=1`, an acknowledged record may exist only on the leader (`checker-golden.json` rows R1, R1b).
+        // With `acks=1`, an acknowledged record may exist only on the leader (`checker-golden.json`
+        // rows R1, R1b).
         must.remove(Property::CandidatesComplete);
         if faults.leader_moved || faults.stopped {
             must.remove(Property::AckedDurable);
@@ -278,15 +285,15 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
         }
     }
     if faults.own_sequence {
-        // If the script sets sequence numbers, a broker can mistake a new batch for a duplicate and acknowledge it
-        // without appending it (`docs/kafka-rules.md`, section 4.3).
+        // If the script sets sequence numbers, a broker can mistake a new batch for a duplicate and
+        // acknowledge it without appending it (`docs/kafka-rules.md`, section 4.3).
         must.remove(Property::AckedDurable);
         must.remove(Property::AckedSomewhere);
         must.remove(Property::CandidatesComplete);
     }
     if !appends_once(settings, faults) {
-        // A retry without idempotence is appended again (`docs/kafka-rules.md`, section 4.2; `checker-golden.json` row
-        // R22).
+        // A retry without idempotence is appended again (`docs/kafka-rules.md`, section 4.2;
+        // `checker-golden.json` row R22).
         must.remove(Property::NoDupVisible);
     }
     must
@@ -307,9 +314,10 @@ fn durability_properties() -> PropertySet {
     .collect()
 }
 
-/// Whether all the rules that keep logs consistent are on, as they are since 3.5. The `checker-golden.json` rows show a
-/// violation without each: KIP-279 (R15, R16), recording the epoch at election (R16c), epoch fencing (R17), the epoch
-/// start rule (R18), broker epochs (R19) and the maximal ISR (R20).
+/// Whether all the rules that keep logs consistent are on, as they are since 3.5. The
+/// `checker-golden.json` rows show a violation without each: KIP-279 (R15, R16), recording the
+/// epoch at election (R16c), epoch fencing (R17), the epoch start rule (R18), broker epochs (R19)
+/// and the maximal ISR (R20).
 fn keeps_logs_consistent(rules: &Rules) -> bool {
     let by_epoch = matches!(
         rules.truncation,
@@ -328,26 +336,29 @@ fn keeps_logs_consistent(rules: &Rules) -> bool {
 /// Whether every committed record is guaranteed to have survived the faults so far.
 fn nothing_lost(settings: &Settings, faults: &Faults) -> bool {
     if faults.unclean_election || faults.isr_forced {
-        // An unclean election can choose a replica that lacks committed records (`checker-golden.json` rows R12, R14).
+        // An unclean election can choose a replica that lacks committed records
+        // (`checker-golden.json` rows R12, R14).
         return false;
     }
     if settings.elr_enabled() && (faults.min_isr_changed || !settings.rules.hw_gated_by_min_isr) {
-        // ELR is safe only if the HW does not advance while the ISR is smaller than min ISR. Otherwise the leader
-        // commits records that ELR members lack, as can a leader that has not yet learned of a higher min ISR. Changing
-        // min ISR also clears the ELR (recording `min-isr-change-leaderless`).
+        // ELR is safe only if the HW does not advance while the ISR is smaller than min ISR.
+        // Otherwise the leader commits records that ELR members lack, as can a leader that has not
+        // yet learned of a higher min ISR. Changing min ISR also clears the ELR (recording
+        // `min-isr-change-leaderless`).
         return false;
     }
 
     if !faults.tail_lost && !faults.lost_unnoticed {
-        // Crashes lose nothing while the page cache survives (`checker-golden.json` rows R2, R4, R7c). The last known
-        // leader then has every acknowledged record (R8).
+        // Crashes lose nothing while the page cache survives (`checker-golden.json` rows R2, R4,
+        // R7c). The last known leader then has every acknowledged record (R8).
         return true;
     }
 
-    // ELR tolerates min ISR - 1 unclean shutdowns (`checker-golden.json` rows R7, R7b, R8), but no more (R9, R10).
-    // Without ELR, one is enough to lose records (R3, R5). The guarantee requires that the HW does not advance while
-    // the ISR is smaller than min ISR (R11), and that the controller notices each restart (R21). A false claim of a
-    // clean shutdown voids it, because a broker that lost records then stays in the ELR (KIP-966).
+    // ELR tolerates min ISR - 1 unclean shutdowns (`checker-golden.json` rows R7, R7b, R8), but no
+    // more (R9, R10). Without ELR, one is enough to lose records (R3, R5). The guarantee requires
+    // that the HW does not advance while the ISR is smaller than min ISR (R11), and that the
+    // controller notices each restart (R21). A false claim of a clean shutdown voids it, because a
+    // broker that lost records then stays in the ELR (KIP-966).
     let counts_shutdowns = settings.elr_enabled()
         && settings.rules.hw_gated_by_min_isr
         && settings.rules.unclean_registration_leaves_elr;
@@ -357,9 +368,9 @@ fn nothing_lost(settings: &Settings, faults: &Faults) -> bool {
         && faults.unclean_shutdowns < faults.least_min_isr
 }
 
-/// Whether each record is appended at most once, because nothing is retried or brokers detect duplicates (KIP-98).
-/// Detection can fail after lost records, or with more than five requests in flight (`docs/kafka-rules.md`, section
-/// 4.3).
+/// Whether each record is appended at most once, because nothing is retried or brokers detect
+/// duplicates (KIP-98). Detection can fail after lost records, or with more than five requests in
+/// flight (`docs/kafka-rules.md`, section 4.3).
 fn appends_once(settings: &Settings, faults: &Faults) -> bool {
     if !faults.sent_again {
         return true;
@@ -374,9 +385,10 @@ fn appends_once(settings: &Settings, faults: &Faults) -> bool {
 }
 
 impl Faults {
-    /// Whether the leader's maximal ISR (its ISR plus pending additions) must include every electable replica. This
-    /// requires KRaft and the maximal ISR rule (KIP-497, `checker-golden.json` row R20). A min ISR change or a forced
-    /// ISR change voids the guarantee, as does a restart or late metadata that can make the leader forget a proposal.
+    /// Whether the leader's maximal ISR (its ISR plus pending additions) must include every
+    /// electable replica. This requires KRaft and the maximal ISR rule (KIP-497,
+    /// `checker-golden.json` row R20). A min ISR change or a forced ISR change voids the guarantee,
+    /// as does a restart or late metadata that can make the leader forget a proposal.
     fn maximal_isr_covers_electable(&self, settings: &Settings) -> bool {
         let rules = &settings.rules;
         !self.min_isr_changed

@@ -1,5 +1,5 @@
-//! Facts about a run's past that properties need ("ghost variables" in model checking): which records were acknowledged
-//! or ever visible to consumers, and which violations have occurred.
+//! Facts about a run's past that properties need ("ghost variables" in model checking): which
+//! records were acknowledged or ever visible to consumers, and which violations have occurred.
 
 use super::intervals::Intervals;
 use crate::kafka::broker::{Broker, Role};
@@ -88,8 +88,8 @@ impl Ghosts {
         }
     }
 
-    /// Updates the history from the current state: the records that consumers can read, who leads each epoch, and each
-    /// broker's leader epoch.
+    /// Updates the history from the current state: the records that consumers can read, who leads
+    /// each epoch, and each broker's leader epoch.
     pub fn look(&mut self, cluster: &Cluster) {
         for broker in &cluster.brokers {
             if !broker.is_up() {

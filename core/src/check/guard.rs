@@ -1,5 +1,5 @@
-//! Checks every state of a run against the model's invariants and the properties that its settings and faults
-//! guarantee. Used for random runs, recordings, scenarios and the model's tests.
+//! Checks every state of a run against the model's invariants and the properties that its settings
+//! and faults guarantee. Used for random runs, recordings, scenarios and the model's tests.
 
 use super::invariant::broken_invariant;
 use super::observer::{Observer, Violation, may_matter};
@@ -27,9 +27,10 @@ impl Guard {
 
         let fresh = events.get(self.seen..).unwrap_or_default();
         if self.broken.is_none() && fresh.iter().any(may_matter) {
-            // Skip the epoch cache check once a broker has lost records without the controller noticing. A leader that
-            // resumes its epoch after such a loss records a second start offset for that epoch. Refetching the lost
-            // records later drops older cache entries (`LeaderEpochFileCache.assign`).
+            // Skip the epoch cache check once a broker has lost records without the controller
+            // noticing. A leader that resumes its epoch after such a loss records a second start
+            // offset for that epoch. Refetching the lost records later drops older cache entries
+            // (`LeaderEpochFileCache.assign`).
             let faults = self.observer.as_ref().map(Observer::faults);
             // A script's own initial state can also break the epoch cache and ELR invariants.
             let skips_epoch_and_elr_checks = simulation.scenario.start.is_some()

@@ -1,5 +1,5 @@
-//! An interner, and a table from 64-bit keys to small values. Ids are assigned in order of first appearance, so nothing
-//! depends on hash order.
+//! An interner, and a table from 64-bit keys to small values. Ids are assigned in order of first
+//! appearance, so nothing depends on hash order.
 
 use core::borrow::Borrow;
 use core::hash::{Hash, Hasher};

@@ -29,8 +29,8 @@ impl Intervals {
         fresh
     }
 
-    /// The half-open range of record numbers in a batch (m1 is 1). Returns `None` for a transaction marker, or for
-    /// records that were in the log before the run.
+    /// The half-open range of record numbers in a batch (m1 is 1). Returns `None` for a transaction
+    /// marker, or for records that were in the log before the run.
     pub fn of_batch(batch: &Batch) -> Option<(u64, u64)> {
         match batch.payload {
             Payload::Records { first } => Some((first, first.saturating_add(batch.count))),
@@ -38,8 +38,8 @@ impl Intervals {
         }
     }
 
-    /// The numbers of the records in `log` (m1 is 1), from the log start offset on. Records that were in the log before
-    /// the run have no numbers and are left out.
+    /// The numbers of the records in `log` (m1 is 1), from the log start offset on. Records that
+    /// were in the log before the run have no numbers and are left out.
     pub fn of_log(log: &Log) -> Intervals {
         let mut held = Intervals::default();
         for batch in log.batches() {

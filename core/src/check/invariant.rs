@@ -1,5 +1,5 @@
-//! Invariants of every model state, in every version. A violation is a bug in the model. Unlike the named properties,
-//! they say nothing about Kafka's guarantees.
+//! Invariants of every model state, in every version. A violation is a bug in the model. Unlike the
+//! named properties, they say nothing about Kafka's guarantees.
 
 use crate::kafka::broker::{Broker, Role};
 use crate::kafka::cluster::Cluster;
@@ -7,8 +7,8 @@ use crate::kafka::leader::Leader;
 use crate::kafka::log::Log;
 use crate::kafka::rules::LastKnownLeader;
 
-/// Describes the first violated invariant, if any. `relaxed` skips the epoch cache and ELR checks, which a script's
-/// initial state or a restart with lost records can break.
+/// Describes the first violated invariant, if any. `relaxed` skips the epoch cache and ELR checks,
+/// which a script's initial state or a restart with lost records can break.
 pub fn broken_invariant(cluster: &Cluster, relaxed: bool) -> Option<String> {
     check_partition(cluster, relaxed).or_else(|| {
         cluster.brokers.iter().find_map(|broker| {
@@ -87,8 +87,9 @@ fn check_log(log: &Log, up: bool, relaxed: bool) -> Option<String> {
         .windows(2)
         .all(|pair| pair[0].epoch <= pair[1].epoch);
 
-    // Find a batch whose epoch disagrees with the epoch cache. A mismatch is valid if epochs decrease along the log,
-    // which is possible without epoch fencing: the cache then drops entries, as Kafka's does.
+    // Find a batch whose epoch disagrees with the epoch cache. A mismatch is valid if epochs
+    // decrease along the log, which is possible without epoch fencing: the cache then drops
+    // entries, as Kafka's does.
     let mismatched = batches.iter().find(|batch| {
         batch.base >= start && log.epochs().epoch_for_offset(batch.base) != Some(batch.epoch)
     });

@@ -19,7 +19,8 @@ pub struct Violation {
     pub at: Millis,
     /// The last event before the violation was detected, or `None` for the initial state.
     pub event: Option<EventId>,
-    /// Whether Kafka can violate the property with this run's settings and faults. If not, the simulator has a bug.
+    /// Whether Kafka can violate the property with this run's settings and faults. If not, the
+    /// simulator has a bug.
     pub allowed: bool,
 }
 
@@ -51,8 +52,8 @@ impl Observer {
 
     /// Checks the simulation's current state. `events` holds all events of the run so far.
     ///
-    /// The check is skipped if all new events are idle (empty fetches and heartbeats), since those cannot affect a
-    /// property.
+    /// The check is skipped if all new events are idle (empty fetches and heartbeats), since those
+    /// cannot affect a property.
     pub fn look(&mut self, simulation: &Simulation, events: &[Event]) {
         let fresh = events.get(self.seen..).unwrap_or_default();
         let first = self.seen == 0;
@@ -62,8 +63,8 @@ impl Observer {
         }
     }
 
-    /// Checks the properties in the current state. Unlike [`Observer::look`], it never skips the check. `fresh` holds
-    /// the events since the last check.
+    /// Checks the properties in the current state. Unlike [`Observer::look`], it never skips the
+    /// check. `fresh` holds the events since the last check.
     pub fn look_closely(&mut self, simulation: &Simulation, fresh: &[Event]) {
         let cluster = &simulation.cluster;
         for event in fresh {
@@ -96,7 +97,8 @@ impl Observer {
         &self.violations
     }
 
-    /// Returns the properties that Kafka still guarantees, given the settings and the faults so far.
+    /// Returns the properties that Kafka still guarantees, given the settings and the faults so
+    /// far.
     pub fn must_hold(&self, cluster: &Cluster) -> PropertySet {
         must_hold(&cluster.settings, &self.faults, &self.ghosts)
     }
@@ -106,13 +108,15 @@ impl Observer {
         &self.faults
     }
 
-    /// The facts about the run's past that the properties need, such as which records were acknowledged.
+    /// The facts about the run's past that the properties need, such as which records were
+    /// acknowledged.
     pub fn ghosts(&self) -> &Ghosts {
         &self.ghosts
     }
 }
 
-/// Whether an event could change a checked property or invariant. Empty fetches and heartbeats cannot.
+/// Whether an event could change a checked property or invariant. Empty fetches and heartbeats
+/// cannot.
 pub(super) fn may_matter(event: &Event) -> bool {
     !event.idle || matches!(event.kind, EventKind::MetadataApplied { .. })
 }

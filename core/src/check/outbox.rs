@@ -1,5 +1,5 @@
-//! Collects the output of the broker and controller state machines during a search. It queues their messages, tracks
-//! acknowledged records, and ignores their events and timers.
+//! Collects the output of the broker and controller state machines during a search. It queues their
+//! messages, tracks acknowledged records, and ignores their events and timers.
 
 use crate::kafka::cause::Cause;
 use crate::kafka::event::EventKind;
@@ -7,11 +7,12 @@ use crate::kafka::ids::{BrokerId, EventId, MessageId, Millis};
 use crate::kafka::message::{Body, Message, MetadataImage};
 use crate::kafka::sink::{Sink, Timer};
 
-/// The id of the first message sent during a search event. Lower ids are reserved for produce requests, whose id is the
-/// number of the record that they carry.
+/// The id of the first message sent during a search event. Lower ids are reserved for produce
+/// requests, whose id is the number of the record that they carry.
 const FIRST_MESSAGE: u32 = 1_000;
 
-/// The messages and acknowledgements that the brokers and the controller produce during one search event.
+/// The messages and acknowledgements that the brokers and the controller produce during one search
+/// event.
 #[derive(Debug, Default)]
 pub(super) struct Outbox {
     /// Undelivered messages, oldest first.
@@ -52,7 +53,8 @@ impl Sink for Outbox {
         id
     }
 
-    /// Ignores a metadata update for a broker, because the search delivers metadata in a separate event.
+    /// Ignores a metadata update for a broker, because the search delivers metadata in a separate
+    /// event.
     fn metadata(&mut self, _broker: BrokerId, _make: impl FnOnce() -> MetadataImage) {}
 
     fn timer(&mut self, _at: Millis, _timer: Timer) {}

@@ -1,8 +1,8 @@
 //! Packs a broker into a few dozen bytes, keeping only the state that matters between events.
 //!
-//! Monotonic counters (metadata offset, partition epoch, broker epoch, incarnation, message ids) reduce to "current" or
-//! "older". Timestamps are dropped because any time may pass between events, as are values that the next event
-//! overwrites.
+//! Monotonic counters (metadata offset, partition epoch, broker epoch, incarnation, message ids)
+//! reduce to "current" or "older". Timestamps are dropped because any time may pass between events,
+//! as are values that the next event overwrites.
 //!
 //! Each `unpack_*` function reads the bytes in the order in which they were packed. An optional
 //! index or offset is stored plus one, so that 0 can mean `None`.
@@ -37,8 +37,8 @@ const PHASES: [Phase; 5] = [
     Phase::Failed,
 ];
 
-/// A bit position in the byte that encodes a follower's phase. The bit is set if the next byte holds `passed_over_hw`,
-/// the HW that the follower ignored in a diverging fetch response.
+/// A bit position in the byte that encodes a follower's phase. The bit is set if the next byte
+/// holds `passed_over_hw`, the HW that the follower ignored in a diverging fetch response.
 const PASSED_OVER: u8 = 3;
 
 // The bits of a broker's flag byte.
@@ -65,7 +65,8 @@ fn flag(bit: u8, is_set: bool) -> u8 {
     if is_set { bit } else { 0 }
 }
 
-/// Converts an offset to a `u8`. It fits, because the search's bounds on records and retries keep logs short.
+/// Converts an offset to a `u8`. It fits, because the search's bounds on records and retries keep
+/// logs short.
 pub(super) fn offset_byte(offset: Offset) -> u8 {
     u8::try_from(offset.0).unwrap_or(u8::MAX)
 }
@@ -337,7 +338,8 @@ pub(super) fn registration_ends(leader: &mut Broker, follower: BrokerId) {
     }
 }
 
-/// The producer id, epoch and sequence number of record `number`, if the search's producer is idempotent.
+/// The producer id, epoch and sequence number of record `number`, if the search's producer is
+/// idempotent.
 pub(super) fn stamp(settings: &Settings, number: u8) -> Option<ProducerStamp> {
     settings.idempotence.then(|| ProducerStamp {
         id: ProducerId(1),

@@ -74,8 +74,8 @@ pub fn violated(cluster: &Cluster, ghosts: &Ghosts) -> PropertySet {
     broken
 }
 
-/// Checks the properties that concern the log, HW and ISR of the acting leader: the controller's chosen leader, once it
-/// is running in the current leader epoch.
+/// Checks the properties that concern the log, HW and ISR of the acting leader: the controller's
+/// chosen leader, once it is running in the current leader epoch.
 fn check_acting_leader(
     cluster: &Cluster,
     broker: &Broker,

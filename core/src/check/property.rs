@@ -1,4 +1,5 @@
-//! The safety properties that are checked, both in single simulation runs and in the exhaustive search.
+//! The safety properties that are checked, both in single simulation runs and in the exhaustive
+//! search.
 
 use core::fmt;
 

@@ -1,4 +1,5 @@
-//! The input of the model checker's search: the settings, the allowed faults, the bounds and the properties to check.
+//! The input of the model checker's search: the settings, the allowed faults, the bounds and the
+//! properties to check.
 
 use super::property::PropertySet;
 use crate::kafka::settings::Settings;
@@ -84,7 +85,8 @@ impl Fault {
 pub enum NoBudget {
     /// An unknown fault name. See [`Fault::name`].
     Kind(String),
-    /// A fault's name and the invalid count given for it. A count must be 0 to [`Budget::MOST`], or `unbounded`.
+    /// A fault's name and the invalid count given for it. A count must be 0 to [`Budget::MOST`], or
+    /// `unbounded`.
     Times(String, String),
 }
 
@@ -221,8 +223,8 @@ impl core::fmt::Display for InvalidQuestion {
 }
 
 impl Question {
-    /// Creates a search input with the defaults: at most one record and three leader epochs, no faults, and all
-    /// properties checked.
+    /// Creates a search input with the defaults: at most one record and three leader epochs, no
+    /// faults, and all properties checked.
     pub fn of(settings: Settings) -> Question {
         Question {
             settings,

@@ -1,6 +1,6 @@
-//! The search's replica events (append, fetch, metadata, ISR changes), run on the broker state machine. Results are
-//! cached by the states of the participants, so a transition runs once per pair of broker states instead of once per
-//! search state.
+//! The search's replica events (append, fetch, metadata, ISR changes), run on the broker state
+//! machine. Results are cached by the states of the participants, so a transition runs once per
+//! pair of broker states instead of once per search state.
 //!
 //! A `u32` that stands for a broker or the controller is the id of its state in the `World`. An
 //! event returns `None` if it is impossible or changes nothing.
@@ -38,8 +38,8 @@ pub(super) enum Kind {
     Move,
 }
 
-/// Packs the cache key for an event's result from its kind, two state ids or values, and an argument.
-/// From the top, they take 6, 26, 26 and 6 bits.
+/// Packs the cache key for an event's result from its kind, two state ids or values, and an
+/// argument. From the top, they take 6, 26, 26 and 6 bits.
 pub(super) fn key(kind: Kind, first: u32, second: u32, argument: u8) -> u64 {
     (kind as u64) << 58
         | u64::from(first & 0x3FF_FFFF) << 32
@@ -104,9 +104,9 @@ impl World {
         })
     }
 
-    /// Applies the partition metadata in `record` to a running broker. `missed` means that the broker lost its
-    /// leadership in an earlier metadata change that it never applied. The broker then steps down first, dropping its
-    /// delayed requests and its followers' fetch positions.
+    /// Applies the partition metadata in `record` to a running broker. `missed` means that the
+    /// broker lost its leadership in an earlier metadata change that it never applied. The broker
+    /// then steps down first, dropping its delayed requests and its followers' fetch positions.
     pub fn learn(&mut self, broker: u32, record: PartitionRecord, missed: bool) -> Option<Effect> {
         let leads = self.view(broker).leads;
         let missed = missed && leads && record.epoch() > 0;
@@ -127,8 +127,8 @@ impl World {
                 copy.apply_metadata(&world.context(), &image, outbox);
             });
 
-            // Even if the broker's state is unchanged, the event counts: the broker has now applied this metadata
-            // change.
+            // Even if the broker's state is unchanged, the event counts: the broker has now applied
+            // this metadata change.
             effect.or(Some(Effect {
                 first: broker,
                 second: 0,
@@ -178,10 +178,10 @@ impl World {
         effect.map_or(broker, |effect| effect.first)
     }
 
-    /// Runs one fetch by `follower`, including any truncation requests before it. If the follower truncates records,
-    /// the event ends without the fetch. `lost` drops the fetch response, so it cannot apply to an event that only
-    /// truncates.
-    /// `Effect::first` is the leader's new state, and `Effect::second` the follower's.
+    /// Runs one fetch by `follower`, including any truncation requests before it. If the follower
+    /// truncates records, the event ends without the fetch. `lost` drops the fetch response, so it
+    /// cannot apply to an event that only truncates. `Effect::first` is the leader's new state, and
+    /// `Effect::second` the follower's.
     pub fn fetch(&mut self, leader: u32, follower: u32, lost: bool) -> Option<Effect> {
         let kind = if lost { Kind::FetchLost } else { Kind::Fetch };
         self.memoized(key(kind, leader, follower, 0), |world| {

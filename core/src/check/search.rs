@@ -1,5 +1,5 @@
-//! Breadth-first search, so the first counterexample is a shortest one. The caller can advance it a limited number of
-//! states at a time, which keeps the web page responsive.
+//! Breadth-first search, so the first counterexample is a shortest one. The caller can advance it a
+//! limited number of states at a time, which keeps the web page responsive.
 //!
 //! A *level* holds the states at one depth. States are numbered as they are found and expanded in
 //! the same order, so the queues need not store those numbers.
@@ -63,7 +63,8 @@ pub enum Answer {
     Holds {
         /// The greatest distance from the initial state to a reachable state, in events.
         diameter: u32,
-        /// The search bounds (such as the number of records) that kept at least one event from being explored.
+        /// The search bounds (such as the number of records) that kept at least one event from
+        /// being explored.
         hit: BoundsHit,
     },
     /// No violation was found, but the search is incomplete or did not check this property.
@@ -73,8 +74,8 @@ pub enum Answer {
     },
 }
 
-/// A breadth-first search for property violations. It can be advanced a limited number of states at a time, and dropped
-/// at any point.
+/// A breadth-first search for property violations. It can be advanced a limited number of states at
+/// a time, and dropped at any point.
 #[derive(Clone, Debug)]
 pub struct Checker {
     pub(super) question: Question,
@@ -82,7 +83,8 @@ pub struct Checker {
     pub(super) start: State,
     pub(super) symmetry: Option<Symmetry>,
     seen: Fingerprints,
-    /// The index of each state's predecessor. `events` holds the event that leads from the predecessor to the state.
+    /// The index of each state's predecessor. `events` holds the event that leads from the
+    /// predecessor to the state.
     parents: ChunkedVec<u32>,
     events: ChunkedVec<u16>,
     /// The states at the current depth that are still to be expanded.
@@ -206,7 +208,8 @@ impl Checker {
         self.level.is_empty() && self.next_level.is_empty() && !self.hit.history
     }
 
-    /// Returns the search bounds (such as the number of records) that kept at least one event from being explored.
+    /// Returns the search bounds (such as the number of records) that kept at least one event from
+    /// being explored.
     pub fn bounds_hit(&self) -> BoundsHit {
         self.hit
     }
@@ -256,8 +259,9 @@ impl Checker {
         }
     }
 
-    /// Visits a batch of successor states, after applying symmetry reduction if it is on. The set of seen states is
-    /// larger than the CPU cache, so the whole batch's hash slots are prefetched first to overlap the cache misses.
+    /// Visits a batch of successor states, after applying symmetry reduction if it is on. The set
+    /// of seen states is larger than the CPU cache, so the whole batch's hash slots are prefetched
+    /// first to overlap the cache misses.
     fn visit_all(&mut self, states: &mut Successors, parent: u32) {
         let mut prints = std::mem::take(&mut self.prints);
         prints.clear();

@@ -6,7 +6,8 @@ use crate::scenario::check::check;
 use crate::scenario::names;
 use crate::scenario::{Action, Produce, Scenario, Step, When};
 
-/// The smallest scenario found that is valid and still `fails`; at most `budget` scenarios are tried.
+/// The smallest scenario found that is valid and still `fails`; at most `budget` scenarios are
+/// tried.
 pub fn shrink(
     scenario: &Scenario,
     budget: usize,
@@ -38,7 +39,8 @@ pub fn shrink(
     }
 }
 
-/// Tries removing the script's initial state, then chunks of steps, halving the chunk size down to one.
+/// Tries removing the script's initial state, then chunks of steps, halving the chunk size down to
+/// one.
 fn drop_steps(best: &mut Scenario, attempt: &mut impl FnMut(&Scenario, &mut Scenario) -> bool) {
     let mut without = best.clone();
     without.start = None;

@@ -1,12 +1,12 @@
-//! One state of the search: the ids of the broker and controller states, how much metadata each broker has applied, and
-//! the facts about the past that properties need.
+//! One state of the search: the ids of the broker and controller states, how much metadata each
+//! broker has applied, and the facts about the past that properties need.
 
 use super::intern::mix;
 use super::question::Budget;
 use super::world::{MAX_REPLICAS, PartitionRecord, World};
 
-/// The maximum number of partition changes in `State::history`. A state that needs more is dropped, and the search
-/// reports that it hit this bound.
+/// The maximum number of partition changes in `State::history`. A state that needs more is dropped,
+/// and the search reports that it hit this bound.
 pub(super) const MAX_HISTORY: usize = 20;
 
 /// The value in `State::positions` for a stopped broker, which applies no metadata.
@@ -43,7 +43,8 @@ pub(super) struct State {
     pub flags: u8,
     /// For each broker, the index in `history` of the last partition change that it applied.
     pub positions: [u8; MAX_REPLICAS],
-    /// The partition changes that some broker still needs, oldest first. The last is the controller's current state.
+    /// The partition changes that some broker still needs, oldest first. The last is the
+    /// controller's current state.
     pub history: [PartitionRecord; MAX_HISTORY],
     /// The number of entries of `history` that are in use.
     pub history_len: u8,
@@ -90,8 +91,8 @@ impl State {
         }
     }
 
-    /// Whether the replica at `index` needs the partition change at `position` in `history`. It does if the change
-    /// names it as leader or is the last change of a leader epoch.
+    /// Whether the replica at `index` needs the partition change at `position` in `history`. It
+    /// does if the change names it as leader or is the last change of a leader epoch.
     pub fn needs_change(&self, index: u8, position: u8) -> bool {
         let record = self.record(position);
         let last_of_epoch =
@@ -99,14 +100,14 @@ impl State {
         last_of_epoch || record.leader() == Some(index)
     }
 
-    /// Reduces the history of partition changes so that equivalent states compare equal. Followers skip changes that do
-    /// not affect them, and changes that no broker needs are dropped. A change keeps its ISR only until the leader that
-    /// it names has applied it.
+    /// Reduces the history of partition changes so that equivalent states compare equal. Followers
+    /// skip changes that do not affect them, and changes that no broker needs are dropped. A change
+    /// keeps its ISR only until the leader that it names has applied it.
     pub fn normalise(&mut self, world: &World) {
         let newest = self.newest();
         let (last, led) = self.needed_changes();
-        // Entry `i + 1` is a bit mask of the partition changes that replica `i` has yet to apply. Entry 0 means "no
-        // leader" and stays empty.
+        // Entry `i + 1` is a bit mask of the partition changes that replica `i` has yet to apply.
+        // Entry 0 means "no leader" and stays empty.
         let mut learnable = [0_u32; 8];
 
         // Advance each broker to the first change that affects it, and mark the changes to keep.
@@ -118,7 +119,8 @@ impl State {
             }
             let needed = last | led[index + 1];
             let from = self.positions[index].min(newest);
-            // `needed >> from` is never 0, because every broker has to apply the newest partition change.
+            // `needed >> from` is never 0, because every broker has to apply the newest partition
+            // change.
             let at = u32::from(from) + (needed >> from).trailing_zeros();
             self.positions[index] = at as u8;
             let applied: u32 = (2 << at) - 1;
@@ -155,8 +157,9 @@ impl State {
         self.history_len = length as u8;
     }
 
-    /// Returns bit masks over the partition changes in `history`. The first marks the last change of each leader epoch.
-    /// In the array, entry `i + 1` marks the changes that name replica `i` as leader.
+    /// Returns bit masks over the partition changes in `history`. The first marks the last change
+    /// of each leader epoch. In the array, entry `i + 1` marks the changes that name replica `i` as
+    /// leader.
     fn needed_changes(&self) -> (u32, [u32; 8]) {
         let mut last = 1 << self.newest();
         let mut led = [0_u32; 8];
@@ -200,8 +203,8 @@ impl State {
             | u32::from(self.faults_left) << 24
     }
 
-    /// Packs each broker's index into `history` in 5 bits. A stopped broker gets 31, which is beyond the longest
-    /// history.
+    /// Packs each broker's index into `history` in 5 bits. A stopped broker gets 31, which is
+    /// beyond the longest history.
     fn packed_positions(&self, replicas: usize) -> u32 {
         self.positions[..replicas]
             .iter()

@@ -1,4 +1,5 @@
-//! Storage for millions of search states. It grows in small chunks to keep peak memory close to actual use.
+//! Storage for millions of search states. It grows in small chunks to keep peak memory close to
+//! actual use.
 
 /// The number of shards in the set of state hashes. Each shard grows independently.
 const SHARDS: usize = 64;
@@ -48,7 +49,8 @@ impl Fingerprints {
         true
     }
 
-    /// Reads the table slot where the lookup of `fingerprint` begins, to load it into the CPU cache.
+    /// Reads the table slot where the lookup of `fingerprint` begins, to load it into the CPU
+    /// cache.
     pub fn prefetch(&self, fingerprint: u64) -> u64 {
         let fingerprint = fingerprint.max(1);
         let shard = &self.shards[(fingerprint >> SHARD_SHIFT) as usize];
@@ -93,8 +95,8 @@ impl Shard {
     }
 }
 
-/// The number of items per chunk (512 KiB for `u32` items). Chunks are large because growing wasm memory calls into the
-/// JavaScript engine and can trigger garbage collection.
+/// The number of items per chunk (512 KiB for `u32` items). Chunks are large because growing wasm
+/// memory calls into the JavaScript engine and can trigger garbage collection.
 const CHUNK_LEN: usize = 1 << 17;
 
 /// An append-only list stored in chunks, so that growing does not copy the whole list.

@@ -1,8 +1,9 @@
 //! Symmetry reduction: states that differ only by a permutation of brokers count as one.
 //!
-//! This is sound because the search never depends on a broker's id: any eligible broker may win an election, and no
-//! property names a broker. Replicas are sorted by attributes that refer to no other replica, and every order of ties
-//! is tried. Records need no reduction, since they are numbered in production order.
+//! This is sound because the search never depends on a broker's id: any eligible broker may win an
+//! election, and no property names a broker. Replicas are sorted by attributes that refer to no
+//! other replica, and every order of ties is tried. Records need no reduction, since they are
+//! numbered in production order.
 
 use super::baseline::current_epoch;
 use super::intern::{Table, mix};
@@ -22,8 +23,8 @@ pub(super) struct Symmetry {
     /// The id of each permuted broker state, keyed by the original id and the permutation.
     brokers: Table<u32>,
     controllers: Table<u32>,
-    /// For each broker state id, a cached hash of the attributes that do not depend on broker ids. 0 means that it has
-    /// not been computed yet.
+    /// For each broker state id, a cached hash of the attributes that do not depend on broker ids.
+    /// 0 means that it has not been computed yet.
     colours: Vec<u64>,
     // Reusable buffers for comparing two serialized states.
     candidate: Words,
@@ -42,7 +43,8 @@ impl Symmetry {
         }
     }
 
-    /// Returns the one representative of all the states that differ from `state` only by a permutation of brokers.
+    /// Returns the one representative of all the states that differ from `state` only by a
+    /// permutation of brokers.
     pub fn canonical(&mut self, world: &mut World, state: &State) -> State {
         // Each entry is a replica's colour and its current index.
         let mut places = [(0_u64, 0_u8); MAX_REPLICAS];
@@ -53,8 +55,8 @@ impl Symmetry {
         order.sort_unstable();
 
         let mut best = self.renamed(world, state, &renaming(order));
-        // Usually each broker has a different colour, so there is only one order to try. Serialize the best state only
-        // when there is a second order to compare it with.
+        // Usually each broker has a different colour, so there is only one order to try. Serialize
+        // the best state only when there is a second order to compare it with.
         self.best.clear();
         while next_order(order) {
             if self.best.is_empty() {
@@ -165,7 +167,8 @@ fn renaming(order: &[(u64, u8)]) -> Renaming {
     renaming
 }
 
-/// Advances to the next order that swaps only brokers with the same attribute hash. Returns false after the last.
+/// Advances to the next order that swaps only brokers with the same attribute hash. Returns false
+/// after the last.
 fn next_order(order: &mut [(u64, u8)]) -> bool {
     let mut start = 0;
     while start < order.len() {

@@ -1,4 +1,5 @@
-//! Runs one scenario and checks the simulator's consistency: its invariants, guaranteed properties and event order.
+//! Runs one scenario and checks the simulator's consistency: its invariants, guaranteed properties
+//! and event order.
 
 use super::guard::Guard;
 use super::observer::Violation;
@@ -79,8 +80,9 @@ struct Sample {
     cluster: Cluster,
 }
 
-/// The cluster state after a sampled event, saved both just after the event and at the end of that event's millisecond.
-/// `Run::at` must reproduce the first if the next event has the same timestamp, and the second otherwise.
+/// The cluster state after a sampled event, saved both just after the event and at the end of that
+/// event's millisecond. `Run::at` must reproduce the first if the next event has the same
+/// timestamp, and the second otherwise.
 struct Candidate {
     /// The number of events up to and including the sampled one.
     events: usize,
@@ -106,7 +108,8 @@ impl Candidate {
     }
 }
 
-/// The number of simulator inputs after which the cluster state is first saved, to check that `Run::at` reproduces it.
+/// The number of simulator inputs after which the cluster state is first saved, to check that
+/// `Run::at` reproduces it.
 const FIRST_SAMPLE: u64 = 3;
 
 /// Checks each state of a run and saves a few. A saved state is a `candidate` until the next event
@@ -116,7 +119,8 @@ struct Watcher {
     guard: Guard,
     events_seen: usize,
     inputs_seen: u64,
-    /// The number of simulator inputs after which the cluster state is next saved. `None` until it is first saved.
+    /// The number of simulator inputs after which the cluster state is next saved. `None` until it
+    /// is first saved.
     next_sample: Option<u64>,
     candidate: Option<Candidate>,
     samples: Vec<Sample>,
@@ -130,8 +134,8 @@ impl Watcher {
         self.inputs_seen += 1;
     }
 
-    /// Saves the cluster state after the simulator's 3rd, 9th, 27th input and so on. If that input produces no events,
-    /// the next one that does is used.
+    /// Saves the cluster state after the simulator's 3rd, 9th, 27th input and so on. If that input
+    /// produces no events, the next one that does is used.
     fn sample(&mut self, simulation: &Simulation, events: &[Event]) {
         let has_new_events = events.len() > self.events_seen;
         if let Some(candidate) = &mut self.candidate {

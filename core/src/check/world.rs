@@ -1,5 +1,5 @@
-//! Stores each distinct broker and controller state of a search once, with a summary of the fields that the search
-//! reads often.
+//! Stores each distinct broker and controller state of a search once, with a summary of the fields
+//! that the search reads often.
 //!
 //! A *state id* is the `u32` under which such a state is stored. A *replica index* is a broker's
 //! position in `World::ids`, and its bit in a mask of replicas.
@@ -21,7 +21,8 @@ use crate::kafka::settings::Settings;
 /// The maximum number of replicas in a search.
 pub(super) const MAX_REPLICAS: usize = 5;
 
-/// A summary of a broker state: the fields needed to find the enabled events and to evaluate the properties.
+/// A summary of a broker state: the fields needed to find the enabled events and to evaluate the
+/// properties.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct View {
     pub up: bool,
@@ -34,8 +35,8 @@ pub(super) struct View {
     pub hw: u8,
     /// Each record in the log, as `(record number, leader epoch)`.
     pub log: Box<[(u8, u8)]>,
-    /// The first [`View::PREFIX_LEN`] records packed in 8 bits each, so that two logs can be compared in
-    /// one operation.
+    /// The first [`View::PREFIX_LEN`] records packed in 8 bits each, so that two logs can be
+    /// compared in one operation.
     pub prefix: u64,
     /// Whether leader epochs never go back along the log.
     pub ascending: bool,
@@ -112,10 +113,12 @@ impl PartitionRecord {
     }
 }
 
-/// The result of an event: the new state ids of the one or two nodes (brokers or controller) that take part.
+/// The result of an event: the new state ids of the one or two nodes (brokers or controller) that
+/// take part.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Effect {
-    /// The new state id of the first node that takes part, or [`Effect::NOTHING`] if the event has no effect.
+    /// The new state id of the first node that takes part, or [`Effect::NOTHING`] if the event has
+    /// no effect.
     pub first: u32,
     /// The new state id of the second node, if one takes part.
     pub second: u32,
@@ -154,15 +157,16 @@ pub(super) struct Decision {
 /// The outcomes of one event, as a start index and a count in [`World::decisions`].
 pub(super) type DecisionSpan = (u32, u32);
 
-/// The data that all states of a search share: each distinct broker and controller state, and the cached results of
-/// events.
+/// The data that all states of a search share: each distinct broker and controller state, and the
+/// cached results of events.
 #[derive(Clone, Debug)]
 pub(super) struct World {
     pub settings: Settings,
     pub bounds: Bounds,
     pub ids: ReplicaIds,
     brokers: Interner<Packed>,
-    /// A reusable buffer for encoding a broker as bytes, so that looking up a known broker state allocates nothing.
+    /// A reusable buffer for encoding a broker as bytes, so that looking up a known broker state
+    /// allocates nothing.
     packing: Vec<u8>,
     /// The summary of each broker state, by state id.
     views: Vec<View>,
@@ -277,8 +281,9 @@ impl World {
         )
     }
 
-    /// Builds the metadata image for a partition change. Its partition epoch and metadata offset are one above the
-    /// values that brokers are reset to between events, so that brokers accept the image as new.
+    /// Builds the metadata image for a partition change. Its partition epoch and metadata offset
+    /// are one above the values that brokers are reset to between events, so that brokers accept
+    /// the image as new.
     pub fn image(&self, record: PartitionRecord) -> crate::kafka::message::MetadataImage {
         let mut image = baseline::image(&self.settings, baseline::blank_partition(&self.settings));
         image.offset.0 = BASE_METADATA_OFFSET.0 + 1;

@@ -23,7 +23,8 @@ pub enum Process {
 /// A broker's role for the partition.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Role {
-    /// The broker is neither leader nor follower: it is down, has no metadata yet, or hosts no replica.
+    /// The broker is neither leader nor follower: it is down, has no metadata yet, or hosts no
+    /// replica.
     None,
     /// The partition's leader.
     Leader(Box<Leader>),
@@ -70,8 +71,8 @@ pub struct Broker {
     pub epoch: Option<BrokerEpoch>,
     /// The broker epoch stored in the `.kafka_cleanshutdown` file, if the file exists.
     pub clean_shutdown: Option<BrokerEpoch>,
-    /// Overrides the `.kafka_cleanshutdown` file: the next registration reports a clean (`true`) or unclean (`false`)
-    /// shutdown. A scenario script sets this to test either case.
+    /// Overrides the `.kafka_cleanshutdown` file: the next registration reports a clean (`true`) or
+    /// unclean (`false`) shutdown. A scenario script sets this to test either case.
     pub registration_override: Option<bool>,
     /// The latest metadata that the broker has applied.
     pub metadata: MetadataImage,
@@ -92,8 +93,9 @@ pub struct Broker {
     pub registration_attempts: u32,
     /// The registration request in flight.
     pub registration_in_flight: Option<MessageId>,
-    /// The AlterPartition request in flight (`DefaultAlterPartitionManager.inflightRequest`). No new ISR proposal is
-    /// sent until this request completes, even if newer metadata has made the request obsolete.
+    /// The AlterPartition request in flight (`DefaultAlterPartitionManager.inflightRequest`). No
+    /// new ISR proposal is sent until this request completes, even if newer metadata has made the
+    /// request obsolete.
     pub alter_partition_in_flight: Option<MessageId>,
     /// The heartbeat request in flight.
     pub heartbeat_in_flight: Option<MessageId>,
@@ -112,8 +114,8 @@ impl HwCheckpoint {
         }
     }
 
-    /// Updates the checkpoint just before the HW changes. If a periodic write has fallen due since the previous change,
-    /// the checkpoint takes the old HW, `from`.
+    /// Updates the checkpoint just before the HW changes. If a periodic write has fallen due since
+    /// the previous change, the checkpoint takes the old HW, `from`.
     pub fn hw_changes(&mut self, interval: Millis, now: Millis, from: Offset) {
         if self.period(interval, now) > self.period(interval, self.changed_at) {
             self.written = from;
@@ -130,8 +132,8 @@ impl HwCheckpoint {
         }
     }
 
-    /// Returns the checkpointed HW of a stopped broker. Unlike [`content`](Self::content), this assumes that no
-    /// periodic write has happened since the HW last changed.
+    /// Returns the checkpointed HW of a stopped broker. Unlike [`content`](Self::content), this
+    /// assumes that no periodic write has happened since the HW last changed.
     pub fn written(&self) -> Offset {
         self.written
     }
@@ -197,8 +199,8 @@ impl Broker {
         }
     }
 
-    /// Returns `min.insync.replicas` from this broker's metadata, capped at the number of replicas in the Kafka
-    /// versions that cap it (`Partition.effectiveMinIsr`, `kafka-rules.md` 1.3).
+    /// Returns `min.insync.replicas` from this broker's metadata, capped at the number of replicas
+    /// in the Kafka versions that cap it (`Partition.effectiveMinIsr`, `kafka-rules.md` 1.3).
     pub fn effective_min_isr(&self, context: &Context<'_>) -> u32 {
         let configured = self.metadata.min_insync_replicas;
         if context.rules().min_isr_capped_at_rf {

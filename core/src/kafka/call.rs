@@ -1,4 +1,5 @@
-//! Produce calls (batches that a scenario script passes to a producer) and the producers that send them.
+//! Produce calls (batches that a scenario script passes to a producer) and the producers that send
+//! them.
 
 use super::event::Outcome;
 use super::ids::{BrokerId, LeaderEpoch, MessageId, Millis, ProducerId, SendId};
@@ -8,7 +9,8 @@ use super::settings::Acks;
 /// The progress of a produce call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CallState {
-    /// The batch is queued until a leader is known, another request may be in flight, and any retry back-off has ended.
+    /// The batch is queued until a leader is known, another request may be in flight, and any retry
+    /// back-off has ended.
     Waiting,
     /// The batch was sent in this request, which awaits a response.
     InFlight(MessageId),
@@ -29,9 +31,11 @@ pub struct Call {
     pub acks: Acks,
     /// The produce request's timeout.
     pub timeout: Millis,
-    /// The broker to send to, if the scenario names one. Otherwise the producer looks up the leader.
+    /// The broker to send to, if the scenario names one. Otherwise the producer looks up the
+    /// leader.
     pub to: Option<BrokerId>,
-    /// Whether the scenario gave the batch an explicit sequence number, which the producer then never changes.
+    /// Whether the scenario gave the batch an explicit sequence number, which the producer then
+    /// never changes.
     pub own_sequence: bool,
     /// The number of times that the batch has been sent so far.
     pub attempt: u32,
@@ -41,10 +45,11 @@ pub struct Call {
     pub not_before: Millis,
     /// Whether the batch is queued, in flight or complete.
     pub state: CallState,
-    /// The index of the sending producer in `Producer::identities`. `None` if the producer is not idempotent.
+    /// The index of the sending producer in `Producer::identities`. `None` if the producer is not
+    /// idempotent.
     pub(crate) identity: Option<usize>,
-    /// Whether this produce call has its own queue and connection, instead of sharing them with the producer's other
-    /// calls.
+    /// Whether this produce call has its own queue and connection, instead of sharing them with the
+    /// producer's other calls.
     pub(crate) standalone: bool,
     /// Whether the batch's sequence number has been assigned.
     pub(crate) sequenced: bool,
@@ -72,8 +77,8 @@ pub struct Identity {
 /// The parameters of a produce call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CallSpec {
-    /// The id of the batch's first record. Records are numbered from 1 as they are produced, independently of log
-    /// offsets.
+    /// The id of the batch's first record. Records are numbered from 1 as they are produced,
+    /// independently of log offsets.
     pub first_record: u64,
     /// The number of records in the batch.
     pub count: u64,
@@ -81,11 +86,13 @@ pub struct CallSpec {
     pub acks: Acks,
     /// The produce request's timeout.
     pub timeout: Millis,
-    /// The broker to send to, if the scenario names one. Otherwise the producer looks up the leader.
+    /// The broker to send to, if the scenario names one. Otherwise the producer looks up the
+    /// leader.
     pub to: Option<BrokerId>,
     /// The producer id, epoch and sequence number of an idempotent batch.
     pub stamp: Option<ProducerStamp>,
-    /// Whether the scenario gave the batch an explicit sequence number, instead of letting the producer assign one.
+    /// Whether the scenario gave the batch an explicit sequence number, instead of letting the
+    /// producer assign one.
     pub own_sequence: bool,
 }
 
@@ -93,7 +100,8 @@ pub struct CallSpec {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ConnectionId(pub u32);
 
-/// Identifies a producer client. Produce calls with the same key share a send queue and connections.
+/// Identifies a producer client. Produce calls with the same key share a send queue and
+/// connections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct ClientKey {
     acks: Acks,

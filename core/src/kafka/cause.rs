@@ -1,5 +1,5 @@
-//! Explanations of events. A [`Cause`] names the protocol rule behind an event, the earlier event that triggered it,
-//! and the values that the rule read.
+//! Explanations of events. A [`Cause`] names the protocol rule behind an event, the earlier event
+//! that triggered it, and the values that the rule read.
 
 use super::ids::{
     BrokerEpoch, BrokerId, BrokerSet, EventId, LeaderEpoch, Millis, Offset, PartitionEpoch,
@@ -15,7 +15,8 @@ pub struct Cause {
     pub rule: Rule,
     /// The triggering event, if there is one.
     pub trigger: Option<EventId>,
-    /// The values, such as offsets and epochs, that the protocol rule read, in the order in which they were added.
+    /// The values, such as offsets and epochs, that the protocol rule read, in the order in which
+    /// they were added.
     pub numbers: Vec<Number>,
 }
 
@@ -33,8 +34,8 @@ pub struct Number {
 }
 
 impl Cause {
-    /// Creates a cause for `rule`. Unless [`Cause::by`] names a triggering event, the simulator uses the message or
-    /// timer that it is handling.
+    /// Creates a cause for `rule`. Unless [`Cause::by`] names a triggering event, the simulator
+    /// uses the message or timer that it is handling.
     pub fn of(rule: Rule) -> Cause {
         Cause {
             rule,
@@ -43,8 +44,8 @@ impl Cause {
         }
     }
 
-    /// Adds a value that the rule read. The simulator's `Recorder` later fills in `set_by`, the event that set the
-    /// value.
+    /// Adds a value that the rule read. The simulator's `Recorder` later fills in `set_by`, the
+    /// event that set the value.
     pub fn number(mut self, quantity: Quantity, value: impl Into<Value>) -> Cause {
         self.numbers.push(Number {
             quantity,
@@ -54,7 +55,8 @@ impl Cause {
         self
     }
 
-    /// Sets the event that triggered this one. By default, the trigger is the message or timer being handled.
+    /// Sets the event that triggered this one. By default, the trigger is the message or timer
+    /// being handled.
     pub fn by(mut self, trigger: EventId) -> Cause {
         self.trigger = Some(trigger);
         self
@@ -128,8 +130,8 @@ value_from! {
     Acks => |x| Value::Acks(x);
 }
 
-/// A quantity that a rule can read, such as a replica's LEO. If a quantity has a [`key`](Quantity::key), the simulator
-/// tracks which event last set it.
+/// A quantity that a rule can read, such as a replica's LEO. If a quantity has a
+/// [`key`](Quantity::key), the simulator tracks which event last set it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(tag = "quantity"))]
@@ -162,8 +164,8 @@ pub enum Quantity {
     /// The committed ISR as a leader knows it.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     CommittedIsr(BrokerId),
-    /// A leader's maximal ISR: the committed ISR plus any replica that the leader has proposed to add. A replica
-    /// proposed for removal remains a member until the removal is committed.
+    /// A leader's maximal ISR: the committed ISR plus any replica that the leader has proposed to
+    /// add. A replica proposed for removal remains a member until the removal is committed.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     MaximalIsr(BrokerId),
     /// The offset at which a leader's current epoch starts (`leaderEpochStartOffset`).
@@ -233,7 +235,8 @@ pub enum Quantity {
     ResponseHw,
     /// The leader, partition or broker epoch in a request.
     RequestEpoch,
-    /// The leader epoch of the last record that a follower or consumer fetched, as stated in its request.
+    /// The leader epoch of the last record that a follower or consumer fetched, as stated in its
+    /// request.
     LastFetchedEpoch,
     /// The epoch in a `divergingEpoch` response.
     DivergingEpoch,
@@ -253,7 +256,8 @@ pub enum Quantity {
     Retries,
     /// The LEO after a power loss has discarded the unflushed records.
     KeepLeo,
-    /// The first offset of the earliest transaction that is still open, or whose marker the HW has not passed.
+    /// The first offset of the earliest transaction that is still open, or whose marker the HW has
+    /// not passed.
     FirstUnstable,
     /// The preferred leader.
     Preferred,
@@ -261,7 +265,8 @@ pub enum Quantity {
 
 impl Quantity {
     /// Returns a compact map key for a quantity that events can change (see
-    /// [`EventKind::sets`](super::event::EventKind::sets)). Returns `None` for settings and request fields.
+    /// [`EventKind::sets`](super::event::EventKind::sets)). Returns `None` for settings and request
+    /// fields.
     pub fn key(self) -> Option<u64> {
         // Broker ids are positive Java ints: 31 bits each.
         // `kind` only keeps the keys distinct. Bit 62 separates the keys of two brokers from the
@@ -367,7 +372,8 @@ rules! {
     ProducerSequenceRestart: "TransactionManager.canRetry", Some(98);
     /// Before Kafka 2.1 a batch expires after waiting request.timeout.ms to be sent.
     ProducerBatchExpiry: "ProducerBatch.maybeExpire", None;
-    /// A transactional operation fails because there is no open transaction, or the transaction has already failed.
+    /// A transactional operation fails because there is no open transaction, or the transaction has
+    /// already failed.
     TransactionUnusable: "TransactionManager.maybeAddPartition", Some(98);
     /// After a failed send a transaction can only be aborted.
     TransactionSendFailed: "TransactionManager.maybeFailWithError", Some(98);
@@ -397,7 +403,8 @@ rules! {
     SequenceCheck: "ProducerAppendInfo.checkSequence", Some(98);
     /// The producer epoch must not decrease.
     ProducerEpochCheck: "ProducerAppendInfo.checkProducerEpoch", Some(98);
-    /// The leader's HW advances to the lowest LEO among the maximal ISR and caught-up replicas eligible to join it.
+    /// The leader's HW advances to the lowest LEO among the maximal ISR and caught-up replicas
+    /// eligible to join it.
     LeaderHw: "Partition.maybeIncrementLeaderHW", None;
     /// The HW does not advance while the ISR is below min ISR.
     HwFreeze: "Partition.maybeIncrementLeaderHW", Some(966);
@@ -425,8 +432,8 @@ rules! {
     DelayedFetchExpired: "DelayedFetch.onExpiration", None;
     /// The leader records a follower's fetch offset as that follower's LEO.
     FollowerState: "Replica.updateFetchStateOrThrow", None;
-    /// A follower's fetch offset has reached the leader's LEO from the time of its previous fetch. The follower counts
-    /// as caught up at that earlier time.
+    /// A follower's fetch offset has reached the leader's LEO from the time of its previous fetch.
+    /// The follower counts as caught up at that earlier time.
     PreviousFetch: "Replica.updateFetchStateOrThrow", None;
     /// A fetch with a stale broker epoch is rejected.
     FetchBrokerEpoch: "Replica.updateFetchStateOrThrow", Some(903);
@@ -462,8 +469,8 @@ rules! {
     FollowerOutOfRange: "AbstractFetcherThread.fetchOffsetAndTruncate", None;
     /// A follower waits before retrying a failed fetch.
     FetchBackoff: "AbstractFetcherThread.processFetchRequest", None;
-    /// After truncating its log, a follower waits before fetching, because the back-off from an earlier failed fetch is
-    /// still set.
+    /// After truncating its log, a follower waits before fetching, because the back-off from an
+    /// earlier failed fetch is still set.
     TruncationDelay: "AbstractFetcherThread.updateFetchOffsetAndMaybeMarkTruncationComplete", None;
     /// A follower stops fetching until the leader epoch changes.
     PartitionFenced: "AbstractFetcherThread.onPartitionFenced", None;
@@ -487,7 +494,8 @@ rules! {
     LogDeleted: "UnifiedLog.delete", None;
     /// A reassignment starts or is cancelled.
     Reassignment: "ReplicationControlManager.alterPartitionReassignments", Some(455);
-    /// A batch is rejected because the leader has no state for its producer and its sequence number is not 0.
+    /// A batch is rejected because the leader has no state for its producer and its sequence number
+    /// is not 0.
     UnknownProducer: "ProducerAppendInfo.checkSequence", Some(360);
     /// A starting broker could not register in time.
     RegistrationTimeout: "initial.broker.registration.timeout.ms", Some(631);
@@ -495,7 +503,8 @@ rules! {
     Registration: "ClusterControlManager.registerBroker", Some(631);
     /// A registration is rejected because the broker's previous session is still valid.
     DuplicateRegistration: "ClusterControlManager.registerBroker", Some(631);
-    /// When a broker registers again, the controller checks whether its previous shutdown was clean.
+    /// When a broker registers again, the controller checks whether its previous shutdown was
+    /// clean.
     ShutdownDetection: "ReplicationControlManager.handleBrokerShutdown", Some(966);
     /// A broker's session expires because its heartbeats have stopped reaching the controller.
     SessionExpired: "ReplicationControlManager.maybeFenceOneStaleBroker", Some(631);
@@ -556,6 +565,7 @@ rules! {
     EpochEntry: "LeaderEpochFileCache.assign", Some(101);
     /// A transaction begins or ends.
     Transaction: "TransactionCoordinator.endTransaction", Some(98);
-    /// A transaction holds back the last stable offset (LSO) until the HW passes its commit or abort marker.
+    /// A transaction holds back the last stable offset (LSO) until the HW passes its commit or
+    /// abort marker.
     UnstableOffset: "ProducerStateManager.firstUnstableOffset", Some(98);
 }

@@ -1,5 +1,6 @@
-//! Builds the controller's change record from the partition state and a target ISR. The builder updates the ELR, elects
-//! a leader and tracks the last known leader (`PartitionChangeBuilder`; `kafka-rules.md` 5.1, 5.2, 5.4).
+//! Builds the controller's change record from the partition state and a target ISR. The builder
+//! updates the ELR, elects a leader and tracks the last known leader (`PartitionChangeBuilder`;
+//! `kafka-rules.md` 5.1, 5.2, 5.4).
 
 use super::event::Election;
 use super::ids::{BrokerId, BrokerSet};
@@ -11,8 +12,8 @@ use super::rules::{ControllerKind, LastKnownLeader, Rules};
 /// The kind of election to hold (`PartitionChangeBuilder.Election`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ElectionType {
-    /// Keeps the current leader if it is still eligible. Otherwise elects one from the ISR, or from the ELR when the
-    /// ISR is empty.
+    /// Keeps the current leader if it is still eligible. Otherwise elects one from the ISR, or from
+    /// the ELR when the ISR is empty.
     #[default]
     Online,
     /// Like `Online`, but tries the preferred leader first.
@@ -68,8 +69,8 @@ pub struct PartitionChangeBuilder<'a, F> {
 }
 
 impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
-    /// Creates a builder that changes nothing until a `target_*` method sets a new value. `min_isr` is the
-    /// effective min ISR.
+    /// Creates a builder that changes nothing until a `target_*` method sets a new value. `min_isr`
+    /// is the effective min ISR.
     pub fn new(
         partition: &'a PartitionState,
         acceptable: F,
@@ -137,8 +138,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         self
     }
 
-    /// Returns the result of an election with the target replicas, ISR and ELR, without changing any state
-    /// (`electLeader`).
+    /// Returns the result of an election with the target replicas, ISR and ELR, without changing
+    /// any state (`electLeader`).
     pub fn elect(&self) -> ElectionResult {
         let current = self.partition.leader.filter(|b| self.is_valid(*b));
         let in_order = || {
@@ -188,8 +189,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         }
     }
 
-    /// Builds the partition change, running the same steps as Kafka in the same order. Returns `None` if nothing
-    /// changes.
+    /// Builds the partition change, running the same steps as Kafka in the same order. Returns
+    /// `None` if nothing changes.
     pub fn build(mut self) -> Option<BuiltChange> {
         let mut change = PartitionChange::default();
         self.complete_reassignment();
@@ -209,16 +210,16 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         (!change.is_no_op()).then_some(BuiltChange { change, election })
     }
 
-    /// Whether a broker can be elected cleanly: it must be active, and in the ISR or, if that is empty, in the ELR
-    /// (`isValidNewLeader`).
+    /// Whether a broker can be elected cleanly: it must be active, and in the ISR or, if that is
+    /// empty, in the ELR (`isValidNewLeader`).
     fn is_valid(&self, broker: BrokerId) -> bool {
         let member = self.target_isr.contains(broker)
             || (self.target_isr.is_empty() && self.target_elr.contains(broker));
         member && (self.acceptable)(broker)
     }
 
-    /// Returns the last known leader if it can be elected (`canElectLastKnownLeader`). The ISR and ELR must both be
-    /// empty, but unclean election does not have to be enabled.
+    /// Returns the last known leader if it can be elected (`canElectLastKnownLeader`). The ISR and
+    /// ELR must both be empty, but unclean election does not have to be enabled.
     fn last_known_leader(&self) -> Option<BrokerId> {
         let remembered = self.elr_enabled && self.rules.last_known_leader != LastKnownLeader::Off;
         if !remembered || !self.target_isr.is_empty() || !self.target_elr.is_empty() {
@@ -303,8 +304,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         result.how
     }
 
-    /// Bumps the leader epoch when a replica is removed, so that brokers notice the removal. Setting `change.leader`
-    /// causes the bump, even if the leader is the same.
+    /// Bumps the leader epoch when a replica is removed, so that brokers notice the removal.
+    /// Setting `change.leader` causes the bump, even if the leader is the same.
     fn bump_epoch_for_removed_replica(&self, change: &mut PartitionChange) {
         let old = &self.partition.replicas;
         let removed = old.iter().any(|b| !self.target_replicas.contains(b));
@@ -332,8 +333,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         }
     }
 
-    /// Adds the target ISR to `change` if it differs from the current ISR. With ELR off, an empty ISR is never written:
-    /// the last member stays listed while the partition has no leader.
+    /// Adds the target ISR to `change` if it differs from the current ISR. With ELR off, an empty
+    /// ISR is never written: the last member stays listed while the partition has no leader.
     fn record_isr(&self, change: &mut PartitionChange) {
         let may_be_written = self.elr_enabled || !self.target_isr.is_empty();
         if change.isr.is_none() && may_be_written && self.target_isr != self.partition.isr {
@@ -346,7 +347,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
     fn bump_epoch_for_isr_shrink(&self, change: &mut PartitionChange) {
         let Some(isr) = &change.isr else { return };
         let shrinks = self.partition.isr.iter().any(|b| !isr.contains(b));
-        // With ZooKeeper, an ISR shrink by the leader bumps only the znode version, not the leader epoch.
+        // With ZooKeeper, an ISR shrink by the leader bumps only the znode version, not the leader
+        // epoch.
         let bumps = self.rules.leader_epoch_bump_on_isr_shrink
             && self.rules.controller == ControllerKind::KRaft;
         if bumps && change.leader.is_none() && shrinks {
@@ -373,7 +375,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         };
         let has_leader = match change.leader {
             Some(leader) => leader.is_some(),
-            // Up to Kafka 4.1, a change that keeps the current leader also clears the last known leader.
+            // Up to Kafka 4.1, a change that keeps the current leader also clears the last known
+            // leader.
             None => {
                 self.rules.last_known_leader == LastKnownLeader::ByEmptyIsr && previous.is_some()
             }

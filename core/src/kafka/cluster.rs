@@ -1,5 +1,6 @@
-//! The cluster state machine. [`Cluster::step`] takes an input, updates the state, and writes messages, timers and
-//! events to a sink. The caller (the simulator or the model checker) delivers the messages and fires the timers.
+//! The cluster state machine. [`Cluster::step`] takes an input, updates the state, and writes
+//! messages, timers and events to a sink. The caller (the simulator or the model checker) delivers
+//! the messages and fires the timers.
 
 mod clients;
 
@@ -22,7 +23,8 @@ pub enum Input<'a> {
         id: MessageId,
         /// The message.
         message: &'a Message,
-        /// Whether the broker had sent a response that was then lost. Applies only to [`Body::Disconnected`].
+        /// Whether the broker had sent a response that was then lost. Applies only to
+        /// [`Body::Disconnected`].
         response_lost: bool,
     },
     /// A timer is due.
@@ -64,8 +66,8 @@ impl Cluster {
         }
     }
 
-    /// Returns the controller's current leader, provided that this broker is running and has already become leader in
-    /// the current leader epoch.
+    /// Returns the controller's current leader, provided that this broker is running and has
+    /// already become leader in the current leader epoch.
     pub fn acting_leader(&self) -> Option<&Broker> {
         let broker = self.broker(self.controller.partition.leader?)?;
         let epoch = self.controller.partition.leader_epoch;

@@ -33,7 +33,8 @@ pub(crate) enum PositionState {
         /// Whether validation failed, rather than a fetch being out of range.
         truncated: bool,
     },
-    /// The position is invalid and `auto.offset.reset` is `none`, so the consumer has stopped with an exception.
+    /// The position is invalid and `auto.offset.reset` is `none`, so the consumer has stopped with
+    /// an exception.
     Failed,
 }
 
@@ -56,7 +57,8 @@ pub struct Consumer {
     pub asks_leader: bool,
     /// The id of the consumer's request that awaits a response.
     pub in_flight: Option<MessageId>,
-    /// A counter that is incremented to cancel pending fetch timers. A timer set with an older value is ignored.
+    /// A counter that is incremented to cancel pending fetch timers. A timer set with an older
+    /// value is ignored.
     pub generation: u32,
     /// The leader epoch of the last consumed record, used to detect log truncation.
     pub position_epoch: Option<LeaderEpoch>,
@@ -69,24 +71,25 @@ pub struct Consumer {
     /// The broker that the consumer sent its last request to.
     pub(crate) connected_to: Option<BrokerId>,
     request_expires: Millis,
-    /// Whether a request timeout timer is pending. All requests share one timer, which keeps idle polling cheap.
+    /// Whether a request timeout timer is pending. All requests share one timer, which keeps idle
+    /// polling cheap.
     timeout_scheduled: bool,
-    /// Whether the consumer ignores the `consumer_reads_from` setting. Set when a follower rejects a fetch because the
-    /// Kafka release does not support reading from followers.
+    /// Whether the consumer ignores the `consumer_reads_from` setting. Set when a follower rejects
+    /// a fetch because the Kafka release does not support reading from followers.
     leader_only: bool,
     /// The ids of the records delivered to the application, as half-open ranges.
     received: Vec<(u64, u64)>,
 }
 
 impl Consumer {
-    /// The ids of the records delivered to the application, in delivery order. Ids count produced records from 1 and
-    /// are not log offsets.
+    /// The ids of the records delivered to the application, in delivery order. Ids count produced
+    /// records from 1 and are not log offsets.
     pub fn received(&self) -> impl Iterator<Item = u64> {
         self.received.iter().flat_map(|&(first, end)| first..end)
     }
 
-    /// Returns the blackholed broker that the consumer is trying to connect to. An attempt lasts up to
-    /// [`CONNECTION_SETUP_TIMEOUT`](super::producer::CONNECTION_SETUP_TIMEOUT).
+    /// Returns the blackholed broker that the consumer is trying to connect to. An attempt lasts up
+    /// to [`CONNECTION_SETUP_TIMEOUT`](super::producer::CONNECTION_SETUP_TIMEOUT).
     pub fn connecting_to(&self) -> Option<BrokerId> {
         self.reachability.connecting.map(|(broker, _)| broker)
     }
@@ -113,8 +116,8 @@ impl Consumer {
         match self.preferred {
             Some((_, until)) if context.now >= until => self.preferred = None,
             Some((broker, _)) if !is_up(broker) => {
-                // The preferred read replica is unreachable, so return to the leader. Back off first, because the
-                // leader may redirect the consumer to the same replica again.
+                // The preferred read replica is unreachable, so return to the leader. Back off
+                // first, because the leader may redirect the consumer to the same replica again.
                 self.preferred = None;
                 return self.poll_at(context.now.plus(RECONNECT_BACKOFF_MAX), sink);
             }
@@ -250,15 +253,16 @@ impl Consumer {
         }
     }
 
-    /// Clears the request in flight if it is `request`. Returns false if the consumer no longer awaits `request`.
+    /// Clears the request in flight if it is `request`. Returns false if the consumer no longer
+    /// awaits `request`.
     fn complete(&mut self, request: MessageId) -> bool {
         self.in_flight
             .take_if(|awaited| *awaited == request)
             .is_some()
     }
 
-    /// Forgets the leader and schedules a new lookup after a back-off. Always returns false, which tells the caller not
-    /// to poll immediately.
+    /// Forgets the leader and schedules a new lookup after a back-off. Always returns false, which
+    /// tells the caller not to poll immediately.
     fn find_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) -> bool {
         self.asks = None;
         self.preferred = None;
@@ -427,12 +431,13 @@ impl Consumer {
     }
 }
 
-/// Returns the batches to give to the application, omitting transaction markers and aborted transactions. An aborted
-/// transaction extends from its first offset to its producer's next marker (`CompletedFetch.nextFetchedRecord`).
+/// Returns the batches to give to the application, omitting transaction markers and aborted
+/// transactions. An aborted transaction extends from its first offset to its producer's next marker
+/// (`CompletedFetch.nextFetchedRecord`).
 fn deliverable(response: &FetchResponse) -> impl Iterator<Item = &Batch> {
     let mut aborted = Vec::new();
-    // If an aborted transaction began before the fetch offset, the response does not identify its producer. In that
-    // case, skip every transactional batch up to the next abort marker.
+    // If an aborted transaction began before the fetch offset, the response does not identify its
+    // producer. In that case, skip every transactional batch up to the next abort marker.
     let mut in_earlier_abort = response
         .aborted
         .iter()

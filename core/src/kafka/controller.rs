@@ -1,14 +1,15 @@
-//! The active controller as a pure state machine: registrations, partition state and elections (`kafka-rules.md` 3.4,
-//! 3.5, 5).
+//! The active controller as a pure state machine: registrations, partition state and elections
+//! (`kafka-rules.md` 3.4, 3.5, 5).
 //!
-//! Each metadata record advances `offset` by one. An action, such as fencing a broker, may write several records. The
-//! controller then immediately sends **one** metadata image of the final state to every registered broker, running or
-//! not; the simulated network decides whether it arrives. This matches Kafka, which writes a change to a broker's
-//! registration in one batch with the resulting partition changes, and a config change in one batch with its ClearElr
-//! record. Two sessions that expire in the same check are two actions and two images, as in Kafka.
+//! Each metadata record advances `offset` by one. An action, such as fencing a broker, may write
+//! several records. The controller then immediately sends **one** metadata image of the final state
+//! to every registered broker, running or not; the simulated network decides whether it arrives.
+//! This matches Kafka, which writes a change to a broker's registration in one batch with the
+//! resulting partition changes, and a config change in one batch with its ClearElr record. Two
+//! sessions that expire in the same check are two actions and two images, as in Kafka.
 //!
-//! An action emits the broker's event first (registered, fenced, unfenced, shutting down). That event is the trigger of
-//! the resulting partition change.
+//! An action emits the broker's event first (registered, fenced, unfenced, shutting down). That
+//! event is the trigger of the resulting partition change.
 
 mod alter_partition;
 mod config;
@@ -57,17 +58,18 @@ pub struct Registration {
     /// Whether the broker is in controlled shutdown. Only a new incarnation clears this; fencing
     /// does not.
     pub in_controlled_shutdown: bool,
-    /// The metadata offset that all active brokers must reach before this broker may finish its controlled shutdown.
+    /// The metadata offset that all active brokers must reach before this broker may finish its
+    /// controlled shutdown.
     pub controlled_shutdown_offset: Option<MetadataOffset>,
     /// The metadata offset in the broker's last heartbeat.
     pub metadata_offset: MetadataOffset,
-    /// The metadata offset of the broker's registration record. The broker must apply metadata up to here before it can
-    /// be unfenced.
+    /// The metadata offset of the broker's registration record. The broker must apply metadata up
+    /// to here before it can be unfenced.
     pub registered_at: MetadataOffset,
     /// The time of the broker's last heartbeat or registration.
     pub last_contact: Millis,
-    /// Whether the scenario script fenced the broker. Heartbeats then cannot unfence it until the script unfences or
-    /// restarts it.
+    /// Whether the scenario script fenced the broker. Heartbeats then cannot unfence it until the
+    /// script unfences or restarts it.
     pub kept_fenced: bool,
 }
 
@@ -112,10 +114,11 @@ struct Step<'a, S> {
     settings: &'a Settings,
     now: Millis,
     sink: &'a mut S,
-    /// A broker whose disk was replaced. It cannot be elected, because the partition's metadata still refers to the log
-    /// directory on the old disk.
+    /// A broker whose disk was replaced. It cannot be elected, because the partition's metadata
+    /// still refers to the log directory on the old disk.
     new_disk: Option<BrokerId>,
-    /// Whether a controller exists. False only with ZooKeeper, while no broker can act as the controller.
+    /// Whether a controller exists. False only with ZooKeeper, while no broker can act as the
+    /// controller.
     has_controller: bool,
 }
 
@@ -177,7 +180,8 @@ impl Controller {
             brokers.insert(id, registration);
         }
 
-        // Advance the metadata offset past the initial records: one to unfence each broker, and one for the partition.
+        // Advance the metadata offset past the initial records: one to unfence each broker, and one
+        // for the partition.
         offset.0 = offset.0.saturating_add(brokers.len() as u64 + 1);
 
         let mut controller = Controller {
@@ -216,8 +220,9 @@ impl Controller {
         };
     }
 
-    /// Handles a registration, heartbeat or AlterPartition request and sends the response. Ignores other messages.
-    /// While the controller is down, handles only requests for which [`is_kept_without_controller`] is true.
+    /// Handles a registration, heartbeat or AlterPartition request and sends the response. Ignores
+    /// other messages. While the controller is down, handles only requests for which
+    /// [`is_kept_without_controller`] is true.
     #[expect(clippy::too_many_arguments, reason = "the signature is public API")]
     pub fn handle<S: Sink>(
         &mut self,
@@ -232,8 +237,8 @@ impl Controller {
         self.respond(Step::new(rules, settings, now, sink), request, from, body);
     }
 
-    /// Like [`Controller::handle`], but for a request from a broker whose disk was replaced and that has not yet
-    /// reported its new log directory.
+    /// Like [`Controller::handle`], but for a request from a broker whose disk was replaced and
+    /// that has not yet reported its new log directory.
     pub(crate) fn handle_from_new_disk<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -429,7 +434,8 @@ impl Controller {
             .build()
     }
 
-    /// Applies a partition change, advances the metadata offset and emits a `PartitionChanged` event.
+    /// Applies a partition change, advances the metadata offset and emits a `PartitionChanged`
+    /// event.
     fn commit<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,

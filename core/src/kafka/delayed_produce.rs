@@ -1,4 +1,5 @@
-//! Per-partition completion conditions of a delayed produce request (`DelayedProduce`, `kafka-rules.md` 4.1).
+//! Per-partition completion conditions of a delayed produce request (`DelayedProduce`,
+//! `kafka-rules.md` 4.1).
 
 use super::error::KafkaError;
 use super::map::Map;
@@ -9,11 +10,13 @@ use super::map::Map;
 pub struct EnoughReplicas {
     /// Whether the HW has reached the end of the appended batch.
     pub enough: bool,
-    /// The error that the check found, if any. An error ends the wait for replication even if `enough` is false.
+    /// The error that the check found, if any. An error ends the wait for replication even if
+    /// `enough` is false.
     pub error: Option<KafkaError>,
 }
 
-/// The status of one partition in a produce request that is waiting for replication (`ProducePartitionStatus`).
+/// The status of one partition in a produce request that is waiting for replication
+/// (`ProducePartitionStatus`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PartitionStatus {
     /// Whether the partition is still waiting for replication.
@@ -59,8 +62,8 @@ impl PartitionStatus {
 
 #[allow(deprecated)]
 impl<P: Ord> DelayedProduce<P> {
-    /// Creates a waiting request. `appended` lists each partition with the error from appending to the leader's log, or
-    /// `None` if the append succeeded.
+    /// Creates a waiting request. `appended` lists each partition with the error from appending to
+    /// the leader's log, or `None` if the append succeeded.
     pub fn new(appended: impl IntoIterator<Item = (P, Option<KafkaError>)>) -> DelayedProduce<P> {
         let status = |(partition, error)| (partition, PartitionStatus::after_append(error));
         DelayedProduce {

@@ -43,8 +43,9 @@ impl EpochCache {
     /// Returns the largest epoch not above `epoch` and its exclusive end offset, in a log that ends
     /// at `leo` (`LeaderEpochFileCache.endOffsetFor`).
     ///
-    /// Both fields of the result are `None` if `epoch` is `None` or newer than every entry. If `epoch` is older than
-    /// every entry, the result is `epoch` itself, ending at the first entry's start offset.
+    /// Both fields of the result are `None` if `epoch` is `None` or newer than every entry. If
+    /// `epoch` is older than every entry, the result is `epoch` itself, ending at the first entry's
+    /// start offset.
     pub fn end_offset_for(
         &self,
         epoch: impl Into<Option<LeaderEpoch>>,
@@ -128,7 +129,8 @@ impl EpochCache {
             .find(|known| *known < below)
     }
 
-    /// The smallest epoch above `epoch`, or the first one when none is given (`LeaderEpochFileCache.nextEpoch`).
+    /// The smallest epoch above `epoch`, or the first one when none is given
+    /// (`LeaderEpochFileCache.nextEpoch`).
     pub fn next_epoch(&self, epoch: impl Into<Option<LeaderEpoch>>) -> Option<LeaderEpoch> {
         let index = epoch.into().map_or(0, |epoch| self.after(epoch));
         self.0.get(index).map(|&(next, _)| next)

@@ -95,11 +95,13 @@ errors! {
     IneligibleReplica = 107 "INELIGIBLE_REPLICA";
     /// The ISR change was committed, and it elected a different leader.
     NewLeaderElected = 108 "NEW_LEADER_ELECTED";
-    /// The replica assignment is invalid, or cancelling the reassignment would need an unclean election.
+    /// The replica assignment is invalid, or cancelling the reassignment would need an unclean
+    /// election.
     InvalidReplicaAssignment = 39 "INVALID_REPLICA_ASSIGNMENT";
     /// There is no reassignment to cancel.
     NoReassignmentInProgress = 85 "NO_REASSIGNMENT_IN_PROGRESS";
-    /// The znode of the broker's previous session still exists. This is a ZooKeeper error code, not a Kafka one.
+    /// The znode of the broker's previous session still exists. This is a ZooKeeper error code, not
+    /// a Kafka one.
     NodeExists = -110 "NodeExistsException";
     /// The transaction can only be aborted.
     TransactionAbortable = 120 "TRANSACTION_ABORTABLE";

@@ -29,8 +29,8 @@ pub struct Event {
 }
 
 impl Event {
-    /// Returns the broker that this event unfences, if it would have been elected leader had its disk not been replaced
-    /// (KIP-858). Returns `None` for any other event.
+    /// Returns the broker that this event unfences, if it would have been elected leader had its
+    /// disk not been replaced (KIP-858). Returns `None` for any other event.
     ///
     /// The partition then has no leader until something else triggers an election.
     pub fn skips_new_disk(&self) -> Option<BrokerId> {
@@ -41,15 +41,16 @@ impl Event {
         self.cause.value(Quantity::Leo(broker)).map(|_| broker)
     }
 
-    /// Whether this event reports that the voters elected a new controller after their fetch timeout expired. False for a
-    /// controller that a script step starts, which includes the immediate handover after the active controller stops cleanly.
+    /// Whether this event reports that the voters elected a new controller after their fetch
+    /// timeout expired. False for a controller that a script step starts, which includes the
+    /// immediate handover after the active controller stops cleanly.
     pub fn elects_controller(&self) -> bool {
         // Only an election records a wait in its cause.
         self.kind == EventKind::ControllerStarted && self.cause.value(Quantity::Waited).is_some()
     }
 
-    /// Whether this event is a follower's divergence check (`Diverged`) that truncates nothing, because the truncation
-    /// point is at or beyond the follower's LEO.
+    /// Whether this event is a follower's divergence check (`Diverged`) that truncates nothing,
+    /// because the truncation point is at or beyond the follower's LEO.
     pub fn removes_nothing(&self) -> bool {
         let EventKind::Diverged { broker, cut, .. } = self.kind else {
             return false;
@@ -159,7 +160,8 @@ pub enum Election {
     FromIsr,
     /// The new leader was a member of the ELR.
     FromElr,
-    /// The ISR and ELR were empty, so the last known leader was elected. This counts as an unclean election.
+    /// The ISR and ELR were empty, so the last known leader was elected. This counts as an unclean
+    /// election.
     LastKnownLeader,
     /// The new leader was an active replica outside the ISR and ELR, so it may lack records.
     Unclean,
@@ -322,8 +324,8 @@ pub enum EventKind {
     ProduceCalled {
         /// The id of the produce call.
         send: SendId,
-        /// The id of the batch's first record. Records are numbered from 1 as they are produced, independently of log
-        /// offsets.
+        /// The id of the batch's first record. Records are numbered from 1 as they are produced,
+        /// independently of log offsets.
         first_record: u64,
         /// The number of records in the batch.
         count: u64,
@@ -356,16 +358,16 @@ pub enum EventKind {
         send: SendId,
     },
 
-    /// A produce request is queued: the broker will not read it until an earlier request on the same connection
-    /// completes.
+    /// A produce request is queued: the broker will not read it until an earlier request on the
+    /// same connection completes.
     ProduceQueued {
         /// The broker that the produce request was sent to.
         broker: BrokerId,
         /// The id of the produce call.
         send: SendId,
     },
-    /// A client's connection closed without failing a produce call: either the producer uses `acks=0`, or the
-    /// consumer's request timed out.
+    /// A client's connection closed without failing a produce call: either the producer uses
+    /// `acks=0`, or the consumer's request timed out.
     ClientDisconnected {
         /// The producer or the consumer.
         client: Node,
@@ -380,7 +382,8 @@ pub enum EventKind {
         broker: BrokerId,
         /// The batch, with its offsets.
         batch: Batch,
-        /// The produce call that sent the batch. Set only when the leader appends, not when a follower replicates.
+        /// The produce call that sent the batch. Set only when the leader appends, not when a
+        /// follower replicates.
         send: Option<SendId>,
         /// The replica's LEO after the append.
         leo: Offset,
@@ -598,8 +601,8 @@ pub enum EventKind {
     FetchBackedOff {
         /// The follower.
         broker: BrokerId,
-        /// The fetch error, or `None` if the back-off follows a disconnection or a truncation. `Cause::rule`
-        /// distinguishes those two cases.
+        /// The fetch error, or `None` if the back-off follows a disconnection or a truncation.
+        /// `Cause::rule` distinguishes those two cases.
         error: Option<KafkaError>,
         /// When the back-off ends.
         until: Millis,
@@ -637,8 +640,8 @@ pub enum EventKind {
         broker: BrokerId,
         /// The new broker epoch.
         epoch: BrokerEpoch,
-        /// Whether the controller treats the broker's last shutdown as clean. It does if the registration carries the
-        /// broker's previous epoch.
+        /// Whether the controller treats the broker's last shutdown as clean. It does if the
+        /// registration carries the broker's previous epoch.
         clean: bool,
     },
     /// A registration was refused: the old session is still valid.
@@ -652,8 +655,8 @@ pub enum EventKind {
     BrokerFenced {
         /// The broker.
         broker: BrokerId,
-        /// Whether the broker was fenced because its session expired, rather than because it shut down or registered
-        /// again.
+        /// Whether the broker was fenced because its session expired, rather than because it shut
+        /// down or registered again.
         session_expired: bool,
     },
     /// A broker was unfenced.
@@ -676,7 +679,8 @@ pub enum EventKind {
         to: Offset,
         /// The broker that served the records.
         broker: BrokerId,
-        /// The number of records skipped because they were transaction markers or belonged to aborted transactions.
+        /// The number of records skipped because they were transaction markers or belonged to
+        /// aborted transactions.
         skipped: u64,
     },
     /// The consumer received an error or reset its position.
@@ -686,18 +690,21 @@ pub enum EventKind {
         /// The offset from which the consumer continues.
         position: Offset,
     },
-    /// The consumer's position changed because it detected log truncation or restarted from a committed offset.
+    /// The consumer's position changed because it detected log truncation or restarted from a
+    /// committed offset.
     ConsumerMoved {
         /// The consumer's old position.
         from: Offset,
         /// The consumer's new position.
         to: Offset,
     },
-    /// The consumer threw an exception because its position is invalid and `auto.offset.reset` is `none`.
+    /// The consumer threw an exception because its position is invalid and `auto.offset.reset` is
+    /// `none`.
     ConsumerStopped {
         /// The consumer's position.
         position: Offset,
-        /// Whether the exception is `LogTruncationException` rather than `OffsetOutOfRangeException`.
+        /// Whether the exception is `LogTruncationException` rather than
+        /// `OffsetOutOfRangeException`.
         truncated: bool,
     },
     /// The leader redirected the consumer to a read replica (KIP-392).
@@ -709,7 +716,8 @@ pub enum EventKind {
         /// When the redirection expires and the consumer returns to the leader.
         until: Millis,
     },
-    /// A scenario script made a one-off read request (Fetch, ListOffsets or OffsetsForLeaderEpoch) and got a result.
+    /// A scenario script made a one-off read request (Fetch, ListOffsets or OffsetsForLeaderEpoch)
+    /// and got a result.
     QueryAnswered {
         /// The index of the script step that made the request.
         step: u32,
@@ -795,7 +803,8 @@ pub enum Outcome {
     ResponseLost,
 }
 
-/// The result of a one-off Fetch, ListOffsets or OffsetsForLeaderEpoch request made by a scenario script.
+/// The result of a one-off Fetch, ListOffsets or OffsetsForLeaderEpoch request made by a scenario
+/// script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum QueryAnswer {
@@ -841,8 +850,8 @@ pub enum TransactionState {
 }
 
 impl EventKind {
-    /// Calls `set` for each quantity (LEO, HW, ISR and so on) that this event changes. The simulator uses this to track
-    /// which event last changed each value.
+    /// Calls `set` for each quantity (LEO, HW, ISR and so on) that this event changes. The
+    /// simulator uses this to track which event last changed each value.
     pub fn sets(&self, mut set: impl FnMut(Quantity)) {
         let mut all = |quantities: &[Quantity]| quantities.iter().copied().for_each(&mut set);
         match self {
@@ -904,8 +913,8 @@ impl EventKind {
         }
     }
 
-    /// Returns `(first record id, record count)` for the batch that this event produces or appends. Returns `None` for
-    /// other events, transaction markers and records that predate the run.
+    /// Returns `(first record id, record count)` for the batch that this event produces or appends.
+    /// Returns `None` for other events, transaction markers and records that predate the run.
     pub fn records(&self) -> Option<(u64, u64)> {
         match self {
             EventKind::Appended { batch, .. } => match batch.payload {

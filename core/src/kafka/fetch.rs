@@ -1,4 +1,5 @@
-//! Fetch requests at a broker (`ReplicaManager.fetchMessages`, `Partition.fetchRecords`; `kafka-rules.md` 2.2 to 2.4).
+//! Fetch requests at a broker (`ReplicaManager.fetchMessages`, `Partition.fetchRecords`;
+//! `kafka-rules.md` 2.2 to 2.4).
 
 use super::broker::{Broker, ParkedFetch, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -113,20 +114,22 @@ impl Broker {
             until,
         });
 
-        // Recheck all waiting fetches. This one may have advanced the HW, which can unblock a consumer's fetch, or may
-        // itself be ready by now (`DelayedOperationPurgatory.tryCompleteElseWatch`).
+        // Recheck all waiting fetches. This one may have advanced the HW, which can unblock a
+        // consumer's fetch, or may itself be ready by now
+        // (`DelayedOperationPurgatory.tryCompleteElseWatch`).
         self.complete_parked_fetches(context, sink);
     }
 
-    /// Whether the leader's HW is above the HW that it last sent to this follower. In Kafka 2.4 and 2.5 only, that
-    /// completes the follower's waiting fetch (`followerNeedsHwUpdate`).
+    /// Whether the leader's HW is above the HW that it last sent to this follower. In Kafka 2.4 and
+    /// 2.5 only, that completes the follower's waiting fetch (`followerNeedsHwUpdate`).
     fn has_new_hw_for(&self, fetch: &FetchRequest, context: &Context<'_>) -> bool {
         let state = || self.leader()?.followers.get(&fetch.replica?);
         context.rules().hw_wakes_follower_fetch
             && state().is_some_and(|state| state.last_sent_hw < self.log.hw())
     }
 
-    /// Reads the log for a fetch request without changing any state (`Partition.readRecords`, `kafka-rules.md` 2.2).
+    /// Reads the log for a fetch request without changing any state (`Partition.readRecords`,
+    /// `kafka-rules.md` 2.2).
     ///
     /// # Errors
     /// The error of the first check that fails, in Kafka's order.
@@ -209,7 +212,8 @@ impl Broker {
         Ok(())
     }
 
-    /// The exclusive read limit: the LEO for followers, the HW or LSO for consumers (`kafka-rules.md` 2.2).
+    /// The exclusive read limit: the LEO for followers, the HW or LSO for consumers
+    /// (`kafka-rules.md` 2.2).
     fn read_limit(&self, fetch: &FetchRequest) -> Offset {
         match (fetch.replica, fetch.isolation) {
             (Some(_), _) => self.log.leo(),

@@ -1,5 +1,5 @@
-//! The follower's handling of the leader's responses (`AbstractFetcherThread.processFetchRequest`; `kafka-rules.md`
-//! 2.5, 6.3 to 6.5).
+//! The follower's handling of the leader's responses (`AbstractFetcherThread.processFetchRequest`;
+//! `kafka-rules.md` 2.5, 6.3 to 6.5).
 
 use super::broker::{Broker, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -74,9 +74,9 @@ impl Broker {
         same_epoch && response.fetch_offset == self.log.leo()
     }
 
-    /// Whether Kafka would omit the partition from this incremental fetch response, leaving the follower's HW
-    /// unchanged. It does so when there are no records and the HW was already sent in a diverging-epoch response, whose
-    /// HW the follower ignores. Observed on 4.4.0.
+    /// Whether Kafka would omit the partition from this incremental fetch response, leaving the
+    /// follower's HW unchanged. It does so when there are no records and the HW was already sent in
+    /// a diverging-epoch response, whose HW the follower ignores. Observed on 4.4.0.
     fn omits_partition(&self, response: &FetchResponse) -> bool {
         let ignored_hw = self.follower().and_then(|f| f.passed_over_hw);
         response.batches.is_empty() && ignored_hw == Some(response.high_watermark)
@@ -120,8 +120,8 @@ impl Broker {
         }
 
         self.advance_log_start(response.log_start, Rule::FollowerLogStart, context, sink);
-        // Consumers read from this follower only up to its HW (KIP-392), so a new HW may complete their waiting
-        // fetches.
+        // Consumers read from this follower only up to its HW (KIP-392), so a new HW may complete
+        // their waiting fetches.
         if to != from
             && context
                 .settings
@@ -169,7 +169,8 @@ impl Broker {
         }
     }
 
-    /// Stores the current HW in the checkpoint if a periodic write has fallen due. Call this before changing the HW.
+    /// Stores the current HW in the checkpoint if a periodic write has fallen due. Call this before
+    /// changing the HW.
     fn checkpoint_before_hw(&mut self, context: &Context<'_>) {
         let hw = self.log.hw();
         self.checkpoint
@@ -208,7 +209,8 @@ impl Broker {
         }
     }
 
-    /// Handles an OffsetsForLeaderEpoch response by truncating the log (before 2.8; `kafka-rules.md` 6.3).
+    /// Handles an OffsetsForLeaderEpoch response by truncating the log (before 2.8;
+    /// `kafka-rules.md` 6.3).
     pub fn epoch_end_answered<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -299,9 +301,10 @@ impl Broker {
         self.ask_leader(context, sink);
     }
 
-    /// Models a follower that is ahead of its leader and logs "Exiting because log truncation is not allowed"
-    /// (`ReplicaFetcherThread.handleOffsetOutOfRange`). Observed on 0.10.2.2: the shutdown hook deadlocks on the
-    /// fetcher thread, so the broker stays registered but stops fetching.
+    /// Models a follower that is ahead of its leader and logs "Exiting because log truncation is
+    /// not allowed" (`ReplicaFetcherThread.handleOffsetOutOfRange`). Observed on 0.10.2.2: the
+    /// shutdown hook deadlocks on the fetcher thread, so the broker stays registered but stops
+    /// fetching.
     fn exit<S: Sink>(&mut self, leo: Offset, leader_leo: Offset, sink: &mut S) {
         self.set_phase(Phase::Failed);
         sink.event(|| {
@@ -375,9 +378,10 @@ impl Broker {
     }
 }
 
-/// Returns the part of `batch` that a throttled follower appends when it may copy only up to offset `limit`. A batch
-/// from the initial log (`Payload::Before`) is split at `limit`. Any other batch is taken whole if it fits or, as with
-/// `replica.fetch.max.bytes`, if it is the first in the response.
+/// Returns the part of `batch` that a throttled follower appends when it may copy only up to offset
+/// `limit`. A batch from the initial log (`Payload::Before`) is split at `limit`. Any other batch
+/// is taken whole if it fits or, as with `replica.fetch.max.bytes`, if it is the first in the
+/// response.
 fn limit_batch(limit: Option<Offset>, first: bool, batch: &Batch) -> Option<Batch> {
     match limit {
         Some(end) if batch.payload == Payload::Before => batch.up_to(end),

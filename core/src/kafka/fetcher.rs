@@ -1,4 +1,5 @@
-//! The follower's fetch loop (`AbstractFetcherThread`, `ReplicaFetcherThread`; `kafka-rules.md` 2.5, 6.3 to 6.5).
+//! The follower's fetch loop (`AbstractFetcherThread`, `ReplicaFetcherThread`; `kafka-rules.md`
+//! 2.5, 6.3 to 6.5).
 
 use super::broker::{Broker, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -13,9 +14,9 @@ use super::settings::Isolation;
 use super::sink::{Sink, Timer};
 
 impl Broker {
-    /// Chooses whether a new fetcher starts by truncating or by fetching (`AbstractFetcherThread.partitionFetchState`).
-    /// It skips the initial truncation if the release reports divergence in fetch responses and the log has a leader
-    /// epoch.
+    /// Chooses whether a new fetcher starts by truncating or by fetching
+    /// (`AbstractFetcherThread.partitionFetchState`). It skips the initial truncation if the
+    /// release reports divergence in fetch responses and the log has a leader epoch.
     pub(super) fn first_phase(&self, leader: Option<BrokerId>, rules: &Rules) -> Phase {
         match (leader, rules.truncation) {
             (None, _) => Phase::Idle,
@@ -27,8 +28,8 @@ impl Broker {
     }
 
     /// If the follower is due to truncate, truncates its log to its HW and returns true
-    /// (`AbstractFetcherThread.truncateToHighWatermark`). This applies only when the Kafka release predates leader
-    /// epochs or the log has none.
+    /// (`AbstractFetcherThread.truncateToHighWatermark`). This applies only when the Kafka release
+    /// predates leader epochs or the log has none.
     pub fn maybe_truncate<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) -> bool {
         let truncating = self.follower().map(|f| f.phase) == Some(Phase::Truncating);
         let by_hw = context.rules().truncation == Truncation::HighWatermark
@@ -42,8 +43,8 @@ impl Broker {
         true
     }
 
-    /// Remembers the HW from a diverging-epoch fetch response, which the follower does not apply to its log. `None`
-    /// clears it.
+    /// Remembers the HW from a diverging-epoch fetch response, which the follower does not apply to
+    /// its log. `None` clears it.
     pub(super) fn set_ignored_hw(&mut self, hw: Option<Offset>) {
         if let Role::Follower(follower) = &mut self.role {
             follower.passed_over_hw = hw;
@@ -99,7 +100,8 @@ impl Broker {
         self.ask_leader(context, sink);
     }
 
-    /// Sends the leader a Fetch, OffsetsForLeaderEpoch or ListOffsets request, depending on the follower's [`Phase`].
+    /// Sends the leader a Fetch, OffsetsForLeaderEpoch or ListOffsets request, depending on the
+    /// follower's [`Phase`].
     pub fn ask_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let id = self.id;
         let settings = context.settings;
@@ -175,8 +177,8 @@ impl Broker {
         self.wait_before_fetch(Rule::FetchBackoff, error, context, sink);
     }
 
-    /// Records a successful fetch. If it returned records or is the first success in this leader epoch, the follower
-    /// also clears the back-off stored by an earlier failed fetch.
+    /// Records a successful fetch. If it returned records or is the first success in this leader
+    /// epoch, the follower also clears the back-off stored by an earlier failed fetch.
     pub(super) fn record_successful_fetch(&mut self, with_records: bool) {
         if let Role::Follower(follower) = &mut self.role {
             if with_records || !follower.answered {
@@ -186,8 +188,8 @@ impl Broker {
         }
     }
 
-    /// Resumes fetching after a truncation. Since Kafka 4.0, the follower waits first if the back-off from an earlier
-    /// failed fetch has not been cleared.
+    /// Resumes fetching after a truncation. Since Kafka 4.0, the follower waits first if the
+    /// back-off from an earlier failed fetch has not been cleared.
     pub(super) fn resume_after_truncation<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let delayed = self.follower().is_some_and(|follower| follower.keeps_delay);
         if context.rules().truncation_delays_again && delayed {

@@ -14,7 +14,8 @@ pub enum Phase {
     Fetching,
     /// The follower is asking the leader for its start and end offsets after OFFSET_OUT_OF_RANGE.
     OutOfRange,
-    /// Stopped by an error, such as an outdated leader epoch, until the leader epoch changes (`onPartitionFenced`).
+    /// Stopped by an error, such as an outdated leader epoch, until the leader epoch changes
+    /// (`onPartitionFenced`).
     Failed,
 }
 
@@ -35,9 +36,9 @@ pub struct Follower {
     pub generation: u32,
     /// When the follower's back-off before its next fetch ends.
     pub backoff_until: Option<Millis>,
-    /// The leader's HW from the last diverging-epoch fetch response, which the follower ignored. Later empty responses
-    /// omit the partition, so the follower's HW stays stale until the leader's HW changes (KIP-227,
-    /// `FetchSession.CachedPartition.maybeUpdateResponseData`).
+    /// The leader's HW from the last diverging-epoch fetch response, which the follower ignored.
+    /// Later empty responses omit the partition, so the follower's HW stays stale until the
+    /// leader's HW changes (KIP-227, `FetchSession.CachedPartition.maybeUpdateResponseData`).
     pub passed_over_hw: Option<Offset>,
     /// Whether the partition still stores the back-off of a failed fetch
     /// (`PartitionFetchState.delay`). Kafka clears it only when records arrive, or at the first

@@ -29,11 +29,13 @@ number! {
     Offset(u64)
 }
 number! {
-    /// The partition's leader epoch. It increases by 1 with each `PartitionChangeRecord` that sets the leader.
+    /// The partition's leader epoch. It increases by 1 with each `PartitionChangeRecord` that sets
+    /// the leader.
     LeaderEpoch(u32)
 }
 number! {
-    /// The version of the partition's state at the controller. It increases by 1 with each `PartitionChangeRecord`.
+    /// The version of the partition's state at the controller. It increases by 1 with each
+    /// `PartitionChangeRecord`.
     PartitionEpoch(u32)
 }
 number! {
@@ -49,7 +51,8 @@ number! {
     ProducerId(u64)
 }
 number! {
-    /// Identifies a produce call: one batch passed to a producer. Calls are numbered in order, from 0.
+    /// Identifies a produce call: one batch passed to a producer. Calls are numbered in order,
+    /// from 0.
     SendId(u32)
 }
 number! {

@@ -12,7 +12,8 @@ use super::message::{AlterPartitionRequest, AlterPartitionResponse, Body, Node};
 use super::rules::ControllerKind;
 use super::sink::{Sink, Timer};
 
-/// The delay before resending an AlterPartition request that failed as a whole (`DefaultAlterPartitionManager`).
+/// The delay before resending an AlterPartition request that failed as a whole
+/// (`DefaultAlterPartitionManager`).
 pub const ALTER_PARTITION_RETRY: Millis = Millis(50);
 
 impl Broker {
@@ -106,10 +107,11 @@ impl Broker {
         );
     }
 
-    /// Proposes an ISR chosen by the scenario script. `isr` must either remove ISR members, which need not be lagging,
-    /// or add exactly one replica that qualifies to join.
+    /// Proposes an ISR chosen by the scenario script. `isr` must either remove ISR members, which
+    /// need not be lagging, or add exactly one replica that qualifies to join.
     ///
-    /// Returns false and does nothing if `isr` does neither, this broker is not the leader, or a change is pending.
+    /// Returns false and does nothing if `isr` does neither, this broker is not the leader, or a
+    /// change is pending.
     pub fn propose_isr<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -165,8 +167,8 @@ impl Broker {
 
         let zookeeper = context.rules().controller == ControllerKind::ZooKeeper;
         if self.alter_partition_in_flight.is_some() && !zookeeper {
-            // Only one AlterPartition request can be in flight, even if newer metadata has made it obsolete
-            // (`DefaultAlterPartitionManager.submit`).
+            // Only one AlterPartition request can be in flight, even if newer metadata has made it
+            // obsolete (`DefaultAlterPartitionManager.submit`).
             return self.alter_partition_failed(KafkaError::OperationNotAttempted, context, sink);
         }
 
@@ -228,14 +230,15 @@ impl Broker {
         if awaits_resend {
             self.send_alter_partition(sink);
         } else {
-            // Newer metadata has made the ISR proposal obsolete. Kafka would resend it and get a partition epoch
-            // error.
+            // Newer metadata has made the ISR proposal obsolete. Kafka would resend it and get a
+            // partition epoch error.
             self.alter_partition_in_flight = None;
         }
     }
 
-    /// Handles an AlterPartition response, or a disconnection if `response` is `None`. A response to an obsolete
-    /// proposal is ignored, except that it frees the broker to send the next request (`kafka-rules.md` 3.4).
+    /// Handles an AlterPartition response, or a disconnection if `response` is `None`. A response
+    /// to an obsolete proposal is ignored, except that it frees the broker to send the next request
+    /// (`kafka-rules.md` 3.4).
     ///
     /// A disconnection or STALE_BROKER_EPOCH is a top-level error: the request is resent after 50
     /// ms and the proposal stays pending
@@ -300,8 +303,8 @@ impl Broker {
             return;
         };
 
-        // Even a successful response counts as a failure if its leader epoch differs from the leader's or its
-        // partition epoch is older. The proposal then stays pending.
+        // Even a successful response counts as a failure if its leader epoch differs from the
+        // leader's or its partition epoch is older. The proposal then stays pending.
         let mismatch = if response.leader_epoch != leader.epoch {
             Some(KafkaError::FencedLeaderEpoch)
         } else if response.partition_epoch < leader.partition_epoch {
@@ -340,8 +343,8 @@ impl Broker {
         self.isr_changed(context, sink);
     }
 
-    /// Drops, keeps or resends the proposed ISR change, depending on the error (`Partition.handleAlterPartitionError`,
-    /// `kafka-rules.md` 3.4).
+    /// Drops, keeps or resends the proposed ISR change, depending on the error
+    /// (`Partition.handleAlterPartitionError`, `kafka-rules.md` 3.4).
     fn alter_partition_failed<S: Sink>(
         &mut self,
         error: KafkaError,
@@ -386,7 +389,8 @@ impl Broker {
     }
 }
 
-/// Builds an event's cause by calling `make`, or returns a placeholder if the sink does not record events.
+/// Builds an event's cause by calling `make`, or returns a placeholder if the sink does not record
+/// events.
 fn cause_if_recorded<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
     if sink.records_events() {
         make()
@@ -395,8 +399,8 @@ fn cause_if_recorded<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
     }
 }
 
-/// Returns the rule that explains a committed ISR change: the leader's own ZooKeeper write in older releases, or else
-/// the controller's AlterPartition response (`kafka-rules.md` 5.8).
+/// Returns the rule that explains a committed ISR change: the leader's own ZooKeeper write in older
+/// releases, or else the controller's AlterPartition response (`kafka-rules.md` 5.8).
 fn isr_commit_rule(context: &Context<'_>) -> Rule {
     if context.rules().leader_writes_isr() {
         Rule::ZooKeeperIsr

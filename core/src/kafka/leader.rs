@@ -1,5 +1,5 @@
-//! Leader-only state and the calculations on it: follower positions, the ISR with any pending proposal, and delayed
-//! produce requests.
+//! Leader-only state and the calculations on it: follower positions, the ISR with any pending
+//! proposal, and delayed produce requests.
 
 use super::context::Context;
 use super::delayed_produce::{EnoughReplicas, PartitionStatus};
@@ -29,8 +29,8 @@ pub struct FollowerState {
     pub last_fetch_leader_leo: Option<Offset>,
     /// Whether the follower has fetched from this leader.
     pub fetched: bool,
-    /// The HW sent in response to the follower's last fetch. Tracked only in Kafka 2.4 and 2.5, where a new HW
-    /// completes a waiting fetch.
+    /// The HW sent in response to the follower's last fetch. Tracked only in Kafka 2.4 and 2.5,
+    /// where a new HW completes a waiting fetch.
     pub last_sent_hw: Offset,
     /// The broker epoch in the follower's last fetch, if it sent one.
     pub broker_epoch: Option<BrokerEpoch>,
@@ -45,8 +45,8 @@ pub struct PendingIsr {
     pub isr: BrokerSet,
     /// The id of the AlterPartition request, or `None` while it waits to be sent or resent.
     pub request: Option<MessageId>,
-    /// Whether the proposed ISR change failed with an error that is not retried. It then stays pending until new
-    /// metadata arrives.
+    /// Whether the proposed ISR change failed with an error that is not retried. It then stays
+    /// pending until new metadata arrives.
     pub stuck: bool,
 }
 
@@ -65,7 +65,8 @@ pub struct ParkedProduce {
     pub required: Offset,
     /// When the request times out.
     pub until: Millis,
-    /// Whether the produce request still waits for replication, and the error to return if it completes now.
+    /// Whether the produce request still waits for replication, and the error to return if it
+    /// completes now.
     pub status: PartitionStatus,
 }
 
@@ -116,8 +117,8 @@ impl Default for FollowerState {
 }
 
 impl FollowerState {
-    /// Whether the follower is at the leader's LEO now, or was last caught up at most `lag_time_max` ago
-    /// (`ReplicaState.isCaughtUp`, `kafka-rules.md` 3.1).
+    /// Whether the follower is at the leader's LEO now, or was last caught up at most
+    /// `lag_time_max` ago (`ReplicaState.isCaughtUp`, `kafka-rules.md` 3.1).
     pub fn is_caught_up(&self, leader_leo: Offset, now: Millis, lag_time_max: Millis) -> bool {
         self.leo == Some(leader_leo) || self.caught_up_within(now, lag_time_max)
     }
@@ -127,8 +128,8 @@ impl FollowerState {
     }
 
     /// Records a fetch and returns whether the follower's LEO changed
-    /// (`Replica.updateFetchStateOrThrow`, `kafka-rules.md` 2.3). `registered` is the follower's broker epoch
-    /// in the leader's metadata.
+    /// (`Replica.updateFetchStateOrThrow`, `kafka-rules.md` 2.3). `registered` is the follower's
+    /// broker epoch in the leader's metadata.
     ///
     /// # Errors
     ///
@@ -211,8 +212,8 @@ impl Leader {
         EnoughReplicas { enough, error }
     }
 
-    /// The ISR used for the HW and for acknowledgements (`maximalIsr`, `kafka-rules.md` 1.2). It includes
-    /// replicas whose addition or removal is pending.
+    /// The ISR used for the HW and for acknowledgements (`maximalIsr`, `kafka-rules.md` 1.2). It
+    /// includes replicas whose addition or removal is pending.
     ///
     /// Pending additions count with ZooKeeper too: `Partition.maybeExpandIsr` holds
     /// `leaderIsrUpdateLock` during the write, so nothing commits under the old ISR meanwhile.
@@ -227,7 +228,8 @@ impl Leader {
         }
     }
 
-    /// Whether a replica may be in the ISR (`Partition.isReplicaIsrEligible`, `kafka-rules.md` 3.3).
+    /// Whether a replica may be in the ISR (`Partition.isReplicaIsrEligible`, `kafka-rules.md`
+    /// 3.3).
     pub fn is_eligible(
         &self,
         replica: BrokerId,
@@ -251,8 +253,8 @@ impl Leader {
         state.fetched && state.broker_epoch.is_none_or(|epoch| epoch == image.epoch)
     }
 
-    /// Whether the HW must wait for a replica outside the ISR, because that replica is caught up and eligible to join
-    /// (`kafka-rules.md` 1.2).
+    /// Whether the HW must wait for a replica outside the ISR, because that replica is caught up
+    /// and eligible to join (`kafka-rules.md` 1.2).
     pub fn counts_outside_isr(
         &self,
         replica: BrokerId,
@@ -315,7 +317,8 @@ impl Leader {
                 let idle = context.rules().idle_follower_stays && state.leo == Some(leo);
                 let late = !idle
                     && !state.caught_up_within(context.now, context.settings.replica_lag_time_max);
-                // Before KIP-16, a follower that lagged by too many records was removed, even if it had just fetched.
+                // Before KIP-16, a follower that lagged by too many records was removed, even if it
+                // had just fetched.
                 let far_behind = max_lag_records
                     .is_some_and(|most| leo.since(state.leo.unwrap_or_default()) > most);
                 late || far_behind

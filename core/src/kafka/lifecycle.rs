@@ -1,4 +1,5 @@
-//! A broker's process: start, registration, heartbeats, controlled shutdown, crash (`kafka-rules.md` 5.3).
+//! A broker's process: start, registration, heartbeats, controlled shutdown, crash
+//! (`kafka-rules.md` 5.3).
 
 use super::broker::{Broker, HwCheckpoint, Process, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -21,8 +22,8 @@ const REGISTRATION_BACKOFF: Millis = Millis(100);
 const REGISTRATION_TIMEOUT: Millis = Millis(60_000);
 
 impl Broker {
-    /// Kills the broker's process. `keep: Some(offset)` models a power loss, which discards the records from that
-    /// offset on.
+    /// Kills the broker's process. `keep: Some(offset)` models a power loss, which discards the
+    /// records from that offset on.
     pub fn crash<S: Sink>(&mut self, context: &Context<'_>, keep: Option<Offset>, sink: &mut S) {
         if self.process == Process::Down {
             return;
@@ -122,7 +123,8 @@ impl Broker {
         self.register(sink);
     }
 
-    /// Shuts down if the broker has not registered yet (`BrokerLifecycleManager.RegistrationTimeoutEvent`).
+    /// Shuts down if the broker has not registered yet
+    /// (`BrokerLifecycleManager.RegistrationTimeoutEvent`).
     pub(super) fn registration_timed_out<S: Sink>(&mut self, incarnation: u32, sink: &mut S) {
         // The timeout covers only the first registration, and an `announced` broker is past that.
         if self.incarnation == incarnation
@@ -133,8 +135,8 @@ impl Broker {
         }
     }
 
-    /// Stops the process after a failed registration. The broker has no broker epoch to save, so its next start counts
-    /// as unclean.
+    /// Stops the process after a failed registration. The broker has no broker epoch to save, so
+    /// its next start counts as unclean.
     fn fail_startup<S: Sink>(&mut self, rule: Rule, sink: &mut S) {
         self.clean_shutdown = None;
         self.end_process(Stop::Clean, rule, self.log.hw(), sink);
@@ -221,7 +223,8 @@ impl Broker {
         let doubled =
             REGISTRATION_BACKOFF.0 << self.registration_attempts.saturating_sub(1).min(16);
         if response.is_none() {
-            // The connection failed. Kafka keeps the registration request queued while it reconnects.
+            // The connection failed. Kafka keeps the registration request queued while it
+            // reconnects.
             Millis(doubled).min(context.settings.heartbeat_interval)
         } else if context.rules().steady_registration_retry {
             context.settings.heartbeat_interval
@@ -377,8 +380,8 @@ impl Broker {
             )
         });
 
-        // Reset the cached metadata first. Otherwise the broker would skip the image as already applied and become
-        // neither leader nor follower.
+        // Reset the cached metadata first. Otherwise the broker would skip the image as already
+        // applied and become neither leader nor follower.
         self.metadata = MetadataImage::default();
         self.apply_metadata(context, &metadata, sink);
     }

@@ -1,7 +1,9 @@
-//! One replica's log: batches, LEO, HW, log start, leader epochs and producers (`kafka-rules.md` 1).
+//! One replica's log: batches, LEO, HW, log start, leader epochs and producers (`kafka-rules.md`
+//! 1).
 //!
-//! Batches are in offset order up to the LEO. Simulated leaders write no gaps, but a compacted log has them and
-//! followers copy them. The first batch may begin before the log start, since deleting records does not split a batch.
+//! Batches are in offset order up to the LEO. Simulated leaders write no gaps, but a compacted log
+//! has them and followers copy them. The first batch may begin before the log start, since deleting
+//! records does not split a batch.
 
 mod lookup;
 
@@ -47,10 +49,11 @@ impl Log {
         }
     }
 
-    /// A log loaded from disk (`LogLoader.load`, `Partition.createLog`); it begins at its first batch, or at 0.
+    /// A log loaded from disk (`LogLoader.load`, `Partition.createLog`); it begins at its first
+    /// batch, or at 0.
     ///
-    /// The HW is the checkpointed one, clamped into the log. Epochs that begin at the LEO or later are forgotten. A batch
-    /// that overlaps with the one before it ends the log.
+    /// The HW is the checkpointed one, clamped into the log. Epochs that begin at the LEO or later
+    /// are forgotten. A batch that overlaps with the one before it ends the log.
     pub fn load(batches: Vec<Batch>, epochs: EpochCache, checkpointed_hw: Offset) -> Log {
         let log_start = batches.first().map_or(Offset(0), |batch| batch.base);
         let mut log = Log::new(log_start);
@@ -81,14 +84,15 @@ impl Log {
         self.log_start
     }
 
-    /// The last stable offset: the HW, or the first unstable offset below it (`UnifiedLog.lastStableOffset`).
+    /// The last stable offset: the HW, or the first unstable offset below it
+    /// (`UnifiedLog.lastStableOffset`).
     pub fn lso(&self) -> Offset {
         self.first_unstable()
             .map_or(self.hw, |first| first.min(self.hw))
     }
 
-    /// The first offset of the oldest transaction that is open, or whose marker the HW has not passed, but not below the
-    /// log start (`UnifiedLog.maybeIncrementFirstUnstableOffset`).
+    /// The first offset of the oldest transaction that is open, or whose marker the HW has not
+    /// passed, but not below the log start (`UnifiedLog.maybeIncrementFirstUnstableOffset`).
     pub fn first_unstable(&self) -> Option<Offset> {
         self.producers
             .first_unstable()
@@ -105,7 +109,8 @@ impl Log {
         &self.epochs
     }
 
-    /// The state of each idempotent producer that has written to this log, including its transactions.
+    /// The state of each idempotent producer that has written to this log, including its
+    /// transactions.
     pub fn producers(&self) -> &ProducerStates {
         &self.producers
     }
@@ -206,7 +211,8 @@ impl Log {
         true
     }
 
-    /// Deletes all records and restarts the log at offset `start` (`UnifiedLog.truncateFullyAndStartAt`).
+    /// Deletes all records and restarts the log at offset `start`
+    /// (`UnifiedLog.truncateFullyAndStartAt`).
     pub fn truncate_fully(&mut self, start: Offset) {
         *self = Log::new(start);
     }
@@ -266,7 +272,8 @@ impl Log {
         self.producers.evict_before(self.log_start);
     }
 
-    /// First offsets of the aborted transactions that lie in `from..to` (`UnifiedLog.collectAbortedTransactions`).
+    /// First offsets of the aborted transactions that lie in `from..to`
+    /// (`UnifiedLog.collectAbortedTransactions`).
     pub fn aborted_transactions(&self, from: Offset, to: Offset) -> Vec<Offset> {
         self.producers
             .aborted_between(from, to)

@@ -1,5 +1,6 @@
-//! A map and a set stored as sorted vectors. The model's maps are small (brokers, links, requests in flight) and its
-//! states are cloned often. A vector clones with one allocation, where a `BTreeMap` needs one per node.
+//! A map and a set stored as sorted vectors. The model's maps are small (brokers, links, requests
+//! in flight) and its states are cloned often. A vector clones with one allocation, where a
+//! `BTreeMap` needs one per node.
 
 use std::borrow::Borrow;
 

@@ -114,7 +114,8 @@ pub struct ProduceResponse {
     pub send: SendId,
     /// The attempt number, starting at 1.
     pub attempt: u32,
-    /// The batch's base offset, or the error that failed the request. A duplicate gets the original batch's offset.
+    /// The batch's base offset, or the error that failed the request. A duplicate gets the original
+    /// batch's offset.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
     pub result: Result<Offset, KafkaError>,
 }
@@ -338,8 +339,8 @@ pub struct MetadataImage {
     pub brokers: Vec<BrokerImage>,
     /// The topic's `min.insync.replicas`.
     pub min_insync_replicas: u32,
-    /// `unclean.leader.election.enable`. Up to Kafka 2.0.0, a follower that is ahead of its leader reads it to decide
-    /// whether to truncate or exit.
+    /// `unclean.leader.election.enable`. Up to Kafka 2.0.0, a follower that is ahead of its leader
+    /// reads it to decide whether to truncate or exit.
     pub unclean_leader_election: bool,
 }
 

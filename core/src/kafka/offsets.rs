@@ -12,13 +12,15 @@ use super::settings::Isolation;
 use super::sink::Sink;
 
 impl Broker {
-    /// Looks up the end offset of a leader epoch (`Partition.lastOffsetForLeaderEpoch`). With `only_leader` false, a
-    /// follower can do the lookup too.
+    /// Looks up the end offset of a leader epoch (`Partition.lastOffsetForLeaderEpoch`). With
+    /// `only_leader` false, a follower can do the lookup too.
     ///
     /// # Errors
     ///
-    /// - FENCED_LEADER_EPOCH or UNKNOWN_LEADER_EPOCH: `current` is older or newer than this broker's leader epoch.
-    /// - NOT_LEADER_OR_FOLLOWER: this broker is neither leader nor follower, or is a follower and `only_leader` is set.
+    /// - FENCED_LEADER_EPOCH or UNKNOWN_LEADER_EPOCH: `current` is older or newer than this
+    ///   broker's leader epoch.
+    /// - NOT_LEADER_OR_FOLLOWER: this broker is neither leader nor follower, or is a follower and
+    ///   `only_leader` is set.
     pub fn epoch_end(
         &self,
         asked: impl Into<Option<LeaderEpoch>>,
@@ -60,9 +62,10 @@ impl Broker {
         sink.reply(Node::Broker(self.id), from, request, body);
     }
 
-    /// The latest offset to report in ListOffsets: the LEO to a replica, and the HW or LSO to a client. Since KIP-207,
-    /// a client gets OFFSET_NOT_AVAILABLE until the HW reaches the start offset of the current leader epoch
-    /// (`Partition.fetchOffsetForTimestamp`, `kafka-rules.md` 1.5).
+    /// The latest offset to report in ListOffsets: the LEO to a replica, and the HW or LSO to a
+    /// client. Since KIP-207, a client gets OFFSET_NOT_AVAILABLE until the HW reaches the start
+    /// offset of the current leader epoch (`Partition.fetchOffsetForTimestamp`, `kafka-rules.md`
+    /// 1.5).
     ///
     /// # Errors
     /// NOT_LEADER_OR_FOLLOWER, OFFSET_NOT_AVAILABLE, epoch errors.

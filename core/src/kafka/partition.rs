@@ -2,7 +2,8 @@
 
 use super::ids::{BrokerId, BrokerSet, LeaderEpoch, PartitionEpoch};
 
-/// The leader recovery state (KIP-704): whether the leader is still recovering from an unclean election.
+/// The leader recovery state (KIP-704): whether the leader is still recovering from an unclean
+/// election.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(rename_all = "UPPERCASE"))]
@@ -34,7 +35,8 @@ pub struct PartitionState {
     pub isr: BrokerSet,
     /// Eligible leader replicas.
     pub elr: BrokerSet,
-    /// The last known ELR. Despite the name, every Kafka release stores at most one broker here: the last known leader.
+    /// The last known ELR. Despite the name, every Kafka release stores at most one broker here:
+    /// the last known leader.
     pub last_known_elr: Vec<BrokerId>,
     /// The leader, or `None` if the partition is offline.
     pub leader: Option<BrokerId>,

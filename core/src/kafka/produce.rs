@@ -1,5 +1,5 @@
-//! Produce requests at a broker (`ReplicaManager.appendRecords`, `Partition.appendRecordsToLeader`; `kafka-rules.md`
-//! 4.1).
+//! Produce requests at a broker (`ReplicaManager.appendRecords`, `Partition.appendRecordsToLeader`;
+//! `kafka-rules.md` 4.1).
 
 use super::broker::{Broker, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -106,8 +106,8 @@ impl Broker {
         }
     }
 
-    /// Appends a transaction marker, which the coordinator writes with `acks=all` (`kafka-rules.md` 7).
-    /// Returns false if this broker is not the leader or is below min ISR.
+    /// Appends a transaction marker, which the coordinator writes with `acks=all` (`kafka-rules.md`
+    /// 7). Returns false if this broker is not the leader or is below min ISR.
     pub fn write_marker<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -136,8 +136,8 @@ impl Broker {
         true
     }
 
-    /// Before KIP-360, rejects a batch whose producer is unknown to the log, unless the batch starts at sequence number
-    /// 0 (`ProducerAppendInfo.checkSequence`).
+    /// Before KIP-360, rejects a batch whose producer is unknown to the log, unless the batch
+    /// starts at sequence number 0 (`ProducerAppendInfo.checkSequence`).
     fn check_known_producer(
         &self,
         stamp: Option<ProducerStamp>,

@@ -27,15 +27,15 @@ use sequences::SequenceState;
 /// The clients' `metadata.max.age.ms`.
 pub const METADATA_MAX_AGE: Millis = Millis(300_000);
 
-/// The number of retries that the simulator waits for before it may end a run. Applies only before KIP-91
-/// (`delivery.timeout.ms`), when a send has no deadline.
+/// The number of retries that the simulator waits for before it may end a run. Applies only before
+/// KIP-91 (`delivery.timeout.ms`), when a send has no deadline.
 const AWAITED_ATTEMPTS: u32 = 10;
 
 /// The result of a client's metadata request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeaderLookup {
-    /// The leader in the newest metadata of any reachable broker. With [`ProducerMetadata::Fresh`] it comes from
-    /// the controller instead.
+    /// The leader in the newest metadata of any reachable broker. With [`ProducerMetadata::Fresh`]
+    /// it comes from the controller instead.
     pub leader: Option<BrokerId>,
     /// Whether `leader` accepts connections.
     pub leader_up: bool,
@@ -50,19 +50,21 @@ pub struct LeaderLookup {
 pub struct Producer {
     /// Every produce call, indexed by its `SendId`.
     pub calls: Vec<Call>,
-    /// The id, epoch and next sequence number of each idempotent producer. Index 0 is the default producer.
+    /// The id, epoch and next sequence number of each idempotent producer. Index 0 is the default
+    /// producer.
     pub identities: Vec<Identity>,
     /// The partition's leader according to the producers' cached metadata.
     pub known_leader: Option<BrokerId>,
     pub(crate) reachability: Reachability,
-    /// The time by which all produce calls so far will have expired. The simulator waits until then for incomplete
-    /// calls.
+    /// The time by which all produce calls so far will have expired. The simulator waits until then
+    /// for incomplete calls.
     pub(crate) deadline: Millis,
     /// The last time that any produce call completed.
     pub(crate) completed_at: Millis,
     /// The log start offset of the broker that sent the latest produce error.
     pub(crate) log_start: Offset,
-    /// Whether the producer has asked for metadata that no broker could give yet. It keeps asking even while idle.
+    /// Whether the producer has asked for metadata that no broker could give yet. It keeps asking
+    /// even while idle.
     pub(crate) awaits_metadata: bool,
     /// The leader epoch of the metadata that named `known_leader`.
     known_epoch: LeaderEpoch,
@@ -76,8 +78,8 @@ pub struct Producer {
     open_from: usize,
 }
 
-/// Whether the producer acts as a low-level client: one request per produce call, with no retries and no metadata
-/// cache.
+/// Whether the producer acts as a low-level client: one request per produce call, with no retries
+/// and no metadata cache.
 fn is_raw(context: &Context<'_>) -> bool {
     context.settings.producer_metadata == ProducerMetadata::Fresh
 }
@@ -97,7 +99,8 @@ impl Producer {
         send
     }
 
-    /// Queues a batch without sending it. `identity` selects an idempotent batch's producer id and epoch from `identities`.
+    /// Queues a batch without sending it. `identity` selects an idempotent batch's producer id and
+    /// epoch from `identities`.
     pub(crate) fn enqueue<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -190,7 +193,8 @@ impl Producer {
         self.resolve_sequences(context);
 
         for client in 0..self.clients.len() {
-            // Batches are sent in queue order, so one that cannot be sent yet blocks those behind it.
+            // Batches are sent in queue order, so one that cannot be sent yet blocks those behind
+            // it.
             while let Some(&index) = self.clients[client].waiting.front() {
                 if self.calls[index].is_open() && !self.try_send(index, context, lookup, sink) {
                     break;
@@ -258,7 +262,8 @@ impl Producer {
             self.refresh_metadata(lookup);
             let accepts = self.known_leader == lookup.leader && lookup.leader_up;
             if !self.is_ready(index, context, accepts) {
-                // Start the next connection attempt now, because the refreshed metadata may name a blackholed leader again.
+                // Start the next connection attempt now, because the refreshed metadata may name a
+                // blackholed leader again.
                 self.reachability
                     .poll_connection_attempt(self.known_leader, context);
                 return None;
@@ -288,8 +293,8 @@ impl Producer {
         }
     }
 
-    /// Whether a call's retry may skip its back-off because the leader has changed (`RecordAccumulator.shouldBackoff`,
-    /// KIP-951).
+    /// Whether a call's retry may skip its back-off because the leader has changed
+    /// (`RecordAccumulator.shouldBackoff`, KIP-951).
     fn has_new_leader(&self, index: usize, context: &Context<'_>) -> bool {
         let call = &self.calls[index];
         context.rules().leader_hint
@@ -428,8 +433,8 @@ impl Producer {
         });
     }
 
-    /// Returns the blackholed leader that the producer is trying to connect to. An attempt lasts up to
-    /// [`CONNECTION_SETUP_TIMEOUT`].
+    /// Returns the blackholed leader that the producer is trying to connect to. An attempt lasts up
+    /// to [`CONNECTION_SETUP_TIMEOUT`].
     pub fn connecting_to(&self) -> Option<BrokerId> {
         let (broker, _) = self.reachability.connecting?;
         self.known_leader.filter(|leader| *leader == broker)

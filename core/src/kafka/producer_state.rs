@@ -1,7 +1,9 @@
-//! A log's producer state: recent batches (idempotence, `kafka-rules.md` 4.3) and transactions (`kafka-rules.md` 7).
+//! A log's producer state: recent batches (idempotence, `kafka-rules.md` 4.3) and transactions
+//! (`kafka-rules.md` 7).
 //!
-//! Leaders and followers derive the same state from their batches, so a new leader recognises a retry of a batch it
-//! holds. Only the leader validates before appending. Not modelled: `producer.id.expiration.ms` (one idle day).
+//! Leaders and followers derive the same state from their batches, so a new leader recognises a
+//! retry of a batch it holds. Only the leader validates before appending. Not modelled:
+//! `producer.id.expiration.ms` (one idle day).
 
 use super::error::KafkaError;
 use super::ids::{Offset, ProducerId};
@@ -108,8 +110,8 @@ impl ProducerStates {
     ///
     /// # Errors
     /// - INVALID_PRODUCER_EPOCH: the epoch is older than the known one.
-    /// - OUT_OF_ORDER_SEQUENCE_NUMBER: in the known epoch the first sequence number must follow the last one, in a newer
-    ///   one it must be 0. From a producer that is not known, any is taken.
+    /// - OUT_OF_ORDER_SEQUENCE_NUMBER: in the known epoch the first sequence number must follow the
+    ///   last one, in a newer one it must be 0. From a producer that is not known, any is taken.
     /// - INVALID_TXN_STATE: the producer has an open transaction and the batch is not part of it.
     pub fn validate(&self, stamp: &ProducerStamp) -> Result<(), KafkaError> {
         self.validate_epoch(stamp)?;
@@ -205,7 +207,8 @@ impl ProducerStates {
         self.aborted.retain(|ended| ended.marker >= start);
     }
 
-    /// Forgets the producers with no batch at or after `start` (`ProducerStateManager.truncateHead` before 2.4).
+    /// Forgets the producers with no batch at or after `start` (`ProducerStateManager.truncateHead`
+    /// before 2.4).
     pub fn evict_before(&mut self, start: Offset) {
         self.entries
             .retain(|entry| entry.batches.last().is_some_and(|batch| batch.end > start));

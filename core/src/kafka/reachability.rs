@@ -3,8 +3,9 @@
 use super::context::Context;
 use super::ids::{BrokerId, BrokerSet, Millis};
 
-/// How long a client waits for a new connection: Kafka's default `socket.connection.setup.timeout.ms`. Only a
-/// connection to a blackholed broker (one whose packets are all dropped) takes this long.
+/// How long a client waits for a new connection: Kafka's default
+/// `socket.connection.setup.timeout.ms`. Only a connection to a blackholed broker (one whose
+/// packets are all dropped) takes this long.
 pub const CONNECTION_SETUP_TIMEOUT: Millis = Millis(10_000);
 
 /// The brokers that a client cannot talk to although they may be running.
@@ -16,7 +17,8 @@ pub(crate) struct Reachability {
     pub silent: BrokerSet,
     /// The brokers whose packets are all dropped, so that even a new connection hangs.
     pub blackholed: BrokerSet,
-    /// The blackholed broker that the client is connecting to, and the time at which that attempt times out.
+    /// The blackholed broker that the client is connecting to, and the time at which that attempt
+    /// times out.
     pub connecting: Option<(BrokerId, Millis)>,
 }
 
@@ -25,9 +27,10 @@ impl Reachability {
         !self.cut.contains(broker) && !self.silent.contains(broker)
     }
 
-    /// Starts or continues a connection attempt to `broker`, and returns whether it hangs because the broker is blackholed.
-    /// The client refreshes its metadata only after the attempt times out (`NetworkClient.handleTimedOutConnections`).
-    /// Always false before Kafka 2.7, which has no connection setup timeout.
+    /// Starts or continues a connection attempt to `broker`, and returns whether it hangs because
+    /// the broker is blackholed. The client refreshes its metadata only after the attempt times out
+    /// (`NetworkClient.handleTimedOutConnections`). Always false before Kafka 2.7, which has no
+    /// connection setup timeout.
     pub fn poll_connection_attempt(
         &mut self,
         broker: Option<BrokerId>,

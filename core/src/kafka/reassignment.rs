@@ -9,7 +9,8 @@ pub enum Completion {
     Added,
     /// Every replica of the target assignment must be in the ISR.
     Targets,
-    /// The replicas being added must be in the ISR. If the replication factor falls, so must every target replica.
+    /// The replicas being added must be in the ISR. If the replication factor falls, so must every
+    /// target replica.
     TargetsIfShrinking,
 }
 

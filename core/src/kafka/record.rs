@@ -1,4 +1,5 @@
-//! Record batches. No code iterates over single offsets, so the cost of a batch is independent of its size.
+//! Record batches. No code iterates over single offsets, so the cost of a batch is independent of
+//! its size.
 
 use super::ids::{LeaderEpoch, Offset, ProducerId};
 
@@ -16,7 +17,8 @@ pub struct ProducerStamp {
     pub transactional: bool,
 }
 
-/// The number of distinct sequence numbers: 2147483647 is followed by 0 (`DefaultRecordBatch.incrementSequence`).
+/// The number of distinct sequence numbers: 2147483647 is followed by 0
+/// (`DefaultRecordBatch.incrementSequence`).
 const SEQUENCES: u64 = 1 << 31;
 
 impl ProducerStamp {
@@ -35,8 +37,8 @@ impl ProducerStamp {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Payload {
-    /// Application records with consecutive ids. Ids count produced records from 1 and are displayed as m1, m2 and so
-    /// on.
+    /// Application records with consecutive ids. Ids count produced records from 1 and are
+    /// displayed as m1, m2 and so on.
     Records {
         /// The id of the batch's first record.
         first: u64,
@@ -46,7 +48,8 @@ pub enum Payload {
         /// Whether the marker commits the transaction rather than aborting it.
         commit: bool,
     },
-    /// Records that were already in the log when the run began. Only their offsets and leader epoch are known.
+    /// Records that were already in the log when the run began. Only their offsets and leader epoch
+    /// are known.
     Before,
 }
 
@@ -62,7 +65,8 @@ pub struct Batch {
     pub epoch: LeaderEpoch,
     /// The producer id, epoch and sequence number, if the batch is idempotent or transactional.
     pub producer: Option<ProducerStamp>,
-    /// The batch's content: application records, a transaction marker, or records that predate the simulation.
+    /// The batch's content: application records, a transaction marker, or records that predate the
+    /// simulation.
     pub payload: Payload,
 }
 
@@ -87,8 +91,8 @@ impl Batch {
         (count > 0).then_some(Batch { count, ..*self })
     }
 
-    /// Returns the part of the batch from offset `start` on, or `None` if that is empty. The first record id and
-    /// sequence number advance to match.
+    /// Returns the part of the batch from offset `start` on, or `None` if that is empty. The first
+    /// record id and sequence number advance to match.
     pub fn starting_at(&self, start: Offset) -> Option<Batch> {
         let dropped = start.since(self.base);
         if dropped == 0 {
@@ -111,7 +115,8 @@ impl Batch {
         })
     }
 
-    /// Whether two batches hold the same record at `offset`, with the same leader epoch and producer fields.
+    /// Whether two batches hold the same record at `offset`, with the same leader epoch and
+    /// producer fields.
     pub fn agrees_at(&self, other: &Batch, offset: Offset) -> bool {
         let record = |batch: &Batch| batch.starting_at(offset)?.up_to(offset.plus(1));
         record(self) == record(other)

@@ -1,4 +1,5 @@
-//! Applies metadata to a broker, making it leader or follower (`ReplicaManager.applyDelta`, `kafka-rules.md` 6.1).
+//! Applies metadata to a broker, making it leader or follower (`ReplicaManager.applyDelta`,
+//! `kafka-rules.md` 6.1).
 
 use super::broker::{Broker, Process, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -59,8 +60,9 @@ impl Broker {
         if changed && !partition.replicas.contains(&self.id) {
             self.delete_replica(context, sink);
         } else if changed {
-            // Kafka applies the partition change before the config change, so the HW check here uses the old min ISR. A
-            // lowered min ISR takes effect only at the next append or fetch. Observed on real clusters.
+            // Kafka applies the partition change before the config change, so the HW check here
+            // uses the old min ISR. A lowered min ISR takes effect only at the next append or
+            // fetch. Observed on real clusters.
             if !is_first_image {
                 self.metadata.min_insync_replicas = known.min_insync_replicas;
             }
@@ -275,16 +277,17 @@ impl Broker {
         true
     }
 
-    /// Whether this broker should stop fetching because it is shutting down and has left the ISR. As a result, a leader
-    /// that shuts down does not truncate the records that the new leader lacks (KIP-841, Kafka 3.3;
-    /// `ReplicaManager.applyLocalFollowersDelta`).
+    /// Whether this broker should stop fetching because it is shutting down and has left the ISR.
+    /// As a result, a leader that shuts down does not truncate the records that the new leader
+    /// lacks (KIP-841, Kafka 3.3; `ReplicaManager.applyLocalFollowersDelta`).
     fn stops_fetching(&self, partition: &PartitionState, rules: &Rules) -> bool {
         self.process == Process::ShuttingDown
             && rules.fenced_kept_out_of_isr
             && !partition.isr.contains(self.id)
     }
 
-    /// The broker's current leader epoch and partition epoch, or `None` if it is neither leader nor follower.
+    /// The broker's current leader epoch and partition epoch, or `None` if it is neither leader nor
+    /// follower.
     fn known_epochs(&self) -> Option<(LeaderEpoch, PartitionEpoch)> {
         match &self.role {
             Role::Leader(leader) => Some((leader.epoch, leader.partition_epoch)),

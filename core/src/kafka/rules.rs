@@ -1,4 +1,5 @@
-//! The version-dependent behaviour of a Kafka release, as flags derived from the feature table in [`super::release`].
+//! The version-dependent behaviour of a Kafka release, as flags derived from the feature table in
+//! [`super::release`].
 //!
 //! The state machines read these flags and never compare version numbers.
 
@@ -18,7 +19,8 @@ pub enum Truncation {
     /// KIP-279 (2.0): the response also has an epoch. The follower repeats the request until both
     /// logs have that epoch.
     LeaderEpochAndOffset,
-    /// KAFKA-10554 (2.8): the fetch carries `lastFetchedEpoch`, the leader answers with `divergingEpoch`.
+    /// KAFKA-10554 (2.8): the fetch carries `lastFetchedEpoch`, the leader answers with
+    /// `divergingEpoch`.
     InFetch,
 }
 
@@ -42,13 +44,14 @@ pub enum LastKnownLeader {
     ByLeader,
 }
 
-/// The version-dependent behaviour of a Kafka release. Scenario scripts and the model checker can override individual
-/// fields.
+/// The version-dependent behaviour of a Kafka release. Scenario scripts and the model checker can
+/// override individual fields.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rules {
     /// How a follower finds its truncation point.
     pub truncation: Truncation,
-    /// KIP-320 (2.1): Fetch and OffsetsForLeaderEpoch requests carry the leader epoch, and a mismatch is rejected.
+    /// KIP-320 (2.1): Fetch and OffsetsForLeaderEpoch requests carry the leader epoch, and a
+    /// mismatch is rejected.
     pub epoch_fencing: bool,
     /// KAFKA-7415 (2.0.1): a new leader records its epoch's start offset at election, before any
     /// write.
@@ -79,35 +82,42 @@ pub struct Rules {
     pub last_known_leader_must_be_live: bool,
     /// An ISR shrink also bumps the leader epoch (metadata version below 3.6-IV0, KAFKA-15021).
     pub leader_epoch_bump_on_isr_shrink: bool,
-    /// Since 4.0: after truncating, a follower repeats the back-off of its last failed fetch, unless it has received
-    /// records since that failure. Observed on 4.4.0.
+    /// Since 4.0: after truncating, a follower repeats the back-off of its last failed fetch,
+    /// unless it has received records since that failure. Observed on 4.4.0.
     pub truncation_delays_again: bool,
     /// KAFKA-18723 (4.1, 4.0.1): a follower skips batches of an epoch higher than its own.
     pub higher_epoch_batches_skipped: bool,
-    /// 2.4 and 2.5 (KAFKA-8443): the leader completes followers' waiting fetches as soon as the HW advances.
+    /// 2.4 and 2.5 (KAFKA-8443): the leader completes followers' waiting fetches as soon as the HW
+    /// advances.
     pub hw_wakes_follower_fetch: bool,
-    /// Whether the controller reads `unclean.leader.election.enable`. The ZooKeeper controller did; the KRaft one does since
-    /// 3.9 (KAFKA-12670), and before that only an ElectLeaders call elected uncleanly (seen on 3.6.2 and 3.7.2).
+    /// Whether the controller reads `unclean.leader.election.enable`. The ZooKeeper controller did;
+    /// the KRaft one does since 3.9 (KAFKA-12670), and before that only an ElectLeaders call
+    /// elected uncleanly (seen on 3.6.2 and 3.7.2).
     pub unclean_election_config: bool,
-    /// 3.9 (KAFKA-12670): the controller periodically tries an unclean election for leaderless partitions that allow
-    /// it.
+    /// 3.9 (KAFKA-12670): the controller periodically tries an unclean election for leaderless
+    /// partitions that allow it.
     pub unclean_election_timer: bool,
     /// 4.0 (KIP-966): a broker that registers after an unclean shutdown leaves the ELR.
     pub unclean_registration_leaves_elr: bool,
-    /// Up to 2.0.0: if unclean election is off, a follower that is ahead of its leader exits instead of truncating.
+    /// Up to 2.0.0: if unclean election is off, a follower that is ahead of its leader exits
+    /// instead of truncating.
     pub exits_rather_than_truncate: bool,
-    /// Kafka 0.8.2 and older (removed by KIP-16): a follower this many records behind leaves the ISR.
+    /// Kafka 0.8.2 and older (removed by KIP-16): a follower this many records behind leaves the
+    /// ISR.
     pub replica_lag_max_messages: Option<u64>,
-    /// Whether a leader answers OffsetsForLeaderEpoch for an epoch newer than its own with its latest epoch and LEO, as
-    /// published models of KIP-279 assume. Real releases return "undefined", and the follower truncates to its HW.
+    /// Whether a leader answers OffsetsForLeaderEpoch for an epoch newer than its own with its
+    /// latest epoch and LEO, as published models of KIP-279 assume. Real releases return
+    /// "undefined", and the follower truncates to its HW.
     pub higher_epoch_answered: bool,
     /// KIP-392 (2.4): the leader redirects a consumer to a replica in the consumer's rack.
     pub preferred_read_replica: bool,
     /// KIP-360 (2.5): an idempotent producer recovers from a sequence error by bumping its epoch.
     pub producer_epoch_bump: bool,
-    /// KIP-207 (2.2): `ListOffsets(latest)` answers OFFSET_NOT_AVAILABLE while HW < leader epoch start.
+    /// KIP-207 (2.2): `ListOffsets(latest)` answers OFFSET_NOT_AVAILABLE while HW < leader epoch
+    /// start.
     pub offset_not_available: bool,
-    /// Whether the release supports idempotent producers, whose batches carry a producer id and sequence numbers.
+    /// Whether the release supports idempotent producers, whose batches carry a producer id and
+    /// sequence numbers.
     pub idempotence: bool,
     /// Whether the release supports transactions.
     pub transactions: bool,
@@ -123,25 +133,27 @@ pub struct Rules {
     pub leader_rebalance: bool,
     /// Whether an unclean election sets the leader recovery state to RECOVERING (KIP-704).
     pub leader_recovery: bool,
-    /// Whether a broker retries a failed registration once per heartbeat interval, instead of with exponential
-    /// back-off.
+    /// Whether a broker retries a failed registration once per heartbeat interval, instead of with
+    /// exponential back-off.
     pub steady_registration_retry: bool,
     /// The producer has `delivery.timeout.ms`.
     pub delivery_timeout: bool,
     /// Whether the consumer checks its position for log truncation after a leader change (KIP-320).
     pub consumer_validates_position: bool,
-    /// Whether a client reports its own request timeout as REQUEST_TIMED_OUT rather than NETWORK_EXCEPTION.
+    /// Whether a client reports its own request timeout as REQUEST_TIMED_OUT rather than
+    /// NETWORK_EXCEPTION.
     pub client_timeout_error: bool,
     /// Client back-off doubles up to `retry.backoff.max.ms`.
     pub exponential_backoff: bool,
     /// Whether a broker's error response tells the client the new leader (KIP-951).
     pub leader_hint: bool,
-    /// Whether the leader verifies that a transaction is open before appending its records (KIP-890).
+    /// Whether the leader verifies that a transaction is open before appending its records
+    /// (KIP-890).
     pub transaction_verification: bool,
     /// Every transaction bumps the producer epoch.
     pub transaction_v2: bool,
-    /// The error returned when a producer unknown to the log sends a batch with a nonzero first sequence number. `None`
-    /// means that such a batch is accepted.
+    /// The error returned when a producer unknown to the log sends a batch with a nonzero first
+    /// sequence number. `None` means that such a batch is accepted.
     pub unknown_producer_error: Option<KafkaError>,
     /// NOT_LEADER_OR_FOLLOWER, or NOT_LEADER_FOR_PARTITION before 2.6.
     pub not_leader_error: KafkaError,
@@ -247,24 +259,28 @@ impl Rules {
         self.controller == ControllerKind::ZooKeeper && !self.maximal_isr
     }
 
-    /// Whether the controller reads `unclean.leader.election.enable`, as the ZooKeeper one always did.
+    /// Whether the controller reads `unclean.leader.election.enable`, as the ZooKeeper one always
+    /// did.
     pub fn reads_unclean_config(&self) -> bool {
         self.unclean_election_config || self.controller == ControllerKind::ZooKeeper
     }
 
-    /// Whether a replica needs its current broker epoch to join the ISR. With ZooKeeper, neither the leader
-    /// (`Partition.isReplicaIsrEligible`) nor the controller (`KafkaController.tryProcessAlterPartition`) checks the epoch.
+    /// Whether a replica needs its current broker epoch to join the ISR. With ZooKeeper, neither
+    /// the leader (`Partition.isReplicaIsrEligible`) nor the controller
+    /// (`KafkaController.tryProcessAlterPartition`) checks the epoch.
     pub(crate) fn checks_broker_epoch(&self) -> bool {
         self.broker_epoch_check && self.controller == ControllerKind::KRaft
     }
 
-    /// Whether the controller periodically retries an unclean election. The ZooKeeper controller never does.
+    /// Whether the controller periodically retries an unclean election. The ZooKeeper controller
+    /// never does.
     pub fn retries_unclean_election(&self) -> bool {
         self.unclean_election_timer && self.controller == ControllerKind::KRaft
     }
 
-    /// Returns the rule for when a reassignment is complete. In every release, the ZooKeeper controller waits until all
-    /// target replicas are in the ISR (`KafkaController.isReassignmentComplete`).
+    /// Returns the rule for when a reassignment is complete. In every release, the ZooKeeper
+    /// controller waits until all target replicas are in the ISR
+    /// (`KafkaController.isReassignmentComplete`).
     pub(crate) fn reassignment_completion(&self) -> Completion {
         match self.controller {
             ControllerKind::ZooKeeper => Completion::Targets,
@@ -272,8 +288,8 @@ impl Rules {
         }
     }
 
-    /// The error to report for a rejected ISR change. This is `error`, unless the leader writes to ZooKeeper itself:
-    /// that failure has no Kafka error code, so it becomes UNKNOWN_SERVER_ERROR.
+    /// The error to report for a rejected ISR change. This is `error`, unless the leader writes to
+    /// ZooKeeper itself: that failure has no Kafka error code, so it becomes UNKNOWN_SERVER_ERROR.
     pub(crate) fn isr_change_error(&self, error: KafkaError) -> KafkaError {
         if self.leader_writes_isr() {
             KafkaError::UnknownServerError

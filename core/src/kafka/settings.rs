@@ -70,11 +70,12 @@ pub enum FetchMode {
     Manual,
 }
 
-/// Whether leaders propose ISR changes automatically or only on a scenario script's `propose-isr` command.
+/// Whether leaders propose ISR changes automatically or only on a scenario script's `propose-isr`
+/// command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum IsrMode {
-    /// Leaders change the ISR as in Kafka: the periodic `isr-expiration` task shrinks it, and follower fetches expand
-    /// it.
+    /// Leaders change the ISR as in Kafka: the periodic `isr-expiration` task shrinks it, and
+    /// follower fetches expand it.
     Auto,
     /// Leaders send AlterPartition only in a `propose-isr` step.
     Manual,
@@ -86,33 +87,37 @@ pub enum ProducerMetadata {
     /// Like the Java client: caches the leader until an error or a disconnection. A batch with no
     /// reachable leader waits until `delivery.timeout.ms`.
     Cached,
-    /// Asks the controller for the leader before every request, and fails immediately if it cannot send. This matches
-    /// the low-level clients used to record traces from real clusters.
+    /// Asks the controller for the leader before every request, and fails immediately if it cannot
+    /// send. This matches the low-level clients used to record traces from real clusters.
     Fresh,
 }
 
 /// The source of default values for the settings that a scenario script omits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Defaults {
-    /// Highwater's own defaults ([`Settings::default`]), which are the same for every Kafka release.
+    /// Highwater's own defaults ([`Settings::default`]), which are the same for every Kafka
+    /// release.
     Lab,
     /// The chosen Kafka release's defaults.
     Kafka,
 }
 
-/// The settings of a simulation run. [`Settings::default`] gives the values that the web app starts with.
+/// The settings of a simulation run. [`Settings::default`] gives the values that the web app starts
+/// with.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Settings {
     /// The Kafka release line from which [`Settings::rules`] is derived.
     pub version: Version,
-    /// The Kafka patch number, if that patch release changes the simulated behaviour. See [`Release`].
+    /// The Kafka patch number, if that patch release changes the simulated behaviour. See
+    /// [`Release`].
     pub patch: Option<u32>,
-    /// The major and minor version that the user asked for, if [`Version`] has no variant for it. See
-    /// [`Release::unknown_line`].
+    /// The major and minor version that the user asked for, if [`Version`] has no variant for it.
+    /// See [`Release::unknown_line`].
     pub unknown_line: Option<(u32, u32)>,
     /// Whether omitted settings take Highwater's defaults or those of the chosen Kafka release.
     pub defaults: Defaults,
-    /// The version-dependent behaviour of the Kafka release, with any overrides from the scenario script.
+    /// The version-dependent behaviour of the Kafka release, with any overrides from the scenario
+    /// script.
     pub rules: Rules,
     /// All brokers of the cluster, ascending; contains every replica.
     pub brokers: Vec<BrokerId>,
@@ -129,8 +134,8 @@ pub struct Settings {
     /// `enable.idempotence` as configured. See [`Settings::idempotence_in_force`] for the effective
     /// value.
     pub idempotence: bool,
-    /// Whether idempotence is on by Kafka's default rather than set explicitly. If so, a conflicting setting turns it
-    /// off without an error.
+    /// Whether idempotence is on by Kafka's default rather than set explicitly. If so, a
+    /// conflicting setting turns it off without an error.
     pub idempotence_by_default: bool,
     /// `retries` of the producer.
     pub retries: u32,
@@ -183,7 +188,8 @@ pub struct Settings {
     pub consumer_fetch_min_bytes: u64,
     /// The consumer's `auto.offset.reset`.
     pub auto_offset_reset: OffsetReset,
-    /// Whether the consumer's client library detects log truncation (KIP-320). Ignored in releases without KIP-320.
+    /// Whether the consumer's client library detects log truncation (KIP-320). Ignored in releases
+    /// without KIP-320.
     pub consumer_validates_position: bool,
     /// The consumer's `request.timeout.ms`.
     pub consumer_request_timeout: Millis,
@@ -202,16 +208,18 @@ pub struct Settings {
     pub record_bytes: u64,
     /// Whether followers fetch continuously or only on a scenario script's `fetch` command.
     pub fetch_mode: FetchMode,
-    /// Whether leaders propose ISR changes automatically or only on a scenario script's `propose-isr` command.
+    /// Whether leaders propose ISR changes automatically or only on a scenario script's
+    /// `propose-isr` command.
     pub isr_mode: IsrMode,
-    /// How long the cluster must be quiet, apart from idle polling and heartbeats, before a script step that begins
-    /// with `then` runs.
+    /// How long the cluster must be quiet, apart from idle polling and heartbeats, before a script
+    /// step that begins with `then` runs.
     pub settle: Millis,
 }
 
 impl Default for Settings {
-    /// Highwater's defaults: Kafka 4.4, RF 3, min.insync.replicas 2, acks all, unclean election off, ELR on, retries 0,
-    /// idempotence off and 1 ms link latency. Everything else has Kafka's default.
+    /// Highwater's defaults: Kafka 4.4, RF 3, min.insync.replicas 2, acks all, unclean election
+    /// off, ELR on, retries 0, idempotence off and 1 ms link latency. Everything else has Kafka's
+    /// default.
     fn default() -> Settings {
         let replicas: Vec<BrokerId> = (1..=3).map(BrokerId).collect();
         Settings {
@@ -299,7 +307,8 @@ impl Settings {
         Millis((self.replica_lag_time_max.0 / 2).max(1))
     }
 
-    /// How often the controller looks for expired broker sessions: every eighth of the session timeout.
+    /// How often the controller looks for expired broker sessions: every eighth of the session
+    /// timeout.
     pub fn session_check_period(&self) -> Millis {
         Millis((self.session_timeout.0 / 8).max(1))
     }
@@ -316,8 +325,9 @@ impl Settings {
             .release_defaults()
     }
 
-    /// Returns Kafka's defaults for `self.release()`, without any `rule.` overrides. The defaults of the session timeout and the
-    /// heartbeat interval differ between ZooKeeper and KRaft, so these two follow `self.rules.controller`.
+    /// Returns Kafka's defaults for `self.release()`, without any `rule.` overrides. The defaults
+    /// of the session timeout and the heartbeat interval differ between ZooKeeper and KRaft, so
+    /// these two follow `self.rules.controller`.
     pub(crate) fn release_defaults(&self) -> Settings {
         let release = self.release();
         let has = |feature| release.has(feature);
@@ -362,8 +372,8 @@ impl Settings {
         }
     }
 
-    /// Returns the default settings for the chosen Kafka release. The [`Settings::defaults`] field selects whether they
-    /// are Highwater's defaults or Kafka's.
+    /// Returns the default settings for the chosen Kafka release. The [`Settings::defaults`] field
+    /// selects whether they are Highwater's defaults or Kafka's.
     pub fn baseline(&self) -> Settings {
         let release = self.release();
         if self.defaults == Defaults::Lab {
@@ -371,7 +381,8 @@ impl Settings {
         }
 
         let mut baseline = self.release_defaults();
-        // Enabling idempotence changes the producer's other defaults (`KafkaProducer.configureAcks`).
+        // Enabling idempotence changes the producer's other defaults
+        // (`KafkaProducer.configureAcks`).
         if self.idempotence && !self.idempotence_by_default && release.has(Feature::Idempotence) {
             baseline.acks = Acks::All;
             baseline.retries = UNLIMITED_RETRIES;
@@ -380,8 +391,8 @@ impl Settings {
         baseline
     }
 
-    /// Updates the settings after their defaults have changed. `old` holds the previous defaults. Each setting still at
-    /// its previous default moves to the new one.
+    /// Updates the settings after their defaults have changed. `old` holds the previous defaults.
+    /// Each setting still at its previous default moves to the new one.
     pub(crate) fn follow_baseline(&mut self, old: &Settings) {
         let new = self.baseline();
         macro_rules! follow {
@@ -404,8 +415,8 @@ impl Settings {
             && self.idempotence_by_default == other.idempotence_by_default
     }
 
-    /// Returns the highest `max.in.flight.requests.per.connection` that the Kafka release allows an idempotent
-    /// producer.
+    /// Returns the highest `max.in.flight.requests.per.connection` that the Kafka release allows an
+    /// idempotent producer.
     pub fn idempotent_in_flight_limit(&self) -> u32 {
         if self.release().has(Feature::IdempotentPipelining) {
             5
@@ -420,7 +431,8 @@ impl Settings {
         self.elr && self.rules.elr_available && self.rules.controller == ControllerKind::KRaft
     }
 
-    /// Whether the controller reads `auto.leader.rebalance.enable`. The KRaft controller of Kafka 3.0 and 3.1 ignores it.
+    /// Whether the controller reads `auto.leader.rebalance.enable`. The KRaft controller of Kafka
+    /// 3.0 and 3.1 ignores it.
     pub(crate) fn reads_leader_rebalance_config(&self) -> bool {
         let has = |feature| self.release().has(feature);
         let only_zookeeper_does = has(Feature::KRaft) && !has(Feature::KRaftLeaderRebalance);
@@ -441,7 +453,8 @@ impl Settings {
             && !disabled_by_conflict
     }
 
-    /// Returns `min.insync.replicas`, capped at the replication factor since Kafka 3.7 (`kafka-rules.md` 1.3).
+    /// Returns `min.insync.replicas`, capped at the replication factor since Kafka 3.7
+    /// (`kafka-rules.md` 1.3).
     pub fn effective_min_isr(&self, min_insync_replicas: u32) -> u32 {
         if self.rules.min_isr_capped_at_rf {
             min_insync_replicas.min(u32::try_from(self.replicas.len()).unwrap_or(u32::MAX))

@@ -1,5 +1,6 @@
-//! Collects the outputs of the state machines: messages, timers and events. The simulator records all three. The model
-//! checker keeps only messages and timers, which avoids the cost of building events.
+//! Collects the outputs of the state machines: messages, timers and events. The simulator records
+//! all three. The model checker keeps only messages and timers, which avoids the cost of building
+//! events.
 
 use super::cause::Cause;
 use super::event::EventKind;
@@ -27,42 +28,48 @@ pub enum Timer {
     IsrTick {
         /// The broker.
         broker: BrokerId,
-        /// The broker's restart count when the timer was set. A later restart invalidates the timer.
+        /// The broker's restart count when the timer was set. A later restart invalidates the
+        /// timer.
         incarnation: u32,
     },
     /// A follower sends its next request.
     FollowerFetch {
         /// The follower.
         broker: BrokerId,
-        /// The fetcher's restart count when the timer was set. A later restart invalidates the timer.
+        /// The fetcher's restart count when the timer was set. A later restart invalidates the
+        /// timer.
         generation: u32,
     },
     /// A broker sends a heartbeat.
     Heartbeat {
         /// The broker.
         broker: BrokerId,
-        /// The broker's restart count when the timer was set. A later restart invalidates the timer.
+        /// The broker's restart count when the timer was set. A later restart invalidates the
+        /// timer.
         incarnation: u32,
     },
     /// A broker retries its registration.
     Register {
         /// The broker.
         broker: BrokerId,
-        /// The broker's restart count when the timer was set. A later restart invalidates the timer.
+        /// The broker's restart count when the timer was set. A later restart invalidates the
+        /// timer.
         incarnation: u32,
     },
     /// A starting broker stops trying to register.
     RegistrationTimeout {
         /// The broker.
         broker: BrokerId,
-        /// The broker's restart count when the timer was set. A later restart invalidates the timer.
+        /// The broker's restart count when the timer was set. A later restart invalidates the
+        /// timer.
         incarnation: u32,
     },
     /// A broker retries its AlterPartition request.
     AlterPartition {
         /// The broker.
         broker: BrokerId,
-        /// The broker's restart count when the timer was set. A later restart invalidates the timer.
+        /// The broker's restart count when the timer was set. A later restart invalidates the
+        /// timer.
         incarnation: u32,
     },
     /// The controller checks for expired broker sessions.
@@ -96,7 +103,8 @@ pub enum Timer {
     ConsumerRequestTimeout,
     /// The consumer sends its next request.
     ConsumerFetch {
-        /// The value of `Consumer::generation` when the timer was set. The timer is ignored if that has changed.
+        /// The value of `Consumer::generation` when the timer was set. The timer is ignored if that
+        /// has changed.
         generation: u32,
     },
 }

@@ -9,7 +9,8 @@ use super::log::Log;
 use super::sink::Sink;
 
 impl Broker {
-    /// Deletes the records before `start`, but none at or above the HW (`UnifiedLog.deleteOldSegments`).
+    /// Deletes the records before `start`, but none at or above the HW
+    /// (`UnifiedLog.deleteOldSegments`).
     pub fn apply_retention<S: Sink>(&mut self, context: &Context<'_>, start: Offset, sink: &mut S) {
         let lso = self.log.lso();
         self.advance_log_start(start, Rule::Retention, context, sink);
@@ -50,7 +51,8 @@ impl Broker {
         self.delete_log(Incident::DiskWiped, Rule::Script, sink);
     }
 
-    /// Stops and deletes a replica that is no longer assigned here (`ReplicaManager.stopPartitions`).
+    /// Stops and deletes a replica that is no longer assigned here
+    /// (`ReplicaManager.stopPartitions`).
     pub(super) fn delete_replica<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         match std::mem::replace(&mut self.role, Role::None) {
             Role::None if self.log == Log::default() => return,

@@ -27,6 +27,7 @@ pub enum ElectionKind {
     Preferred,
     /// ElectLeaders with the unclean election type.
     Unclean,
-    /// A clean election of the given broker, which must be in the ISR, or in the ELR if the ISR is empty.
+    /// A clean election of the given broker, which must be in the ISR, or in the ELR if the ISR is
+    /// empty.
     Named(BrokerId),
 }

@@ -9,8 +9,9 @@ use super::message::DivergingEpoch;
 pub struct Truncate {
     /// The offset to truncate to, which becomes the LEO.
     pub to: Offset,
-    /// Whether this truncation is final. It is not if the follower's log lacks the epoch in the leader's response: the
-    /// follower then truncates to the end of an earlier epoch and asks the leader again.
+    /// Whether this truncation is final. It is not if the follower's log lacks the epoch in the
+    /// leader's response: the follower then truncates to the end of an earlier epoch and asks the
+    /// leader again.
     pub completed: bool,
 }
 
@@ -30,7 +31,8 @@ pub fn truncation_point(
     )
 }
 
-/// Like [`truncation_point`], but `own` is the result of looking up `answer.epoch` in the follower's epoch cache.
+/// Like [`truncation_point`], but `own` is the result of looking up `answer.epoch` in the
+/// follower's epoch cache.
 pub fn decide(
     answer: DivergingEpoch,
     own: DivergingEpoch,
@@ -65,7 +67,8 @@ mod tests {
     use super::*;
     use crate::kafka::ids::LeaderEpoch;
 
-    /// Cuts a log that ends at 30, fetches from 25, and has the epochs 1 (from 0), 3 (from 10) and 5 (from 20).
+    /// Cuts a log that ends at 30, fetches from 25, and has the epochs 1 (from 0), 3 (from 10) and
+    /// 5 (from 20).
     fn cut(epoch: Option<u32>, end: Option<u64>) -> (u64, bool) {
         let entries = [(1, 0), (3, 10), (5, 20)];
         let own = EpochCache::from_entries(entries.map(|(e, s)| (LeaderEpoch(e), Offset(s))));

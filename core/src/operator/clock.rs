@@ -7,7 +7,8 @@ pub const START: u64 = 1_767_225_600_000;
 
 const DAY: u64 = 86_400_000;
 
-/// Converts a simulated time to milliseconds since 1970, the form in which Kafka logs `lastCaughtUpTimeMs`.
+/// Converts a simulated time to milliseconds since 1970, the form in which Kafka logs
+/// `lastCaughtUpTimeMs`.
 pub fn epoch_millis(at: Millis) -> u64 {
     START.saturating_add(at.0)
 }

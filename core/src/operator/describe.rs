@@ -1,5 +1,5 @@
-//! Generates the output of `kafka-topics.sh --describe` (Kafka's `TopicCommand.TopicDescription` and
-//! `PartitionDescription`; `docs/kafka-rules.md`, section 10.1).
+//! Generates the output of `kafka-topics.sh --describe` (Kafka's `TopicCommand.TopicDescription`
+//! and `PartitionDescription`; `docs/kafka-rules.md`, section 10.1).
 
 use super::topic::Topic;
 use crate::kafka::broker::{Broker, Process};
@@ -20,7 +20,8 @@ pub enum Described {
     NoAnswer,
 }
 
-/// The output of `kafka-topics.sh --describe` when it connects to the broker with the newest metadata.
+/// The output of `kafka-topics.sh --describe` when it connects to the broker with the newest
+/// metadata.
 pub fn describe(simulation: &Simulation, topic: &Topic) -> Described {
     let serving = || serving(simulation);
     let Some(newest) = serving().max_by_key(|broker| broker.metadata.offset) else {
@@ -35,8 +36,8 @@ pub fn describe(simulation: &Simulation, topic: &Topic) -> Described {
     Described::Lines(of_broker(simulation, newest, topic))
 }
 
-/// The output of `kafka-topics.sh --describe` from each available broker. The outputs differ while metadata is in
-/// transit or a broker is isolated.
+/// The output of `kafka-topics.sh --describe` from each available broker. The outputs differ while
+/// metadata is in transit or a broker is isolated.
 pub fn answers(simulation: &Simulation, topic: &Topic) -> Vec<(BrokerId, Vec<String>)> {
     serving(simulation)
         .map(|broker| (broker.id, of_broker(simulation, broker, topic)))
@@ -70,7 +71,8 @@ fn of_broker(simulation: &Simulation, broker: &Broker, topic: &Topic) -> Vec<Str
     ]
 }
 
-/// Whether `kafka-topics.sh` reads from ZooKeeper rather than from a broker, as it did up to Kafka 2.1.
+/// Whether `kafka-topics.sh` reads from ZooKeeper rather than from a broker, as it did up to Kafka
+/// 2.1.
 fn reads_zookeeper(version: Version) -> bool {
     version <= Version::V2_1
 }

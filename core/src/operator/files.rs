@@ -1,5 +1,5 @@
-//! Generates the checkpoint files and the clean shutdown file in a broker's log directory (`docs/kafka-rules.md`,
-//! section 10.2).
+//! Generates the checkpoint files and the clean shutdown file in a broker's log directory
+//! (`docs/kafka-rules.md`, section 10.2).
 
 use super::journal::Journal;
 use super::topic::Topic;
@@ -70,8 +70,8 @@ fn of_broker(
     files.push(offset_file("recovery-point-offset-checkpoint", flushed));
     if version >= Version::V0_11 {
         files.push(match broker.log.log_start() {
-            // Kafka lists a partition in this file only once its log start offset has moved past the start of its first
-            // segment.
+            // Kafka lists a partition in this file only once its log start offset has moved past
+            // the start of its first segment.
             Offset(0) => file("log-start-offset-checkpoint".to_owned(), empty_checkpoint()),
             start => offset_file("log-start-offset-checkpoint", start),
         });
@@ -91,7 +91,8 @@ fn of_broker(
     files
 }
 
-/// Formats a `LeaderEpochCheckpointFile`: the version, the entry count, then each epoch and its start offset.
+/// Formats a `LeaderEpochCheckpointFile`: the version, the entry count, then each epoch and its
+/// start offset.
 pub fn epochs(entries: &[(crate::kafka::ids::LeaderEpoch, Offset)]) -> String {
     let lines = entries
         .iter()

@@ -1,7 +1,8 @@
 //! Generates broker and controller log lines from a run's events.
 //!
-//! Some lines need state that events do not carry: each replica's log, its previous role, and the registrations. This
-//! module rebuilds that state from the events, using the model's log and epoch cache.
+//! Some lines need state that events do not carry: each replica's log, its previous role, and the
+//! registrations. This module rebuilds that state from the events, using the model's log and epoch
+//! cache.
 
 mod broker;
 mod controller;

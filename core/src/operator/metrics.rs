@@ -18,9 +18,11 @@ use counted::Counts;
 pub struct Metric {
     /// The process that reports the metric.
     pub origin: Origin,
-    /// The JMX MBean's name, then a colon and the name of the MBean attribute: `kafka.server:type=…,name=…:Value`.
+    /// The JMX MBean's name, then a colon and the name of the MBean attribute:
+    /// `kafka.server:type=…,name=…:Value`.
     pub name: String,
-    /// The metric's value. For a rate metric (a meter), this is the total count since the process started.
+    /// The metric's value. For a rate metric (a meter), this is the total count since the process
+    /// started.
     pub value: u64,
 }
 

@@ -1,4 +1,5 @@
-//! Splits the output that an operator sees (`--describe`, logs, files, metrics) into separately copyable sections.
+//! Splits the output that an operator sees (`--describe`, logs, files, metrics) into separately
+//! copyable sections.
 
 use super::View;
 use super::describe::Described;
@@ -6,8 +7,8 @@ use super::line::{Line, Origin};
 use super::metrics::Moved;
 use super::topic::Topic;
 
-/// A named block of output: a command's result, a file or a list of metrics. The text is Kafka's own, so the UI does
-/// not translate it.
+/// A named block of output: a command's result, a file or a list of metrics. The text is Kafka's
+/// own, so the UI does not translate it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Section {
     /// The process that the section belongs to, or `None` for a command's output.

@@ -11,11 +11,11 @@ const BATCH: u64 = 61;
 /// no headers.
 const MARKER: u64 = 17;
 
-/// The byte position of `offset` in the segment. Returns `None` if any earlier record was in the log before the run,
-/// because the sizes of such records are unknown.
+/// The byte position of `offset` in the segment. Returns `None` if any earlier record was in the
+/// log before the run, because the sizes of such records are unknown.
 ///
-/// Assumes records like those in the recordings of real clusters: uncompressed, with no key or headers, and values
-/// `m1`, `m2` and so on.
+/// Assumes records like those in the recordings of real clusters: uncompressed, with no key or
+/// headers, and values `m1`, `m2` and so on.
 pub fn position(log: &Log, offset: Offset) -> Option<u64> {
     let mut bytes = 0u64;
     for batch in log.batches() {
@@ -42,13 +42,13 @@ fn data_batch_size(first: u64, count: u64) -> u64 {
     let mut bytes = BATCH;
     let mut from = first;
 
-    // A record's size depends only on the number of digits in its value (`m9`, `m10`), so iterate once per
-    // digit count.
+    // A record's size depends only on the number of digits in its value (`m9`, `m10`), so iterate
+    // once per digit count.
     while from < end {
         let digits = from.checked_ilog10().unwrap_or(0) + 1;
         let until = 10u64.checked_pow(digits).unwrap_or(u64::MAX).min(end);
-        // A record takes one byte each for its length, attributes, two deltas, null key, value length, header
-        // count and the `m`, plus the digits.
+        // A record takes one byte each for its length, attributes, two deltas, null key, value
+        // length, header count and the `m`, plus the digits.
         let each = 8 + u64::from(digits);
         bytes = bytes.saturating_add(each.saturating_mul(until - from));
         if until == u64::MAX {

@@ -1,4 +1,5 @@
-//! Parses the arguments that follow an action's keyword (its verb, such as `kill`) in a script line.
+//! Parses the arguments that follow an action's keyword (its verb, such as `kill`) in a script
+//! line.
 
 use super::error::{Expected, ScriptError};
 use super::form::{Form, Kind, Param, Syntax, Value};

@@ -269,8 +269,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that the total record count is within the limit, that produce ids are unique and defined before use, and
-    /// that no `keep` offset exceeds the longest possible log.
+    /// Checks that the total record count is within the limit, that produce ids are unique and
+    /// defined before use, and that no `keep` offset exceeds the longest possible log.
     fn check_calls(&mut self, scenario: &Scenario) {
         let mut records_by_id: Map<&str, u64> = Map::new();
         let mut sent = 0u64;
@@ -332,7 +332,8 @@ impl Checker<'_> {
             self.report(Place::Step(index, "id"), id, Expected::UnusedName);
         }
 
-        // Check the record count here, because a retry has no count argument for `check_form` to range-check.
+        // Check the record count here, because a retry has no count argument for `check_form` to
+        // range-check.
         if !(1..=MAX_RECORDS).contains(&call.records) {
             let expected = Expected::Number {
                 min: 1,

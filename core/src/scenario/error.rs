@@ -13,7 +13,8 @@ use super::unmodelled::{self, Unmodelled};
 /// The input that the parser expected at the position of an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
-    /// A line that begins with `title`, `set`, `start`, `broker`, `at`, `after`, `then` or `repeat`.
+    /// A line that begins with `title`, `set`, `start`, `broker`, `at`, `after`, `then` or
+    /// `repeat`.
     Statement,
     /// The keyword of an action, such as `kill` or `produce`.
     Action,
@@ -123,7 +124,8 @@ pub enum Expected {
 }
 
 impl Expected {
-    /// If a setting's name was expected, looks up `found` among the Kafka settings that are not modelled.
+    /// If a setting's name was expected, looks up `found` among the Kafka settings that are not
+    /// modelled.
     pub fn unmodelled(&self, found: &str) -> Option<Unmodelled> {
         if *self == Expected::SettingName {
             unmodelled::find(found)

@@ -1,8 +1,8 @@
 //! Expands `restart`, zones and voters into ordinary actions.
 //!
-//! The simulator has a single controller, which represents the whole quorum. It is stopped while the voters have no
-//! majority, and cut off from the brokers that cannot reach the majority. It fails over when the voter that the script
-//! marks as `:active` leaves the majority (KRaft only).
+//! The simulator has a single controller, which represents the whole quorum. It is stopped while
+//! the voters have no majority, and cut off from the brokers that cannot reach the majority. It
+//! fails over when the voter that the script marks as `:active` leaves the majority (KRaft only).
 //!
 //! A line first updates `quorum`, the state of the hosts. `sync_controller_with_quorum` then
 //! compares it with what the simulator has been told (`controller_down` and `controller_cuts`), and
@@ -20,8 +20,9 @@ use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
 use crate::sim::{self, Instant, State};
 
-/// Limits the cost of parsing: how often an [`Expander`] may simulate the script to learn the voters' state. Past the limit,
-/// the expander assumes that no failover is cancelled, and that every step succeeds except a restart without a controller.
+/// Limits the cost of parsing: how often an [`Expander`] may simulate the script to learn the
+/// voters' state. Past the limit, the expander assumes that no failover is cancelled, and that
+/// every step succeeds except a restart without a controller.
 const MAX_SIMULATIONS: u32 = 32;
 const IMMEDIATELY: When = When::After(Millis(0));
 
@@ -30,22 +31,27 @@ const IMMEDIATELY: When = When::After(Millis(0));
 pub(super) struct Expander {
     placement: Placement,
     quorum: Quorum,
-    /// Whether the cluster uses KRaft. Only then does a voter share a process with the broker on its host.
+    /// Whether the cluster uses KRaft. Only then does a voter share a process with the broker on
+    /// its host.
     is_kraft: bool,
-    /// Whether leaders write ISR changes to ZooKeeper directly, so that stopping the controller does not prevent them.
+    /// Whether leaders write ISR changes to ZooKeeper directly, so that stopping the controller
+    /// does not prevent them.
     writes_to_zookeeper: bool,
-    /// Whether a script step has killed the controller, which then stays down even if the voters have a majority.
+    /// Whether a script step has killed the controller, which then stays down even if the voters
+    /// have a majority.
     is_killed_by_script: bool,
-    /// The brokers that a script step has cut off from the controller. They stay cut off even if they can reach the majority.
+    /// The brokers that a script step has cut off from the controller. They stay cut off even if
+    /// they can reach the majority.
     cut_by_script: BrokerSet,
     /// Whether the actions so far leave the simulator's controller stopped.
     controller_down: bool,
     /// The brokers that the actions so far leave cut off from the simulator's controller.
     controller_cuts: BrokerSet,
-    /// The brokers whose last `start` or `stop` may not have taken effect. Only voters are checked, by `confirm_voter_states`.
+    /// The brokers whose last `start` or `stop` may not have taken effect. Only voters are checked,
+    /// by `confirm_voter_states`.
     unconfirmed: BrokerSet,
-    /// The voter that was the active controller before a failover. It becomes active again if it rejoins the majority
-    /// before the election ends, unless its process has stopped.
+    /// The voter that was the active controller before a failover. It becomes active again if it
+    /// rejoins the majority before the election ends, unless its process has stopped.
     previous_active: Option<Host>,
     simulation_count: u32,
     /// The actions of the line that is being expanded.
@@ -64,7 +70,8 @@ impl Expander {
         let is_kraft = scenario.settings.rules.controller == ControllerKind::KRaft;
         if is_kraft {
             quorum.active = placement.active_voter().map(|place| quorum.voters()[place]);
-            // The voter marked `:active` may be down from the start. Pick its successor now, so that no failover is simulated.
+            // The voter marked `:active` may be down from the start. Pick its successor now, so
+            // that no failover is simulated.
             quorum.replace_active(&quorum.majority());
         }
 
@@ -77,13 +84,15 @@ impl Expander {
         }
     }
 
-    /// Returns the actions that stop or cut off the controller if some voters are down in the script's initial state.
+    /// Returns the actions that stop or cut off the controller if some voters are down in the
+    /// script's initial state.
     pub fn initial_actions(&mut self) -> Vec<Action> {
         self.sync_controller_with_quorum();
         std::mem::take(&mut self.actions)
     }
 
-    /// Returns a bit mask in which bit `i` is set if voter `i` is down, frozen, blackholed or cut off from an existing majority.
+    /// Returns a bit mask in which bit `i` is set if voter `i` is down, frozen, blackholed or cut
+    /// off from an existing majority.
     pub fn failed_voters(&self) -> u16 {
         let majority = self.quorum.majority();
         let has_failed = |voter| {
@@ -95,8 +104,8 @@ impl Expander {
             .sum()
     }
 
-    /// Returns the active controller's index among the voters. `None` with ZooKeeper, if the script marks no voter as
-    /// `:active`, or if the controller is down.
+    /// Returns the active controller's index among the voters. `None` with ZooKeeper, if the script
+    /// marks no voter as `:active`, or if the controller is down.
     pub fn active_voter(&self) -> Option<usize> {
         if self.controller_down {
             return None;
@@ -120,7 +129,8 @@ impl Expander {
         for target in &line.targets {
             if line.restarts {
                 self.stop_for_restart(target, scenario);
-                // A shutdown hangs without a controller, and a voter that is still registering may exit in the meantime.
+                // A shutdown hangs without a controller, and a voter that is still registering may
+                // exit in the meantime.
                 if self.controller_down && !self.actions.is_empty() {
                     let stopped = with_actions(scenario, line.when, self.actions.clone());
                     self.confirm_voter_states(IMMEDIATELY, &stopped);
@@ -135,7 +145,8 @@ impl Expander {
         self.reinstate_previous_controller(line.when, scenario);
         self.sync_controller_with_quorum();
         if self.actions.is_empty() {
-            // A line without an effect still needs a step, because an `after` on the next line is timed from it.
+            // A line without an effect still needs a step, because an `after` on the next line is
+            // timed from it.
             self.actions.push(Action::Wait(Millis(0)));
         }
         std::mem::take(&mut self.actions)
@@ -168,8 +179,9 @@ impl Expander {
         }
     }
 
-    /// Applies `action` to a zone's brokers and dedicated controllers. `each` holds one action per broker, such as `kill 1` and
-    /// `kill 2` for `kill zone:a`. `isolate` and `heal` ignore `each`, because they change only the links that leave the zone.
+    /// Applies `action` to a zone's brokers and dedicated controllers. `each` holds one action per
+    /// broker, such as `kill 1` and `kill 2` for `kill zone:a`. `isolate` and `heal` ignore `each`,
+    /// because they change only the links that leave the zone.
     fn expand_zone_action(&mut self, zone: &str, action: &Action, each: &[Action]) {
         let is_inside = |host: &Host| match *host {
             Host::Broker(broker) => self.placement.zone_of(broker) == Some(zone),
@@ -188,7 +200,8 @@ impl Expander {
         match action {
             Action::Isolate(_) => self.isolate_zone(&inside, &outside),
             Action::Heal(_) => self.heal_zone(&inside, action),
-            // Start the controllers first and stop them last, because brokers need them in order to start and to stop cleanly.
+            // Start the controllers first and stop them last, because brokers need them in order to
+            // start and to stop cleanly.
             Action::Start { .. } => {
                 for host in controllers {
                     self.quorum.apply(action, *host);
@@ -234,8 +247,8 @@ impl Expander {
         }
     }
 
-    /// Heals the links between a zone and the other hosts. Healing a host restores all its links, so the links that
-    /// were cut within the zone are then cut again.
+    /// Heals the links between a zone and the other hosts. Healing a host restores all its links,
+    /// so the links that were cut within the zone are then cut again.
     fn heal_zone(&mut self, inside: &[Host], heal: &Action) {
         let mut kept = cartesian_product(inside, inside);
         kept.retain(|(a, b)| a < b && self.quorum.is_cut(*a, *b));
@@ -256,8 +269,9 @@ impl Expander {
         }
     }
 
-    /// Applies one action to the quorum's state, and adds the simulator actions that it results in. The caller must call
-    /// `sync_controller_with_quorum` afterwards to add the effects on the controller.
+    /// Applies one action to the quorum's state, and adds the simulator actions that it results in.
+    /// The caller must call `sync_controller_with_quorum` afterwards to add the effects on the
+    /// controller.
     fn expand_action(&mut self, mut action: Action) {
         if let Some(broker) = affected_broker(&action) {
             self.quorum.apply(&action, Host::Broker(broker));
@@ -270,7 +284,8 @@ impl Expander {
         }
 
         match &mut action {
-            // Only record the request, because `sync_controller_with_quorum` decides whether the controller runs.
+            // Only record the request, because `sync_controller_with_quorum` decides whether the
+            // controller runs.
             Action::KillController => self.is_killed_by_script = true,
             Action::StartController => self.is_killed_by_script = false,
             Action::CutController(broker)
@@ -303,8 +318,8 @@ impl Expander {
             Action::Start { broker, wait, .. } => {
                 self.unconfirmed.insert(*broker);
                 self.sync_controller_with_quorum();
-                // Do not wait for the broker to be unfenced while the controller is down: the next step may be the one
-                // that restores the majority.
+                // Do not wait for the broker to be unfenced while the controller is down: the next
+                // step may be the one that restores the majority.
                 *wait &= !self.controller_down;
                 self.actions.push(action);
             }
@@ -332,8 +347,9 @@ impl Expander {
         }
     }
 
-    /// Records that a broker's links to the controller and to the dedicated voters are healed. `sync_controller_with_quorum` adds
-    /// the simulator's action later, if the broker can then reach the majority.
+    /// Records that a broker's links to the controller and to the dedicated voters are healed.
+    /// `sync_controller_with_quorum` adds the simulator's action later, if the broker can then
+    /// reach the majority.
     fn heal_controller_link(&mut self, broker: BrokerId) {
         self.cut_by_script.remove(broker);
         for voter in self.quorum.voters().to_vec() {
@@ -386,7 +402,8 @@ impl Expander {
         }
     }
 
-    /// Cancels a failover if the former active controller rejoins the majority at `when`, before its successor is elected.
+    /// Cancels a failover if the former active controller rejoins the majority at `when`, before
+    /// its successor is elected.
     fn reinstate_previous_controller(&mut self, when: When, scenario: &Scenario) {
         // A controller whose process has stopped cannot resume its role.
         self.previous_active
@@ -405,8 +422,8 @@ impl Expander {
         }
     }
 
-    /// Simulates the steps of `scenario` and returns the state at `when`. Returns `None` if the steps are invalid, the
-    /// run ends earlier, or [`MAX_SIMULATIONS`] is used up.
+    /// Simulates the steps of `scenario` and returns the state at `when`. Returns `None` if the
+    /// steps are invalid, the run ends earlier, or [`MAX_SIMULATIONS`] is used up.
     fn simulate_until(&mut self, when: When, scenario: &Scenario) -> Option<State> {
         if self.simulation_count == MAX_SIMULATIONS {
             return None;
@@ -427,8 +444,9 @@ impl Expander {
         Some(run.at(Instant::end_of(at)))
     }
 
-    /// With KRaft, simulates the script up to `when` to learn which `unconfirmed` voters are running. A `start` can fail: a
-    /// node exits if it cannot register within a minute, and cannot start while it is shutting down.
+    /// With KRaft, simulates the script up to `when` to learn which `unconfirmed` voters are
+    /// running. A `start` can fail: a node exits if it cannot register within a minute, and cannot
+    /// start while it is shutting down.
     fn confirm_voter_states(&mut self, when: When, scenario: &Scenario) {
         let is_voter = |broker: &BrokerId| self.quorum.voters().contains(&Host::Broker(*broker));
         let voters: Vec<BrokerId> = self.unconfirmed.iter().filter(is_voter).collect();

@@ -1,4 +1,5 @@
-//! Reads a file, detecting from its content whether it is a text scenario, a JSON scenario or a recording.
+//! Reads a file, detecting from its content whether it is a text scenario, a JSON scenario or a
+//! recording.
 
 use super::error::ScriptError;
 use super::json::from_json;
@@ -44,8 +45,8 @@ pub fn read(bytes: &[u8]) -> Result<File, Vec<ScriptError>> {
     from_json(text).map(|scenario| File::Scenario(Box::new(scenario)))
 }
 
-/// Reads a file as [`read`] does, but keeps the voters, the zones and the client library. For a recording of a real
-/// cluster, returns the script that was run.
+/// Reads a file as [`read`] does, but keeps the voters, the zones and the client library. For a
+/// recording of a real cluster, returns the script that was run.
 pub fn read_script(bytes: &[u8]) -> Result<Script, Vec<ScriptError>> {
     let text = normalize::decode(bytes);
     if bytes.len() <= MAX_BYTES && !is_json(&text) {
@@ -76,7 +77,8 @@ pub fn is_json(text: &str) -> bool {
     repair(text).trim_start().starts_with('{')
 }
 
-/// Settings that a JSON scenario gives more than once. The file still opens, and the last value wins.
+/// Settings that a JSON scenario gives more than once. The file still opens, and the last value
+/// wins.
 pub fn duplicate_settings(bytes: &[u8]) -> Vec<ScriptError> {
     json_item::duplicate_keys(&repair(&normalize::decode(bytes)), "settings").unwrap_or_default()
 }

@@ -1,4 +1,5 @@
-//! Rewrites a line as people type it (`Kill broker 1`, `acks = all`, `500 ms`) into the exact syntax.
+//! Rewrites a line as people type it (`Kill broker 1`, `acks = all`, `500 ms`) into the exact
+//! syntax.
 //!
 //! Every character keeps its original column, so errors point at what the user wrote.
 
@@ -37,8 +38,8 @@ impl Word {
         self.columns.extend(&other.columns);
     }
 
-    /// Returns a word with the new `text` but this word's source columns, so that errors still point at the original
-    /// input.
+    /// Returns a word with the new `text` but this word's source columns, so that errors still
+    /// point at the original input.
     pub(super) fn replaced(&self, text: &str) -> Word {
         let last = self.columns.last().copied().unwrap_or(1);
         let mut columns = self.columns.clone();
@@ -87,8 +88,8 @@ pub(super) fn join(words: &[Word]) -> Word {
     line
 }
 
-/// Rewrites an informally typed line into the exact script syntax. `in_steps` is true once the script's steps have
-/// begun: `start` then starts a broker instead of describing the initial state.
+/// Rewrites an informally typed line into the exact script syntax. `in_steps` is true once the
+/// script's steps have begun: `start` then starts a broker instead of describing the initial state.
 pub(super) fn rewrite(line: &str, in_steps: bool) -> Vec<Word> {
     if normalize::is_fence(line) {
         return Vec::new();
@@ -168,7 +169,8 @@ pub(super) fn explain_comma(error: &mut ScriptError) {
     }
 }
 
-/// Parses `line` as a `title` line, leaving the title's text as typed. Returns `None` for any other line.
+/// Parses `line` as a `title` line, leaving the title's text as typed. Returns `None` for any other
+/// line.
 fn title(line: &str) -> Option<Vec<Word>> {
     let mut letters = line.chars().zip(1..).peekable();
     let blank = |c: char| normalize::character(c).is_none_or(char::is_whitespace);
@@ -319,7 +321,8 @@ fn normalize_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> 
     let (count, word, verb) = [2, 1].into_iter().find_map(|count| {
         let word = join(words.get(index..index + count)?);
         let verb = find_verb(&word)?;
-        // `cut controller 1` names the two ends of a network link, so do not turn it into the verb `cut-controller`.
+        // `cut controller 1` names the two ends of a network link, so do not turn it into the verb
+        // `cut-controller`.
         (count == 1 || verb.word != "cut-controller").then_some((count, word, verb))
     })?;
     words.splice(index..index + count, [word.replaced(verb.word)]);
@@ -353,8 +356,8 @@ fn normalize_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
     normalized
 }
 
-/// Normalizes the spelling of `key=value` or a bare value. User-defined names, such as produce ids and racks, keep
-/// their case.
+/// Normalizes the spelling of `key=value` or a bare value. User-defined names, such as produce ids
+/// and racks, keep their case.
 fn normalize_pair(word: &str, kind: Option<Kind>) -> String {
     let split = match word.find('=') {
         Some(at) if !word.starts_with('"') => at + 1,

@@ -1,4 +1,5 @@
-//! Reads and writes a scenario as JSON, using the same keywords and argument names as the text format.
+//! Reads and writes a scenario as JSON, using the same keywords and argument names as the text
+//! format.
 //!
 //! ```json
 //! {"title": "…",
@@ -9,8 +10,9 @@
 //!            {"do": "await-ack", "id": "p1"}]}
 //! ```
 //!
-//! `do` names a step's action, and its arguments have the names in `docs/scenario-language.md`. `at` or `after` gives
-//! its time, in ms or as text such as `"5.53s"`. A step with neither runs once the cluster is idle.
+//! `do` names a step's action, and its arguments have the names in `docs/scenario-language.md`.
+//! `at` or `after` gives its time, in ms or as text such as `"5.53s"`. A step with neither runs
+//! once the cluster is idle.
 
 use super::check::{MAX_STEPS, Place, check};
 use super::convert::{action_of, form_of, form_of_replica, form_of_start, replica_of, start_of};
@@ -50,8 +52,8 @@ fn key(name: &str) -> Segment {
     Segment::Key(name.to_owned())
 }
 
-/// The JSON path of the value that a validation error refers to. If the document omits that value, the error is later
-/// reported at the enclosing object.
+/// The JSON path of the value that a validation error refers to. If the document omits that value,
+/// the error is later reported at the enclosing object.
 fn path_of(place: Place) -> Vec<Segment> {
     match place {
         Place::Title => vec![key("title")],

@@ -210,8 +210,9 @@ impl<'a> Item<'a> {
     }
 }
 
-/// Converts a JSON value to script syntax. `mark` separates the two halves of a nested pair, as `:` does in `0:3`.
-/// Returns `None` if scripts cannot express the value, such as an object or arrays nested more than two deep.
+/// Converts a JSON value to script syntax. `mark` separates the two halves of a nested pair, as `:`
+/// does in `0:3`. Returns `None` if scripts cannot express the value, such as an object or arrays
+/// nested more than two deep.
 pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
     let scalar = |value: &Json| match value {
         Json::Null => Some("none".to_owned()),
@@ -229,7 +230,8 @@ pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
             [a, b] => Some(format!("{}{mark}{}", scalar(a)?, scalar(b)?)),
             _ => None,
         },
-        // Array elements are joined with commas, so a string that contains one would be read as several elements.
+        // Array elements are joined with commas, so a string that contains one would be read as
+        // several elements.
         Json::String(text) if !text.contains(',') => Some(text.clone()),
         Json::Number(number) => Some(number.to_string()),
         _ => None,

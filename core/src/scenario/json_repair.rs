@@ -1,4 +1,5 @@
-//! Repairs hand-edited JSON: comments, trailing commas, code fences, other quotation marks and look-alike characters.
+//! Repairs hand-edited JSON: comments, trailing commas, code fences, other quotation marks and
+//! look-alike characters.
 //!
 //! Each character is replaced by exactly one, so error positions stay true.
 
@@ -61,8 +62,8 @@ fn comment_length(rest: &[char]) -> Option<usize> {
     Some(end.unwrap_or(rest.len()))
 }
 
-/// Replaces the quotes of the string at the start of `rest` with ASCII double quotes. Returns its length with them.
-/// If the opening mark was `typographic`, any look-alike of it closes the string.
+/// Replaces the quotes of the string at the start of `rest` with ASCII double quotes. Returns its
+/// length with them. If the opening mark was `typographic`, any look-alike of it closes the string.
 fn requote(rest: &mut [char], typographic: bool) -> usize {
     let quote = std::mem::replace(&mut rest[0], '"');
     let mut at = 1;

@@ -6,19 +6,21 @@ use super::value::Scenario;
 use super::{shorthand, verbs};
 use crate::sim::{self, Instant};
 
-/// How often a script may write `leader` in place of a broker id. Each use runs a simulation to find the leader. Uses
-/// beyond this limit are reported as invalid broker ids.
+/// How often a script may write `leader` in place of a broker id. Each use runs a simulation to
+/// find the leader. Uses beyond this limit are reported as invalid broker ids.
 pub(super) const MAX_USES: usize = 32;
 
 /// The index of the word `leader` in a step that uses it in place of a broker id.
 pub(super) fn position(words: &[Word]) -> Option<usize> {
-    // `leader` is not allowed in `repeat`: it becomes one fixed id, but the leader may change between repetitions.
+    // `leader` is not allowed in `repeat`: it becomes one fixed id, but the leader may change
+    // between repetitions.
     let index = informal::verb_index(words)?;
     if words[0].text == "repeat" {
         return None;
     }
 
-    // `start leader` is not allowed: after `kill leader`, the user would mean the former leader, not the current one.
+    // `start leader` is not allowed: after `kill leader`, the user would mean the former leader,
+    // not the current one.
     let verb =
         verbs::find_in_script(&words.get(index)?.text).filter(|verb| verb.word != "start")?;
 
@@ -37,7 +39,8 @@ pub(super) fn no_op_step(words: &[Word]) -> String {
         + "check"
 }
 
-/// Simulates `scenario` and returns the leader's id, as the controller sees it when the last step begins.
+/// Simulates `scenario` and returns the leader's id, as the controller sees it when the last step
+/// begins.
 pub(super) fn resolve(words: &[Word], scenario: &Scenario) -> Option<String> {
     // While a broker is down, `restart leader` could mean the former leader or the new one.
     let mut brokers = scenario.settings.brokers.iter();

@@ -1,5 +1,5 @@
-//! Splits a line into words. A word is `value` or `key=value`, and a value may be quoted. A `#` at the start of a word
-//! begins a comment that runs to the end of the line.
+//! Splits a line into words. A word is `value` or `key=value`, and a value may be quoted. A `#` at
+//! the start of a word begins a comment that runs to the end of the line.
 
 use std::borrow::Cow;
 
@@ -17,8 +17,9 @@ pub(crate) struct Mark {
 }
 
 impl Mark {
-    /// Narrows this span from a comma-separated `list` to one `item`, so that an error points at just the `x` in `1,x,3`.
-    /// Returns the span unchanged if the list lacks the item, or if the span's length is not the list's.
+    /// Narrows this span from a comma-separated `list` to one `item`, so that an error points at
+    /// just the `x` in `1,x,3`. Returns the span unchanged if the list lacks the item, or if the
+    /// span's length is not the list's.
     pub(crate) fn narrow_to_item(self, list: &str, item: &str) -> Mark {
         let mut column = self.column;
         for other in list.split(',') {

@@ -17,11 +17,12 @@ use super::{lists, time, unmodelled};
 pub use super::lists::{INT_MAX, MAX_BROKERS, MAX_REPLICAS};
 pub(super) use setting::read_rack;
 
-/// The setting that lists the members of the controller quorum. Only a [`Script`](super::Script) has it, so it is not
-/// one of [`ALL`].
+/// The setting that lists the members of the controller quorum. Only a [`Script`](super::Script)
+/// has it, so it is not one of [`ALL`].
 pub const VOTERS: &str = "voters";
 
-/// The shorthand that gives the producer a client library's defaults. It can be set, but is not one of [`ALL`].
+/// The shorthand that gives the producer a client library's defaults. It can be set, but is not one
+/// of [`ALL`].
 pub const CLIENT: &str = "client";
 
 /// How a duration setting's value is written in a script.
@@ -270,8 +271,8 @@ pub fn find(name: &str) -> Option<&'static Setting> {
         .find(|s| s.name == name || s.alias == Some(name.as_str()))
 }
 
-/// Returns the one name for all spellings that set the same value, such as `replicas` for `rf` and `replication.factor`.
-/// Also knows [`CLIENT`] and [`VOTERS`].
+/// Returns the one name for all spellings that set the same value, such as `replicas` for `rf` and
+/// `replication.factor`. Also knows [`CLIENT`] and [`VOTERS`].
 pub fn canonical(name: &str) -> Option<&'static str> {
     match find(name) {
         Some(setting) if matches!(setting.kind, Kind::ReplicationFactor) => Some("replicas"),
@@ -294,9 +295,10 @@ pub(super) fn is_client_library_setting(name: &str) -> bool {
     matches!(setting_name(name).as_str(), CLIENT | "client.defaults")
 }
 
-/// Sets one setting by name. `replicas` and `replication.factor` also set `brokers`. `kafka.version` resets every `rule.`
-/// setting, except a `rule.controller` that differs from the previous release's. A change can alter the defaults of other
-/// settings. A setting that was at its old default then takes the new one.
+/// Sets one setting by name. `replicas` and `replication.factor` also set `brokers`.
+/// `kafka.version` resets every `rule.` setting, except a `rule.controller` that differs from the
+/// previous release's. A change can alter the defaults of other settings. A setting that was at its
+/// old default then takes the new one.
 pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), SettingError> {
     if is_client_library_setting(name) {
         return set_client(settings, value);
@@ -350,8 +352,8 @@ fn unknown_setting(name: &str) -> SettingError {
     }
 }
 
-/// Suggests a correction when `brokers` is given a count instead of ids, such as `replication.factor=3` for
-/// `brokers=3`.
+/// Suggests a correction when `brokers` is given a count instead of ids, such as
+/// `replication.factor=3` for `brokers=3`.
 fn suggest_brokers(expected: &Expected, value: &str) -> Option<String> {
     let count: u32 = value.parse().ok()?;
     if !matches!(expected, Expected::AllReplicas(_))
@@ -370,13 +372,14 @@ fn suggest_brokers(expected: &Expected, value: &str) -> Option<String> {
     })
 }
 
-/// Returns a setting's position in the order in which [`set_all`] applies settings. Names that set the same value share
-/// a position.
+/// Returns a setting's position in the order in which [`set_all`] applies settings. Names that set
+/// the same value share a position.
 fn rank(name: &str) -> Option<usize> {
     let position = |name| ALL.iter().position(|setting| setting.name == name);
     if is_client_library_setting(name) {
-        // `client` must be applied after `kafka.version` and before the producer's settings. The position of
-        // `replication.factor` in `ALL` is between them, and is free because that setting is ranked as `replicas`.
+        // `client` must be applied after `kafka.version` and before the producer's settings. The
+        // position of `replication.factor` in `ALL` is between them, and is free because that
+        // setting is ranked as `replicas`.
         return position("replication.factor");
     }
     match find(name)?.name {
@@ -431,7 +434,8 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
     entries_with_client_library(settings, client)
 }
 
-/// Like [`entries`], but writes the given client library as `client=NAME` and omits the settings that equal its defaults.
+/// Like [`entries`], but writes the given client library as `client=NAME` and omits the settings
+/// that equal its defaults.
 pub(super) fn entries_with_client_library(
     settings: &Settings,
     client: Option<Client>,
@@ -475,8 +479,9 @@ pub(super) fn entries_with_client_library(
         .collect()
 }
 
-/// Returns the `client` value to print if idempotence is on only because of a client library's default. Printing
-/// `enable.idempotence=true` instead would change the meaning: Kafka rejects explicit idempotence with `acks=1`.
+/// Returns the `client` value to print if idempotence is on only because of a client library's
+/// default. Printing `enable.idempotence=true` instead would change the meaning: Kafka rejects
+/// explicit idempotence with `acks=1`.
 fn implicit_idempotence_client(settings: &Settings, baseline: &Settings) -> Option<Client> {
     if !settings.idempotence_by_default || baseline.idempotence_by_default {
         return None;

@@ -13,7 +13,8 @@ pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
     )
 }
 
-/// Decodes the bytes if a byte order mark or the zero bytes of ASCII letters show that they are UTF-16.
+/// Decodes the bytes if a byte order mark or the zero bytes of ASCII letters show that they are
+/// UTF-16.
 pub(super) fn utf16(bytes: &[u8]) -> Option<String> {
     let unit = match bytes {
         [0xff, 0xfe, ..] | [1..=127, 0, 1..=127, 0, ..] => u16::from_le_bytes,
@@ -86,7 +87,8 @@ pub fn text(text: &str) -> String {
     plain
 }
 
-/// A keyword or a value in its canonical spelling: ASCII, lower case, and no spaces except between digits.
+/// A keyword or a value in its canonical spelling: ASCII, lower case, and no spaces except between
+/// digits.
 pub fn keyword(text: &str) -> String {
     let plain: String = text.chars().filter_map(character).collect();
     let is_digit = |c: char| c.is_ascii_digit();

@@ -34,7 +34,8 @@ pub struct MissingFeature {
     pub feature: Feature,
 }
 
-/// The combinations that Kafka rejects (`KafkaConfig.validateValues`, `KafkaProducer.configureDeliveryTimeout`,
+/// The combinations that Kafka rejects (`KafkaConfig.validateValues`,
+/// `KafkaProducer.configureDeliveryTimeout`,
 /// `ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
 pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
     let mut found = invalid_broker_configs(&scenario.settings);
@@ -77,7 +78,8 @@ fn invalid_producer_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
         }
     };
 
-    // Only an explicit `delivery.timeout.ms` can be too short: Kafka raises the default to cover `request.timeout.ms`.
+    // Only an explicit `delivery.timeout.ms` can be too short: Kafka raises the default to cover
+    // `request.timeout.ms`.
     if settings.rules.delivery_timeout
         && settings.delivery_timeout != settings.baseline().delivery_timeout
     {
@@ -130,8 +132,8 @@ fn invalid_producer_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
     found
 }
 
-/// The scenario's settings and steps that need a later Kafka release than the chosen one. ELR is not reported, because
-/// Highwater turns it on by default.
+/// The scenario's settings and steps that need a later Kafka release than the chosen one. ELR is
+/// not reported, because Highwater turns it on by default.
 pub fn missing_features(scenario: &Scenario) -> Vec<MissingFeature> {
     let settings = &scenario.settings;
     let enable_unclean = Action::SetConfig(ConfigChange::UncleanLeaderElection(true));
@@ -230,7 +232,8 @@ fn missing_for_settings(
         .filter_map(|(missing, name, feature)| missing.then_some(MissingFeature { name, feature }))
 }
 
-/// The feature that a step needs and the release lacks. `unclean` is the topic's unclean election config.
+/// The feature that a step needs and the release lacks. `unclean` is the topic's unclean election
+/// config.
 pub(crate) fn missing_for(
     action: &Action,
     settings: &Settings,
@@ -244,7 +247,8 @@ pub(crate) fn missing_for(
             Feature::CancelReassignment
         }
         // Before KIP-460 there was no request for an unclean election. Operators enabled
-        // `unclean.leader.election.enable` and forced a controller election, so the step needs that config.
+        // `unclean.leader.election.enable` and forced a controller election, so the step needs that
+        // config.
         Action::Elect(ElectionKind::Unclean)
             if !unclean && lacks(Feature::UncleanElectionRequest) =>
         {
@@ -261,8 +265,8 @@ pub(crate) fn missing_for(
     })
 }
 
-/// Lists the settings that are still at Highwater's default although the chosen Kafka release has a different one. Each
-/// entry has the setting's name and Kafka's default.
+/// Lists the settings that are still at Highwater's default although the chosen Kafka release has a
+/// different one. Each entry has the setting's name and Kafka's default.
 pub fn differing_defaults(settings: &Settings) -> Vec<(&'static str, String)> {
     if settings.defaults == Defaults::Kafka {
         return Vec::new();

@@ -33,7 +33,8 @@ pub const MAX_ERRORS: usize = 20;
 pub struct Parsed {
     /// The scenario.
     pub scenario: Scenario,
-    /// The line of each step, from 1. The steps that one `repeat`, `restart` or broker list expands to share a line.
+    /// The line of each step, from 1. The steps that one `repeat`, `restart` or broker list expands
+    /// to share a line.
     pub step_lines: Vec<u32>,
 }
 
@@ -115,7 +116,8 @@ pub(super) fn parse_script(text: &str) -> Result<Script, Vec<ScriptError>> {
         return Err(vec![too_long(text.len(), MAX_BYTES)]);
     }
     let text = normalize::line_ends(text.strip_prefix('\u{feff}').unwrap_or(text));
-    // Try the exact syntax first, so that rewriting informal input never changes the meaning of a valid script.
+    // Try the exact syntax first, so that rewriting informal input never changes the meaning of a
+    // valid script.
     parse_exact(&text).or_else(|_| parse_informal(&text))
 }
 
@@ -175,7 +177,8 @@ fn parse_exact(text: &str) -> Result<Script, Vec<ScriptError>> {
     parser.finish(text.into())
 }
 
-/// Parses a valid script again, with `setup` in place of its own settings. Does not run [`check`] on the result.
+/// Parses a valid script again, with `setup` in place of its own settings. Does not run [`check`]
+/// on the result.
 pub(super) fn reparse_with_setup(
     source: &Arc<str>,
     setup: ScriptSetup,
@@ -208,9 +211,11 @@ struct Parser {
     /// The pairs of all `set` lines. They are applied together, so their order does not matter.
     pairs: Vec<Pair>,
     setup: ScriptSetup,
-    /// Whether a setting is invalid. The zones are then unknown, so errors about them are suppressed.
+    /// Whether a setting is invalid. The zones are then unknown, so errors about them are
+    /// suppressed.
     has_invalid_setting: bool,
-    /// Expands step lines into actions. It is created at the first step, because it needs the script's start section.
+    /// Expands step lines into actions. It is created at the first step, because it needs the
+    /// script's start section.
     expander: Option<Expander>,
     statements: Vec<Statement>,
     mentions_zones: bool,
@@ -226,7 +231,8 @@ struct Parser {
 type LineResult<T> = Result<T, ScriptError>;
 
 impl Parser {
-    /// Parses the lines whose kind is `wanted`, and collects their errors. Stops at [`MAX_ERRORS`] or at the step limit.
+    /// Parses the lines whose kind is `wanted`, and collects their errors. Stops at [`MAX_ERRORS`]
+    /// or at the step limit.
     fn parse_lines(&mut self, text: &str, wanted: LineKind) {
         let mut in_header = true;
         for (line, number) in text.lines().zip(1u32..) {
@@ -336,7 +342,8 @@ impl Parser {
 
     fn start(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> LineResult<()> {
         self.require_before_steps(first.mark, first.text)?;
-        // A line such as `start 1` is meant to start a broker but lacks a time, so suggest `then start 1`.
+        // A line such as `start 1` is meant to start a broker but lacks a time, so suggest
+        // `then start 1`.
         if let [token, ..] = rest
             && token.key.is_none()
             && lists::read_broker(token.text).is_some()
@@ -403,7 +410,8 @@ impl Parser {
         self.add_steps(&line, first)
     }
 
-    /// Stops parsing with an error at `token` if adding `steps` steps would exceed the script's step limit.
+    /// Stops parsing with an error at `token` if adding `steps` steps would exceed the script's
+    /// step limit.
     fn check_step_limit(&mut self, steps: usize, token: &Token<'_>) -> LineResult<()> {
         self.hit_step_limit = steps > MAX_STEPS - self.parsed.scenario.steps.len();
         if self.hit_step_limit {
@@ -412,8 +420,8 @@ impl Parser {
         Ok(())
     }
 
-    /// Adds the steps that one line expands to. The first runs at the written time, and each later one right after the
-    /// previous.
+    /// Adds the steps that one line expands to. The first runs at the written time, and each later
+    /// one right after the previous.
     fn add_steps(&mut self, line: &StepLine, token: &Token<'_>) -> LineResult<()> {
         let mut expander = match self.expander.take() {
             Some(expander) => expander,
@@ -496,7 +504,8 @@ impl Parser {
         self.parsed.scenario.settings = self.setup.settings.clone();
     }
 
-    /// Runs [`check`] on the whole scenario. Skipped after a parse error, because the scenario is then incomplete.
+    /// Runs [`check`] on the whole scenario. Skipped after a parse error, because the scenario is
+    /// then incomplete.
     fn validate(&mut self) {
         if !self.errors.is_empty() {
             return;
@@ -550,8 +559,8 @@ impl Parser {
     }
 }
 
-/// If `action` is a produce retry whose record count was not `given`, copies the count from the original call in
-/// `before`.
+/// If `action` is a produce retry whose record count was not `given`, copies the count from the
+/// original call in `before`.
 pub(crate) fn with_records(before: &[Step], action: Action, given: bool) -> Action {
     let Action::Produce(mut call) = action else {
         return action;

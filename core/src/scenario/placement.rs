@@ -60,19 +60,20 @@ impl Placement {
         }
     }
 
-    /// The members of the controller quorum. Empty if the script does not set `voters`, in which case the controller is in
-    /// no zone.
+    /// The members of the controller quorum. Empty if the script does not set `voters`, in which
+    /// case the controller is in no zone.
     pub fn voters(&self) -> &[Voter] {
         &self.voters.all
     }
 
-    /// Returns the index of the voter that starts as KRaft's active controller. `None` if the script marks no voter as `:active`;
-    /// the loss of a voter then never causes a failover.
+    /// Returns the index of the voter that starts as KRaft's active controller. `None` if the
+    /// script marks no voter as `:active`; the loss of a voter then never causes a failover.
     pub fn active_voter(&self) -> Option<usize> {
         self.voters.active
     }
 
-    /// Returns every zone. Zones with brokers come first, ordered by their lowest broker id. Zones with only voters follow.
+    /// Returns every zone. Zones with brokers come first, ordered by their lowest broker id. Zones
+    /// with only voters follow.
     pub fn zones(&self) -> Vec<&str> {
         let of_brokers = self.racks.iter().map(|(_, zone)| zone.as_str());
         let of_voters = self
@@ -113,7 +114,8 @@ impl Placement {
         self.voters_with_active(self.active_voter())
     }
 
-    /// Formats the `voters` setting, with the voter at index `active` marked as the active controller.
+    /// Formats the `voters` setting, with the voter at index `active` marked as the active
+    /// controller.
     pub fn voters_with_active(&self, active: Option<usize>) -> String {
         if self.voters().is_empty() {
             return "none".to_owned();
@@ -144,8 +146,8 @@ impl Placement {
         }
     }
 
-    /// Returns the name of the zone that `item` refers to, or `None` if it does not start with `zone:`.
-    /// Fails if there is no such zone.
+    /// Returns the name of the zone that `item` refers to, or `None` if it does not start with
+    /// `zone:`. Fails if there is no such zone.
     pub(super) fn read_zone<'a>(&self, item: &'a str) -> Result<Option<&'a str>, SettingError> {
         let Some(name) = item.strip_prefix(ZONE_PREFIX) else {
             return Ok(None);
@@ -177,7 +179,8 @@ impl Placement {
         })
     }
 
-    /// Replaces each `zone:NAME` in a comma-separated list by that zone's brokers. Fails if there is no such zone.
+    /// Replaces each `zone:NAME` in a comma-separated list by that zone's brokers. Fails if there
+    /// is no such zone.
     pub(super) fn expand_zones(&self, list: &str) -> Result<String, SettingError> {
         let mut items = Vec::new();
         for item in list.split(',') {
@@ -193,7 +196,8 @@ impl Placement {
     }
 }
 
-/// Reads the value of the `voters` setting. A zone may occur more than once, because it can hold several voters.
+/// Reads the value of the `voters` setting. A zone may occur more than once, because it can hold
+/// several voters.
 pub(super) fn read_voters(text: &str) -> Result<Voters, SettingError> {
     if text == "none" {
         return Ok(Voters::default());
@@ -246,8 +250,9 @@ fn suggest_voter(item: &str) -> Option<String> {
     }
 }
 
-/// Leaks a zone's name, because [`Expected::Words`] holds static strings and that public enum cannot gain a variant.
-/// Used only to build errors. Returns a placeholder once `MAX_LEAKED_NAMES` names have been leaked.
+/// Leaks a zone's name, because [`Expected::Words`] holds static strings and that public enum
+/// cannot gain a variant. Used only to build errors. Returns a placeholder once `MAX_LEAKED_NAMES`
+/// names have been leaked.
 fn intern(word: String) -> &'static str {
     const MAX_LEAKED_NAMES: usize = 4_096;
     static WORDS: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());

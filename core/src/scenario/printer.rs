@@ -1,4 +1,5 @@
-//! The canonical text of a scenario. `parse(print(s)) == s` for every scenario that `check` accepts.
+//! The canonical text of a scenario. `parse(print(s)) == s` for every scenario that `check`
+//! accepts.
 
 use super::convert::{form_of, form_of_replica, form_of_start};
 use super::form::{Form, Kind, Syntax};

@@ -60,7 +60,8 @@ impl Quorum {
         &self.voters
     }
 
-    /// Records the effect of a fault or repair on `host`. `host` replaces the action's target, which can only be a broker.
+    /// Records the effect of a fault or repair on `host`. `host` replaces the action's target,
+    /// which can only be a broker.
     pub fn apply(&mut self, action: &Action, host: Host) {
         match action {
             // A frozen process does not react to SIGTERM.
@@ -131,8 +132,8 @@ impl Quorum {
         faults.iter().all(|hosts| !hosts.contains(&host))
     }
 
-    /// Returns every voter that belongs to some quorum: more than half of the voters, all live and connected to each other.
-    /// Empty if there is no quorum.
+    /// Returns every voter that belongs to some quorum: more than half of the voters, all live and
+    /// connected to each other. Empty if there is no quorum.
     pub fn majority(&self) -> Vec<Host> {
         let mut live = self.voters.clone();
         live.retain(|voter| self.is_live(*voter));
@@ -141,7 +142,8 @@ impl Quorum {
         live.iter().copied().filter(is_member).collect()
     }
 
-    /// Whether `voter` and some of the `candidates` form a group of `size` hosts that are all connected to each other.
+    /// Whether `voter` and some of the `candidates` form a group of `size` hosts that are all
+    /// connected to each other.
     fn has_connected_group(&self, voter: Host, candidates: &[Host], size: usize) -> bool {
         if size <= 1 {
             return true;
@@ -153,8 +155,8 @@ impl Quorum {
             .any(|index| self.has_connected_group(peers[index], &peers[index + 1..], size - 1))
     }
 
-    /// Replaces an active controller that has left `majority` with the next voter in `majority`, wrapping around. Returns the
-    /// replaced controller, or `None` if nothing changed.
+    /// Replaces an active controller that has left `majority` with the next voter in `majority`,
+    /// wrapping around. Returns the replaced controller, or `None` if nothing changed.
     pub fn replace_active(&mut self, majority: &[Host]) -> Option<Host> {
         let lost = self.active.filter(|active| !majority.contains(active))?;
         let mut later = self.voters.iter().skip_while(|voter| **voter != lost);
@@ -164,8 +166,8 @@ impl Quorum {
         Some(lost)
     }
 
-    /// Whether a broker has a link to the active controller. If `majority` holds no active controller, a link to any of
-    /// its members counts.
+    /// Whether a broker has a link to the active controller. If `majority` holds no active
+    /// controller, a link to any of its members counts.
     pub fn reaches(&self, broker: BrokerId, majority: &[Host]) -> bool {
         let has_link = |voter: &Host| !self.is_cut(Host::Broker(broker), *voter);
         match self.active.filter(|active| majority.contains(active)) {
@@ -175,8 +177,8 @@ impl Quorum {
     }
 }
 
-/// Returns the broker whose process or network an action changes: broker 2 for both `kill 2` and `cut 2 3`. `None` for an
-/// action on a link to the controller or to a client.
+/// Returns the broker whose process or network an action changes: broker 2 for both `kill 2` and
+/// `cut 2 3`. `None` for an action on a link to the controller or to a client.
 pub(super) fn affected_broker(action: &Action) -> Option<BrokerId> {
     match *action {
         Action::Stop(broker)

@@ -1,4 +1,5 @@
-//! A scenario together with the parts of its script that expansion discards: voters, client library and original steps.
+//! A scenario together with the parts of its script that expansion discards: voters, client library
+//! and original steps.
 
 use std::fmt;
 use std::ops::Range;
@@ -15,7 +16,8 @@ use crate::clients::Client;
 use crate::kafka::message::Node;
 use crate::kafka::settings::Settings;
 
-/// A parsed script whose settings can be changed. Zones and voters are expanded again after each change.
+/// A parsed script whose settings can be changed. Zones and voters are expanded again after each
+/// change.
 ///
 /// ```
 /// use highwater_core::scenario::{Script, print};
@@ -28,7 +30,8 @@ use crate::kafka::settings::Settings;
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Script {
-    /// The script's text, with any informal input rewritten. Its `set` lines may be outdated: `setup` has the current values.
+    /// The script's text, with any informal input rewritten. Its `set` lines may be outdated:
+    /// `setup` has the current values.
     pub(super) source: Arc<str>,
     pub(super) setup: ScriptSetup,
     pub(super) parsed: Parsed,
@@ -36,7 +39,8 @@ pub struct Script {
     pub(super) mentions_zones: bool,
 }
 
-/// One script step as it was written, before expansion. A `repeat` line has one statement for each repetition.
+/// One script step as it was written, before expansion. A `repeat` line has one statement for each
+/// repetition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Statement {
@@ -71,8 +75,8 @@ pub enum StepOrigin<'a> {
         /// The statement's action. Its broker id is a placeholder.
         action: &'a Action,
     },
-    /// The step was added to reflect a change in the controller quorum. The voters lost or regained their majority or
-    /// their active controller, or a broker lost or regained its link to them.
+    /// The step was added to reflect a change in the controller quorum. The voters lost or regained
+    /// their majority or their active controller, or a broker lost or regained its link to them.
     Quorum,
 }
 
@@ -89,19 +93,21 @@ pub(super) fn is_controller_action(action: &Action) -> bool {
 }
 
 impl Statement {
-    /// Whether the voter at index `place` is out of the quorum after this statement: down, frozen, blackholed, or cut off
-    /// while the other voters still form a majority.
+    /// Whether the voter at index `place` is out of the quorum after this statement: down, frozen,
+    /// blackholed, or cut off while the other voters still form a majority.
     pub fn leaves_voter_failed(&self, place: usize) -> bool {
         place < u16::BITS as usize && self.failed_voters >> place & 1 == 1
     }
 
-    /// Returns the index of the voter that is active or being elected after this statement. Returns `None` with
-    /// ZooKeeper, if the script marks no voter as `:active`, or if the controller is down.
+    /// Returns the index of the voter that is active or being elected after this statement. Returns
+    /// `None` with ZooKeeper, if the script marks no voter as `:active`, or if the controller is
+    /// down.
     pub fn active_voter(&self) -> Option<usize> {
         self.active_voter
     }
 
-    /// Returns the verb and zone name if the first argument is a single zone, as in `kill zone:a` or `await-isr zone:a`.
+    /// Returns the verb and zone name if the first argument is a single zone, as in `kill zone:a`
+    /// or `await-isr zone:a`.
     pub fn zone_action(&self) -> Option<(&str, &str)> {
         let mut words = self.action.split(' ');
         let verb = words.next()?;
@@ -110,8 +116,9 @@ impl Statement {
         (!zone.contains(',')).then_some((verb, zone))
     }
 
-    /// Returns [`StepOrigin::Zone`] if the statement acts on one whole zone, and [`StepOrigin::Written`] otherwise.
-    /// Use [`Script::origin_of`] to identify [`StepOrigin::Quorum`] steps.
+    /// Returns [`StepOrigin::Zone`] if the statement acts on one whole zone, and
+    /// [`StepOrigin::Written`] otherwise. Use [`Script::origin_of`] to identify
+    /// [`StepOrigin::Quorum`] steps.
     pub fn origin(&self) -> StepOrigin<'_> {
         match (self.zone_action(), &self.on_zone) {
             (Some((_, name)), Some(action)) => StepOrigin::Zone { name, action },
@@ -151,8 +158,9 @@ impl Script {
         &self.statements
     }
 
-    /// Returns the index of the statement that a scenario step comes from, or `None` if there is no such step. If voters
-    /// are down in the initial state, the steps added to reflect this belong to the first statement.
+    /// Returns the index of the statement that a scenario step comes from, or `None` if there is no
+    /// such step. If voters are down in the initial state, the steps added to reflect this belong
+    /// to the first statement.
     pub fn statement_of(&self, step: usize) -> Option<usize> {
         let index = self
             .statements
@@ -160,7 +168,8 @@ impl Script {
         (index < self.statements.len()).then_some(index)
     }
 
-    /// Returns why the scenario contains the step with this index, or `None` if there is no such step.
+    /// Returns why the scenario contains the step with this index, or `None` if there is no such
+    /// step.
     ///
     /// ```
     /// use highwater_core::scenario::{Script, StepOrigin};
@@ -179,13 +188,14 @@ impl Script {
         Some(statement.origin())
     }
 
-    /// Whether the steps depend on the zones or the voters, so that printing the scenario would lose information.
+    /// Whether the steps depend on the zones or the voters, so that printing the scenario would
+    /// lose information.
     pub fn depends_on_placement(&self) -> bool {
         self.mentions_zones || !self.placement().voters().is_empty()
     }
 
-    /// Returns a setting's value in script syntax, including `voters` and `client`. `None` for an unknown name or an unset
-    /// `client`.
+    /// Returns a setting's value in script syntax, including `voters` and `client`. `None` for an
+    /// unknown name or an unset `client`.
     pub fn get(&self, name: &str) -> Option<String> {
         if names::is_voters_setting(name) {
             return Some(self.placement().print_voters());
@@ -196,19 +206,21 @@ impl Script {
         names::get(self.settings(), name)
     }
 
-    /// The settings that the script names, in script syntax and canonical order, then `client` and `voters`. A value is
-    /// left out if it equals a default that no later change can alter.
+    /// The settings that the script names, in script syntax and canonical order, then `client` and
+    /// `voters`. A value is left out if it equals a default that no later change can alter.
     ///
-    /// In a script that was made from a [`Scenario`], the values that differ from the defaults count as named.
+    /// In a script that was made from a [`Scenario`], the values that differ from the defaults
+    /// count as named.
     pub fn named_settings(&self) -> Vec<(&'static str, String)> {
         self.setup.entries()
     }
 
     /// Returns the script with `pairs` typed into its `set` lines. Their order does not matter.
     ///
-    /// Unlike [`Script::set_all`], this keeps a named value when the release or idempotence changes its default, as
-    /// Kafka does. Choosing `client` replaces the producer's settings, and choosing other `defaults` replaces the
-    /// values that were at the old ones. New replicas are added to a named `brokers`.
+    /// Unlike [`Script::set_all`], this keeps a named value when the release or idempotence changes
+    /// its default, as Kafka does. Choosing `client` replaces the producer's settings, and choosing
+    /// other `defaults` replaces the values that were at the old ones. New replicas are added to a
+    /// named `brokers`.
     ///
     /// ```
     /// use highwater_core::scenario::Script;
@@ -220,7 +232,8 @@ impl Script {
     ///
     /// # Errors
     ///
-    /// As for [`Script::set_all`]. Here too, [`check`](super::check::check) the scenario afterwards.
+    /// As for [`Script::set_all`]. Here too, [`check`](super::check::check) the scenario
+    /// afterwards.
     pub fn with_settings(
         &self,
         pairs: &[(&str, &str)],
@@ -228,8 +241,9 @@ impl Script {
         self.with_setup(self.setup.changed(pairs)?, pairs)
     }
 
-    /// Formats the expanded scenario, as [`print()`] does, but with the [named settings](Script::named_settings). The
-    /// voters are left out, because the expanded steps replace them.
+    /// Formats the expanded scenario, as [`print()`] does, but with the [named
+    /// settings](Script::named_settings). The voters are left out, because the expanded steps
+    /// replace them.
     pub fn print_expanded(&self) -> String {
         let mut entries = self.named_settings();
         entries.retain(|(name, _)| *name != names::VOTERS);
@@ -242,15 +256,16 @@ impl Script {
             .map_err(|mut errors| errors.swap_remove(0).1)
     }
 
-    /// Changes settings, as [`names::set_all`] does, and expands the steps again. A change of release keeps the
-    /// script's `rule.` settings.
+    /// Changes settings, as [`names::set_all`] does, and expands the steps again. A change of
+    /// release keeps the script's `rule.` settings.
     ///
-    /// A step may now name a broker that the cluster lacks, so [`check`](super::check::check) the scenario afterwards.
+    /// A step may now name a broker that the cluster lacks, so [`check`](super::check::check) the
+    /// scenario afterwards.
     ///
     /// # Errors
     ///
-    /// An invalid setting, or a voter or a zone that no longer exists, with the index of its pair. The script is then
-    /// unchanged.
+    /// An invalid setting, or a voter or a zone that no longer exists, with the index of its pair.
+    /// The script is then unchanged.
     pub fn set_all(&mut self, pairs: &[(&str, &str)]) -> Result<(), Vec<(usize, SettingError)>> {
         let mut setup = self.setup.clone();
         setup.set_all(pairs)?;

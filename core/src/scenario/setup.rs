@@ -1,4 +1,5 @@
-//! A script's settings, including the two that [`Settings`] cannot hold: the voters and the client library.
+//! A script's settings, including the two that [`Settings`] cannot hold: the voters and the client
+//! library.
 
 mod named;
 
@@ -12,15 +13,18 @@ use named::{Entries, canonical_names};
 /// Errors in a list of settings, each with the index of its `(name, value)` pair.
 pub(super) type SettingErrors = Vec<(usize, SettingError)>;
 
-/// The simulator's [`Settings`], with the nodes' placement, the client library and explicit `rule.` overrides.
+/// The simulator's [`Settings`], with the nodes' placement, the client library and explicit `rule.`
+/// overrides.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct ScriptSetup {
     pub settings: Settings,
     pub placement: Placement,
     pub client: Option<Client>,
-    /// The `rule.` settings that were given explicitly. They are applied again after a change of release.
+    /// The `rule.` settings that were given explicitly. They are applied again after a change of
+    /// release.
     rules: Entries,
-    /// The settings that the script names, other than `voters`. [`ScriptSetup::read`] turns them into `settings`.
+    /// The settings that the script names, other than `voters`. [`ScriptSetup::read`] turns them
+    /// into `settings`.
     named: Entries,
 }
 
@@ -50,8 +54,8 @@ impl ScriptSetup {
         setup
     }
 
-    /// Applies settings as [`names::set_all`] does, including `voters`. A named value that equals its old default moves
-    /// with the default.
+    /// Applies settings as [`names::set_all`] does, including `voters`. A named value that equals
+    /// its old default moves with the default.
     pub fn set_all(&mut self, pairs: &[(&str, &str)]) -> Result<(), SettingErrors> {
         self.apply(pairs)?;
 
@@ -150,8 +154,8 @@ fn is_given(pairs: &[(&str, &str)], wanted: &str) -> bool {
         .any(|setting| setting.name == wanted)
 }
 
-/// Chooses which `(name, value)` pair to report when a change of settings removes a broker or zone that the script
-/// uses. Returns the pair's index.
+/// Chooses which `(name, value)` pair to report when a change of settings removes a broker or zone
+/// that the script uses. Returns the pair's index.
 pub(super) fn blamed_pair_index(pairs: &[(&str, &str)]) -> usize {
     let position = |wanted| {
         let canonical = |name| names::find(name).map_or(name, |setting| setting.name);

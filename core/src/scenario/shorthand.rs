@@ -16,7 +16,8 @@ pub(super) const STEP_LIMIT: Expected = Expected::AtMost {
     max: MAX_STEPS as u64,
 };
 
-/// Reads the count after `repeat`. It saturates, so that any huge count is reported as exceeding the step limit.
+/// Reads the count after `repeat`. It saturates, so that any huge count is reported as exceeding
+/// the step limit.
 pub(super) fn repeat_count(text: &str, mark: Mark) -> Result<usize, ScriptError> {
     let digits = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     if !digits || read_number(text) == Some(0) {
@@ -32,8 +33,8 @@ pub(super) struct BrokerListItem<'a> {
     pub brokers: Vec<BrokerId>,
 }
 
-/// Reads the first argument of a step such as `kill 1,2` or `kill zone:a`. Returns `None` if it is not such a list, or if
-/// the verb's first parameter is not a single broker.
+/// Reads the first argument of a step such as `kill 1,2` or `kill zone:a`. Returns `None` if it is
+/// not such a list, or if the verb's first parameter is not a single broker.
 pub(super) fn read_broker_list<'a>(
     verb: &Verb,
     first: &'a Token<'_>,
@@ -66,7 +67,8 @@ pub(super) fn read_broker_list<'a>(
     Ok(Some(first.value.split(',').map(item).collect()))
 }
 
-/// Expands zones in arguments that take a broker list: `await-isr zone:a` becomes `await-isr 1,2` if zone a holds 1 and 2.
+/// Expands zones in arguments that take a broker list: `await-isr zone:a` becomes `await-isr 1,2`
+/// if zone a holds 1 and 2.
 pub(super) fn expand_zones_in_lists<'a>(
     verb: &Verb,
     arguments: &[Token<'a>],

@@ -17,7 +17,8 @@ use crate::kafka::ids::BrokerId;
 /// The keywords that can begin a step's line. They say when the step runs.
 pub(super) const TIMES: &[&str] = &["at", "after", "then"];
 
-/// One parsed step line, before shorthand such as `restart` or a broker list is expanded into several steps.
+/// One parsed step line, before shorthand such as `restart` or a broker list is expanded into
+/// several steps.
 pub(super) struct StepLine {
     pub when: When,
     /// The action and its arguments as written.
@@ -26,17 +27,19 @@ pub(super) struct StepLine {
     pub targets: Vec<Target>,
     /// Whether the verb is `restart`. If so, `targets` holds only the `start` actions.
     pub restarts: bool,
-    /// The source position of the time (`when`), the verb (`do`) and each argument, for error messages.
+    /// The source position of the time (`when`), the verb (`do`) and each argument, for error
+    /// messages.
     pub marks: Vec<(&'static str, Mark)>,
 }
 
-/// One broker or zone that a step lists, with its actions. `kill 1,zone:b` has a `Single` and a `Zone` target.
+/// One broker or zone that a step lists, with its actions. `kill 1,zone:b` has a `Single` and a
+/// `Zone` target.
 pub(super) enum Target {
     Single(Action),
     Zone {
         name: String,
-        /// The action with a placeholder broker id. It is applied to the zone's dedicated controllers, which have no
-        /// broker id.
+        /// The action with a placeholder broker id. It is applied to the zone's dedicated
+        /// controllers, which have no broker id.
         action: Action,
         /// The action for each of the zone's brokers.
         each: Vec<Action>,
@@ -69,7 +72,8 @@ impl StepLine {
 
         let mut tokens = shorthand::expand_zones_in_lists(verb, rest, placement)?;
         let mut marks = Vec::new();
-        // Parses the action for one broker of a list, so `kill 1,2` with broker 2 is read as `kill 2`. `None` means no list.
+        // Parses the action for one broker of a list, so `kill 1,2` with broker 2 is read as
+        // `kill 2`. `None` means no list.
         let mut action = |broker: Option<BrokerId>| {
             if let Some(broker) = broker {
                 tokens[0].value = broker.to_string().into();

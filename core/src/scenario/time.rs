@@ -5,8 +5,8 @@ use crate::kafka::ids::Millis;
 /// The longest time a script may name: a day.
 pub const LONGEST: Millis = Millis(86_400_000);
 
-/// Reads `530ms`, `5.53s`, `2m`, `1h`, or a plain number of milliseconds. None for anything else, and for a
-/// time that is not a whole number of milliseconds.
+/// Reads `530ms`, `5.53s`, `2m`, `1h`, or a plain number of milliseconds. None for anything else,
+/// and for a time that is not a whole number of milliseconds.
 pub fn read(text: &str) -> Option<Millis> {
     let digits_end = text
         .find(|c: char| !c.is_ascii_digit() && c != '.')

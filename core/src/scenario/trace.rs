@@ -18,7 +18,8 @@ use crate::kafka::settings::Settings;
 
 use super::value::{Action, Scenario, Start, StartReplica, Step, When};
 
-/// A recording of a real Kafka cluster: the steps performed on it, and the state observed after each.
+/// A recording of a real Kafka cluster: the steps performed on it, and the state observed after
+/// each.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trace {
     /// The recording's id, used in file names and links.
@@ -33,22 +34,23 @@ pub struct Trace {
     pub settings: Settings,
     /// The cluster's complete state before the first step.
     pub start: Observation,
-    /// Every partition record that the controller wrote to the metadata log, in order. Empty before Kafka 3.0.
+    /// Every partition record that the controller wrote to the metadata log, in order. Empty before
+    /// Kafka 3.0.
     pub partition_history: Vec<PartitionRecord>,
     /// The steps, each with the observation that followed it.
     pub steps: Vec<TraceStep>,
     /// The brokers whose HW could not be recorded at any step.
     pub hw_not_recorded: Vec<BrokerId>,
-    /// The scripted time of each step, if the recording was made with Kafka's Java clients. Empty if it was made with
-    /// raw protocol requests.
+    /// The scripted time of each step, if the recording was made with Kafka's Java clients. Empty
+    /// if it was made with raw protocol requests.
     pub schedule: Vec<When>,
 }
 
 /// One step of a recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceStep {
-    /// The step's number in the recording. Numbers can have gaps, because `check` steps that observed no change are
-    /// omitted.
+    /// The step's number in the recording. Numbers can have gaps, because `check` steps that
+    /// observed no change are omitted.
     pub index: u64,
     /// The step's kind as the recording file spells it, such as `stop_clean`.
     pub word: String,
@@ -56,19 +58,21 @@ pub struct TraceStep {
     pub actions: Vec<Action>,
     /// The wall-clock time since the first step.
     pub at: Millis,
-    /// The state observed after the step. Recordings made with the Java clients list every value; the others list only
-    /// the changes.
+    /// The state observed after the step. Recordings made with the Java clients list every value;
+    /// the others list only the changes.
     pub observed: Observation,
-    /// The names of the values, such as `hw/2` for broker 2's HW, that are unknown from this step until a later step
-    /// observes them.
+    /// The names of the values, such as `hw/2` for broker 2's HW, that are unknown from this step
+    /// until a later step observes them.
     pub varies: Vec<String>,
     /// Kafka's response, if the step sent a request such as a fetch or an election.
     pub result: Option<StepResult>,
-    /// For a `follower_fetch` step, the number of fetches made if the follower stopped before the requested number.
+    /// For a `follower_fetch` step, the number of fetches made if the follower stopped before the
+    /// requested number.
     pub rounds_possible: Option<u32>,
 }
 
-/// Kafka's response to the request that a recorded step sent. A field that Kafka sets to -1 is `None` here.
+/// Kafka's response to the request that a recorded step sent. A field that Kafka sets to -1 is
+/// `None` here.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StepResult {
     /// No broker was running to take the request.
@@ -137,7 +141,8 @@ pub struct PartitionRecord {
 }
 
 impl Trace {
-    /// Converts the recording to a scenario. If `schedule` is empty, each step waits for the cluster to settle.
+    /// Converts the recording to a scenario. If `schedule` is empty, each step waits for the
+    /// cluster to settle.
     pub fn scenario(&self) -> Scenario {
         let actions = self.steps.iter().flat_map(|step| &step.actions);
         let step = |(index, action): (usize, &Action)| Step {
@@ -152,7 +157,8 @@ impl Trace {
         }
     }
 
-    /// Returns, for each recorded step, the index of the last step that it becomes in [`Trace::scenario`].
+    /// Returns, for each recorded step, the index of the last step that it becomes in
+    /// [`Trace::scenario`].
     pub fn last_scenario_steps(&self) -> Vec<Option<usize>> {
         let mut count = 0usize;
         let mut ends = Vec::new();
@@ -163,7 +169,8 @@ impl Trace {
         ends
     }
 
-    /// Builds the scenario's initial state, or returns `None` if the recording begins with a healthy, empty cluster.
+    /// Builds the scenario's initial state, or returns `None` if the recording begins with a
+    /// healthy, empty cluster.
     fn start_section(&self) -> Option<Start> {
         let observed = &self.start;
         let settings = &self.settings;

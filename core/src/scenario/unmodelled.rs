@@ -1,4 +1,5 @@
-//! Kafka settings that the model does not have, so that an error can tell them from a typing mistake.
+//! Kafka settings that the model does not have, so that an error can tell them from a typing
+//! mistake.
 
 /// A Kafka setting that is not modelled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -8,8 +9,8 @@ pub struct Unmodelled {
     pub lesson: Option<&'static str>,
 }
 
-/// The unmodelled settings, grouped by the lesson that explains them, if any. A `*` matches any suffix, and the first
-/// match wins.
+/// The unmodelled settings, grouped by the lesson that explains them, if any. A `*` matches any
+/// suffix, and the first match wins.
 const SETTINGS: &[(Option<&str>, &str)] = &[
     (
         Some("offsets-topic"),
@@ -48,7 +49,8 @@ const SETTINGS: &[(Option<&str>, &str)] = &[
     ),
 ];
 
-/// Looks up a setting that Kafka has and the model lacks. `_` and `-` count as `.`, and case is ignored.
+/// Looks up a setting that Kafka has and the model lacks. `_` and `-` count as `.`, and case is
+/// ignored.
 pub fn find(name: &str) -> Option<Unmodelled> {
     let name = super::normalize::setting_name(name);
     let matches = |pattern: &str| match pattern.strip_suffix('*') {

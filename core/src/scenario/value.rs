@@ -125,7 +125,8 @@ pub enum When {
     At(Millis),
     /// The step runs this long after the previous step completed.
     After(Millis),
-    /// After the previous step has completed and the cluster has been unchanged for the `Settings::settle` duration.
+    /// After the previous step has completed and the cluster has been unchanged for the
+    /// `Settings::settle` duration.
     Settled,
 }
 
@@ -170,8 +171,8 @@ pub struct Produce {
 pub enum Action {
     /// A producer sends one batch.
     Produce(Produce),
-    /// Lets a paused follower fetch `rounds` times. If the follower is not paused, waits until it has fetched that
-    /// often.
+    /// Lets a paused follower fetch `rounds` times. If the follower is not paused, waits until it
+    /// has fetched that often.
     Fetch {
         /// The follower.
         broker: BrokerId,
@@ -191,8 +192,9 @@ pub enum Action {
         /// The delay before each fetch. 0 restores full speed.
         delay: Millis,
     },
-    /// Limits the records that a follower appends per fetch response. As with `replica.fetch.max.bytes`, the first
-    /// batch is always accepted. Each record of the scenario's initial logs counts as its own batch.
+    /// Limits the records that a follower appends per fetch response. As with
+    /// `replica.fetch.max.bytes`, the first batch is always accepted. Each record of the scenario's
+    /// initial logs counts as its own batch.
     LimitFetch {
         /// The follower.
         broker: BrokerId,
@@ -298,7 +300,8 @@ pub enum Action {
     ReleaseAlterPartition(BrokerId),
     /// Drops the responses to a broker's AlterPartition requests until `ReleaseAlterPartition`.
     LoseAlterPartitionResponse(BrokerId),
-    /// The controller ends that broker's session now, although it is alive. It stays fenced until `Unfence`.
+    /// The controller ends that broker's session now, although it is alive. It stays fenced until
+    /// `Unfence`.
     Fence(BrokerId),
     /// Lets the broker's heartbeats unfence it again.
     Unfence(BrokerId),
@@ -309,7 +312,8 @@ pub enum Action {
     DeliverMetadata {
         /// The broker.
         broker: BrokerId,
-        /// The number of metadata changes to deliver. `None` delivers all of them and stops holding metadata back.
+        /// The number of metadata changes to deliver. `None` delivers all of them and stops holding
+        /// metadata back.
         count: Option<u32>,
     },
     /// Requests a preferred or unclean election, or elects a named broker.
@@ -377,8 +381,8 @@ impl Action {
     /// [`QUORUM_FETCH_TIMEOUT`](crate::sim::QUORUM_FETCH_TIMEOUT). The script continues meanwhile.
     pub const CONTROLLER_FAILOVER: Action = Action::Cut(Node::Controller, Node::Controller);
 
-    /// The active controller reaches the other voters again, which cancels their pending election. Has no effect if the
-    /// election has finished, or if a second failover began during it.
+    /// The active controller reaches the other voters again, which cancels their pending election.
+    /// Has no effect if the election has finished, or if a second failover began during it.
     pub const CONTROLLER_RETURN: Action = Action::HealLink(Node::Controller, Node::Controller);
 }
 
@@ -392,7 +396,8 @@ pub const AWAIT_LIMIT: Millis = Millis(120_000);
 pub enum StepOutcome {
     /// The step completed.
     Done,
-    /// The step timed out, was interrupted by a later step with a fixed start time, or was never reached.
+    /// The step timed out, was interrupted by a later step with a fixed start time, or was never
+    /// reached.
     NeverHappened,
     /// Kafka returned an error.
     Error(KafkaError),

@@ -164,13 +164,15 @@ pub(crate) fn find(word: &str) -> Option<&'static Verb> {
     VERBS.iter().find(|verb| verb.word == word)
 }
 
-/// The syntax of `restart`, which is shorthand for `stop` and then `start`. Only text scripts have it, not JSON.
+/// The syntax of `restart`, which is shorthand for `stop` and then `start`. Only text scripts have
+/// it, not JSON.
 pub(crate) static RESTART: Verb = Verb {
     word: "restart",
     params: &[BROKER, named("no-wait", Kind::Flag)],
 };
 
-/// Looks up an action's syntax by its keyword. Unlike [`find`], it also accepts the `restart` shorthand.
+/// Looks up an action's syntax by its keyword. Unlike [`find`], it also accepts the `restart`
+/// shorthand.
 pub(crate) fn find_in_script(word: &str) -> Option<&'static Verb> {
     find(word).or((word == RESTART.word).then_some(&RESTART))
 }

@@ -3,8 +3,9 @@
 /// The number of characters that are compared, which bounds the cost for a very long input.
 const MAX_COMPARED: usize = 64;
 
-/// Returns the word with the smallest edit distance to `found`, if one is close enough. The distance may be one edit or
-/// up to a third of the word's length, but must be less than its whole length.
+/// Returns the word with the smallest edit distance to `found`, if one is close enough. The
+/// distance may be one edit or up to a third of the word's length, but must be less than its whole
+/// length.
 pub fn nearest<'a>(found: &str, words: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let found: String = found
         .chars()

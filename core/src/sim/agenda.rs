@@ -1,5 +1,5 @@
-//! The queue of pending message arrivals and timers. Simultaneous entries are ordered by kind, then receiver, then
-//! insertion order, so adding an unrelated entry does not reorder them.
+//! The queue of pending message arrivals and timers. Simultaneous entries are ordered by kind, then
+//! receiver, then insertion order, so adding an unrelated entry does not reorder them.
 
 use crate::kafka::ids::{BrokerSet, EventId, MessageId, Millis};
 use crate::kafka::message::{Message, Node};
@@ -40,8 +40,8 @@ pub enum Due {
     },
 }
 
-/// A wake-up call to check the deadlines of transactions and of a pending controller election. It carries no data,
-/// because the deadlines are stored with the transactions and the election.
+/// A wake-up call to check the deadlines of transactions and of a pending controller election. It
+/// carries no data, because the deadlines are stored with the transactions and the election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Coordinated;
 
@@ -123,7 +123,8 @@ impl Agenda {
         self.entries.peek().max(self.timers.peek()).map(Entry::at)
     }
 
-    /// The time of the latest pending input. The producer's timers do not count, because they outlive their sends.
+    /// The time of the latest pending input. The producer's timers do not count, because they
+    /// outlive their sends.
     pub(super) fn last_outside_producer(&self) -> Millis {
         let timers = self.timers.iter().filter(|entry| {
             !matches!(entry.due, Due::Timer { timer, .. } if timer_owner(timer) == Node::Producer)
@@ -154,7 +155,8 @@ impl Agenda {
     }
 }
 
-/// The brokers that are frozen (paused) or blackholed (silently cut off), and the inputs postponed until they recover.
+/// The brokers that are frozen (paused) or blackholed (silently cut off), and the inputs postponed
+/// until they recover.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Stalls {
     pub frozen: BrokerSet,
@@ -163,7 +165,8 @@ pub(super) struct Stalls {
 }
 
 impl Stalls {
-    /// Whether a scheduled input must be postponed because its broker is paused or silently cut off from the network.
+    /// Whether a scheduled input must be postponed because its broker is paused or silently cut off
+    /// from the network.
     pub fn blocks(&self, due: &Due) -> bool {
         if self.frozen.is_empty() && self.blackholed.is_empty() {
             return false;

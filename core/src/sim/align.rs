@@ -1,6 +1,7 @@
 //! Aligning two short sequences: their longest common subsequence.
 
-/// The size limit of the dynamic-programming table, in entries. For larger inputs, only the common prefix is aligned.
+/// The size limit of the dynamic-programming table, in entries. For larger inputs, only the common
+/// prefix is aligned.
 const LARGEST_TABLE: usize = 1 << 20;
 
 /// Returns the index pairs of a longest common subsequence, preferring early matches.

@@ -8,7 +8,8 @@ use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 pub enum Blocker {
     /// The leader's process died, and its session has not expired yet.
     LeaderDown(BrokerId),
-    /// The leader's process is paused or cut off from all clients, and no new leader has been elected.
+    /// The leader's process is paused or cut off from all clients, and no new leader has been
+    /// elected.
     LeaderUnresponsive(BrokerId),
     /// The partition needs an election, but no controller is running.
     ControllerDown,
@@ -21,7 +22,8 @@ pub enum Blocker {
     BelowMinIsr {
         /// The leader's committed ISR.
         isr: BrokerSet,
-        /// The effective `min.insync.replicas`. From Kafka 3.7, it is capped at the number of replicas.
+        /// The effective `min.insync.replicas`. From Kafka 3.7, it is capped at the number of
+        /// replicas.
         min: u32,
         /// The replicas outside the ISR.
         missing: BrokerSet,
@@ -31,7 +33,8 @@ pub enum Blocker {
     /// An open transaction keeps the LSO from advancing.
     #[non_exhaustive]
     OpenTransaction {
-        /// The transaction's number. Transactions are numbered from 1 in the order in which they begin.
+        /// The transaction's number. Transactions are numbered from 1 in the order in which they
+        /// begin.
         transaction: u32,
         /// The transaction's first offset, which the LSO cannot pass.
         offset: Offset,
@@ -50,13 +53,15 @@ pub enum Blocker {
     NotInLog,
     /// The record's transaction was aborted, so a `read_committed` consumer skips it.
     Aborted,
-    /// The record is readable on this follower, but the consumer's fetch waits until `fetch.max.wait.ms` expires.
-    /// Before Kafka 3.3.2, a follower's new HW does not complete a waiting fetch.
+    /// The record is readable on this follower, but the consumer's fetch waits until
+    /// `fetch.max.wait.ms` expires. Before Kafka 3.3.2, a follower's new HW does not complete a
+    /// waiting fetch.
     FetchWait(BrokerId),
-    /// The producer is trying to connect to this former leader, which is blackholed. An attempt lasts up to
-    /// [`CONNECTION_SETUP_TIMEOUT`](crate::kafka::producer::CONNECTION_SETUP_TIMEOUT).
+    /// The producer is trying to connect to this former leader, which is blackholed. An attempt
+    /// lasts up to [`CONNECTION_SETUP_TIMEOUT`](crate::kafka::producer::CONNECTION_SETUP_TIMEOUT).
     Connecting(BrokerId),
-    /// The producer holds the batch back until its previous transaction, which has this number, is complete.
+    /// The producer holds the batch back until its previous transaction, which has this number, is
+    /// complete.
     PreviousTransaction(u32),
 }
 
@@ -119,7 +124,8 @@ pub struct Hold {
 }
 
 impl Hold {
-    /// The interval's duration. One that outlasts the run counts as `u64::MAX` ms, so that it compares as the longest.
+    /// The interval's duration. One that outlasts the run counts as `u64::MAX` ms, so that it
+    /// compares as the longest.
     pub fn length(&self) -> Millis {
         self.end.map_or(FOREVER, |end| end.since(self.start))
     }
@@ -136,7 +142,8 @@ pub struct Wait {
     pub start: Millis,
     /// When the wait ended, or `None` if it outlasts the run.
     pub end: Option<Millis>,
-    /// The wait split into consecutive intervals, each with one reason. Empty if the wait took 0 ms.
+    /// The wait split into consecutive intervals, each with one reason. Empty if the wait took 0
+    /// ms.
     pub holds: Vec<Hold>,
 }
 
@@ -146,7 +153,8 @@ impl Wait {
         self.end.map(|end| end.since(self.start))
     }
 
-    /// The longest part of the wait that had a single reason. For a wait that never ends, this is the last part.
+    /// The longest part of the wait that had a single reason. For a wait that never ends, this is
+    /// the last part.
     pub fn main_hold(&self) -> Option<&Hold> {
         self.holds.iter().max_by_key(|hold| hold.length())
     }
@@ -156,7 +164,8 @@ impl Wait {
         self.main_hold().map(|hold| &hold.by)
     }
 
-    /// The wait's duration. One that outlasts the run counts as `u64::MAX` ms, so that it compares as the longest.
+    /// The wait's duration. One that outlasts the run counts as `u64::MAX` ms, so that it compares
+    /// as the longest.
     pub fn length(&self) -> Millis {
         self.duration().unwrap_or(FOREVER)
     }
@@ -175,7 +184,8 @@ impl Wait {
         self.end.unwrap_or(FOREVER)
     }
 
-    /// Extends the wait to `until` and attributes the added time to `by`. Does nothing if it already lasts that long.
+    /// Extends the wait to `until` and attributes the added time to `by`. Does nothing if it
+    /// already lasts that long.
     pub(super) fn extend(&mut self, until: Millis, by: &Blocker) {
         let start = self.reached();
         if until <= start {

@@ -1,4 +1,5 @@
-//! Finds the chain of events that explains a run's outcome, such as the faults and the election that lost a record.
+//! Finds the chain of events that explains a run's outcome, such as the faults and the election
+//! that lost a record.
 
 use super::run::Run;
 use super::verdict::{RecordVerdict, Verdict};
@@ -11,10 +12,11 @@ use crate::kafka::message::Node;
 /// The maximum number of events listed as causes of a verdict.
 const MAX_CAUSES: usize = 20;
 
-/// Returns the events that caused the run's worst problem, or an empty list if there was no problem.
+/// Returns the events that caused the run's worst problem, or an empty list if there was no
+/// problem.
 ///
-/// From worst to least bad, the problems are: a lost record, reordering, a skipped record, unavailability, a rejected
-/// write, a duplicate and an unknown result.
+/// From worst to least bad, the problems are: a lost record, reordering, a skipped record,
+/// unavailability, a rejected write, a duplicate and an unknown result.
 pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     let records = &verdict.records;
     let lost = verdict
@@ -53,15 +55,17 @@ pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     add_disruptions(run, &mut chain);
     let mut chain: Vec<_> = chain.into_iter().collect();
 
-    // If there are too many causes, keep those at the start and the end of the list, and drop the middle.
+    // If there are too many causes, keep those at the start and the end of the list, and drop the
+    // middle.
     if chain.len() > MAX_CAUSES {
         chain.drain(MAX_CAUSES / 2..chain.len() - MAX_CAUSES / 2);
     }
     chain
 }
 
-/// Adds faults, restarts, ISR shrinks and elections to `chain`, up to its last event. It looks back from the chain's
-/// first event only as far as the last time that the ISR grew to include every replica.
+/// Adds faults, restarts, ISR shrinks and elections to `chain`, up to its last event. It looks back
+/// from the chain's first event only as far as the last time that the ISR grew to include every
+/// replica.
 fn add_disruptions(run: &Run, chain: &mut Set<EventId>) {
     let (Some(&first), Some(&last)) = (chain.first(), chain.iter().next_back()) else {
         return;
@@ -95,7 +99,8 @@ fn restores_isr(kind: &EventKind) -> bool {
         if before.isr.len() < after.isr.len() && after.isr.len() == after.replicas.len())
 }
 
-/// Adds to `chain` the causes of a record's loss: its acknowledgment, the faults, the election and the last truncation.
+/// Adds to `chain` the causes of a record's loss: its acknowledgment, the faults, the election and
+/// the last truncation.
 fn explain_loss(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     let Some(lost) = record.lost else { return };
     let first_append = record
@@ -174,8 +179,8 @@ fn explain_skip(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     explain_unavailability(run, chain);
 }
 
-/// Returns two lists from the events that satisfy `between`: those in which the HW could not advance (`HwHeld`), and
-/// the faults.
+/// Returns two lists from the events that satisfy `between`: those in which the HW could not
+/// advance (`HwHeld`), and the faults.
 fn holds_and_faults(run: &Run, between: impl Fn(&&Event) -> bool) -> (Vec<EventId>, Vec<EventId>) {
     let all = |is: fn(&EventKind) -> bool| {
         let events = run.events.iter().filter(&between);
@@ -185,14 +190,15 @@ fn holds_and_faults(run: &Run, between: impl Fn(&&Event) -> bool) -> (Vec<EventI
     (all(is_held), all(is_fault))
 }
 
-/// Returns the record and its last produce response, if that response left it unknown whether the write succeeded.
+/// Returns the record and its last produce response, if that response left it unknown whether the
+/// write succeeded.
 fn in_doubt(record: &RecordVerdict) -> Option<(&RecordVerdict, EventId)> {
     let (outcome, response) = record.last_outcome?;
     (record.unknown && outcome != Outcome::NoAnswerExpected).then_some((record, response.event))
 }
 
-/// Adds to `chain` the events that explain why the producer cannot tell whether a record was written. If the record is
-/// not in the final log, also adds the causes of its removal.
+/// Adds to `chain` the events that explain why the producer cannot tell whether a record was
+/// written. If the record is not in the final log, also adds the causes of its removal.
 fn explain_unknown_result(
     run: &Run,
     record: &RecordVerdict,
@@ -201,7 +207,8 @@ fn explain_unknown_result(
 ) {
     let sent = record.sent.event;
     let (held, faults) = holds_and_faults(run, |event| event.id > sent && event.id < response);
-    // Just after an append, the HW waits for every follower. Only the last `HwHeld` event shows which were slow.
+    // Just after an append, the HW waits for every follower. Only the last `HwHeld` event shows
+    // which were slow.
     chain.extend(held.last().into_iter().chain(&faults).copied());
     chain.insert(response);
 
@@ -230,8 +237,8 @@ fn truncation(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     cut.map(|e| e.id)
 }
 
-/// Finds the event that paused a follower's fetching before `append`, if that follower later became leader in the event
-/// `lost` and so caused the record's loss.
+/// Finds the event that paused a follower's fetching before `append`, if that follower later became
+/// leader in the event `lost` and so caused the record's loss.
 fn fetch_pause(run: &Run, append: EventId, lost: EventId) -> Option<EventId> {
     let EventKind::BecameLeader { broker, .. } = run.event_by_id(lost)?.kind else {
         return None;
@@ -251,8 +258,8 @@ fn fetch_pause(run: &Run, append: EventId, lost: EventId) -> Option<EventId> {
     None
 }
 
-/// Finds the event that last removed the new leader (elected in the event `lost`) from the ISR. Writes no longer waited
-/// for that broker afterwards.
+/// Finds the event that last removed the new leader (elected in the event `lost`) from the ISR.
+/// Writes no longer waited for that broker afterwards.
 fn left_isr(run: &Run, lost: EventId) -> Option<EventId> {
     let EventKind::BecameLeader { broker, .. } = run.event_by_id(lost)?.kind else {
         return None;
@@ -286,8 +293,8 @@ fn retry_cause(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     failure.map(|event| event.id)
 }
 
-/// Finds the event in which the broker sent its success response for `record`, at or before the producer's
-/// acknowledgment `ack`. Returns `ack` if there is none.
+/// Finds the event in which the broker sent its success response for `record`, at or before the
+/// producer's acknowledgment `ack`. Returns `ack` if there is none.
 fn success_response(run: &Run, record: &RecordVerdict, ack: EventId) -> EventId {
     let answer = run.events.iter().find(|e| {
         e.id <= ack && matches!(e.kind, EventKind::ProduceCompleted { send, result: Ok(_), .. } if send == record.send)

@@ -38,7 +38,8 @@ impl Simulation {
         }
     }
 
-    /// Hands a produce request to its broker, unless an earlier one on the connection is still unanswered.
+    /// Hands a produce request to its broker, unless an earlier one on the connection is still
+    /// unanswered.
     pub(super) fn receive_produce(
         &mut self,
         id: MessageId,
@@ -80,8 +81,8 @@ impl Simulation {
         }
     }
 
-    /// Lets a pending metadata request and pending transactions proceed, and lets brokers read any queued produce requests
-    /// that are no longer blocked.
+    /// Lets a pending metadata request and pending transactions proceed, and lets brokers read any
+    /// queued produce requests that are no longer blocked.
     pub(super) fn resume_clients(&mut self, recorder: &mut Recorder) {
         self.cluster.answer_pending_metadata();
         loop {

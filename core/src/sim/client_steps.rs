@@ -130,15 +130,16 @@ impl Simulation {
             own_sequence: true,
         };
 
-        // Link the retry to its producer only if the producer id is unchanged, because a retry under an old id
-        // must not affect the new id's sequence numbers.
+        // Link the retry to its producer only if the producer id is unchanged, because a retry
+        // under an old id must not affect the new id's sequence numbers.
         let identities = &self.cluster.producer.identities;
         let owns = |own: &usize| stamp.is_some_and(|stamp| stamp.id == identities[*own].id);
         Some((spec, original.identity.filter(owns)))
     }
 
-    /// Chooses the producer of a batch: the open transaction's producer, a named one, or the default idempotent one.
-    /// Returns its index in `Producer::identities` and the batch's stamp, or `None` if the batch has no producer id.
+    /// Chooses the producer of a batch: the open transaction's producer, a named one, or the
+    /// default idempotent one. Returns its index in `Producer::identities` and the batch's stamp,
+    /// or `None` if the batch has no producer id.
     fn choose_producer_stamp(
         &mut self,
         produce: &Produce,
@@ -153,7 +154,8 @@ impl Simulation {
         };
 
         let identity = self.cluster.producer.identity(index);
-        // Unless the script chooses a sequence number, the producer assigns one when it sends the batch.
+        // Unless the script chooses a sequence number, the producer assigns one when it sends the
+        // batch.
         let stamp = ProducerStamp {
             id: identity.id,
             epoch: identity.epoch,

@@ -94,7 +94,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Lists the nodes that `broker` has cluster links to: the controller and all the other brokers.
+    /// Lists the nodes that `broker` has cluster links to: the controller and all the other
+    /// brokers.
     fn neighbours(&self, broker: BrokerId) -> Vec<Node> {
         let brokers = self
             .cluster
@@ -233,7 +234,8 @@ impl Simulation {
         self.cluster.settings.isr_mode == IsrMode::Manual
     }
 
-    /// Makes the current leader send an AlterPartition request for `isr`. Returns false if it cannot.
+    /// Makes the current leader send an AlterPartition request for `isr`. Returns false if it
+    /// cannot.
     fn leader_proposes(
         &mut self,
         isr: &BrokerSet,
@@ -251,8 +253,8 @@ impl Simulation {
         proposed
     }
 
-    /// Performs a script step that only reads from a broker, such as a one-off consumer fetch or an offset lookup. The
-    /// broker's state does not change.
+    /// Performs a script step that only reads from a broker, such as a one-off consumer fetch or an
+    /// offset lookup. The broker's state does not change.
     pub(super) fn perform_query(
         &mut self,
         index: usize,

@@ -1,8 +1,8 @@
 //! Compares two runs of one script, separating different outcomes from delays.
 //!
-//! Events are matched by meaning instead of time: responses by produce call and attempt, record outcomes by record, and
-//! elections and ISR changes by order (longest common subsequence, so one extra change does not shift the rest). Idle
-//! polling and heartbeats are not matched.
+//! Events are matched by meaning instead of time: responses by produce call and attempt, record
+//! outcomes by record, and elections and ISR changes by order (longest common subsequence, so one
+//! extra change does not shift the rest). Idle polling and heartbeats are not matched.
 
 use super::align::common;
 use super::run::Run;
@@ -67,7 +67,8 @@ pub enum Told {
     Leader(Option<BrokerId>),
     /// The members of the ISR or the ELR.
     Brokers(BrokerSet),
-    /// The compared aspect is a yes-or-no fact, such as "record m1 was committed", and it became true.
+    /// The compared aspect is a yes-or-no fact, such as "record m1 was committed", and it became
+    /// true.
     So,
     /// Why the partition is unavailable.
     Unavailable(String),
@@ -87,7 +88,8 @@ pub enum Answer {
 pub enum Kind {
     /// The two runs have different outcomes, or the outcome occurs in only one of them.
     Outcome,
-    /// The outcome is the same, but happens this many ms later in run B than in run A. Negative means earlier.
+    /// The outcome is the same, but happens this many ms later in run B than in run A. Negative
+    /// means earlier.
     Timing(i64),
 }
 
@@ -117,7 +119,8 @@ impl Difference {
 pub struct Comparison {
     /// All differences in order of time. Within a millisecond, outcomes come before timings.
     pub differences: Vec<Difference>,
-    /// Whether a run was stopped early by a simulator limit. If so, the absence of a difference proves nothing.
+    /// Whether a run was stopped early by a simulator limit. If so, the absence of a difference
+    /// proves nothing.
     pub cut_off: bool,
 }
 
@@ -174,7 +177,8 @@ fn compare_unique(a: &Moments, b: &Moments, differences: &mut Vec<Difference>) {
     }
 }
 
-/// Compares a value that changes repeatedly, such as the ISR, by aligning its sequences of values in the two runs.
+/// Compares a value that changes repeatedly, such as the ISR, by aligning its sequences of values
+/// in the two runs.
 fn compare_sequences(
     subject: Subject,
     a: &[Moment],
@@ -340,7 +344,8 @@ fn moment(event: &Event, value: Told) -> Moment {
     }
 }
 
-/// A key that identifies an event across runs: its kind and up to two numbers, such as a broker and an offset.
+/// A key that identifies an event across runs: its kind and up to two numbers, such as a broker and
+/// an offset.
 type Identity = (&'static str, u64, u64);
 
 fn identity(kind: &EventKind) -> Option<Identity> {
@@ -375,8 +380,8 @@ fn identity(kind: &EventKind) -> Option<Identity> {
     })
 }
 
-/// Matches corresponding events of two runs, as (A, B) pairs in A's order. If an event recurs, its nth occurrence in A
-/// matches its nth in B. Idle events and messages are not matched.
+/// Matches corresponding events of two runs, as (A, B) pairs in A's order. If an event recurs, its
+/// nth occurrence in A matches its nth in B. Idle events and messages are not matched.
 pub fn pairs(a: &Run, b: &Run) -> Vec<(EventId, EventId)> {
     let keyed = |run: &Run| {
         let mut seen: Map<Identity, u32> = Map::new();

@@ -1,4 +1,5 @@
-//! Records what blocks writes and reads during a run, so that outages can be measured without a replay.
+//! Records what blocks writes and reads during a run, so that outages can be measured without a
+//! replay.
 
 use super::blocker::{Blocker, FOREVER};
 use super::simulation::Simulation;
@@ -32,7 +33,8 @@ impl<T: PartialEq> Series<T> {
         self.0.pop().map(|(_, value)| value)
     }
 
-    /// Returns each value that applies between `from` and `to`, with the time at which it stops applying.
+    /// Returns each value that applies between `from` and `to`, with the time at which it stops
+    /// applying.
     pub fn between(&self, from: Millis, to: Millis) -> impl Iterator<Item = (&T, Millis)> {
         let first = self.0.partition_point(|(since, _)| *since <= from);
         (first.saturating_sub(1)..self.0.len())
@@ -76,10 +78,11 @@ pub(super) struct Conditions {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct ReadReplica {
     pub broker: BrokerId,
-    /// The offset up to which the consumer may read from this follower: its HW, or its LSO under `read_committed`.
+    /// The offset up to which the consumer may read from this follower: its HW, or its LSO under
+    /// `read_committed`.
     pub readable: Offset,
-    /// The offset at which the consumer's fetch is waiting. Set only before Kafka 3.3.2, where the fetch keeps waiting even
-    /// after the follower's HW advances (KAFKA-14334).
+    /// The offset at which the consumer's fetch is waiting. Set only before Kafka 3.3.2, where the
+    /// fetch keeps waiting even after the follower's HW advances (KAFKA-14334).
     pub waiting_at: Option<Offset>,
 }
 
@@ -113,8 +116,8 @@ impl Conditions {
         if broker.hw() >= broker.leo() {
             self.hw.set(now, None);
         } else if let HwLimit::Followers { holders, .. } = hw_limit(broker, leader, &context) {
-            // If no follower holds the HW back, the HW advances when the leader next recomputes it. Until then, keep
-            // the previous reason for the delay.
+            // If no follower holds the HW back, the HW advances when the leader next recomputes it.
+            // Until then, keep the previous reason for the delay.
             if !holders.is_empty() || self.hw.0.is_empty() {
                 self.hw.set(now, Some(Blocker::Followers(holders)));
             }
@@ -165,7 +168,8 @@ fn min_isr_blocker(leader: &Leader, min: u32) -> Option<Blocker> {
     })
 }
 
-/// The reason that a send with `acks` could get no ack now, if the partition or the producer's link has one.
+/// The reason that a send with `acks` could get no ack now, if the partition or the producer's link
+/// has one.
 pub(super) fn write_blocker(simulation: &Simulation, acks: Acks) -> Option<Blocker> {
     let mut now = Conditions::default();
     now.observe(simulation);
@@ -181,8 +185,8 @@ pub(super) fn write_blocker(simulation: &Simulation, acks: Acks) -> Option<Block
     }
 }
 
-/// The leader in the metadata that clients receive. This can differ from the stored leader id, because ZooKeeper can
-/// keep the id of a broker whose session has ended (KAFKA-3143).
+/// The leader in the metadata that clients receive. This can differ from the stored leader id,
+/// because ZooKeeper can keep the id of a broker whose session has ended (KAFKA-3143).
 pub(super) fn advertised_leader(cluster: &Cluster) -> Option<&Broker> {
     let broker = cluster.broker(cluster.controller.partition.leader?)?;
     let is_gone = broker.leader().is_none()
@@ -194,8 +198,9 @@ pub(super) fn advertised_leader(cluster: &Cluster) -> Option<&Broker> {
     (!is_gone).then_some(broker)
 }
 
-/// Returns the leader that the controller chose, or the reason that it cannot serve clients. The broker need not know
-/// the latest leader epoch, because an epoch bump alone does not interrupt service.
+/// Returns the leader that the controller chose, or the reason that it cannot serve clients. The
+/// broker need not know the latest leader epoch, because an epoch bump alone does not interrupt
+/// service.
 pub(super) fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leader), Blocker> {
     let cluster = &simulation.cluster;
     let partition = &cluster.controller.partition;
@@ -217,7 +222,8 @@ pub(super) fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leade
     Ok((broker, broker.leader().ok_or(Blocker::LeaderChange(id))?))
 }
 
-/// The open transaction that keeps a leader's LSO from advancing, and that transaction's first offset.
+/// The open transaction that keeps a leader's LSO from advancing, and that transaction's first
+/// offset.
 pub(super) fn open_transaction<'a>(
     simulation: &'a Simulation,
     leader: &Broker,
@@ -263,8 +269,9 @@ fn read_replica(simulation: &Simulation) -> Option<ReadReplica> {
 pub(super) enum HwLimit {
     /// The HW cannot advance, because the ISR is smaller than this effective `min.insync.replicas`.
     MinIsr(u32),
-    /// The slowest followers, `holders`, keep the HW from passing their LEO, `candidate` (`None` if the leader does not know
-    /// it yet). If no follower holds the HW back, `candidate` is the leader's LEO.
+    /// The slowest followers, `holders`, keep the HW from passing their LEO, `candidate` (`None` if
+    /// the leader does not know it yet). If no follower holds the HW back, `candidate` is the
+    /// leader's LEO.
     Followers {
         candidate: Option<Offset>,
         holders: BrokerSet,

@@ -1,5 +1,5 @@
-//! The brokers' side of producer connections: a broker reads a request only after it has responded to the previous
-//! one (`Processor.processCompletedReceives` mutes the channel).
+//! The brokers' side of producer connections: a broker reads a request only after it has responded
+//! to the previous one (`Processor.processCompletedReceives` mutes the channel).
 
 use super::network::Waiting;
 use crate::kafka::call::ConnectionId;
@@ -52,7 +52,8 @@ impl Connections {
             .is_some_and(|first| request >= first)
     }
 
-    /// Breaks a connection so that this request and later ones are lost. Earlier requests still arrive.
+    /// Breaks a connection so that this request and later ones are lost. Earlier requests still
+    /// arrive.
     pub fn sever(&mut self, request: MessageId) {
         if let Some((connection, _)) = self.requests.remove(&request) {
             let first = self
@@ -81,7 +82,8 @@ impl Connections {
         true
     }
 
-    /// Whether this request's response is undeliverable because an earlier response on its connection was lost.
+    /// Whether this request's response is undeliverable because an earlier response on its
+    /// connection was lost.
     pub fn is_reset(&self, request: MessageId) -> bool {
         self.connection_of(request)
             .and_then(|id| self.sockets.get(&id))
@@ -90,8 +92,8 @@ impl Connections {
 
     /// Finishes a request and lets the broker read the next one on the same connection.
     ///
-    /// If the response was not `delivered`, the broker still reads one more request: it notices a closed connection
-    /// only when a second write fails.
+    /// If the response was not `delivered`, the broker still reads one more request: it notices a
+    /// closed connection only when a second write fails.
     pub fn complete(&mut self, request: MessageId, delivered: bool) {
         let Some((connection, _)) = self.requests.remove(&request) else {
             return;
@@ -123,7 +125,8 @@ impl Connections {
             .retain(|id, _| is_open(*id) || self.requests.values().any(|(used, _)| used == id));
     }
 
-    /// Drops everything that a stopped broker had received or was about to receive, and returns those requests.
+    /// Drops everything that a stopped broker had received or was about to receive, and returns
+    /// those requests.
     pub fn close_all(&mut self, broker: Node) -> Vec<MessageId> {
         let mut dropped = Vec::new();
         self.requests.retain(|request, (connection, to)| {

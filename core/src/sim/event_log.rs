@@ -48,13 +48,15 @@ enum Mode {
     /// Records all events, messages and script steps.
     #[default]
     All,
-    /// Records only the events needed to decide each record's outcome: no idle polling and no messages.
+    /// Records only the events needed to decide each record's outcome: no idle polling and no
+    /// messages.
     Facts,
     /// Records nothing, and only counts the events.
     Counts,
 }
 
-/// Records a run's events, messages and steps. When `Run::at` rebuilds an earlier state, they are only counted.
+/// Records a run's events, messages and steps. When `Run::at` rebuilds an earlier state, they are
+/// only counted.
 #[derive(Clone, Debug, Default)]
 pub struct Recorder {
     /// The events so far. Empty if the recorder only counts.
@@ -79,7 +81,8 @@ pub struct Recorder {
     lists: Lists,
 }
 
-/// Buffers for the messages and timers that the cluster produces while it handles one message, timer or script step.
+/// Buffers for the messages and timers that the cluster produces while it handles one message,
+/// timer or script step.
 pub type Lists = (Vec<Waiting>, Vec<(Millis, Timer, Option<EventId>)>);
 
 impl Recorder {
@@ -96,8 +99,8 @@ impl Recorder {
         }
     }
 
-    /// Creates a recorder that stores only the events needed to decide each record's outcome, which halves the time of
-    /// a run.
+    /// Creates a recorder that stores only the events needed to decide each record's outcome, which
+    /// halves the time of a run.
     pub fn of_facts() -> Recorder {
         Recorder {
             mode: Mode::Facts,
@@ -105,7 +108,8 @@ impl Recorder {
         }
     }
 
-    /// Creates a recorder that continues this one's ids, and stores the same events as [`Recorder::of_facts`].
+    /// Creates a recorder that continues this one's ids, and stores the same events as
+    /// [`Recorder::of_facts`].
     pub(super) fn continuing_with_facts(&self) -> Recorder {
         Recorder {
             mode: Mode::Facts,
@@ -137,8 +141,8 @@ impl Recorder {
         self.event_count
     }
 
-    /// Starts recording the handling of a message, timer or script step at `now`. `trigger` is the event that caused
-    /// it.
+    /// Starts recording the handling of a message, timer or script step at `now`. `trigger` is the
+    /// event that caused it.
     pub fn begin(&mut self, now: Millis, trigger: Option<EventId>) {
         if now != self.now {
             self.now = now;
@@ -147,7 +151,8 @@ impl Recorder {
         self.trigger = trigger;
     }
 
-    /// Returns the event that will be recorded as the cause of the next event, unless that one names its own cause.
+    /// Returns the event that will be recorded as the cause of the next event, unless that one
+    /// names its own cause.
     pub fn trigger(&self) -> Option<EventId> {
         self.trigger
     }
@@ -213,8 +218,8 @@ impl Recorder {
         });
     }
 
-    /// Whether an event is background activity, such as an empty fetch or a message's delivery, rather than a change of
-    /// state worth showing.
+    /// Whether an event is background activity, such as an empty fetch or a message's delivery,
+    /// rather than a change of state worth showing.
     fn is_idle(&self, kind: &EventKind) -> bool {
         match kind {
             EventKind::MessageSent { .. } | EventKind::MessageArrived { .. } => true,
@@ -345,7 +350,8 @@ pub fn message_is_idle(body: &Body) -> bool {
         Body::ListOffsetsResponse(response) => {
             response.error == Some(KafkaError::OffsetNotAvailable)
         }
-        // These requests repeat while the peer is unreachable, and their effects are recorded as separate events.
+        // These requests repeat while the peer is unreachable, and their effects are recorded as
+        // separate events.
         Body::AlterPartitionRequest(_)
         | Body::RegistrationRequest(_)
         | Body::OffsetsForLeaderEpochRequest(_)

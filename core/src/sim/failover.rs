@@ -1,4 +1,5 @@
-//! Stops and starts the controller, and runs the election that follows the loss of KRaft's active controller.
+//! Stops and starts the controller, and runs the election that follows the loss of KRaft's active
+//! controller.
 
 use super::agenda::{Coordinated, Due};
 use super::event_log::Recorder;
@@ -13,15 +14,17 @@ use crate::scenario::value::StepOutcome;
 /// `controller.quorum.fetch.timeout.ms`.
 pub const QUORUM_FETCH_TIMEOUT: Millis = Millis(2_000);
 
-/// The delay before brokers reach a restarted or newly elected controller (`reconnect.backoff.max.ms`). On a
-/// real cluster, a pending ISR proposal was still undecided 0.8 s after a restart.
+/// The delay before brokers reach a restarted or newly elected controller
+/// (`reconnect.backoff.max.ms`). On a real cluster, a pending ISR proposal was still undecided 0.8
+/// s after a restart.
 const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 
 /// A pending election of the active controller.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PendingControllerElection {
     pub ends: Millis,
-    /// Whether `Action::CONTROLLER_RETURN` can cancel the election. False once another failover begins during it.
+    /// Whether `Action::CONTROLLER_RETURN` can cancel the election. False once another failover
+    /// begins during it.
     pub is_reversible: bool,
     /// The `ControllerStopped` event that began the election.
     trigger: EventId,
@@ -69,8 +72,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Cancels a pending election, if it is reversible. The previous controller resumes without resetting the brokers'
-    /// session timers.
+    /// Cancels a pending election, if it is reversible. The previous controller resumes without
+    /// resetting the brokers' session timers.
     pub(super) fn cancel_failover(
         &mut self,
         step: EventId,

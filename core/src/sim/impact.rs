@@ -1,7 +1,8 @@
 //! Measures a run's impact on clients: outages, and how long each record waited and why.
 //!
-//! The [`Verdict`] says which records survived. The [`Impact`] says when writes stopped and when records were not yet
-//! readable. All intervals are half-open, in milliseconds since the start of the run.
+//! The [`Verdict`] says which records survived. The [`Impact`] says when writes stopped and when
+//! records were not yet readable. All intervals are half-open, in milliseconds since the start of
+//! the run.
 
 mod outages;
 mod writes;
@@ -36,8 +37,8 @@ pub struct OpenTransaction {
     pub number: u32,
     /// The transaction's first offset.
     pub offset: Offset,
-    /// When the coordinator will abort the transaction. `None` if the commit or abort is already decided, and only its
-    /// marker remains to be committed.
+    /// When the coordinator will abort the transaction. `None` if the commit or abort is already
+    /// decided, and only its marker remains to be committed.
     pub expires: Option<Millis>,
 }
 
@@ -100,14 +101,15 @@ impl Impact {
         )
     }
 
-    /// The longest time from a record's append until a consumer could read it. Records that were discarded before they
-    /// became readable do not count.
+    /// The longest time from a record's append until a consumer could read it. Records that were
+    /// discarded before they became readable do not count.
     pub fn longest_hidden(&self) -> Option<(&Write, &Wait)> {
         let kept = self.writes.iter().filter(|w| w.discarded_at().is_none());
         longest(kept.filter_map(|w| Some((w, w.hidden.as_ref()?))))
     }
 
-    /// The total length of the outages that stop this run's writes, or `None` if the last one never ends.
+    /// The total length of the outages that stop this run's writes, or `None` if the last one never
+    /// ends.
     pub fn downtime(&self) -> Option<Millis> {
         let mut outages = self.outages.iter().filter(|outage| outage.stops_writes);
         outages.try_fold(Millis(0), |sum, outage| {
@@ -116,7 +118,8 @@ impl Impact {
     }
 }
 
-/// Returns the longest wait, or the first one in a tie. A wait that never ends is longer than any other.
+/// Returns the longest wait, or the first one in a tie. A wait that never ends is longer than any
+/// other.
 fn longest<'a>(
     waits: impl DoubleEndedIterator<Item = (&'a Write, &'a Wait)>,
 ) -> Option<(&'a Write, &'a Wait)> {

@@ -1,7 +1,8 @@
-//! Script steps that simulate incidents: process pauses, silent network outages, wiped disks and retention.
+//! Script steps that simulate incidents: process pauses, silent network outages, wiped disks and
+//! retention.
 //!
-//! Pauses and outages close no connection. Undeliverable messages wait, as they would in a socket buffer or TCP's
-//! retransmission queue, so other nodes notice only through their timeouts.
+//! Pauses and outages close no connection. Undeliverable messages wait, as they would in a socket
+//! buffer or TCP's retransmission queue, so other nodes notice only through their timeouts.
 
 use super::event_log::Recorder;
 use super::simulation::Simulation;
@@ -21,7 +22,8 @@ impl Simulation {
         self.stalls.frozen.contains(broker)
     }
 
-    /// Whether the broker's network traffic is stalled without any connection closing (a `blackhole` step).
+    /// Whether the broker's network traffic is stalled without any connection closing (a
+    /// `blackhole` step).
     pub fn is_blackholed(&self, broker: BrokerId) -> bool {
         self.stalls.blackholed.contains(broker)
     }
@@ -31,7 +33,8 @@ impl Simulation {
         self.is_frozen(broker) || self.is_blackholed(broker)
     }
 
-    /// Why a script step cannot run: the Kafka release does not support it, or the target broker is unresponsive.
+    /// Why a script step cannot run: the Kafka release does not support it, or the target broker is
+    /// unresponsive.
     pub(super) fn obstacle(&self, action: &Action) -> Option<&'static str> {
         let settings = &self.cluster.settings;
         let controller = &self.cluster.controller;
@@ -114,9 +117,10 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Delivers a heartbeat from a broker whose disk was wiped. The broker reports its new log directory just after it
-    /// is unfenced, and that report triggers no election (`ReplicationControlManager.handleAssignReplicasToDirs`;
-    /// `docs/kafka-rules.md`, section 5.4).
+    /// Delivers a heartbeat from a broker whose disk was wiped. The broker reports its new log
+    /// directory just after it is unfenced, and that report triggers no election
+    /// (`ReplicationControlManager.handleAssignReplicasToDirs`; `docs/kafka-rules.md`, section
+    /// 5.4).
     pub(super) fn heartbeat_from_new_disk(
         &mut self,
         id: MessageId,
@@ -155,8 +159,8 @@ impl Simulation {
         }
     }
 
-    /// Reschedules the messages and timers that were postponed while a broker was paused or silently cut off. They go
-    /// before those due now, so that each link still delivers in order.
+    /// Reschedules the messages and timers that were postponed while a broker was paused or
+    /// silently cut off. They go before those due now, so that each link still delivers in order.
     fn requeue_deferred(&mut self) {
         let mut entries = std::mem::take(&mut self.stalls.deferred);
         while self.agenda.next_at().is_some_and(|at| at <= self.now) {

@@ -1,5 +1,5 @@
-//! Finds lost records that were already committed in the script's `start` section. Such records are identified by
-//! offset range, because they have no names like m1.
+//! Finds lost records that were already committed in the script's `start` section. Such records are
+//! identified by offset range, because they have no names like m1.
 
 use crate::kafka::broker::Broker;
 use crate::kafka::ids::Offset;

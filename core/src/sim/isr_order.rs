@@ -1,5 +1,5 @@
-//! Tracks the order in which Kafka lists ISR members. Only the output of admin tools shows this order, so the protocol
-//! model stores the ISR as a set.
+//! Tracks the order in which Kafka lists ISR members. Only the output of admin tools shows this
+//! order, so the protocol model stores the ISR as a set.
 
 use crate::kafka::ids::{BrokerId, BrokerSet, PartitionEpoch};
 use crate::kafka::partition::PartitionState;

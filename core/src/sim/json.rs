@@ -95,12 +95,14 @@ pub fn to_json(run: &Run) -> String {
     text(&document(run))
 }
 
-/// Like [`to_json`], for a run of `script`. The `script` in the output keeps the settings that it names.
+/// Like [`to_json`], for a run of `script`. The `script` in the output keeps the settings that it
+/// names.
 pub fn script_run_to_json(script: &Script, run: &Run) -> String {
     text(&script_run_document(script, run))
 }
 
-/// The object that [`script_run_to_json`] serializes. Writing it to a stream avoids holding a long run's text in memory.
+/// The object that [`script_run_to_json`] serializes. Writing it to a stream avoids holding a long
+/// run's text in memory.
 pub fn script_run_document(script: &Script, run: &Run) -> impl Serialize {
     RunJson {
         script: script.print_expanded(),
@@ -108,7 +110,8 @@ pub fn script_run_document(script: &Script, run: &Run) -> impl Serialize {
     }
 }
 
-/// Serializes the replay of a real cluster's recording, with the differences between that cluster and the model.
+/// Serializes the replay of a real cluster's recording, with the differences between that cluster
+/// and the model.
 pub fn recording_to_json(run: &Run, trace: &Trace, comparisons: &[StepComparison]) -> String {
     text(&recording_document(run, trace, comparisons))
 }

@@ -46,8 +46,8 @@ struct Judge<'a> {
     ambiguous: Set<SendId>,
     /// The sends with a request that has no response yet.
     in_flight: Set<SendId>,
-    /// When each record went missing: its last copy was removed, or a broker without it became leader. The entry is
-    /// removed if the leader gets the record again.
+    /// When each record went missing: its last copy was removed, or a broker without it became
+    /// leader. The entry is removed if the leader gets the record again.
     missing_since: Map<u64, Since>,
     /// The records in each broker's latest response to the consumer.
     served: Map<BrokerId, Vec<u64>>,
@@ -139,7 +139,8 @@ impl<'a> Judge<'a> {
                 end,
                 ..
             } if end > offset => {
-                // Look up the records now, because the log may be truncated before the response arrives.
+                // Look up the records now, because the log may be truncated before the response
+                // arrives.
                 self.served
                     .insert(*broker, self.records_between(*broker, *offset, *end));
             }
@@ -256,7 +257,8 @@ impl<'a> Judge<'a> {
             *log = kept;
         }
 
-        // One truncation does not lose a record while another replica, which may be elected, still has it.
+        // One truncation does not lose a record while another replica, which may be elected, still
+        // has it.
         for number in gone {
             if self.logs.values().all(|log| copies_of(log, number) == 0) {
                 self.missing_since.entry(number).or_insert(since);
@@ -264,7 +266,8 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// After a leader change, marks the appended records that the new leader lacks as missing, and unmarks the rest.
+    /// After a leader change, marks the appended records that the new leader lacks as missing, and
+    /// unmarks the rest.
     fn leader_changed(&mut self, since: Since) {
         let log = self.leader.and_then(|id| self.logs.get(&id));
         let copies = count_copies(
@@ -287,8 +290,8 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// The numbers (m1 is 1) of the records at offsets `from..to` in a broker's log. Transaction markers and records
-    /// that were in the log before the run are skipped.
+    /// The numbers (m1 is 1) of the records at offsets `from..to` in a broker's log. Transaction
+    /// markers and records that were in the log before the run are skipped.
     fn records_between(&self, broker: BrokerId, from: Offset, to: Offset) -> Vec<u64> {
         let batches = self
             .logs
@@ -336,8 +339,9 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Returns the numbers of the aborted records in a broker's batches that end after `from`. A record is aborted if its
-    /// producer's next marker in that log is an abort marker, even one from a later transaction.
+    /// Returns the numbers of the aborted records in a broker's batches that end after `from`. A
+    /// record is aborted if its producer's next marker in that log is an abort marker, even one
+    /// from a later transaction.
     fn aborted_records_from(&self, broker: BrokerId, from: Offset) -> BTreeSet<u64> {
         let log = self
             .logs
@@ -396,7 +400,8 @@ impl<'a> Judge<'a> {
                 continue;
             }
 
-            // `acks` is a producer setting, so treat produce calls with different `acks` as different producers.
+            // `acks` is a producer setting, so treat produce calls with different `acks` as
+            // different producers.
             let acks = self.sends.get(&send).map(|batch| batch.acks);
             let latest = latest
                 .entry((acks, batch.producer.map(|stamp| stamp.id)))
@@ -435,7 +440,8 @@ impl<'a> Judge<'a> {
             let promised = record.acknowledged.is_some() || record.visible.is_some();
             if promised && !record.in_final_log && record.deleted.is_none() {
                 let missing_since = self.missing_since.get(&record.record).copied().or(end);
-                // A record that went missing before it was acknowledged counts as lost from the acknowledgment on.
+                // A record that went missing before it was acknowledged counts as lost from the
+                // acknowledgment on.
                 let promise = record.acknowledged.or(record.visible);
                 record.lost = missing_since
                     .into_iter()

@@ -1,5 +1,6 @@
-//! The outcome matrix: runs a script under every combination of acks, min ISR, unclean election and ELR, and reports
-//! the worst outcome of each. Each combination (a cell) is a separate run, so the UI can fill the matrix incrementally.
+//! The outcome matrix: runs a script under every combination of acks, min ISR, unclean election and
+//! ELR, and reports the worst outcome of each. Each combination (a cell) is a separate run, so the
+//! UI can fill the matrix incrementally.
 
 use super::impact::Impact;
 use super::run::{Run, run_for_verdict};
@@ -61,14 +62,15 @@ pub struct Cell {
     pub unknown: u32,
     /// Whether the partition is unavailable at the end of the run.
     pub unavailable: bool,
-    /// Whether unclean election could have made a difference: the partition was leaderless, reassigned or reconfigured.
-    /// Always true with ZooKeeper, which can keep the id of a dead leader.
+    /// Whether unclean election could have made a difference: the partition was leaderless,
+    /// reassigned or reconfigured. Always true with ZooKeeper, which can keep the id of a dead
+    /// leader.
     pub asks_unclean: bool,
 }
 
 impl Cell {
-    /// Reuses this result for the same settings with unclean election on, which saves a run. Returns `None` if unclean
-    /// election is already on or could change the result.
+    /// Reuses this result for the same settings with unclean election on, which saves a run.
+    /// Returns `None` if unclean election is already on or could change the result.
     pub fn with_unclean(&self) -> Option<Cell> {
         let toggles = Toggles {
             unclean_leader_election: true,
@@ -99,8 +101,8 @@ impl Toggles {
     }
 }
 
-/// Lists every combination of acks, min ISR (1 to the replication factor), unclean election and, if the release has
-/// it, ELR.
+/// Lists every combination of acks, min ISR (1 to the replication factor), unclean election and, if
+/// the release has it, ELR.
 pub fn combinations(settings: &Settings) -> Vec<Toggles> {
     let replication_factor = u32::try_from(settings.replicas.len()).unwrap_or(1).max(1);
     let elr_values: &[bool] = if settings.rules.elr_available {
@@ -133,16 +135,17 @@ pub fn combinations(settings: &Settings) -> Vec<Toggles> {
 pub struct MeasuredCell {
     /// The run's settings, worst outcome and record counts.
     pub cell: Cell,
-    /// The total time for which the run's writes were blocked, or `None` if the last outage never ends. See
-    /// [`Impact::downtime`].
+    /// The total time for which the run's writes were blocked, or `None` if the last outage never
+    /// ends. See [`Impact::downtime`].
     pub downtime: Option<Millis>,
-    /// The number of records that were certainly not written, because they were rejected or expired in the producer.
+    /// The number of records that were certainly not written, because they were rejected or expired
+    /// in the producer.
     pub failed: u32,
 }
 
 impl MeasuredCell {
-    /// Reuses this result for the same settings with unclean election on, if that cannot change it. See
-    /// [`Cell::with_unclean`].
+    /// Reuses this result for the same settings with unclean election on, if that cannot change it.
+    /// See [`Cell::with_unclean`].
     pub fn with_unclean(&self) -> Option<MeasuredCell> {
         self.cell
             .with_unclean()

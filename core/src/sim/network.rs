@@ -144,7 +144,8 @@ impl Network {
         }
     }
 
-    /// Stores the message for later delivery if the script is holding back such messages. Returns whether it did.
+    /// Stores the message for later delivery if the script is holding back such messages. Returns
+    /// whether it did.
     fn try_hold(&mut self, id: MessageId, message: &Arc<Message>) -> bool {
         let waiting = (id, Arc::clone(message));
         match (&message.body, message.from, message.to) {
@@ -159,8 +160,8 @@ impl Network {
             ) => {
                 let gate = self.gates.entry(follower).or_default();
                 if gate.held {
-                    // Overwrite any held request. A fetcher has only one request in flight, so the older one is from a
-                    // fetcher that has since been replaced.
+                    // Overwrite any held request. A fetcher has only one request in flight, so the
+                    // older one is from a fetcher that has since been replaced.
                     gate.waiting = Some(waiting);
                     return true;
                 }
@@ -168,7 +169,8 @@ impl Network {
                     && gate.in_round.is_none()
                     && matches!(message.body, Body::FetchRequest(_))
                 {
-                    // The follower is not paused, so let the request through and count it towards the `fetch` step.
+                    // The follower is not paused, so let the request through and count it towards
+                    // the `fetch` step.
                     gate.in_round = Some(id);
                 }
             }

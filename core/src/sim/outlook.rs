@@ -1,4 +1,5 @@
-//! Looks past the end of a run, on a copy of its last state, to find out which waits a timer will end.
+//! Looks past the end of a run, on a copy of its last state, to find out which waits a timer will
+//! end.
 //!
 //! A *probe* is a one-record send on that copy, which tests whether writes work again.
 
@@ -18,7 +19,8 @@ use crate::scenario::value::Produce;
 /// The most message arrivals and timers to process: about an hour of an idle cluster.
 const INPUT_LIMIT: u32 = 100_000;
 
-/// The least time that the cluster gets to react to a timer or a send. It exceeds the clients' default timeouts.
+/// The least time that the cluster gets to react to a timer or a send. It exceeds the clients'
+/// default timeouts.
 const MIN_REACTION_TIME: Millis = Millis(60_000);
 
 /// The pause between a client's polls on the copy.
@@ -43,8 +45,8 @@ pub enum Recovery {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outlook {
-    /// Whether the leader acknowledges a later send, or appends it under `acks=0`. The send has `acks=all` if any of the
-    /// run's sends has.
+    /// Whether the leader acknowledges a later send, or appends it under `acks=0`. The send has
+    /// `acks=all` if any of the run's sends has.
     pub writes: Recovery,
     /// Whether the consumer gets a successful fetch response from the leader or a follower.
     pub reads: Recovery,
@@ -56,7 +58,8 @@ pub struct Outlook {
     pub transaction: Recovery,
     /// The condition that blocks writes in the end, if they need repair.
     pub writes_blocked_by: Option<Blocker>,
-    /// Whether the controller's periodic preferred leader election replaced the leader before everything had recovered.
+    /// Whether the controller's periodic preferred leader election replaced the leader before
+    /// everything had recovered.
     pub is_rebalanced: bool,
 }
 
@@ -64,7 +67,8 @@ pub struct Outlook {
 struct LookAhead {
     simulation: Simulation,
     recorder: Recorder,
-    /// The time by which every timer has fired, and has had its effect, since the partition last changed.
+    /// The time by which every timer has fired, and has had its effect, since the partition last
+    /// changed.
     horizon: Millis,
     inputs: u32,
     /// The broker that appended the latest probe.
@@ -91,8 +95,8 @@ pub(super) fn look_ahead(mut simulation: Simulation, recorder: Recorder, acks: A
     ahead.outlook
 }
 
-/// Makes the clients poll less often, which saves work but does not decide whether they recover. A consumer that is ahead
-/// of the HW would otherwise fetch in a busy loop.
+/// Makes the clients poll less often, which saves work but does not decide whether they recover. A
+/// consumer that is ahead of the HW would otherwise fetch in a busy loop.
 fn slow_down_polling(simulation: &mut Simulation) {
     let settings = &mut simulation.cluster.settings;
     settings.retry_backoff = settings.retry_backoff.max(POLL_PAUSE);
@@ -168,7 +172,8 @@ impl LookAhead {
         Some(broker)
     }
 
-    /// Lets time pass until the consumer has caught up and the LSO has moved on, or until the horizon.
+    /// Lets time pass until the consumer has caught up and the LSO has moved on, or until the
+    /// horizon.
     fn watch_reads(&mut self) {
         let cluster = &self.simulation.cluster;
         let is_read_committed = cluster.settings.isolation == Isolation::ReadCommitted;
@@ -190,7 +195,8 @@ impl LookAhead {
 
             let cluster = &self.simulation.cluster;
             let consumer = &cluster.consumer;
-            // Only after a successful response does the consumer fetch from the same broker again without a pause.
+            // Only after a successful response does the consumer fetch from the same broker again
+            // without a pause.
             if let Some((request, id)) = before
                 && consumer.in_flight.is_some_and(|next| next != request)
                 && consumer.connected_to == Some(id)

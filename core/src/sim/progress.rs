@@ -1,4 +1,5 @@
-//! Tracks how far the script has run, and the produce calls, producers and transactions that its steps created.
+//! Tracks how far the script has run, and the produce calls, producers and transactions that its
+//! steps created.
 
 use crate::kafka::ids::{Millis, SendId};
 use crate::kafka::map::Map;
@@ -16,7 +17,8 @@ pub struct ActiveStep {
     pub deadline: Millis,
 }
 
-/// How far the script has run: its current step, and the records and transactions that it has created.
+/// How far the script has run: its current step, and the records and transactions that it has
+/// created.
 #[derive(Clone, Debug, Default)]
 pub struct Progress {
     /// The index of the next script step to run.
@@ -31,15 +33,17 @@ pub struct Progress {
     pub named: Map<String, SendId>,
     /// The index in `Producer::identities` of each named producer.
     pub producers: Map<String, usize>,
-    /// The index in `Producer::identities` of the open transaction's producer, if a transaction is open.
+    /// The index in `Producer::identities` of the open transaction's producer, if a transaction is
+    /// open.
     pub transaction: Option<usize>,
     /// The number of transactions begun so far.
     pub transactions: u32,
 }
 
 impl Progress {
-    /// Opens the transaction that is declared in the script's initial state, and returns the producer id, epoch and
-    /// sequence number of its first record. The script's next commit or abort ends it.
+    /// Opens the transaction that is declared in the script's initial state, and returns the
+    /// producer id, epoch and sequence number of its first record. The script's next commit or
+    /// abort ends it.
     pub(super) fn open_transaction(&mut self, producer: &mut Producer) -> ProducerStamp {
         let index = self.begin_transaction();
         let identity = producer.identity(index);

@@ -1,6 +1,8 @@
-//! Replays a recording of a real cluster step by step, and compares the model's state with the recorded one.
+//! Replays a recording of a real cluster step by step, and compares the model's state with the
+//! recorded one.
 //!
-//! [`report`] lists every value, compared or not. [`replay`] and its variants keep only counts and differences.
+//! [`report`] lists every value, compared or not. [`replay`] and its variants keep only counts and
+//! differences.
 
 mod compare;
 mod driver;
@@ -23,13 +25,16 @@ use crate::kafka::ids::Millis;
 use crate::scenario::trace::Trace;
 use driver::{Observe, Watch};
 
-/// How many timings of the leader's periodic check for lagging followers a replay tries, to find the best fit.
+/// How many timings of the leader's periodic check for lagging followers a replay tries, to find
+/// the best fit.
 pub const TICK_PHASES: u64 = 8;
 
-/// Replays a recording of a real cluster, timing the periodic ISR check so that the model fits it best.
+/// Replays a recording of a real cluster, timing the periodic ISR check so that the model fits it
+/// best.
 ///
-/// A recording does not show when a broker's `isr-expiration` task ran, yet that decides whether followers leave the
-/// ISR together or one by one. Of the timings tried, the first with the fewest differences is used.
+/// A recording does not show when a broker's `isr-expiration` task ran, yet that decides whether
+/// followers leave the ISR together or one by one. Of the timings tried, the first with the fewest
+/// differences is used.
 pub fn report(trace: &Trace) -> Report {
     let period = trace.settings.lag_check_period().0;
     let with_phase = |index: u64| {
@@ -56,8 +61,8 @@ pub fn report(trace: &Trace) -> Report {
 
 /// Replays a recording with a given time shift (phase) of the periodic ISR check.
 ///
-/// `observe` is called with the initial state and after every input. `watch` is called with each state that is compared
-/// and its step's index, which is `None` for the initial state.
+/// `observe` is called with the initial state and after every input. `watch` is called with each
+/// state that is compared and its step's index, which is `None` for the initial state.
 pub fn report_with(
     trace: &Trace,
     isr_tick_phase: Millis,
@@ -79,7 +84,8 @@ pub fn report_with(
     }
 }
 
-/// Replays a recording of a real cluster, and compares the model with it at the start and after each step.
+/// Replays a recording of a real cluster, and compares the model with it at the start and after
+/// each step.
 pub fn replay(trace: &Trace) -> Vec<StepComparison> {
     report(trace).comparisons()
 }

@@ -14,14 +14,15 @@ use crate::kafka::settings::Acks;
 use crate::scenario::value::{Scenario, StepOutcome};
 use std::sync::OnceLock;
 
-/// The minimum number of events between saved copies of the simulation state. [`Run::at`] replays from the nearest one.
+/// The minimum number of events between saved copies of the simulation state. [`Run::at`] replays
+/// from the nearest one.
 const CHECKPOINT_EVENTS: u32 = 256;
 
 /// The maximum number of events in a run. A run that reaches it is [stopped early](Run::cut_off).
 pub const EVENT_LIMIT: u32 = 400_000;
 
-/// The maximum number of message arrivals, timers and script steps that a run processes. It is needed besides the event
-/// limit because some of them produce no events.
+/// The maximum number of message arrivals, timers and script steps that a run processes. It is
+/// needed besides the event limit because some of them produce no events.
 pub const INPUT_LIMIT: u32 = 4_000_000;
 
 /// A point in a run: a millisecond, and a position among the events of that millisecond.
@@ -88,7 +89,8 @@ struct Checkpoint {
 }
 
 impl Checkpoint {
-    /// Saves a copy of the simulation state. Returns `None` if the recorder does not keep all events.
+    /// Saves a copy of the simulation state. Returns `None` if the recorder does not keep all
+    /// events.
     fn of(simulation: &Simulation, recorder: &Recorder) -> Option<Checkpoint> {
         recorder.keeps_all().then(|| Checkpoint {
             simulation: simulation.clone(),
@@ -157,7 +159,8 @@ fn record(
             }
         }
 
-        // Only the last state of each millisecond is kept, so wait until nothing else is due in this one.
+        // Only the last state of each millisecond is kept, so wait until nothing else is due in
+        // this one.
         if recorder.event_count() > events_at_observation
             && simulation
                 .agenda
@@ -174,10 +177,12 @@ fn record(
             break simulation.now;
         }
 
-        // A checkpoint copies every pending message and timer, so space checkpoints further apart when there are many.
+        // A checkpoint copies every pending message and timer, so space checkpoints further apart
+        // when there are many.
         let deferred = u32::try_from(simulation.stalls.deferred.len()).unwrap_or(u32::MAX);
         let spacing = CHECKPOINT_EVENTS.max(simulation.agenda.len()).max(deferred);
-        // `Run::at` finds checkpoints by event count, so save one only right after an input that produced events.
+        // `Run::at` finds checkpoints by event count, so save one only right after an input that
+        // produced events.
         if recorder.event_count() > events_before
             && recorder.event_count() - events_at_checkpoint >= spacing
         {
@@ -286,8 +291,8 @@ impl Run {
             }
         }
 
-        // Also replay the messages and timers that produce no events. Include those due at `instant.at` only if
-        // `instant` is after every event with that timestamp.
+        // Also replay the messages and timers that produce no events. Include those due at
+        // `instant.at` only if `instant` is after every event with that timestamp.
         let ends_millisecond = self
             .events
             .get(wanted)
@@ -327,7 +332,8 @@ impl Run {
         &self.last
     }
 
-    /// The transaction markers that a leader rejected. They have no events, because the coordinator is not a node.
+    /// The transaction markers that a leader rejected. They have no events, because the coordinator
+    /// is not a node.
     pub fn rejected_markers(&self) -> impl Iterator<Item = RejectedMarker> {
         let transactions = self.last.simulation.transactions.all.iter();
         transactions.filter_map(|transaction| {
@@ -341,7 +347,8 @@ impl Run {
     /// Tells which of the waits that are open at the end would end by themselves. Nothing is known
     /// if the run hit the simulation limit.
     ///
-    /// The first call simulates several more minutes on a copy of the last state. The run itself does not change.
+    /// The first call simulates several more minutes on a copy of the last state. The run itself
+    /// does not change.
     ///
     /// ```
     /// use highwater_core::{scenario, sim};

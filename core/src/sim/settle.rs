@@ -13,7 +13,8 @@ use crate::kafka::settings::Settings;
 /// The longest time that a run goes on after its last step and its last completed send.
 pub const TAIL_LIMIT: Millis = Millis(120_000);
 
-/// With nothing pending, a run ends after being idle for this many times the maximum wait of a fetch request.
+/// With nothing pending, a run ends after being idle for this many times the maximum wait of a
+/// fetch request.
 const QUIET_ROUNDS: u64 = 2;
 
 /// Extra idle time on top of those fetch waits.
@@ -78,8 +79,9 @@ fn quiet_polling(settings: &Settings) -> Millis {
     Millis(wait.0.saturating_mul(QUIET_ROUNDS))
 }
 
-/// The longest time that pending work can take: one ISR shrink (1.5 times `replica.lag.time.max.ms`), one session expiry
-/// (9/8 of the session timeout), and the fetches that follow.
+/// The longest time that pending work can take: one ISR shrink (1.5 times
+/// `replica.lag.time.max.ms`), one session expiry (9/8 of the session timeout), and the fetches
+/// that follow.
 pub(super) fn longest_pending_work(settings: &Settings) -> Millis {
     let shrink = Millis(settings.replica_lag_time_max.0.saturating_mul(3) / 2);
     let expiry = Millis(settings.session_timeout.0.saturating_mul(9) / 8);
@@ -195,7 +197,8 @@ fn leader_has_work(simulation: &Simulation, leader: &Broker) -> bool {
     awaits_isr_response || may_shrink_isr || consumer_has_work || !state.parked.is_empty()
 }
 
-/// Whether a follower that cannot fetch will leave the ISR even if it has every record. Kafka did this before 2.1.
+/// Whether a follower that cannot fetch will leave the ISR even if it has every record. Kafka did
+/// this before 2.1.
 fn drops_idle_follower(simulation: &Simulation, state: &Leader, leader: &Broker) -> bool {
     let network = &simulation.network;
     let cannot_fetch = |member| {

@@ -1,5 +1,5 @@
-//! The simulator: a cluster, its network links, a queue of scheduled inputs and a script. `advance` processes one input
-//! (a message arrival, timer or script step) at a time.
+//! The simulator: a cluster, its network links, a queue of scheduled inputs and a script. `advance`
+//! processes one input (a message arrival, timer or script step) at a time.
 
 use super::agenda::{Agenda, Due, Stalls, is_recurring};
 use super::connections::Connections;
@@ -44,16 +44,18 @@ pub struct Simulation {
     /// The earliest time at which brokers can reconnect to a restarted controller.
     pub controller_found_at: Millis,
     pub(crate) failover: Option<PendingControllerElection>,
-    /// Whether ZooKeeper sessions ended while no broker was the controller. The next controller must handle them.
+    /// Whether ZooKeeper sessions ended while no broker was the controller. The next controller
+    /// must handle them.
     pub(super) has_unhandled_session_ends: bool,
     pub(super) stalls: Stalls,
-    /// The brokers whose disk was wiped and whose new log directory the controller does not know yet.
+    /// The brokers whose disk was wiped and whose new log directory the controller does not know
+    /// yet.
     pub(super) new_disks: BrokerSet,
     pub(crate) isr_order: IsrOrder,
 }
 
-/// Collects the cluster's output while it handles one message, timer or script step: records the events, and buffers
-/// the new messages and timers.
+/// Collects the cluster's output while it handles one message, timer or script step: records the
+/// events, and buffers the new messages and timers.
 pub struct Outputs<'a> {
     /// Where events and messages are recorded.
     pub recorder: &'a mut Recorder,
@@ -362,7 +364,8 @@ impl Simulation {
     /// Whether the receiver is down or not yet accepting connections.
     fn receiver_is_down(&self, message: &Message) -> bool {
         match message.to {
-            // `BrokerServer.startup` opens the listeners for clients and followers once the broker is registered.
+            // `BrokerServer.startup` opens the listeners for clients and followers once the broker
+            // is registered.
             Node::Broker(broker) => {
                 match self.cluster.broker(broker).map(|broker| broker.process) {
                     None | Some(Process::Down) => true,
@@ -393,8 +396,8 @@ impl Simulation {
 
         let settings = &self.cluster.settings;
         let at = match requester {
-            // The producer notices the disconnection when the lost message would have arrived, so after the responses
-            // that are already in transit.
+            // The producer notices the disconnection when the lost message would have arrived, so
+            // after the responses that are already in transit.
             Node::Producer => self.network.arrival(settings, self.now, message),
             _ => self.now.plus(settings.link_latency.max(Millis(1))),
         };
@@ -409,7 +412,8 @@ impl Simulation {
         );
     }
 
-    /// Passes an input, such as a message or timer, to the cluster, and schedules the resulting messages and timers.
+    /// Passes an input, such as a message or timer, to the cluster, and schedules the resulting
+    /// messages and timers.
     pub fn input(&mut self, recorder: &mut Recorder, trigger: Option<EventId>, input: &Input<'_>) {
         self.with_outputs(recorder, trigger, |simulation, outputs| {
             simulation.cluster.step(simulation.now, input, outputs);
@@ -426,8 +430,8 @@ impl Simulation {
         });
     }
 
-    /// Runs `act`, schedules the messages and timers that it produces, and closes the connections of any broker that
-    /// stopped.
+    /// Runs `act`, schedules the messages and timers that it produces, and closes the connections
+    /// of any broker that stopped.
     pub fn with_outputs<R>(
         &mut self,
         recorder: &mut Recorder,
@@ -530,8 +534,8 @@ impl Simulation {
         }
     }
 
-    /// Delivers a follower's held-back request if its fetching is no longer paused, or if the script's `fetch` step
-    /// allows another round trip.
+    /// Delivers a follower's held-back request if its fetching is no longer paused, or if the
+    /// script's `fetch` step allows another round trip.
     pub fn pass_rounds(&mut self, follower: BrokerId) {
         let current = self
             .cluster
@@ -555,7 +559,8 @@ impl Simulation {
             if gate.rounds == 0 || gate.in_round.is_some() {
                 return;
             }
-            // Only a Fetch request counts towards the `fetch` step, not the truncation requests before it.
+            // Only a Fetch request counts towards the `fetch` step, not the truncation requests
+            // before it.
             gate.in_round = is_fetch.then_some(*id);
         }
 

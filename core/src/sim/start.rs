@@ -1,4 +1,5 @@
-//! Applies the initial state in a script's `start` section to the controller and the brokers' disks.
+//! Applies the initial state in a script's `start` section to the controller and the brokers'
+//! disks.
 
 use crate::kafka::broker::{Broker, HwCheckpoint, Process, Role};
 use crate::kafka::cluster::Cluster;
@@ -9,7 +10,8 @@ use crate::kafka::log::Log;
 use crate::kafka::record::{Batch, ProducerStamp};
 use crate::scenario::value::{Scenario, Start, StartReplica};
 
-/// Builds the controller's initial state from the script's `start` section. Brokers that are down are fenced.
+/// Builds the controller's initial state from the script's `start` section. Brokers that are down
+/// are fenced.
 pub(super) fn controller_start(scenario: &Scenario, start: &Start) -> ControllerStart {
     let fenced: BrokerSet = start
         .replicas
@@ -23,8 +25,8 @@ pub(super) fn controller_start(scenario: &Scenario, start: &Start) -> Controller
     }
 }
 
-/// A transaction that is open when the run starts: its first offset, and the producer id, epoch and sequence number of
-/// its first record.
+/// A transaction that is open when the run starts: its first offset, and the producer id, epoch and
+/// sequence number of its first record.
 pub(super) type OpenTransaction = (Offset, ProducerStamp);
 
 /// Writes a replica's initial state, as declared in the script, to a broker's disk.
@@ -60,8 +62,9 @@ pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<Ope
     }
 }
 
-/// Sets up the initial leader as if it had been leading for a while, with its epoch starting at offset `epoch_start`. If its
-/// HW equals the lowest LEO in the ISR, it also starts out knowing each ISR member's LEO.
+/// Sets up the initial leader as if it had been leading for a while, with its epoch starting at
+/// offset `epoch_start`. If its HW equals the lowest LEO in the ISR, it also starts out knowing
+/// each ISR member's LEO.
 pub(super) fn establish_leader(
     cluster: &mut Cluster,
     leader: BrokerId,
@@ -98,7 +101,8 @@ pub(super) fn establish_leader(
     }
 }
 
-/// If `batch` contains offset `first`, splits that record into its own batch and marks it as a transaction's start.
+/// If `batch` contains offset `first`, splits that record into its own batch and marks it as a
+/// transaction's start.
 fn split_at_transaction(batch: &Batch, first: Offset, stamp: ProducerStamp) -> Vec<Batch> {
     if first < batch.base || first >= batch.end() {
         return vec![*batch];

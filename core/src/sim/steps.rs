@@ -17,7 +17,8 @@ use crate::kafka::producer::CallState;
 use crate::kafka::settings::{FetchMode, ProducerMetadata};
 use crate::scenario::value::{AWAIT_LIMIT, Action, StepOutcome, When};
 
-/// The time that a script's `fetch` step allows for each round trip. It exceeds one fetch back-off plus one fetch wait.
+/// The time that a script's `fetch` step allows for each round trip. It exceeds one fetch back-off
+/// plus one fetch wait.
 const ROUND_LIMIT: Millis = Millis(10_000);
 
 /// The longest time that a step may stay in progress.
@@ -35,7 +36,8 @@ fn time_limit(action: &Action) -> Millis {
 }
 
 impl Simulation {
-    /// Returns when the script's next step is due, or `None` if there is none or it must wait for the step in progress.
+    /// Returns when the script's next step is due, or `None` if there is none or it must wait for
+    /// the step in progress.
     pub(super) fn next_step_at(&self, last_significant: Millis) -> Option<Millis> {
         let step = self.scenario.steps.get(self.progress.next)?;
         match step.when {
@@ -46,8 +48,9 @@ impl Simulation {
             When::Settled => {
                 let quiet_since = self.progress.done_at.max(last_significant);
                 let settled = quiet_since.plus(self.cluster.settings.settle);
-                // Limit the wait, because the cluster may never settle. The extra millisecond lets events at the limit
-                // happen before the step: a send with the default `delivery.timeout.ms` expires exactly then.
+                // Limit the wait, because the cluster may never settle. The extra millisecond lets
+                // events at the limit happen before the step: a send with the default
+                // `delivery.timeout.ms` expires exactly then.
                 let limit = self.progress.done_at.plus(AWAIT_LIMIT).plus(Millis(1));
                 Some(settled.min(limit).max(self.now))
             }
@@ -270,8 +273,8 @@ impl Simulation {
         held: bool,
         recorder: &mut Recorder,
     ) -> StepOutcome {
-        // Pausing also holds back a fetch request that is in transit. A request that already waits at the leader still
-        // gets its response.
+        // Pausing also holds back a fetch request that is in transit. A request that already waits
+        // at the leader still gets its response.
         let follower = self.cluster.broker(broker).and_then(Broker::follower);
         let withdrawn = match follower.and_then(|f| f.in_flight) {
             Some(id) if held => self.agenda.withdraw(id).map(|message| (id, message)),
@@ -347,14 +350,16 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Whether an admin call fails immediately: no broker is running, and the client is set not to wait for one.
+    /// Whether an admin call fails immediately: no broker is running, and the client is set not to
+    /// wait for one.
     pub(super) fn admin_call_fails(&self) -> bool {
         // `Fresh` models the low-level clients that record real clusters, which fail at once.
         self.cluster.settings.producer_metadata == ProducerMetadata::Fresh
             && !self.cluster.brokers.iter().any(Broker::is_up)
     }
 
-    /// The current leader's HW, which no consumer may read past. `None` if no leader is running in the current epoch.
+    /// The current leader's HW, which no consumer may read past. `None` if no leader is running in
+    /// the current epoch.
     pub fn consumer_bound(&self) -> Option<Offset> {
         self.cluster.acting_leader().map(Broker::hw)
     }

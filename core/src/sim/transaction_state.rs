@@ -8,16 +8,18 @@ use crate::kafka::ids::{BrokerId, EventId, Millis, Offset};
 pub(super) enum Phase {
     /// The coordinator does not know the transaction yet.
     Empty,
-    /// The partition has joined the transaction. The coordinator aborts the transaction at `expires`.
+    /// The partition has joined the transaction. The coordinator aborts the transaction at
+    /// `expires`.
     Ongoing {
         expires: Millis,
     },
-    /// The coordinator has decided to commit or abort, and sends the transaction marker at time `at`.
+    /// The coordinator has decided to commit or abort, and sends the transaction marker at time
+    /// `at`.
     MarkerDue {
         at: Millis,
     },
-    /// A leader appended the transaction marker. The WriteTxnMarkers request succeeds when that leader's HW reaches
-    /// `end`.
+    /// A leader appended the transaction marker. The WriteTxnMarkers request succeeds when that
+    /// leader's HW reaches `end`.
     MarkerAppended {
         broker: BrokerId,
         incarnation: u32,
@@ -38,8 +40,8 @@ pub(super) struct EndCall {
 #[derive(Clone, Debug)]
 pub(super) struct Transaction {
     pub number: u32,
-    /// The index of this transaction's entry in `Producer::identities`. Each transaction has its own entry, even if it
-    /// reuses the previous transaction's producer id.
+    /// The index of this transaction's entry in `Producer::identities`. Each transaction has its
+    /// own entry, even if it reuses the previous transaction's producer id.
     pub identity: usize,
     /// The number of the first record that was produced after the transaction began.
     pub first_record: u64,
@@ -52,13 +54,15 @@ pub(super) struct Transaction {
     pub timed_out: bool,
     /// The event in which the transaction was decided as committed or aborted.
     pub decided_by: Option<EventId>,
-    /// The index of the same producer's previous transaction, while this transaction waits for it to end.
+    /// The index of the same producer's previous transaction, while this transaction waits for it
+    /// to end.
     pub follows: Option<usize>,
     /// The first time that a leader rejected the transaction's marker.
     pub rejection: Option<RejectedMarker>,
 }
 
-/// A commit or abort marker that a leader rejected with `NOT_ENOUGH_REPLICAS`. The coordinator keeps resending it.
+/// A commit or abort marker that a leader rejected with `NOT_ENOUGH_REPLICAS`. The coordinator
+/// keeps resending it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RejectedMarker {
@@ -86,8 +90,8 @@ pub(super) struct Transactions {
 }
 
 impl Transactions {
-    /// The transactions whose sends must wait for the producer's previous transaction to complete: the index of each in
-    /// `Producer::identities`, and the number of the previous one.
+    /// The transactions whose sends must wait for the producer's previous transaction to complete:
+    /// the index of each in `Producer::identities`, and the number of the previous one.
     pub fn waiting(&self) -> Vec<(usize, u32)> {
         let active = self.all[self.active_from..].iter();
         let waiting = active.filter_map(|own| Some((own.identity, self.all[own.follows?].number)));

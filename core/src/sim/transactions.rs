@@ -1,5 +1,5 @@
-//! Transactions: the producer's calls (`TransactionManager`) and a coordinator that is always available. See
-//! `docs/kafka-rules.md`, section 7.
+//! Transactions: the producer's calls (`TransactionManager`) and a coordinator that is always
+//! available. See `docs/kafka-rules.md`, section 7.
 //!
 //! `index` is a position in `Transactions::all`, and `identity` one in `Producer::identities`.
 //! `Progress::transaction` is the transaction that the application has open, which the coordinator
@@ -50,8 +50,8 @@ impl Simulation {
             .or_else(|| self.send_failure(self.progress.transaction?))
     }
 
-    /// The error of a failed send in this producer's transaction, with the error code that the simulated Kafka release
-    /// uses.
+    /// The error of a failed send in this producer's transaction, with the error code that the
+    /// simulated Kafka release uses.
     fn send_failure(&self, identity: usize) -> Option<KafkaError> {
         let error = self.cluster.producer.transaction_failure(identity)?;
         Some(self.cluster.settings.release().error_for(error))
@@ -77,8 +77,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Starts committing or aborting the open transaction. The script step counts as done for now; if the call fails
-    /// later, its recorded outcome is updated.
+    /// Starts committing or aborting the open transaction. The script step counts as done for now;
+    /// if the call fails later, its recorded outcome is updated.
     pub(super) fn end_transaction(&mut self, commit: bool, step: usize) -> StepOutcome {
         if let Some(error) = self.transactions.fatal {
             return StepOutcome::Error(error);
@@ -96,8 +96,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Adds the partition to a transaction, which starts its timeout. The deadline is rounded up to the
-    /// coordinator's next periodic check.
+    /// Adds the partition to a transaction, which starts its timeout. The deadline is rounded up to
+    /// the coordinator's next periodic check.
     pub(super) fn add_partition(&mut self, index: usize) {
         if self.transactions.all[index].phase == Phase::Empty {
             let settings = &self.cluster.settings;
@@ -119,8 +119,8 @@ impl Simulation {
         }
     }
 
-    /// The index of the transaction in which a batch was produced. For a marker or a batch from the initial logs, it is
-    /// the first transaction that has the batch's producer id.
+    /// The index of the transaction in which a batch was produced. For a marker or a batch from the
+    /// initial logs, it is the first transaction that has the batch's producer id.
     pub(super) fn transaction_index_of(&self, batch: &Batch) -> Option<usize> {
         let id = batch.producer?.id;
         let identities = &self.cluster.producer.identities;
@@ -132,8 +132,8 @@ impl Simulation {
         }
     }
 
-    /// Verifies a transactional batch with the coordinator (KIP-890). Returns false if the leader rejected the batch
-    /// because its transaction had already ended.
+    /// Verifies a transactional batch with the coordinator (KIP-890). Returns false if the leader
+    /// rejected the batch because its transaction had already ended.
     pub(super) fn verify_transaction(
         &mut self,
         id: MessageId,
@@ -180,7 +180,8 @@ impl Simulation {
         false
     }
 
-    /// Performs every producer and coordinator action that is now possible for the unfinished transactions.
+    /// Performs every producer and coordinator action that is now possible for the unfinished
+    /// transactions.
     pub(super) fn advance_transactions(&mut self, recorder: &mut Recorder) {
         for index in self.transactions.active_from..self.transactions.all.len() {
             self.advance_producer(index, recorder);
@@ -225,8 +226,8 @@ impl Simulation {
         let failure = self.send_failure(identity).or(aborting);
 
         if !self.is_flushed(identity) {
-            // Before transactions V2 (KIP-890), the client itself adds the partition to the transaction before it sends
-            // a batch.
+            // Before transactions V2 (KIP-890), the client itself adds the partition to the
+            // transaction before it sends a batch.
             if !blocked && !self.cluster.settings.rules.transaction_v2 {
                 self.add_partition(index);
             }
@@ -244,7 +245,8 @@ impl Simulation {
         }
     }
 
-    /// Ends the wait of the transaction at `index` for its predecessor, and takes over a completed predecessor's producer id.
+    /// Ends the wait of the transaction at `index` for its predecessor, and takes over a completed
+    /// predecessor's producer id.
     fn take_over_from_predecessor(&mut self, index: usize) {
         let all = &mut self.transactions.all;
         let Some(previous) = all[index].follows.take().map(|previous| &all[previous]) else {
@@ -286,7 +288,8 @@ impl Simulation {
         });
     }
 
-    /// Whether all of this producer's batches have finished. EndTxn waits for that (`TransactionManager.nextRequest`).
+    /// Whether all of this producer's batches have finished. EndTxn waits for that
+    /// (`TransactionManager.nextRequest`).
     fn is_flushed(&self, identity: usize) -> bool {
         self.cluster.producer.open_calls(identity).next().is_none()
     }
@@ -310,8 +313,8 @@ impl Simulation {
                 }
                 (error, Rule::TransactionSendFailed)
             }
-            // With transactions V2, aborting a timed-out transaction succeeds: the coordinator treats it as a retry
-            // of its own abort.
+            // With transactions V2, aborting a timed-out transaction succeeds: the coordinator
+            // treats it as a retry of its own abort.
             _ if timed_out && v2 && !call.commit => return,
             _ if timed_out => {
                 let error = if v2 {

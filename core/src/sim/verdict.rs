@@ -1,4 +1,5 @@
-//! The outcome of each record. Acknowledged, committed, visible and lost are tracked as separate facts.
+//! The outcome of each record. Acknowledged, committed, visible and lost are tracked as separate
+//! facts.
 
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::Outcome;
@@ -54,14 +55,17 @@ pub struct RecordVerdict {
     pub committed: Option<Since>,
     /// When a consumer with the run's isolation level could first read the record from the leader.
     pub visible: Option<Since>,
-    /// Set if the record was acknowledged or visible but is not in the final log. The event is the election or
-    /// truncation that removed it, the ack if that came later, or else the last event of the run.
+    /// Set if the record was acknowledged or visible but is not in the final log. The event is the
+    /// election or truncation that removed it, the ack if that came later, or else the last event
+    /// of the run.
     pub lost: Option<Since>,
     /// Whether the final log has the record more than once.
     pub duplicated: bool,
-    /// Whether a request may have reached a broker, with no response that proves or rules out an append.
+    /// Whether a request may have reached a broker, with no response that proves or rules out an
+    /// append.
     pub unknown: bool,
-    /// Whether the record is in the final log: the leader's, or without a leader, that of any electable replica.
+    /// Whether the record is in the final log: the leader's, or without a leader, that of any
+    /// electable replica.
     pub in_final_log: bool,
     /// Whether the final log has this record after one that the same producer sent later.
     pub reordered: bool,
@@ -72,8 +76,8 @@ pub struct RecordVerdict {
 }
 
 impl RecordVerdict {
-    /// Whether brokers definitely rejected the record. After an error such as a timeout, the outcome is unknown
-    /// instead.
+    /// Whether brokers definitely rejected the record. After an error such as a timeout, the
+    /// outcome is unknown instead.
     pub fn is_refused(&self) -> bool {
         self.refused.is_some() && self.acknowledged.is_none() && !self.unknown
     }
@@ -93,7 +97,8 @@ pub enum Unavailable {
     /// The leader's process is down and the controller has not noticed.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     LeaderDown(BrokerId),
-    /// The leader's process is alive, but it is paused, silently cut off from the network or unaware that it leads.
+    /// The leader's process is alive, but it is paused, silently cut off from the network or
+    /// unaware that it leads.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     LeaderUnresponsive(BrokerId),
     /// acks=all writes are refused: the ISR is smaller than the effective min ISR.
@@ -125,8 +130,8 @@ pub struct Verdict {
     pub unavailable: Option<Unavailable>,
     /// The events that explain the outcome, from the first fault to the loss or rejection.
     pub chain: Vec<EventId>,
-    /// The offsets of records that were committed in the script's initial state (below a replica's HW) and are missing
-    /// from the final log.
+    /// The offsets of records that were committed in the script's initial state (below a replica's
+    /// HW) and are missing from the final log.
     pub lost_initial: Vec<Range<Offset>>,
     /// Set if the run did not finish. The other fields then describe only the part that ran.
     pub cut_off: Option<CutOff>,

@@ -74,7 +74,8 @@ pub enum Wait {
         /// The leader's HW.
         hw: Offset,
     },
-    /// The ISR is below min ISR, and `follower` cannot join it until it reaches the leader epoch's start offset.
+    /// The ISR is below min ISR, and `follower` cannot join it until it reaches the leader epoch's
+    /// start offset.
     BeforeEpochStart {
         /// The leader's ISR, without any change that the controller has yet to accept.
         isr: BrokerSet,
@@ -205,8 +206,8 @@ impl<'a> RecordState<'a> {
         }
     }
 
-    /// Whether a produce call is waiting out its retry back-off. Returns false while the producer finds no running
-    /// leader, so that the missing leader is reported as the reason instead.
+    /// Whether a produce call is waiting out its retry back-off. Returns false while the producer
+    /// finds no running leader, so that the missing leader is reported as the reason instead.
     fn backs_off(&self, call: &Call) -> bool {
         let cluster = self.state.cluster();
         call.attempt > 0
@@ -214,8 +215,8 @@ impl<'a> RecordState<'a> {
             && cluster.producer_lookup().leader_up
     }
 
-    /// Returns the reason that a produce request is still unanswered: the request is in transit, it is waiting at the
-    /// leader, or the response is in transit.
+    /// Returns the reason that a produce request is still unanswered: the request is in transit, it
+    /// is waiting at the leader, or the response is in transit.
     fn in_flight(&self, request: MessageId) -> Wait {
         let Some(message) = self.run.messages.get(request.0 as usize) else {
             return Wait::AnswerOnItsWay;

@@ -1,5 +1,5 @@
-//! With ZooKeeper, the controller runs on a broker. While no broker can take that role, sessions still expire, but
-//! nothing changes the leader or the ISR (`docs/kafka-rules.md`, section 5.8).
+//! With ZooKeeper, the controller runs on a broker. While no broker can take that role, sessions
+//! still expire, but nothing changes the leader or the ISR (`docs/kafka-rules.md`, section 5.8).
 
 use super::event_log::Recorder;
 use super::simulation::Simulation;
@@ -13,7 +13,8 @@ use crate::kafka::sink::Timer;
 use crate::scenario::value::{Action, ConfigChange, StepOutcome};
 
 impl Simulation {
-    /// Whether ZooKeeper is running, but no broker can act as the controller. Always false under KRaft.
+    /// Whether ZooKeeper is running, but no broker can act as the controller. Always false under
+    /// KRaft.
     pub(super) fn is_controller_vacant(&self) -> bool {
         let controller = &self.cluster.controller;
         let can_control = |broker: &Broker| {
@@ -29,8 +30,8 @@ impl Simulation {
             && !self.cluster.brokers.iter().any(can_control)
     }
 
-    /// Fires a controller timer while no broker is the controller. Only the session check has an effect; any other
-    /// timer is just rescheduled.
+    /// Fires a controller timer while no broker is the controller. Only the session check has an
+    /// effect; any other timer is just rescheduled.
     pub(super) fn fire_timer_without_controller(&mut self, timer: Timer, recorder: &mut Recorder) {
         if timer == Timer::SessionCheck {
             self.with_outputs(recorder, None, |simulation, outputs| {
@@ -49,7 +50,8 @@ impl Simulation {
         self.cluster.controller.running = true;
     }
 
-    /// Performs an admin step while no broker is the controller. Returns `None` if the caller should perform it as usual.
+    /// Performs an admin step while no broker is the controller. Returns `None` if the caller
+    /// should perform it as usual.
     pub(super) fn perform_without_controller(
         &mut self,
         action: &Action,
@@ -76,8 +78,9 @@ impl Simulation {
         Some(StepOutcome::Done)
     }
 
-    /// Catches up once a broker is the controller again: brokers whose ZooKeeper sessions ended in the meantime leave the
-    /// ISR. Before Kafka 2.3, they leave only if some replica can be elected.
+    /// Catches up once a broker is the controller again: brokers whose ZooKeeper sessions ended in
+    /// the meantime leave the ISR. Before Kafka 2.3, they leave only if some replica can be
+    /// elected.
     pub(super) fn handle_ended_sessions(&mut self, recorder: &mut Recorder) {
         if self.has_unhandled_session_ends
             && self.cluster.controller.running

@@ -1,5 +1,5 @@
-//! Compares the checker's verdicts and counterexample lengths with each row, and replays the counterexamples in the
-//! lab.
+//! Compares the checker's verdicts and counterexample lengths with each row, and replays the
+//! counterexamples in the lab.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -7,7 +7,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use super::golden::{self, Row, Searched};
 use super::report::Report;
 
-/// Rows with more states are searched with symmetry reduction. `checker_golden.rs` compares both methods.
+/// Rows with more states are searched with symmetry reduction. `checker_golden.rs` compares both
+/// methods.
 const LARGE: u64 = 1_000_000;
 
 /// An unoptimized build skips rows with more states.

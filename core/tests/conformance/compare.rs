@@ -15,7 +15,8 @@ const SETS: &[&str] = &[
 /// Objects under these keys must match completely. Others are compared only on the expected keys.
 const COMPLETE: &[&str] = &["change", "completed"];
 
-/// Objects under these keys have an entry per broker or request, and null expects the entry to be absent.
+/// Objects under these keys have an entry per broker or request, and null expects the entry to be
+/// absent.
 const BY_NAME: &[&str] = &[
     "replica",
     "proposed_isr_epochs",
@@ -73,7 +74,8 @@ fn compare(path: &str, key: &str, wanted: &Value, actual: Option<&Value>, found:
     }
 }
 
-/// Both -1 and null mean "none", except for a broker epoch: there -1 is a fetch without one, and null is no fetch yet.
+/// Both -1 and null mean "none", except for a broker epoch: there -1 is a fetch without one, and
+/// null is no fetch yet.
 fn is_none(key: &str, value: &Value) -> bool {
     value.is_null() || (key != "broker_epoch" && value.as_i64() == Some(-1))
 }

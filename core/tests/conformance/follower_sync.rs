@@ -84,8 +84,8 @@ fn partition(epoch: LeaderEpoch, partition_epoch: u32) -> PartitionState {
     }
 }
 
-/// A leader role without an election, which would add to the case's epoch cache. The ISR is below min ISR, so the given
-/// HW stays.
+/// A leader role without an election, which would add to the case's epoch cache. The ISR is below
+/// min ISR, so the given HW stays.
 fn leading(epoch: LeaderEpoch) -> Role {
     Role::Leader(Box::new(Leader {
         epoch,

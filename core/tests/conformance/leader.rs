@@ -59,7 +59,8 @@ fn image(broker: BrokerId) -> BrokerImage {
     }
 }
 
-/// A broker with `log` (single-record batches, written as [epoch, count]) on its disk, which has no role yet.
+/// A broker with `log` (single-record batches, written as [epoch, count]) on its disk, which has no
+/// role yet.
 pub fn start(given: &Fields) -> Result<Box<dyn Machine>, String> {
     let config = given.object_or_empty("config")?;
     config.only(&["replica_lag_time_max_ms", "min_insync_replicas"])?;

@@ -1,8 +1,9 @@
 //! Compares the model with Kafka's unit tests, users' reports and recordings of real clusters.
 //!
-//! The cases are read from `HIGHWATER_CASES` (relative to the workspace), or from `core/cases`. The folder must have at
-//! least one of the files. Every listed value is compared, and an unknown operation or key is a failure. The results
-//! for the repository's own cases are written to `target/checked.json` (see `docs/evidence.md`).
+//! The cases are read from `HIGHWATER_CASES` (relative to the workspace), or from `core/cases`. The
+//! folder must have at least one of the files. Every listed value is compared, and an unknown
+//! operation or key is a failure. The results for the repository's own cases are written to
+//! `target/checked.json` (see `docs/evidence.md`).
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 mod broker_state;
@@ -85,7 +86,8 @@ fn check(folder: &Path) -> [Report; 5] {
     reports
 }
 
-/// More cases from Kafka's tests and rules, with operations, fields and values that the main set never uses.
+/// More cases from Kafka's tests and rules, with operations, fields and values that the main set
+/// never uses.
 #[test]
 fn more_cases_hold() {
     check(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/more-cases"));

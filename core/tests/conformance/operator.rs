@@ -1,8 +1,8 @@
-//! `operator-output/*.json`: compares a real cluster's `--describe` output and log lines with the model's on the same
-//! trace, field by field.
+//! `operator-output/*.json`: compares a real cluster's `--describe` output and log lines with the
+//! model's on the same trace, field by field.
 //!
-//! Lines that the model cannot produce are left out by rule ([`words`]), counted, and printed with the reason. A model
-//! line that passes the recorder's filter but was not recorded is a failure.
+//! Lines that the model cannot produce are left out by rule ([`words`]), counted, and printed with
+//! the reason. A model line that passes the recorder's filter but was not recorded is a failure.
 //!
 //! Set `ONLY` to part of a name to check only those recordings.
 
@@ -84,8 +84,8 @@ fn compare_file(
     Ok(compare(&recording, &steps, name))
 }
 
-/// The phase of the ISR timer was not recorded (`replay_best`). Among the phases that fit the trace, this uses the one
-/// that best fits the operator output.
+/// The phase of the ISR timer was not recorded (`replay_best`). Among the phases that fit the
+/// trace, this uses the one that best fits the operator output.
 fn compare(trace: &Trace, steps: &[OperatorStep], name: &str) -> Findings {
     let period = trace.settings.lag_check_period().0;
     let mut best: Option<Findings> = None;
@@ -127,7 +127,8 @@ fn compare_with(
         journal.take(&recorder.events[events_read..]);
         events_read = recorder.events.len();
 
-        // Operator output belongs to the latest trace step at or before it, so the output of earlier steps is complete.
+        // Operator output belongs to the latest trace step at or before it, so the output of
+        // earlier steps is complete.
         let is_complete = |s: &&OperatorStep| step.is_some_and(|step| s.step < step);
         while let Some(recorded) = steps.get(steps_compared).filter(is_complete) {
             log_lines.recorded(recorded);

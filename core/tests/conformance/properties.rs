@@ -1,7 +1,7 @@
 //! Checks the named properties and the model's invariants after every operation of a unit case.
 //!
-//! A unit case starts from an arbitrary state, so only the properties that hold from any state are required
-//! (`must_hold` of a run with a start section). Other violations are reported by name.
+//! A unit case starts from an arbitrary state, so only the properties that hold from any state are
+//! required (`must_hold` of a run with a start section). Other violations are reported by name.
 
 use std::sync::OnceLock;
 
@@ -60,8 +60,8 @@ impl Held {
     }
 }
 
-/// A cluster with these brokers and this partition. In a case without a controller, the controller gets the brokers'
-/// metadata.
+/// A cluster with these brokers and this partition. In a case without a controller, the controller
+/// gets the brokers' metadata.
 pub fn cluster(
     settings: &Settings,
     mut partition: PartitionState,

@@ -71,7 +71,8 @@ impl Report {
         self.versions.insert(version.to_owned());
     }
 
-    /// Prints the report, bypassing the test harness's output capture, so that a passing run shows what it skipped.
+    /// Prints the report, bypassing the test harness's output capture, so that a passing run shows
+    /// what it skipped.
     pub fn print(&self) {
         let mut lines = vec![if self.absent {
             format!("{}: not there", self.file)
@@ -129,7 +130,8 @@ pub fn write(reports: &[Report]) {
     // The tests' temporary folder is inside the target folder.
     let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().unwrap();
     let text = serde_json::to_string_pretty(&data).unwrap();
-    // An unoptimized build skips the large searches, so its figures must not reach the evidence page.
+    // An unoptimized build skips the large searches, so its figures must not reach the evidence
+    // page.
     let name = if cfg!(debug_assertions) {
         "checked-unoptimised.json"
     } else {

@@ -1,4 +1,5 @@
-//! The schema of each kind of case: the fields of its initial state, its operations, and their fields.
+//! The schema of each kind of case: the fields of its initial state, its operations, and their
+//! fields.
 //!
 //! An unknown word fails the case before it runs, so that a runner cannot overlook it.
 
@@ -286,7 +287,8 @@ const CHANGE: &[&str] = &[
     "acceptable",
 ];
 
-/// Checks a case against its schema. The error names the unknown word, its position and the alternatives.
+/// Checks a case against its schema. The error names the unknown word, its position and the
+/// alternatives.
 pub fn check(case: &Case) -> Result<(), String> {
     let Some(kind) = KINDS.iter().find(|kind| kind.name == case.kind) else {
         let known: Vec<&str> = KINDS.iter().map(|kind| kind.name).collect();

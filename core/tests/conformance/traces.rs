@@ -1,4 +1,5 @@
-//! `cluster-traces/*.json`: replays recordings of real clusters, and compares every observed value after every step.
+//! `cluster-traces/*.json`: replays recordings of real clusters, and compares every observed value
+//! after every step.
 //!
 //! Set `ONLY` to a part of a name to replay only such recordings.
 
@@ -56,7 +57,8 @@ pub fn files(folder: &Path) -> Result<Vec<PathBuf>, String> {
     Ok(files)
 }
 
-/// The timer phase of a committed recording. It is fixed, so that refitting cannot hide a change in the model.
+/// The timer phase of a committed recording. It is fixed, so that refitting cannot hide a change in
+/// the model.
 fn pinned_phase(file: &Path) -> Option<Millis> {
     let name = file.file_stem()?.to_str()?;
     let mut rows = include_str!("tick-phases.txt")

@@ -1,7 +1,7 @@
 //! `kafka-unit-cases.json`: expectations transcribed from Kafka's unit tests.
 //!
-//! Each kind of case has a module that drives the model's real types and reimplements no rule. An unknown kind is a
-//! failure.
+//! Each kind of case has a module that drives the model's real types and reimplements no rule. An
+//! unknown kind is a failure.
 
 use highwater_core::check::PropertySet;
 use highwater_core::kafka::cluster::Cluster;
@@ -26,8 +26,8 @@ pub trait Machine {
     /// Applies one operation, and returns every value that a case of this kind can check.
     fn apply(&mut self, op: &Fields) -> Result<Map<String, Value>, String>;
 
-    /// A cluster around the case's state, for the property checks. `None` for kinds without a log, a role or a
-    /// partition record.
+    /// A cluster around the case's state, for the property checks. `None` for kinds without a log,
+    /// a role or a partition record.
     fn cluster(&self) -> Option<Cluster> {
         None
     }
@@ -58,8 +58,8 @@ fn machine(case: &Case) -> Result<Box<dyn Machine>, String> {
     started.map_err(|why| format!("given: {why}"))
 }
 
-/// Operations that set state directly. They may create states that no cluster reaches, such as a log with gaps or two
-/// leaders in one epoch.
+/// Operations that set state directly. They may create states that no cluster reaches, such as a
+/// log with gaps or two leaders in one epoch.
 const SET_BY_HAND: &[&str] = &[
     "leader_epoch",
     "make_leader",
@@ -74,7 +74,8 @@ const SET_BY_HAND: &[&str] = &[
     "add_partition",
 ];
 
-/// Runs a case and checks the properties in each state. Returns the number of values compared, or the first difference.
+/// Runs a case and checks the properties in each state. Returns the number of values compared, or
+/// the first difference.
 fn run(case: &Case, mut machine: Box<dyn Machine>, held: &mut Held) -> Result<usize, String> {
     let mut values = 0;
     if let Some(cluster) = machine.cluster() {

@@ -1,8 +1,8 @@
 //! `user-cases.json`: public questions and incidents, as scripts with expected values.
 //!
-//! A case may have several runs, for different settings, branches or versions. A `check` is compared with the state at
-//! its time, and `end` with the final state. Any other step is compared once the cluster has settled, or at once if the
-//! next step is timed. An unknown key is a failure.
+//! A case may have several runs, for different settings, branches or versions. A `check` is
+//! compared with the state at its time, and `end` with the final state. Any other step is compared
+//! once the cluster has settled, or at once if the next step is timed. An unknown key is a failure.
 
 mod answers;
 mod ends;

@@ -1,9 +1,10 @@
-//! Compares every partition record that a recorded cluster's controller wrote with the model's controller.
+//! Compares every partition record that a recorded cluster's controller wrote with the model's
+//! controller.
 //!
-//! A recording lists actions (kill, start, fence …), but not the order in which sessions expired or proposals arrived.
-//! The test therefore tracks every state that the model's controller can be in, and accepts a transition only if it
-//! writes the next record of `partition_history`. A recording fails if no state is left, an election has another
-//! result, or the history is not fully written.
+//! A recording lists actions (kill, start, fence …), but not the order in which sessions expired or
+//! proposals arrived. The test therefore tracks every state that the model's controller can be in,
+//! and accepts a transition only if it writes the next record of `partition_history`. A recording
+//! fails if no state is left, an election has another result, or the history is not fully written.
 
 mod recording;
 
@@ -206,7 +207,8 @@ impl Replay {
         }
     }
 
-    /// Adds every state that sessions, heartbeats, registrations and proposals can reach during a step.
+    /// Adds every state that sessions, heartbeats, registrations and proposals can reach during a
+    /// step.
     fn everything_that_may_follow(&mut self) {
         let mut open: Vec<_> = self.states.clone().into_iter().collect();
         while let Some(((written, _), controller)) = open.pop() {
@@ -223,7 +225,8 @@ impl Replay {
         }
     }
 
-    /// Keeps a state that wrote nothing or exactly the next record. An unclean registration may write several records.
+    /// Keeps a state that wrote nothing or exactly the next record. An unclean registration may
+    /// write several records.
     fn accept(
         &self,
         written: usize,
@@ -371,7 +374,8 @@ fn replay(recording: &Value) -> Result<usize, String> {
         if observed.get("partition_epoch").is_some() {
             epoch = Some(small(&observed["partition_epoch"]));
         }
-        // The value differed between repeated recordings, so it is unknown until a later step lists it.
+        // The value differed between repeated recordings, so it is unknown until a later step lists
+        // it.
         let varies = step["varies"].as_array();
         if varies.is_some_and(|keys| keys.iter().any(|key| key == "partition_epoch")) {
             epoch = None;

@@ -1,11 +1,13 @@
-//! A release produces only its own error codes. `trial` checks that for every run, including the random ones.
+//! A release produces only its own error codes. `trial` checks that for every run, including the
+//! random ones.
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::release::{Release, Version};
 
 use crate::support::run;
 
-/// The release in whose `Errors.java` each name first appears. The model's other codes are in 0.10.2.
+/// The release in whose `Errors.java` each name first appears. The model's other codes are in
+/// 0.10.2.
 const FIRST_RELEASES: &str = "\
     0.11 OUT_OF_ORDER_SEQUENCE_NUMBER DUPLICATE_SEQUENCE_NUMBER INVALID_PRODUCER_EPOCH INVALID_TXN_STATE OPERATION_NOT_ATTEMPTED
     1.0 KAFKA_STORAGE_ERROR UNKNOWN_PRODUCER_ID

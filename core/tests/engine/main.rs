@@ -1,4 +1,5 @@
-//! Brokers, controller and verdicts: release boundaries, defaults, incidents and reported situations.
+//! Brokers, controller and verdicts: release boundaries, defaults, incidents and reported
+//! situations.
 //!
 //! The header of each file in `scripts/` gives Kafka's outcome and its source.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.

@@ -342,7 +342,8 @@ fn a_restart_without_a_controller_hangs_past_the_limit_of_simulations() {
 #[test]
 fn a_voter_that_exits_during_a_restart_does_not_count_towards_the_majority() {
     for targets in ["zone:c", "4,2"] {
-        // Broker 3 gives up registering while broker 4 waits for a controller to approve its shutdown.
+        // Broker 3 gives up registering while broker 4 waits for a controller to approve its
+        // shutdown.
         let run = run(&format!(
             "set rf=4 broker.rack=1:a,2:c,3:b,4:c voters=1,2,3 / at 1s kill 1,2,3 / at 2s start 3 / at 3s restart {targets}"
         ));

@@ -1,4 +1,5 @@
-//! Reads and checks the rows of `checker-golden.json`: a question for the checker, and the expected result.
+//! Reads and checks the rows of `checker-golden.json`: a question for the checker, and the expected
+//! result.
 
 use highwater_core::check::{
     Answer, Bounds, Budget, Checker, Fault, Found, Property, Question, observe,
@@ -160,8 +161,9 @@ fn set(question: &mut Question, given: &Map<String, Value>) -> Result<(), String
         }
     }
     let rules = &mut settings.rules;
-    // KIP-279 works within fetches where epochs are fenced (2.7 and later), and by queries as in 2.0 otherwise. Unlike
-    // any release, the reference model answers a query for an epoch above all known ones. See `Rules`.
+    // KIP-279 works within fetches where epochs are fenced (2.7 and later), and by queries as in
+    // 2.0 otherwise. Unlike any release, the reference model answers a query for an epoch above all
+    // known ones. See `Rules`.
     rules.truncation = match truncation {
         "hw" => Truncation::HighWatermark,
         "kip101" => Truncation::LeaderEpoch,
@@ -209,8 +211,8 @@ fn faults(given: &Map<String, Value>) -> Result<Budget, String> {
 }
 
 impl Row {
-    /// Runs the search and compares every result with the row. With `replay`, the lab also replays each counterexample.
-    /// Returns the statistics or all differences.
+    /// Runs the search and compares every result with the row. With `replay`, the lab also replays
+    /// each counterexample. Returns the statistics or all differences.
     pub fn check(&self, symmetry: bool, replay: bool) -> Result<Searched, Vec<String>> {
         let question = Question {
             symmetry,
@@ -250,8 +252,8 @@ impl Row {
     }
 }
 
-/// Prints a counterexample, parses it and runs it in the lab. The state after every event must equal the search's, and
-/// the lab's observer must report the same violation.
+/// Prints a counterexample, parses it and runs it in the lab. The state after every event must
+/// equal the search's, and the lab's observer must report the same violation.
 pub fn replayed(checker: &Checker, found: &Found) -> Result<(Scenario, Run), String> {
     let counterexample = checker.counterexample(found);
     if counterexample.events.len() != found.length as usize {

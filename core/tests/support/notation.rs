@@ -1,7 +1,7 @@
 //! Converts the `sim_notation` of `cases/user-cases.json` to scenarios, one for each run of a case.
 //!
-//! The file's `sim_notation` section defines the notation. The conversion never depends on a particular case, and an
-//! unknown word or key is an error.
+//! The file's `sim_notation` section defines the notation. The conversion never depends on a
+//! particular case, and an unknown word or key is an error.
 
 mod config;
 mod fault;
@@ -32,7 +32,8 @@ const OF_A_SCRIPT: &[&str] = &[
 pub struct NotationRun {
     /// The case's id.
     pub case: String,
-    /// The values that select this run: config keys with a list, `case`, `mode`, `version` and `branch`.
+    /// The values that select this run: config keys with a list, `case`, `mode`, `version` and
+    /// `branch`.
     pub choice: BTreeMap<String, Value>,
     pub scenario: Scenario,
     /// The notation's steps that belong to this run.
@@ -48,8 +49,8 @@ pub struct NotationRun {
 pub struct NotationStep {
     /// The step as written, including its expectations.
     pub raw: Value,
-    /// The scenario steps that it was converted to. Its expectations apply once the last has settled, or at its own
-    /// time if it has one.
+    /// The scenario steps that it was converted to. Its expectations apply once the last has
+    /// settled, or at its own time if it has one.
     pub steps: core::ops::Range<usize>,
     /// The last produce call so far.
     pub produce: Option<String>,
@@ -242,8 +243,8 @@ fn run(
     })
 }
 
-/// Maps the case's broker names to ids: a number as is, a name by its trailing number if those are distinct, and
-/// otherwise by rank.
+/// Maps the case's broker names to ids: a number as is, a name by its trailing number if those are
+/// distinct, and otherwise by rank.
 fn broker_names(replicas: &Value) -> Result<BTreeMap<String, BrokerId>, String> {
     let list = replicas.as_array().ok_or("no replicas")?;
     let mut names: Vec<String> = list.iter().map(name_of).collect::<Result<_, _>>()?;
@@ -327,7 +328,8 @@ impl Writer {
                 let t = t.as_u64().ok_or("t is no number")?;
                 When::At(Millis((self.base + t + slack).max(self.latest())))
             }
-            // Steps before a timed one run without delay. So do set-up steps, which must finish before the first fetch.
+            // Steps before a timed one run without delay. So do set-up steps, which must finish
+            // before the first fetch.
             None if later_time || (self.frozen && !self.steps.is_empty()) => When::After(Millis(0)),
             None => When::Settled,
         };

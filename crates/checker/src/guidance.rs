@@ -8,7 +8,8 @@ use highwater_summary::setting_names::{CONTROLLER, ELR, VERSION};
 
 use crate::query::SettingOverrides;
 
-/// Translated warnings, and the titles of documentation sections. The titles stay in English, as Kafka's documentation is.
+/// Translated warnings, and the titles of documentation sections. The titles stay in English, as
+/// Kafka's documentation is.
 #[derive(Default)]
 pub(crate) struct Guidance {
     warnings: Vec<String>,
@@ -16,7 +17,8 @@ pub(crate) struct Guidance {
 }
 
 impl Guidance {
-    /// Covers the parts of `change` that need a new release, KRaft or ELR. It is empty if there are none.
+    /// Covers the parts of `change` that need a new release, KRaft or ELR. It is empty if there are
+    /// none.
     pub fn for_upgrade(text: &Text, change: &SettingOverrides) -> Guidance {
         let mut guidance = Guidance::default();
         if change.has(VERSION) {

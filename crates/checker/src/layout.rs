@@ -12,8 +12,8 @@ use crate::ids::format_ids;
 use crate::query::SettingOverrides;
 use crate::zones::{ZONE_NAMES, at_least_three_zones, brokers_without_rack, replicas_by_zone};
 
-/// Returns a `broker.rack` value that spreads the replicas over `zones` zones (1 to 3), such as `1:a,2:a,3:b` for two.
-/// Brokers without a replica are assigned to the zones in turn.
+/// Returns a `broker.rack` value that spreads the replicas over `zones` zones (1 to 3), such as
+/// `1:a,2:a,3:b` for two. Brokers without a replica are assigned to the zones in turn.
 fn evenly_spread_racks(cluster: &Script, zones: usize) -> String {
     let settings = cluster.settings();
     let spare = settings
@@ -38,8 +38,9 @@ fn evenly_spread_racks(cluster: &Script, zones: usize) -> String {
     entries.join(",")
 }
 
-/// The settings form's choices for `broker.rack`, as `(value, replicas per zone)`, such as `("1:a,2:a,3:b", "2 + 1")`.
-/// If every broker has a rack, the current value replaces the generated one with the same replica counts.
+/// The settings form's choices for `broker.rack`, as `(value, replicas per zone)`, such as
+/// `("1:a,2:a,3:b", "2 + 1")`. If every broker has a rack, the current value replaces the generated
+/// one with the same replica counts.
 pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let current = if brokers_without_rack(cluster).is_empty() {
         zone_choice(cluster)
@@ -91,7 +92,8 @@ pub fn voters_on_brokers(cluster: &Script) -> String {
     format_ids(&brokers)
 }
 
-/// A `voters` value with three dedicated controllers, spread over `sites` zones (1 to 3). The brokers' zones are used first.
+/// A `voters` value with three dedicated controllers, spread over `sites` zones (1 to 3). The
+/// brokers' zones are used first.
 pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
     let zones = at_least_three_zones(cluster);
     let voters: Vec<_> = (0..3)
@@ -100,8 +102,9 @@ pub fn dedicated_voters(cluster: &Script, sites: usize) -> String {
     voters.join(",")
 }
 
-/// Sets the replication factor and rebuilds the settings that name brokers: `brokers` is reset, the replicas are spread over
-/// the same number of zones (at most three), and a quorum that included a broker becomes [`voters_on_brokers`].
+/// Sets the replication factor and rebuilds the settings that name brokers: `brokers` is reset, the
+/// replicas are spread over the same number of zones (at most three), and a quorum that included a
+/// broker becomes [`voters_on_brokers`].
 pub fn set_replication_factor(query: &mut SettingOverrides, factor: &str) {
     let (before, _) = query.resolve();
     let zones = replicas_by_zone(&before).len();

@@ -1,5 +1,5 @@
-//! Answers "can these settings lose a record?" with the exhaustive search of `highwater_core::check`, and "for how long
-//! do writes and reads stop?" with simulated runs.
+//! Answers "can these settings lose a record?" with the exhaustive search of
+//! `highwater_core::check`, and "for how long do writes and reads stop?" with simulated runs.
 //!
 //! [`Search`], [`LossChecks`] and [`what_if::WhatIf`] are iterators. Each item does a slice of the
 //! work and reports the state so far, so a caller shows progress by iterating and cancels by

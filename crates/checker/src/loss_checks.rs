@@ -16,8 +16,8 @@ use crate::search::{Outcome, Search, SearchReport};
 use crate::shared::SharedSearches;
 use crate::unacknowledged;
 
-/// The limits on records and epochs in each search. One record is too few: after it is acknowledged, a follower must fall
-/// behind on a second record for the ISR to shrink.
+/// The limits on records and epochs in each search. One record is too few: after it is
+/// acknowledged, a follower must fall behind on a second record for the ISR to shrink.
 pub const BOUNDS: Bounds = Bounds {
     records: 2,
     epochs: 6,
@@ -32,12 +32,14 @@ pub struct LossReport {
     /// A change of settings that was proved to prevent [`LossReport::first_loss`]. Smaller changes
     /// are preferred, and upgrading Kafka is the last resort.
     pub fix: Option<SettingOverrides>,
-    /// Whether a candidate fix was left unproved because its search hit the state limit. A fix may exist even if `fix` is `None`.
+    /// Whether a candidate fix was left unproved because its search hit the state limit. A fix may
+    /// exist even if `fix` is `None`.
     pub fix_unfinished: bool,
     /// The failures that were proved safe, as they are or after `fix`, only with ELR. See
     /// [`LossReport::check_assumed_elr`].
     pub needs_assumed_elr: Vec<Failure>,
-    /// Whether the producer uses acks=0. The searches then look for a lost sent record instead of an acknowledged one.
+    /// Whether the producer uses acks=0. The searches then look for a lost sent record instead of
+    /// an acknowledged one.
     pub unacknowledged: bool,
     /// Whether the search used the KRaft controller in place of ZooKeeper, which it does not model.
     pub approximate: bool,
@@ -57,7 +59,8 @@ impl LossReport {
             .find(|failure| self.search_report(*failure).is_violated())
     }
 
-    /// Repeats each proof without ELR, for a `cluster` that is only assumed to have it, and fills in `needs_assumed_elr`.
+    /// Repeats each proof without ELR, for a `cluster` that is only assumed to have it, and fills
+    /// in `needs_assumed_elr`.
     pub fn check_assumed_elr(
         &mut self,
         cluster: &Script,
@@ -108,7 +111,8 @@ pub struct LossChecks {
     /// The changes that turn the cluster's settings into the most durable plausible ones. See
     /// [`LossChecks::with_most_durable_changes`].
     most_durable_changes: SettingOverrides,
-    /// A loss found with the cluster's settings. It is reported only if the most durable plausible settings lose a record too.
+    /// A loss found with the cluster's settings. It is reported only if the most durable plausible
+    /// settings lose a record too.
     unconfirmed: Option<SearchReport>,
     /// The search that the next slice continues. `None` between searches.
     current: Option<(Task, Search)>,
@@ -122,10 +126,12 @@ struct Task {
 }
 
 impl Task {
-    /// Limits the length of the counterexample that a [`TaskPurpose::Confirm`] search looks for after a single fault.
+    /// Limits the length of the counterexample that a [`TaskPurpose::Confirm`] search looks for
+    /// after a single fault.
     ///
-    /// A loss with the most durable settings takes about as many events as the loss being confirmed. Searching deeper would
-    /// rarely matter, because giving up and proving the settings safe both result in [`Outcome::DependsOn`].
+    /// A loss with the most durable settings takes about as many events as the loss being
+    /// confirmed. Searching deeper would rarely matter, because giving up and proving the settings
+    /// safe both result in [`Outcome::DependsOn`].
     fn max_events(&self) -> Option<u32> {
         let TaskPurpose::Confirm(loss) = &self.purpose else {
             return None;
@@ -145,14 +151,16 @@ impl Task {
 enum TaskPurpose {
     /// Checks whether the failure can lose a record with the user's settings.
     UserSettings,
-    /// Checks whether the most durable plausible settings also lose a record. Holds the loss to confirm.
+    /// Checks whether the most durable plausible settings also lose a record. Holds the loss to
+    /// confirm.
     Confirm(SearchReport),
     /// Checks whether this change of settings prevents [`LossReport::first_loss`].
     Fix(SettingOverrides),
 }
 
 impl LossChecks {
-    /// Prepares the searches. `max_states` applies only with four or more replicas; with fewer there is no limit on states.
+    /// Prepares the searches. `max_states` applies only with four or more replicas; with fewer
+    /// there is no limit on states.
     pub fn new(cluster: Script, max_states: u64) -> LossChecks {
         let settings = cluster.settings();
         let unacknowledged = settings.acks == Acks::None;
@@ -175,8 +183,8 @@ impl LossChecks {
     /// Handles settings that are partly unknown. The settings given to [`LossChecks::new`] count as
     /// the least durable plausible ones, and applying `changes` to them gives the most durable.
     ///
-    /// A loss with the least durable settings is then reported only if one is also found with the most durable. Otherwise
-    /// the result is [`Outcome::DependsOn`].
+    /// A loss with the least durable settings is then reported only if one is also found with the
+    /// most durable. Otherwise the result is [`Outcome::DependsOn`].
     pub fn with_most_durable_changes(self, changes: SettingOverrides) -> LossChecks {
         LossChecks {
             most_durable_changes: changes,
@@ -299,7 +307,8 @@ impl LossChecks {
 
 /// The changes to try against a loss, smallest first.
 fn candidate_fixes(cluster: &Script) -> Vec<SettingsChange> {
-    // The model gives the producer a new release's default `acks`, but upgrading real brokers changes no client.
+    // The model gives the producer a new release's default `acks`, but upgrading real brokers
+    // changes no client.
     let keeps_acks = |change: &SettingsChange| {
         settings_with_change(cluster, change)
             .is_some_and(|changed| changed.acks == cluster.settings().acks)

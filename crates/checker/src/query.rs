@@ -26,8 +26,8 @@ pub struct InvalidParameter {
     pub error: SettingError,
 }
 
-/// A list of name-value pairs. A name is a setting, as scripts spell it, or `faults`, `records`, `epochs` or `property`.
-/// Values are not validated until they are used.
+/// A list of name-value pairs. A name is a setting, as scripts spell it, or `faults`, `records`,
+/// `epochs` or `property`. Values are not validated until they are used.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct SettingOverrides(Vec<(String, String)>);
 
@@ -73,7 +73,8 @@ impl SettingOverrides {
 
     /// Sets a parameter under its canonical name, replacing any earlier value.
     pub fn set(&mut self, name: &str, value: &str) {
-        // Store the longest duration instead, because 0 means "no timeout" only under this librdkafka alias.
+        // Store the longest duration instead, because 0 means "no timeout" only under this
+        // librdkafka alias.
         if (name, value) == ("message.timeout.ms", "0") {
             return self.set(name, &time::LONGEST.to_string());
         }
@@ -92,7 +93,8 @@ impl SettingOverrides {
         }
     }
 
-    /// Returns a copy with each parameter of `change` set. Setting `replicas` removes `replication.factor`, and vice versa.
+    /// Returns a copy with each parameter of `change` set. Setting `replicas` removes
+    /// `replication.factor`, and vice versa.
     pub fn with(&self, change: &SettingOverrides) -> SettingOverrides {
         self.pairs().chain(change.pairs()).collect()
     }
@@ -102,7 +104,8 @@ impl SettingOverrides {
         self.pairs().any(|(other, _)| other == name)
     }
 
-    /// Removes the parameter `name`, if it is set, so that its default applies. Aliases are not resolved.
+    /// Removes the parameter `name`, if it is set, so that its default applies. Aliases are not
+    /// resolved.
     pub fn remove(&mut self, name: &str) {
         self.0.retain(|(other, _)| other != name);
     }

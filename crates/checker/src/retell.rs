@@ -1,7 +1,8 @@
 //! Simplifies a counterexample into a script of ordinary sends and faults.
 //!
-//! The exact replay scripts every fetch, ISR change and metadata update. The simplified script lets the cluster run by
-//! itself, and pauses the followers that must fall behind. It is used only if it still loses an acknowledged record.
+//! The exact replay scripts every fetch, ISR change and metadata update. The simplified script lets
+//! the cluster run by itself, and pauses the followers that must fall behind. It is used only if it
+//! still loses an acknowledged record.
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::settings::{Acks, FetchMode, Settings};
@@ -16,9 +17,9 @@ pub enum KillKind {
     ControlledShutdown,
 }
 
-/// Turns `replay`, a counterexample's script with a step for every fetch, into a script of sends and faults that runs with
-/// `settings`. Returns `None` if `replay` is not such a script, or if the result no longer loses an acknowledged record
-/// (with `acks=0`, an appended one).
+/// Turns `replay`, a counterexample's script with a step for every fetch, into a script of sends
+/// and faults that runs with `settings`. Returns `None` if `replay` is not such a script, or if the
+/// result no longer loses an acknowledged record (with `acks=0`, an appended one).
 ///
 /// `kills` says what the replay's `kill` steps represent.
 pub fn simplify_replay(replay: &str, settings: &Settings, kills: KillKind) -> Option<String> {
@@ -132,7 +133,8 @@ fn build_simplified_scenario(
     simplified.scenario
 }
 
-/// The replicas that do not fetch between step `index` and the next fault. The leader never fetches, so it is included.
+/// The replicas that do not fetch between step `index` and the next fault. The leader never
+/// fetches, so it is included.
 fn non_fetching_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
     let mut idle = replay.settings.replicas.clone();
     for step in &replay.steps[index..] {
@@ -147,7 +149,8 @@ fn non_fetching_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
     idle
 }
 
-/// The simplified script under construction. It tracks which brokers are paused or down after the steps so far.
+/// The simplified script under construction. It tracks which brokers are paused or down after the
+/// steps so far.
 #[derive(Default)]
 struct SimplifiedScript {
     scenario: Scenario,
@@ -170,7 +173,8 @@ impl SimplifiedScript {
         let mut when = When::Settled;
         for &broker in brokers {
             if !self.down.contains(broker) && self.paused.insert(broker) {
-                // A pause that begins the script is delayed, so that each follower's first fetch reaches the leader.
+                // A pause that begins the script is delayed, so that each follower's first fetch
+                // reaches the leader.
                 if self.scenario.steps.is_empty() {
                     when = When::At(Millis(100));
                 }
@@ -180,7 +184,8 @@ impl SimplifiedScript {
         }
     }
 
-    /// Pauses the fetching of the followers in `behind`, then sends one record. They stay paused afterwards.
+    /// Pauses the fetching of the followers in `behind`, then sends one record. They stay paused
+    /// afterwards.
     fn send_record(&mut self, behind: &[BrokerId]) {
         self.pause_fetching(behind);
         self.add_when_settled(Action::Produce(Produce {
@@ -204,13 +209,15 @@ impl SimplifiedScript {
             }
         }
 
-        // Paused followers leave the ISR together, even if the replay removes them one by one, so wait for all to leave.
+        // Paused followers leave the ISR together, even if the replay removes them one by one, so
+        // wait for all to leave.
         self.add_step(
             When::After(Millis(0)),
             Action::AwaitIsr(isr.minus(&self.paused)),
         );
         if !leaving.is_empty() {
-            // Send another record to get an ack, because the previous one may have timed out while waiting for the ISR to shrink.
+            // Send another record to get an ack, because the previous one may have timed out while
+            // waiting for the ISR to shrink.
             self.send_record(&[]);
         }
     }

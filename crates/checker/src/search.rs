@@ -6,7 +6,8 @@ use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::print;
 use serde::{Deserialize, Serialize};
 
-/// The most states that one call to `Search::next` expands. A search with a depth limit expands fewer.
+/// The most states that one call to `Search::next` expands. A search with a depth limit expands
+/// fewer.
 const STATES_PER_SLICE: u64 = 10_000;
 
 /// The result of a finished search.
@@ -23,12 +24,13 @@ pub enum Outcome {
     },
     /// The search ended early. No counterexample has this many events or fewer.
     Unknown(u32),
-    /// No record is ever acknowledged with these settings, so a property about acknowledged records holds trivially.
+    /// No record is ever acknowledged with these settings, so a property about acknowledged records
+    /// holds trivially.
     NothingAcknowledged,
     /// The checker cannot search with these settings. The string is the reason.
     Unsupported(String),
-    /// Whether a record can be lost depends on the named settings, whose values are unknown. A loss was found assuming their
-    /// least durable values, but not assuming their most durable.
+    /// Whether a record can be lost depends on the named settings, whose values are unknown. A loss
+    /// was found assuming their least durable values, but not assuming their most durable.
     DependsOn(Vec<String>),
 }
 
@@ -81,7 +83,8 @@ pub struct SearchReport {
     pub bytes: u64,
     /// The search's result. `None` until its last report.
     pub outcome: Option<Outcome>,
-    /// How the followers fell behind in the counterexample, if they did. Never set under `Search::without_script`.
+    /// How the followers fell behind in the counterexample, if they did. Never set under
+    /// `Search::without_script`.
     pub condition: Option<LossCondition>,
 }
 
@@ -188,7 +191,8 @@ impl Search {
         self
     }
 
-    /// Makes the search give up once it has ruled out every counterexample of up to `events` events.
+    /// Makes the search give up once it has ruled out every counterexample of up to `events`
+    /// events.
     pub(crate) fn with_max_events(mut self, events: Option<u32>) -> Search {
         if let SearchState::Running(search) = &mut self.0 {
             search.max_depth = events;

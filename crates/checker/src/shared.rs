@@ -20,8 +20,8 @@ type Slot = Arc<OnceLock<SearchReport>>;
 pub struct SharedSearches(Mutex<BTreeMap<SearchKey, Slot>>);
 
 impl SharedSearches {
-    /// Returns the cell that holds a search's result, creating it if needed. Equivalent settings share a cell, such as
-    /// `replicas=1,2,3` and `replicas=3,1,2`.
+    /// Returns the cell that holds a search's result, creating it if needed. Equivalent settings
+    /// share a cell, such as `replicas=1,2,3` and `replicas=3,1,2`.
     pub(crate) fn slot(
         &self,
         faults: Budget,

@@ -19,7 +19,8 @@ pub fn failure(text: &Text, failure: Failure) -> String {
     }
 }
 
-/// The translated result of the search for one failure. `outcome` is `None` while the search is running.
+/// The translated result of the search for one failure. `outcome` is `None` while the search is
+/// running.
 pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
     match outcome {
         None => say!(text, LossChecksChecking),
@@ -48,8 +49,9 @@ pub fn outcome_of(text: &Text, report: &LossReport, failure: Failure) -> String 
     }
 }
 
-/// Describes how the followers fell behind in the loss found for `failure`, such as "if both followers have already left
-/// the ISR". `None` if no loss was found, or if the loss has no [`LossCondition`].
+/// Describes how the followers fell behind in the loss found for `failure`, such as "if both
+/// followers have already left the ISR". `None` if no loss was found, or if the loss has no
+/// [`LossCondition`].
 pub fn loss_condition(text: &Text, report: &LossReport, failure: Failure) -> Option<String> {
     describe_condition(text, report.search_report(failure))
 }
@@ -70,7 +72,8 @@ pub fn describe_condition(text: &Text, search: &SearchReport) -> Option<String> 
     })
 }
 
-/// Summarizes the searches: the first failure that loses a record and under what condition, or else the overall result.
+/// Summarizes the searches: the first failure that loses a record and under what condition, or else
+/// the overall result.
 pub fn headline(text: &Text, report: &LossReport) -> String {
     let all = |outcome: Outcome| {
         report
@@ -107,8 +110,9 @@ pub fn headline(text: &Text, report: &LossReport) -> String {
     text.sentences([answer].into_iter().chain(condition))
 }
 
-/// Describes the change of settings that prevents the first loss, or states that no change does. `None` if there is no loss,
-/// or if the search for a fix is still running or was inconclusive. The cluster is known to have `known_brokers` brokers.
+/// Describes the change of settings that prevents the first loss, or states that no change does.
+/// `None` if there is no loss, or if the search for a fix is still running or was inconclusive. The
+/// cluster is known to have `known_brokers` brokers.
 pub fn advice(text: &Text, report: &LossReport, known_brokers: usize) -> Option<String> {
     if !report.done {
         return None;
@@ -138,12 +142,14 @@ pub fn advice(text: &Text, report: &LossReport, known_brokers: usize) -> Option<
     Some(text.sentences(sentences))
 }
 
-/// Says how many brokers an advised replication factor needs, unless the cluster is known to have them.
+/// Says how many brokers an advised replication factor needs, unless the cluster is known to have
+/// them.
 pub fn brokers_needed(text: &Text, factor: usize, known_brokers: usize) -> Option<String> {
     (known_brokers < factor).then(|| say!(text, LossChecksNeedsBrokers, n = factor))
 }
 
-/// The caveats to show with the results, such as the search bounds or that ZooKeeper was modelled as KRaft.
+/// The caveats to show with the results, such as the search bounds or that ZooKeeper was modelled
+/// as KRaft.
 pub fn caveats(text: &Text, report: &LossReport) -> String {
     if report.unacknowledged {
         return say!(text, LossChecksSentRecords);

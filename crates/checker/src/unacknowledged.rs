@@ -1,6 +1,8 @@
-//! With acks=0 nothing is acknowledged, so the question is whether a sent record can vanish unnoticed.
+//! With acks=0 nothing is acknowledged, so the question is whether a sent record can vanish
+//! unnoticed.
 //!
-//! The exhaustive search does not model requests in flight, so this module simulates one run that loses a record.
+//! The exhaustive search does not model requests in flight, so this module simulates one run that
+//! loses a record.
 
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_core::kafka::settings::Settings;
@@ -36,7 +38,8 @@ pub fn send_during(failure: Failure, settings: &Settings) -> Outcome {
         ),
     };
 
-    // A single replica is never replaced, so only a partition that also cuts off the producer loses its records.
+    // A single replica is never replaced, so only a partition that also cuts off the producer loses
+    // its records.
     let cuts_producer = failure == Failure::NetworkPartition && settings.replicas.len() == 1;
     let produce = |lose_request| {
         Action::Produce(Produce {

@@ -43,8 +43,8 @@ pub struct WhatIfReport {
     pub loss_report: LossReport,
     /// The search for a record that one controlled shutdown loses.
     pub restart: SearchReport,
-    /// The suggested changes of settings: at most one for [`AdviceGoal::Loss`], then at most one for [`AdviceGoal::Outage`].
-    /// Each works alone, and they work together.
+    /// The suggested changes of settings: at most one for [`AdviceGoal::Loss`], then at most one
+    /// for [`AdviceGoal::Outage`]. Each works alone, and they work together.
     pub advice: Vec<Advice>,
     /// Whether this is the last report.
     pub done: bool,
@@ -56,9 +56,11 @@ impl WhatIfReport {
         self.rows.iter().find(|row| row.incident == incident)
     }
 
-    /// The search that tells whether `incident` can lose a record, if one does. See [`Incident::failure_deciding_loss`].
+    /// The search that tells whether `incident` can lose a record, if one does. See
+    /// [`Incident::failure_deciding_loss`].
     ///
-    /// A rolling restart stops every broker and its search only one, so a finished search decides only if it finds a loss.
+    /// A rolling restart stops every broker and its search only one, so a finished search decides
+    /// only if it finds a loss.
     pub fn search_deciding_loss(&self, incident: Incident) -> Option<&SearchReport> {
         if incident == Incident::Restart {
             let decides = self.restart.outcome.is_none() || self.restart.is_violated();
@@ -69,7 +71,8 @@ impl WhatIfReport {
     }
 }
 
-/// Computes the What if table in small steps (rows, then searches, then advice), and yields a [`WhatIfReport`] after each.
+/// Computes the What if table in small steps (rows, then searches, then advice), and yields a
+/// [`WhatIfReport`] after each.
 pub struct WhatIf {
     query: SettingOverrides,
     cluster: Script,
@@ -82,8 +85,9 @@ pub struct WhatIf {
 }
 
 impl WhatIf {
-    /// Prepares the table without running anything. A search gives up after `max_states` if the partition has four or
-    /// more replicas, and has no limit otherwise. See [`cluster`] for the default settings.
+    /// Prepares the table without running anything. A search gives up after `max_states` if the
+    /// partition has four or more replicas, and has no limit otherwise. See [`cluster`] for the
+    /// default settings.
     pub fn new(query: SettingOverrides, max_states: u64) -> Result<WhatIf, InvalidParameter> {
         let cluster = cluster(&query)?;
         let loss_checks = LossChecks::new(cluster.clone(), max_states);
@@ -99,7 +103,8 @@ impl WhatIf {
         })
     }
 
-    /// Stores the results of the searches so far, and simplifies the script of each new counterexample where possible.
+    /// Stores the results of the searches so far, and simplifies the script of each new
+    /// counterexample where possible.
     fn store_loss_report(&mut self, mut loss_report: LossReport) {
         for (new, old) in loss_report
             .checks

@@ -13,7 +13,8 @@ pub fn broker_zones(cluster: &Script) -> Vec<&str> {
     zones
 }
 
-/// Returns every zone that holds a broker, padded to at least three with the voters' zones and then with new ones.
+/// Returns every zone that holds a broker, padded to at least three with the voters' zones and then
+/// with new ones.
 pub fn at_least_three_zones(cluster: &Script) -> Vec<&str> {
     let mut zones = cluster.placement().zones();
     let mut unused: Vec<_> = ZONE_NAMES

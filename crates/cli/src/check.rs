@@ -25,7 +25,8 @@ pub struct Args {
     overrides: Overrides,
     /// How often each fault may happen, such as crash=1,fence=unbounded
     ///
-    /// Kinds: crash, power, clean, fence, move, bounce, bounce_power, retry, lost_fetch, lost_alter_partition
+    /// Kinds: crash, power, clean, fence, move, bounce, bounce_power, retry, lost_fetch,
+    /// lost_alter_partition
     #[arg(long, value_name = "LIST", default_value = "power=1,fence=1", value_parser = parse_faults)]
     faults: Budget,
     /// The maximum number of records
@@ -39,7 +40,8 @@ pub struct Args {
     #[arg(long = "property", value_name = "NAME", value_parser = parse_property)]
     #[arg(help = format!("Check only this property; may be repeated. One of: {}", joined_property_names()))]
     properties: Vec<Property>,
-    /// Give up after this many states. The extra searches for a counterexample's fewest faults are not limited
+    /// Give up after this many states. The extra searches for a counterexample's fewest faults are
+    /// not limited
     #[arg(long, value_name = "N", value_parser = value_parser!(u64).range(1..u64::from(u32::MAX)))]
     states: Option<u64>,
     /// Count states that differ only in broker ids as one
@@ -89,7 +91,8 @@ impl Args {
         })
     }
 
-    /// Returns one counterexample for each violated `--property`. Without that option, only `AckedDurable` gets one.
+    /// Returns one counterexample for each violated `--property`. Without that option, only
+    /// `AckedDurable` gets one.
     fn reported_violations(&self, checker: &Checker) -> Vec<ReportedViolation> {
         let question = checker.question();
         checker
@@ -127,8 +130,9 @@ fn search(question: Question, max_states: Option<u64>) -> Result<Checker> {
     Ok(checker)
 }
 
-/// Returns the fewest faults needed to violate the property. The shortest counterexample may use more faults than
-/// necessary, so this searches again with smaller budgets. These searches ignore `--states`.
+/// Returns the fewest faults needed to violate the property. The shortest counterexample may use
+/// more faults than necessary, so this searches again with smaller budgets. These searches ignore
+/// `--states`.
 fn fewest_faults(question: &Question, counterexample: &Counterexample) -> u8 {
     let is_enough = |faults: &u8| {
         let question = Question {

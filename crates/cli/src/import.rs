@@ -1,4 +1,5 @@
-//! `highwater import`: reads Kafka tool output and config files, and reports what a failure would do.
+//! `highwater import`: reads Kafka tool output and config files, and reports what a failure would
+//! do.
 
 mod json;
 mod lists;
@@ -26,7 +27,8 @@ pub struct Args {
     /// Tool output or config files of one cluster; `-` reads standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<Input>,
-    /// Report what happens if these brokers are stopped together; `zone:NAME` is every node with that rack
+    /// Report what happens if these brokers are stopped together; `zone:NAME` is every node with
+    /// that rack
     #[arg(long, value_name = "BROKERS", value_delimiter = ',')]
     stop: Vec<StopTarget>,
     /// List every partition, broker, failure and setting, instead of a summary
@@ -34,10 +36,11 @@ pub struct Args {
     all: bool,
     /// Exit with status 1 if the answer is "at risk" or "unknown"
     ///
-    /// At risk: a partition is offline or below min ISR, or the stop harms a partition or the controller quorum.
-    /// Without --stop, also if one failure would, or if one crash or network partition can lose a record. Unknown: the
-    /// input is incomplete, belongs to an unknown chart or image, or does not show a setting that the answer depends
-    /// on, or the quorum needs a voter that is behind.
+    /// At risk: a partition is offline or below min ISR, or the stop harms a partition or the
+    /// controller quorum. Without --stop, also if one failure would, or if one crash or network
+    /// partition can lose a record. Unknown: the input is incomplete, belongs to an unknown chart
+    /// or image, or does not show a setting that the answer depends on, or the quorum needs a voter
+    /// that is behind.
     #[arg(long)]
     fail_on_risk: bool,
     /// Skip the searches for data loss, which take seconds and do not affect --stop
@@ -48,7 +51,8 @@ pub struct Args {
     ignore_topic: Vec<String>,
     #[command(flatten)]
     overrides: Overrides,
-    /// Like --set, but topics that have their own value keep it. `broker.rack=101:a,102:b` gives nodes their zones
+    /// Like --set, but topics that have their own value keep it. `broker.rack=101:a,102:b` gives
+    /// nodes their zones
     #[arg(long, value_name = "NAME=VALUE", value_parser = parse_pair)]
     assume: Vec<(String, String)>,
     /// Add links that open the findings in the lab

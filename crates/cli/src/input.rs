@@ -86,7 +86,8 @@ impl Input {
         Ok(parsed)
     }
 
-    /// Parses the bytes as a [`Script`], which unlike a scenario keeps the zones, the voters and the client library.
+    /// Parses the bytes as a [`Script`], which unlike a scenario keeps the zones, the voters and
+    /// the client library.
     pub fn parse_script(&self, bytes: &[u8]) -> Result<Script> {
         file::read_script(bytes).map_err(|errors| self.parse_error(&errors))
     }

@@ -45,7 +45,8 @@ impl Args {
 
 #[derive(clap::Args)]
 pub struct BaseUrlOption {
-    /// The address of the site that links point to [default: $HIGHWATER_ADDRESS, or http://127.0.0.1:8080/]
+    /// The address of the site that links point to [default: $HIGHWATER_ADDRESS, or
+    /// http://127.0.0.1:8080/]
     #[arg(long, value_name = "URL")]
     base: Option<String>,
 }

@@ -17,7 +17,8 @@ pub struct Overrides {
 }
 
 impl Overrides {
-    /// Applies the `--set` pairs to bare settings, in which the values that differ from the defaults count as named.
+    /// Applies the `--set` pairs to bare settings, in which the values that differ from the
+    /// defaults count as named.
     pub fn apply(&self, settings: &mut Settings) -> Result {
         let script = self.changed(&Script::from(Scenario {
             settings: settings.clone(),
@@ -34,7 +35,8 @@ impl Overrides {
         Ok(())
     }
 
-    /// Applies the `--set` pairs to `script` and validates the resulting scenario. `source` names the script in errors.
+    /// Applies the `--set` pairs to `script` and validates the resulting scenario. `source` names
+    /// the script in errors.
     pub fn apply_to_script(&self, script: &mut Script, source: &impl Display) -> Result {
         *script = self.changed(script)?;
         let scenario = script.scenario();

@@ -127,8 +127,9 @@ fn parse_theme(name: &str) -> Result<Theme> {
     Theme::of(name).ok_or_else(|| Error::expected("auto, light or dark"))
 }
 
-/// Separates the widget options, such as `theme=dark`, from the rest of a link. Fails if an option is invalid.
-/// Each option is overwritten with `&&&…` instead of removed, so that later errors report the right character position.
+/// Separates the widget options, such as `theme=dark`, from the rest of a link. Fails if an option
+/// is invalid. Each option is overwritten with `&&&…` instead of removed, so that later errors
+/// report the right character position.
 fn split_widget_options(link: &str) -> Result<(String, Widget)> {
     let options = widget::read(link);
     check_widget_options(&options, link)?;
@@ -152,8 +153,8 @@ fn split_widget_options(link: &str) -> Result<(String, Widget)> {
 fn check_widget_options(options: &Widget, link: &str) -> Result {
     let parameters = query::parameters(link);
     let errors = options.mistakes.iter().map(|error| {
-        // Take the position from the matching link parameter, because widget errors have none: widget options usually
-        // come from HTML attributes.
+        // Take the position from the matching link parameter, because widget errors have none:
+        // widget options usually come from HTML attributes.
         let name = error.part.split('[').next().unwrap_or_default();
         let place = parameters
             .iter()
@@ -212,7 +213,8 @@ fn open(link: &str) -> Result<Session> {
 
 /// Changes the settings of the session that `link` opened.
 fn with_overrides(mut session: Session, link: &str, overrides: &Overrides) -> Result<Session> {
-    // A session would leave out the steps that the change makes invalid, so reject such a change first.
+    // A session would leave out the steps that the change makes invalid, so reject such a change
+    // first.
     let mut script = session.result().script.clone();
     overrides.apply_to_script(&mut script, &"the link")?;
     session.apply(Command::ChangeSettings(overrides.change()));

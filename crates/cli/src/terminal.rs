@@ -46,8 +46,8 @@ fn stream_json(
     )
 }
 
-/// A writer to standard output that escapes control characters. Each write must hold whole UTF-8 characters, as the
-/// writes of `serde_json` do.
+/// A writer to standard output that escapes control characters. Each write must hold whole UTF-8
+/// characters, as the writes of `serde_json` do.
 struct EscapedStdout;
 
 impl Write for EscapedStdout {
@@ -71,8 +71,8 @@ fn write_stderr(text: &str) {
     let _ = io::stderr().write_all(text.as_bytes());
 }
 
-/// Escapes characters that could control the terminal or reorder its text: ESC becomes `\u001b`. This is JSON's syntax,
-/// so JSON output keeps its meaning.
+/// Escapes characters that could control the terminal or reorder its text: ESC becomes `\u001b`.
+/// This is JSON's syntax, so JSON output keeps its meaning.
 fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {

@@ -28,7 +28,8 @@ pub struct Args {
     json: bool,
 }
 
-/// The table of failures that the command prints, built after all model checker searches have finished.
+/// The table of failures that the command prints, built after all model checker searches have
+/// finished.
 struct FinishedTable {
     text: Text,
     query: SettingOverrides,
@@ -39,10 +40,12 @@ struct FinishedTable {
 
 impl Args {
     pub fn execute(self) -> Result {
-        // A later `--set` replaces an earlier one, so that the user can append a suggested setting to the same command.
+        // A later `--set` replaces an earlier one, so that the user can append a suggested setting
+        // to the same command.
         let query: SettingOverrides = self.overrides.pairs.iter().cloned().collect();
         if query.is_custom() || query.cluster().is_err() {
-            // Apply the pairs to a throwaway script, because that reports every invalid pair as the user typed it.
+            // Apply the pairs to a throwaway script, because that reports every invalid pair as the
+            // user typed it.
             self.overrides
                 .apply_to_script(&mut Script::default(), &"what-if")?;
         }

@@ -111,7 +111,8 @@ impl Charts {
         self.sides.get(side).map_or("", |side| &side.name)
     }
 
-    /// Describes the charts of run A (`side` 0) or B (1) for screen readers: the incidents, peaks and failures.
+    /// Describes the charts of run A (`side` 0) or B (1) for screen readers: the incidents, peaks
+    /// and failures.
     pub fn describe(&self, side: usize) -> String {
         let parts = self.sides.get(side).into_iter().flat_map(|side| {
             let incidents = side
@@ -131,7 +132,8 @@ impl Charts {
         }
     }
 
-    /// Formats `at` as the time axis counts it. Lanes round it as they round the lengths of their bars.
+    /// Formats `at` as the time axis counts it. Lanes round it as they round the lengths of their
+    /// bars.
     pub fn time_label(&self, at: Millis) -> String {
         let origin = self.origin();
         match self.form {
@@ -141,7 +143,8 @@ impl Charts {
         }
     }
 
-    /// The position of `at` on the time axis, from 0 (start) to 1 (end). A time outside the axis is clamped.
+    /// The position of `at` on the time axis, from 0 (start) to 1 (end). A time outside the axis is
+    /// clamped.
     pub fn fraction(&self, at: Millis) -> f64 {
         let (from, to) = self.range;
         at.min(to).since(from).0 as f64 / to.since(from).0 as f64

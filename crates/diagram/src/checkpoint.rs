@@ -4,7 +4,8 @@ use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
 use highwater_core::sim::Run;
 
-/// Whether the HW of `broker` after the event `at` comes from its checkpoint, and is lower than before the restart.
+/// Whether the HW of `broker` after the event `at` comes from its checkpoint, and is lower than
+/// before the restart.
 pub fn has_older_hw(run: &Run, broker: BrokerId, at: EventId) -> bool {
     let earlier = run.events[..=at.0 as usize].iter().rev();
     let mut newest_first =

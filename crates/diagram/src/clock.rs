@@ -20,7 +20,8 @@ use highwater_summary::Prominence;
 
 use crate::svg::{Tenths, px};
 
-/// The available scales of the time axis, as the length of 1 ms. The largest that fits in [`MAX_LENGTH`] is used.
+/// The available scales of the time axis, as the length of 1 ms. The largest that fits in
+/// [`MAX_LENGTH`] is used.
 const RATES: [Tenths; 8] = [74, 52, 37, 24, 15, 10, 6, 3];
 const MAX_LENGTH: Tenths = px(12_000);
 /// An idle period of up to this many ms is never folded.
@@ -67,8 +68,9 @@ pub struct Clock {
 }
 
 impl Clock {
-    /// Builds the time axis of one run, or of two compared runs. A period is folded only if every run is idle during
-    /// it. `opened` holds the start times of the idle periods that the user has opened.
+    /// Builds the time axis of one run, or of two compared runs. A period is folded only if every
+    /// run is idle during it. `opened` holds the start times of the idle periods that the user has
+    /// opened.
     pub fn new(runs: &[&Run], opened: &Set<Millis>) -> Clock {
         let mut times = BTreeSet::new();
         for run in runs {
@@ -127,8 +129,8 @@ impl Segment {
         self.top + Tenths::try_from(distance).unwrap_or(0)
     }
 
-    /// The time at `y`, rounded to the nearest ms. If one unit of `y` covers a ms or more, rounds up instead, so that
-    /// `y(at(y)) == y`.
+    /// The time at `y`, rounded to the nearest ms. If one unit of `y` covers a ms or more, rounds
+    /// up instead, so that `y(at(y)) == y`.
     fn at(&self, y: Tenths) -> Millis {
         let span = i128::from(self.to.since(self.from).0);
         let length = i128::from(self.bottom) - i128::from(self.top);

@@ -1,7 +1,8 @@
-//! The cluster view: the producer, the replicas' logs, the consumer and the controller at one instant of a run.
+//! The cluster view: the producer, the replicas' logs, the consumer and the controller at one
+//! instant of a run.
 //!
-//! [`ClusterSnapshot`] holds the values and [`labels`] turns them into text. The page's components and [`draw_cluster`]
-//! both render from these two.
+//! [`ClusterSnapshot`] holds the values and [`labels`] turns them into text. The page's components
+//! and [`draw_cluster`] both render from these two.
 
 mod clients;
 mod drawing;

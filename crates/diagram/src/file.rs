@@ -1,4 +1,5 @@
-//! Standalone SVG files: a figure with its styles, a description for screen readers and a link that reopens the view.
+//! Standalone SVG files: a figure with its styles, a description for screen readers and a link that
+//! reopens the view.
 
 use std::fmt::Write;
 
@@ -9,7 +10,8 @@ use crate::svg::escape;
 /// The space around the figure, in pixels.
 pub const MARGIN: u32 = 16;
 
-/// A figure and its metadata, to be written as a standalone SVG file. An empty `title`, `about` or `link` is omitted.
+/// A figure and its metadata, to be written as a standalone SVG file. An empty `title`, `about` or
+/// `link` is omitted.
 #[derive(Clone, Debug, Default)]
 pub struct SvgFile<'a> {
     /// The visible content, which the file surrounds with [`MARGIN`].
@@ -56,7 +58,8 @@ impl SvgFile<'_> {
             }
         }
 
-        // The background is opaque because the surrounding page may not follow the system's colour scheme.
+        // The background is opaque because the surrounding page may not follow the system's colour
+        // scheme.
         out.push_str(r#"<rect class="x-paper" width="100%" height="100%"/>"#);
         let _ = writeln!(
             out,

@@ -1,5 +1,5 @@
-//! The styles ("marks") that show a record's state in every view, and the legend entries. `style/marks.css` defines
-//! their appearance on the page and in pictures.
+//! The styles ("marks") that show a record's state in every view, and the legend entries.
+//! `style/marks.css` defines their appearance on the page and in pictures.
 
 mod commits;
 mod log;
@@ -24,9 +24,11 @@ pub enum RecordMark {
     CommittedElsewhere,
     /// No HW has passed the record.
     Uncommitted,
-    /// The leader's log has another record at this offset, or lacks this one although it was committed.
+    /// The leader's log has another record at this offset, or lacks this one although it was
+    /// committed.
     Diverged,
-    /// The record is below a broker's HW, but that HW has not passed its transaction's commit or abort marker.
+    /// The record is below a broker's HW, but that HW has not passed its transaction's commit or
+    /// abort marker.
     Undecided,
     /// The record belongs to a transaction whose abort marker is below the replica's HW.
     Aborted,
@@ -39,7 +41,8 @@ pub enum RecordMark {
 }
 
 impl RecordMark {
-    /// Refines the result of `LogMarks::at`, which ignores transactions, to `Aborted` or `Undecided` where they apply.
+    /// Refines the result of `LogMarks::at`, which ignores transactions, to `Aborted` or
+    /// `Undecided` where they apply.
     pub fn with_transaction_state(self, log: &Log, batch: &Batch) -> RecordMark {
         let is_marker = matches!(batch.payload, Payload::Marker { .. });
         let is_pending = is_in_pending_transaction(log, batch);
@@ -99,7 +102,8 @@ pub enum Line {
     InSync,
     /// A dotted line, for a follower outside the ISR.
     OutOfSync,
-    /// A grey bar begins in this row. It lasts while a write awaits its result or a record is not yet readable.
+    /// A grey bar begins in this row. It lasts while a write awaits its result or a record is not
+    /// yet readable.
     WaitStart,
     /// The grey bar that shows a wait continues through this row.
     Wait,
@@ -118,7 +122,8 @@ pub enum Fill {
     Down,
     /// Hatched: the broker is paused, frozen or cut off.
     Stalled,
-    /// A pale blue, hatched background: the follower's HW lags, and the follower is also paused, frozen or cut off.
+    /// A pale blue, hatched background: the follower's HW lags, and the follower is also paused,
+    /// frozen or cut off.
     StalledLag,
 }
 
@@ -166,7 +171,8 @@ impl Fill {
     }
 }
 
-/// Whether a batch belongs to a transaction that has no marker below the HW of `log` yet, and so still holds its LSO.
+/// Whether a batch belongs to a transaction that has no marker below the HW of `log` yet, and so
+/// still holds its LSO.
 pub(crate) fn is_in_pending_transaction(log: &Log, batch: &Batch) -> bool {
     let Some(stamp) = batch.producer.filter(|stamp| stamp.transactional) else {
         return false;
@@ -183,7 +189,8 @@ pub(crate) fn is_in_pending_transaction(log: &Log, batch: &Batch) -> bool {
         && !log.batches().iter().any(ends_transaction)
 }
 
-/// The symbol that a legend entry explains. A legend lists its entries in the order of these variants.
+/// The symbol that a legend entry explains. A legend lists its entries in the order of these
+/// variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LegendSample {
     Record(RecordMark),
@@ -213,7 +220,8 @@ pub struct LegendEntry {
 }
 
 impl LegendEntry {
-    /// Builds a view's legend from `(is_drawn, sample, meaning)` tuples, leaving out the symbols that the view did not draw.
+    /// Builds a view's legend from `(is_drawn, sample, meaning)` tuples, leaving out the symbols
+    /// that the view did not draw.
     pub(crate) fn for_drawn_samples(
         text: &Text,
         candidates: &[(bool, LegendSample, Key)],
@@ -285,7 +293,8 @@ impl LegendEntry {
         }
     }
 
-    /// Returns an entry for each record state in `drawn`, except `Stored`, which needs no explanation.
+    /// Returns an entry for each record state in `drawn`, except `Stored`, which needs no
+    /// explanation.
     pub fn for_record_marks(
         text: &Text,
         drawn: impl IntoIterator<Item = RecordMark>,

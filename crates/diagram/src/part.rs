@@ -11,11 +11,14 @@ use crate::view::Panel;
 pub enum PartView {
     /// The timelines of producer acks, follower HW lag and consumer visibility.
     Timelines,
-    /// The cluster view and the sequence diagram, which a figure draws only if its `show` attribute lists them.
+    /// The cluster view and the sequence diagram, which a figure draws only if its `show` attribute
+    /// lists them.
     Diagrams,
-    /// The producer, consumer and controller, which both the cluster view and the sequence diagram draw.
+    /// The producer, consumer and controller, which both the cluster view and the sequence diagram
+    /// draw.
     Nodes,
-    /// The optional details of the cluster view, such as followers and the HW. The leader's log cannot be hidden.
+    /// The optional details of the cluster view, such as followers and the HW. The leader's log
+    /// cannot be hidden.
     Cluster,
     /// The optional details of the Story view: HW lag, causes and offsets.
     Story,
@@ -47,10 +50,12 @@ struct PartInfo {
     label: Key,
 }
 
-/// Declares [`FigurePart`] and `PARTS` from one line for each part: its variant, [`PartView`], name and label key.
+/// Declares [`FigurePart`] and `PARTS` from one line for each part: its variant, [`PartView`], name
+/// and label key.
 macro_rules! figure_parts {
     ($($(#[$doc:meta])* $part:ident: $view:ident, $name:literal, $label:path;)*) => {
-        /// A part of a figure that authors can show or hide. Its [`Self::name`] must not change: published widgets use it.
+        /// A part of a figure that authors can show or hide. Its [`Self::name`] must not change:
+        /// published widgets use it.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum FigurePart {
             $(#[doc = concat!("`", $name, "`.")] $(#[$doc])* $part,)*
@@ -71,26 +76,30 @@ figure_parts! {
     Requests: Diagrams, "messages", Key::TabMessages;
     Producer: Nodes, "producer", Key::ClusterProducer;
     Consumer: Nodes, "consumer", Key::ClusterConsumer;
-    /// The controller's box. Hiding it also hides related labels, such as "fenced", "ELR" and the quorum voters.
+    /// The controller's box. Hiding it also hides related labels, such as "fenced", "ELR" and the
+    /// quorum voters.
     Controller: Nodes, "controller", Key::ClusterController;
     Followers: Cluster, "followers", Key::PartFollowers;
     /// Connections, and messages that are in flight or held.
     Messages: Cluster, "messages", Key::PartMessages;
     Leo: Cluster, "leo", Key::PartLeo;
-    /// Each log's HW line. Hiding it also hides the LSO, the HW in messages, and which records are committed.
+    /// Each log's HW line. Hiding it also hides the LSO, the HW in messages, and which records are
+    /// committed.
     Hw: Cluster, "hw", Key::PartHw;
     Isr: Cluster, "isr", Key::PartIsr;
     Epochs: Cluster, "epochs", Key::PartEpochs;
     /// The empty cell at the end of a log.
     Slots: Cluster, "slots", Key::PartSlots;
-    /// The records' names, such as m1. If they are hidden, a cell with a single record shows its offset instead.
+    /// The records' names, such as m1. If they are hidden, a cell with a single record shows its
+    /// offset instead.
     Names: Cluster, "names", Key::PartNames;
     Legend: Cluster, "legend", Key::PartLegend;
     /// The bars that show how long each follower's HW lagged the leader's.
     Lateness: Story, "lateness", Key::PartLateness;
     /// The highlight on the Story rows that led to the run's data loss or delay.
     Causes: Story, "causes", Key::PartCauses;
-    /// Each broker's LEO and HW in the Story view. Drawn only if the HW lag bars (`lateness`) are hidden.
+    /// Each broker's LEO and HW in the Story view. Drawn only if the HW lag bars (`lateness`) are
+    /// hidden.
     Offsets: Story, "offsets", Key::PartOffsets;
     Data: Table, "data", Key::AnswerData;
     Copies: Table, "copies", Key::TableCopies;
@@ -138,7 +147,8 @@ impl From<Panel> for FigurePart {
     }
 }
 
-/// A value of the cluster view that an open question replaces with "?". The rest of its part is still drawn.
+/// A value of the cluster view that an open question replaces with "?". The rest of its part is
+/// still drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Mask {
     /// The leader's HW and LSO, and which of its records are committed.
@@ -169,7 +179,8 @@ pub enum Mask {
     Consumer,
 }
 
-/// The set of parts that a figure draws. The default has every part, and arranges the cluster view in rows.
+/// The set of parts that a figure draws. The default has every part, and arranges the cluster view
+/// in rows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Parts {
     /// A bit for each hidden [`FigurePart`], indexed by its discriminant.
@@ -187,7 +198,8 @@ impl Parts {
         tree: false,
     };
 
-    /// Hides all of the cluster view except the leader's log, including its empty cells and record names.
+    /// Hides all of the cluster view except the leader's log, including its empty cells and record
+    /// names.
     pub fn leader_log_only() -> Parts {
         Parts::ALL.only(
             PartView::IN_CLUSTER_VIEW,
@@ -203,7 +215,8 @@ impl Parts {
         FigurePart::of(views).any(|part| self.has(part))
     }
 
-    /// Whether `node` is drawn. Returns true for every broker even if followers are hidden, because any broker may lead.
+    /// Whether `node` is drawn. Returns true for every broker even if followers are hidden, because
+    /// any broker may lead.
     pub fn has_node(self, node: Node) -> bool {
         match node {
             Node::Producer => self.has(FigurePart::Producer),
@@ -240,7 +253,8 @@ impl Parts {
         self.masked & (1 << mask as u32) != 0
     }
 
-    /// Shows the `listed` parts and hides the other parts of `views`. Parts of other views are unchanged.
+    /// Shows the `listed` parts and hides the other parts of `views`. Parts of other views are
+    /// unchanged.
     pub fn only(mut self, views: &[PartView], listed: &[FigurePart]) -> Parts {
         for part in FigurePart::of(views) {
             self.set(part, listed.contains(&part));
@@ -248,8 +262,8 @@ impl Parts {
         self
     }
 
-    /// Arranges the cluster view as a tree and hides [`HIDDEN_IN_TREE`]. Falls back to rows for more than three replicas,
-    /// because the followers would not fit side by side on a phone.
+    /// Arranges the cluster view as a tree and hides [`HIDDEN_IN_TREE`]. Falls back to rows for
+    /// more than three replicas, because the followers would not fit side by side on a phone.
     pub fn with_tree_layout(self, replicas: usize) -> Parts {
         let tree = replicas <= 3;
         let parts = Parts { tree, ..self };

@@ -9,11 +9,13 @@ use highwater_i18n::{Text, say};
 
 use crate::steps::labels::duration;
 
-/// How far back from an event to search for the timer that caused it. An older timer did not end the idle period.
+/// How far back from an event to search for the timer that caused it. An older timer did not end
+/// the idle period.
 const MAX_TRIGGER_LOOKBACK: Millis = Millis(100);
 
-/// Explains what ended the idle period from time `from` to `event`, such as "broker 1's session expires". Returns `None`
-/// if neither `event` nor the recent events that triggered it came from a timer that has a description.
+/// Explains what ended the idle period from time `from` to `event`, such as "broker 1's session
+/// expires". Returns `None` if neither `event` nor the recent events that triggered it came from a
+/// timer that has a description.
 pub fn describe_timer_that_ended_pause(
     text: &Text,
     run: &Run,
@@ -49,8 +51,9 @@ fn decision_to_send<'a>(run: &'a Run, sent: &Event) -> Option<&'a Event> {
     (is_decision && previous.at == sent.at).then_some(previous)
 }
 
-/// Summarizes one node's fetches that timed out between `from` and the event `last`, such as "3 empty fetches, 500 ms
-/// each". Returns `None` unless `last` is the second or a later one of those timeouts.
+/// Summarizes one node's fetches that timed out between `from` and the event `last`, such as "3
+/// empty fetches, 500 ms each". Returns `None` unless `last` is the second or a later one of those
+/// timeouts.
 fn describe_expired_fetches(text: &Text, run: &Run, from: Millis, last: &Event) -> Option<String> {
     let fetcher = |event: &Event| match event.kind {
         EventKind::FetchServed { by, .. } if event.cause.rule == Rule::DelayedFetchExpired => {

@@ -1,4 +1,5 @@
-//! The building blocks of an exported picture. Lengths are whole pixels; the classes are in `style/export.css`.
+//! The building blocks of an exported picture. Lengths are whole pixels; the classes are in
+//! `style/export.css`.
 
 mod answer;
 mod flow;
@@ -52,7 +53,8 @@ impl Figure {
         column
     }
 
-    /// Arranges figures from left to right, and starts a new row when the next one would exceed `width`.
+    /// Arranges figures from left to right, and starts a new row when the next one would exceed
+    /// `width`.
     pub fn rows(gap: u32, width: u32, figures: impl IntoIterator<Item = Figure>) -> Figure {
         let mut rows = Figure::default();
         let (mut x, mut y) = (0, 0);

@@ -1,4 +1,5 @@
-//! The Steps view as a table of text: a row for each millisecond in which something changes, and a cell for each lane.
+//! The Steps view as a table of text: a row for each millisecond in which something changes, and a
+//! cell for each lane.
 //!
 //! The table has no positions or sizes. The page lays it out with CSS, and export writes it as SVG.
 
@@ -18,8 +19,8 @@ use crate::view::Panel;
 /// The table of a run's changes over time, or of two compared runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Steps {
-    /// A single run has one section. A comparison has up to two: the initial rows that A and B have in common, then the
-    /// remaining rows of both runs side by side.
+    /// A single run has one section. A comparison has up to two: the initial rows that A and B have
+    /// in common, then the remaining rows of both runs side by side.
     pub sections: Vec<StepsSection>,
 }
 
@@ -65,13 +66,16 @@ pub struct StepsRow {
 pub struct IdleGap {
     /// The time of the previous row.
     pub from: Millis,
-    /// The idle period's duration and what ended it, such as "10.1 s later: broker 1's session expires".
+    /// The idle period's duration and what ended it, such as "10.1 s later: broker 1's session
+    /// expires".
     pub text: String,
-    /// Whether the user has expanded the idle period. If so, `text` also counts the requests sent during it.
+    /// Whether the user has expanded the idle period. If so, `text` also counts the requests sent
+    /// during it.
     pub open: bool,
 }
 
-/// The cells of a table row that belong to one run. In an A/B comparison, a row can have two such parts.
+/// The cells of a table row that belong to one run. In an A/B comparison, a row can have two such
+/// parts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct RunCells {
     /// The labels in the table's "What happens" column, such as script steps and elections.
@@ -119,7 +123,8 @@ pub enum Tone {
     Wait,
     /// Amber text on its own line, for the name of a Kafka error.
     Error,
-    /// Red text, for a permanent failure: the loss of records that were readable, or an outage that never ends.
+    /// Red text, for a permanent failure: the loss of records that were readable, or an outage that
+    /// never ends.
     Severe,
     /// An outlined box, for records in a log.
     Record,
@@ -131,7 +136,8 @@ pub enum Tone {
     Hw,
     /// A green box, for an acknowledged write.
     Acked,
-    /// An amber box, for records that are rejected, duplicated, never readable or of unknown outcome.
+    /// An amber box, for records that are rejected, duplicated, never readable or of unknown
+    /// outcome.
     Warning,
     /// A red box, for lost or truncated records.
     Lost,
@@ -154,7 +160,8 @@ impl Tone {
 }
 
 impl Steps {
-    /// Returns the legend entries for the lines and backgrounds that the table uses, and a "not to scale" note.
+    /// Returns the legend entries for the lines and backgrounds that the table uses, and a "not to
+    /// scale" note.
     pub fn legend(&self, text: &Text) -> Vec<LegendEntry> {
         let cells = self
             .rows()
@@ -203,7 +210,8 @@ impl RunCells {
         self.story.iter().chain(cells)
     }
 
-    /// Joins all labels into one line for screen readers. A broker's labels are prefixed with its name.
+    /// Joins all labels into one line for screen readers. A broker's labels are prefixed with its
+    /// name.
     pub fn describe(&self, text: &Text) -> String {
         let mut parts: Vec<String> = self.story.iter().map(Label::text).collect();
         for cell in &self.cells {

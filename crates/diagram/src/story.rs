@@ -1,5 +1,5 @@
-//! The Story view as a table of text. Each row shows one scene (a group of related events), with the producer's
-//! writes, the brokers' logs and the consumer's reads side by side.
+//! The Story view as a table of text. Each row shows one scene (a group of related events), with
+//! the producer's writes, the brokers' logs and the consumer's reads side by side.
 //!
 //! The table has no positions or sizes. The page lays it out with CSS, and export writes it as SVG.
 
@@ -65,17 +65,20 @@ pub struct Story {
     pub brokers: Vec<BrokerId>,
     /// The title above the brokers' columns.
     pub logs_title: String,
-    /// The name of each broker's column, such as "Broker 1". In a narrow layout, each cell repeats it.
+    /// The name of each broker's column, such as "Broker 1". In a narrow layout, each cell repeats
+    /// it.
     pub log_names: Vec<String>,
     /// The rows in order. In a comparison, a scene that differs has a row for A and then one for B.
     pub rows: Vec<Arc<StoryRow>>,
 }
 
-/// A row of the story, which shows one scene. Compared runs share a row if the scene looks the same in both.
+/// A row of the story, which shows one scene. Compared runs share a row if the scene looks the same
+/// in both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoryRow {
     pub heading: SceneHeading,
-    /// The state of the writes in this scene, such as acknowledged or still waiting, and any long write outage.
+    /// The state of the writes in this scene, such as acknowledged or still waiting, and any long
+    /// write outage.
     pub producer: ClientCell,
     /// Each broker's log at the end of the scene, in the order of [`Story::brokers`].
     pub replicas: Vec<ReplicaCell>,
@@ -83,9 +86,11 @@ pub struct StoryRow {
     pub consumer: ClientCell,
     /// The instant just after the event that opens the scene.
     pub start: Instant,
-    /// The cells show the state at this instant. It is the end of the scene, unless the story is cut off earlier.
+    /// The cells show the state at this instant. It is the end of the scene, unless the story is
+    /// cut off earlier.
     pub end: Instant,
-    /// The time from the end of the previous scene's steps to the end of this one's. It includes the pause before the scene.
+    /// The time from the end of the previous scene's steps to the end of this one's. It includes
+    /// the pause before the scene.
     pub elapsed: Millis,
     /// The number of scenes left out just before this row because the story exceeds its row limit.
     pub omitted: usize,
@@ -98,36 +103,42 @@ pub struct StoryRow {
 /// The first cell of a row, which describes the scene's events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SceneHeading {
-    /// The scene's number, from 1. In a comparison, the scenes of A and B at the same point in the script share a number.
+    /// The scene's number, from 1. In a comparison, the scenes of A and B at the same point in the
+    /// script share a number.
     pub number: usize,
     /// "A" or "B" if the row belongs to only one run of a comparison, and otherwise empty.
     pub run: &'static str,
-    /// The idle time before the scene, such as "10.1 s later". Empty for the first scene and for a pause under 2 s.
+    /// The idle time before the scene, such as "10.1 s later". Empty for the first scene and for a
+    /// pause under 2 s.
     pub pause: String,
     /// Describes the event or script step that starts the scene, such as "Broker 1 crashes".
     pub title: String,
     /// The effects of the opening event, such as an election or a truncation. May be empty.
     pub consequences: String,
-    /// The ISR change, such as "ISR {1, 2} → {1}", or the ISR itself in the first row. Empty if the ISR is unchanged.
-    /// Only stories that show each broker's LEO and HW include it.
+    /// The ISR change, such as "ISR {1, 2} → {1}", or the ISR itself in the first row. Empty if the
+    /// ISR is unchanged. Only stories that show each broker's LEO and HW include it.
     pub isr: String,
     /// The abbreviations that the row uses, which the legend then explains.
     pub terms: Vec<StoryTerm>,
     /// How the scene contributed to the run's data loss or delay.
     pub role: Role,
     pub is_cause: bool,
-    /// Whether the scene is the initial state or a send, rather than something that happens to the cluster.
+    /// Whether the scene is the initial state or a send, rather than something that happens to the
+    /// cluster.
     pub is_routine: bool,
-    /// Whether records are lost in this scene, or a broker drops records here and so contributes to a loss.
+    /// Whether records are lost in this scene, or a broker drops records here and so contributes to
+    /// a loss.
     pub shows_data_loss: bool,
 }
 
 /// The producer's or the consumer's cell in a row of the Story view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClientCell {
-    /// A label for each group of records with the same outcome, and labels for long outages or a missing leader.
+    /// A label for each group of records with the same outcome, and labels for long outages or a
+    /// missing leader.
     pub labels: Vec<Label>,
-    /// The amber line at the cell's edge, if a long outage of this client's writes or reads overlaps the scene.
+    /// The amber line at the cell's edge, if a long outage of this client's writes or reads
+    /// overlaps the scene.
     pub line: Option<Line>,
     /// Whether the partition has no leader that serves clients at the end of the scene.
     pub is_offline: bool,
@@ -136,29 +147,35 @@ pub struct ClientCell {
 /// A broker's log and role at the end of a scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReplicaCell {
-    /// The line at the cell's edge, whose style shows the role: leader, in-sync follower or out-of-sync follower.
+    /// The line at the cell's edge, whose style shows the role: leader, in-sync follower or
+    /// out-of-sync follower.
     pub line: Option<Line>,
     /// The cell's background, if the broker is down, paused, frozen or cut off.
     pub fill: Option<Fill>,
-    /// The broker's log, followed by the records that it dropped in this scene and has not fetched again.
+    /// The broker's log, followed by the records that it dropped in this scene and has not fetched
+    /// again.
     pub blocks: Vec<LogBlock>,
-    /// The broker's role or fault, such as "down". Often empty, because most rows name only the roles that changed.
+    /// The broker's role or fault, such as "down". Often empty, because most rows name only the
+    /// roles that changed.
     pub role: String,
-    /// Text such as "LEO 3, HW 2". Empty if the broker is down or the story does not show `FigurePart::Offsets`.
+    /// Text such as "LEO 3, HW 2". Empty if the broker is down or the story does not show
+    /// `FigurePart::Offsets`.
     pub offsets: String,
     /// `None` if no HW lag began in this scene, or if lag bars are hidden.
     pub lag: Option<HwLagBar>,
 }
 
-/// A bar that shows how long a follower's HW lagged behind the leader's. If several lags began in the scene, it shows the
-/// one that contributes to a loss, or else the longest.
+/// A bar that shows how long a follower's HW lagged behind the leader's. If several lags began in
+/// the scene, it shows the one that contributes to a loss, or else the longest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HwLagBar {
-    /// The label below the bar, such as "HW 5 ms late", or "HW behind" if the follower does not catch up.
+    /// The label below the bar, such as "HW 5 ms late", or "HW behind" if the follower does not
+    /// catch up.
     pub text: String,
     /// The length of the bar, in percent of the cell's width. The scale is logarithmic.
     pub percent: u32,
-    /// Whether the follower later truncates its log to the stale HW, and so contributes to data loss.
+    /// Whether the follower later truncates its log to the stale HW, and so contributes to data
+    /// loss.
     pub contributes_to_loss: bool,
 }
 
@@ -167,16 +184,19 @@ pub struct HwLagBar {
 pub struct LogBlock {
     /// The text in the block, such as "m2" or "m1–4".
     pub name: String,
-    /// The entries' state, such as committed or dropped. `None` for the "…" block that replaces earlier entries.
+    /// The entries' state, such as committed or dropped. `None` for the "…" block that replaces
+    /// earlier entries.
     pub mark: Option<RecordMark>,
-    /// Whether the entries were in the log before the script's first step. Such entries are named by their offsets.
+    /// Whether the entries were in the log before the script's first step. Such entries are named
+    /// by their offsets.
     pub is_initial: bool,
     /// The entries' leader epoch, if `name` includes it.
     pub epoch: Option<LeaderEpoch>,
 }
 
 impl Story {
-    /// Returns the row indexes from least to most important, which is the order in which a small widget hides rows.
+    /// Returns the row indexes from least to most important, which is the order in which a small
+    /// widget hides rows.
     pub fn rows_by_ascending_importance(&self) -> Vec<usize> {
         let last = self.rows.last().map(|row| row.heading.number);
         let loss = self
@@ -200,7 +220,8 @@ impl Story {
                 _ if Some(row.heading.number) == last => 4,
                 Role::AckOfLost => 3,
                 Role::Cause if is_before_loss(index) && drops_records => 3,
-                // Rank a cause higher if it precedes the first loss, because later causes add little to the explanation.
+                // Rank a cause higher if it precedes the first loss, because later causes add
+                // little to the explanation.
                 Role::Cause if is_before_loss(index) && row.heading.is_cause => 2,
                 // Without this row, records would vanish from a log unexplained.
                 _ if drops_records => 2,
@@ -265,7 +286,8 @@ impl ReplicaCell {
 }
 
 impl StoryRow {
-    /// The row as lines of plain text: its heading, then each broker's cell and each client's cell that has labels.
+    /// The row as lines of plain text: its heading, then each broker's cell and each client's cell
+    /// that has labels.
     pub fn describe(&self, text: &Text, brokers: &[BrokerId]) -> Vec<String> {
         let client = |name: String, cell: &ClientCell| {
             let labels: Vec<String> = cell.labels.iter().map(Label::text).collect();

@@ -1,5 +1,5 @@
-//! Builds the style sheet of an exported SVG from the page's CSS. Variables are resolved, because few viewers other
-//! than browsers support them.
+//! Builds the style sheet of an exported SVG from the page's CSS. Variables are resolved, because
+//! few viewers other than browsers support them.
 
 use core::fmt::Write;
 
@@ -43,8 +43,8 @@ impl Theme {
     }
 }
 
-/// Builds a picture's style sheet. `chinese` puts Chinese fonts first, because Korean fonts draw Han characters
-/// differently.
+/// Builds a picture's style sheet. `chinese` puts Chinese fonts first, because Korean fonts draw
+/// Han characters differently.
 pub(crate) fn style_sheet(theme: Theme, chinese: bool) -> String {
     let rules = rules(&STYLE_SHEETS.concat());
     let resolved = |dark: bool| -> Vec<(String, String)> {
@@ -138,7 +138,8 @@ impl CssVariables {
     }
 }
 
-/// The maximum number of variable substitutions in one CSS rule. It prevents an endless loop if variables form a cycle.
+/// The maximum number of variable substitutions in one CSS rule. It prevents an endless loop if
+/// variables form a cycle.
 const MAX_SUBSTITUTIONS: usize = 16;
 
 /// Reorders a font list so that Chinese fonts precede Korean ones.

@@ -20,7 +20,8 @@ pub fn escape(out: &mut String, text: &str) {
             ..' ' | '\u{7f}'..='\u{9f}' => out.push(' '),
             // XML forbids the noncharacters U+FFFE and U+FFFF.
             '\u{fffe}' | '\u{ffff}' => out.push(char::REPLACEMENT_CHARACTER),
-            // Drop bidirectional embeddings, overrides and isolates, which could reorder the displayed text.
+            // Drop bidirectional embeddings, overrides and isolates, which could reorder the
+            // displayed text.
             '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {}
             c => out.push(c),
         }

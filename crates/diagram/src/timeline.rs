@@ -26,10 +26,11 @@ pub struct Timeline {
     pub brokers: Vec<BrokerId>,
     /// The point events, in order of time.
     pub marks: Vec<Mark>,
-    /// The intervals. Those in the same column with the same `SpanKind` variant are in order of time and, except for
-    /// `Wait` intervals, do not overlap.
+    /// The intervals. Those in the same column with the same `SpanKind` variant are in order of
+    /// time and, except for `Wait` intervals, do not overlap.
     pub spans: Vec<Span>,
-    /// The time that each follower took to learn each HW, in order of start. Unlike the `HwLag` spans, these overlap.
+    /// The time that each follower took to learn each HW, in order of start. Unlike the `HwLag`
+    /// spans, these overlap.
     hw_waits: Vec<Span>,
     /// The latencies of each batch, in order of sending.
     pub sends: Vec<SendLatency>,
@@ -85,11 +86,13 @@ pub struct Mark {
     /// The simulated time of the event, or of its first occurrence if it repeats.
     pub at: Millis,
     pub kind: MarkKind,
-    /// The records involved. `None` if there are none, or if no script step sent them (the initial state, for example).
+    /// The records involved. `None` if there are none, or if no script step sent them (the initial
+    /// state, for example).
     pub records: Option<RecordRange>,
     /// The simulator event that this timeline entry was derived from.
     pub event: Option<EventId>,
-    /// The number of times that the event occurred. Repeats of a failure are merged into its first occurrence.
+    /// The number of times that the event occurred. Repeats of a failure are merged into its first
+    /// occurrence.
     pub times: u32,
     /// The time of the last repeat, if repeats of a failure were merged into this entry.
     pub last: Millis,
@@ -110,12 +113,13 @@ pub enum MarkKind {
     Retried(Outcome),
     /// The write was acknowledged. Holds the latency since the `send` call.
     Acked(LatencyRange),
-    /// The write ended without an ack. Holds the last attempt's outcome (`None` for a delivery timeout) and the
-    /// latency.
+    /// The write ended without an ack. Holds the last attempt's outcome (`None` for a delivery
+    /// timeout) and the latency.
     NotAcked(NoLatency, Option<Outcome>, LatencyRange),
     /// Records were lost after being acknowledged, becoming readable or being sent with `acks=0`.
     Lost,
-    /// Log entries without a record name were lost: entries of the initial state, or a transaction marker.
+    /// Log entries without a record name were lost: entries of the initial state, or a transaction
+    /// marker.
     LostUnnamed(UnnamedLoss),
     /// The records were appended again, and the log keeps more than one copy.
     Duplicated,
@@ -129,13 +133,15 @@ pub enum MarkKind {
     Fetched(Offset),
     /// The log was truncated to this LEO.
     Dropped(Offset),
-    /// The broker's log starts out with this LEO: when the run begins, after a restart or after the log was reset.
+    /// The broker's log starts out with this LEO: when the run begins, after a restart or after the
+    /// log was reset.
     Loaded(Offset),
     /// The leader's HW moved to this offset.
     LeaderHw(Offset),
     /// A follower's HW moved to this offset.
     FollowerHw(Offset),
-    /// Records are in the log but not yet readable by consumers. Holds the reason, if it is already known.
+    /// Records are in the log but not yet readable by consumers. Holds the reason, if it is already
+    /// known.
     Hidden(Option<Blocker>),
     /// The records became readable by consumers. Holds the latency since they were appended.
     Readable(LatencyRange),
@@ -154,7 +160,8 @@ pub struct Span {
     pub start: Millis,
     /// The end of the interval (exclusive), or `None` if it lasts beyond the end of the timeline.
     pub end: Option<Millis>,
-    /// Whether something other than the state's own ending event set `end`, as when a frozen broker crashes.
+    /// Whether something other than the state's own ending event set `end`, as when a frozen broker
+    /// crashes.
     pub is_interrupted: bool,
     pub kind: SpanKind,
 }
@@ -171,7 +178,8 @@ impl Span {
         }
     }
 
-    /// How long the state lasted, if its own ending event happened. Every view takes a state's duration from here.
+    /// How long the state lasted, if its own ending event happened. Every view takes a state's
+    /// duration from here.
     pub fn duration(&self) -> Option<Millis> {
         if self.is_interrupted {
             return None;
@@ -185,7 +193,8 @@ impl Span {
     }
 }
 
-/// The kinds of [`Span`]. `HwLag` and `LeoLag` exist only while the follower is running and the partition has a leader.
+/// The kinds of [`Span`]. `HwLag` and `LeoLag` exist only while the follower is running and the
+/// partition has a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SpanKind {
     /// A write is waiting for its result, or an appended record is not yet readable.
@@ -204,8 +213,8 @@ pub enum SpanKind {
     ShuttingDown,
     /// This follower keeps the leader's HW from advancing for at least one second.
     HoldsHw,
-    /// The follower's HW is this many records behind the leader's, possibly none. Its own ending event is that the
-    /// follower catches up.
+    /// The follower's HW is this many records behind the leader's, possibly none. Its own ending
+    /// event is that the follower catches up.
     HwLag(u64),
     /// The follower's LEO is this many records behind the leader's, possibly none.
     LeoLag(u64),
@@ -214,13 +223,15 @@ pub enum SpanKind {
 /// The time from sending a batch until it was acknowledged, and until it became readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SendLatency {
-    /// The records of one `send` call. A call is split into several ranges if only some of its records are lost or duplicated.
+    /// The records of one `send` call. A call is split into several ranges if only some of its
+    /// records are lost or duplicated.
     pub records: RecordRange,
     /// When the application sent the batch.
     pub at: Millis,
     /// The time from the send to its acknowledgement, or the reason that there is none.
     pub ack: Result<Millis, NoLatency>,
-    /// The time from the send until consumers could read the batch, or the reason that there is none.
+    /// The time from the send until consumers could read the batch, or the reason that there is
+    /// none.
     pub readable: Result<Millis, NoLatency>,
     /// When the producer gave up on the batch, or sent it without asking for an ack.
     pub ended_without_ack: Option<Millis>,
@@ -247,8 +258,8 @@ pub enum NoLatency {
     NeverReadable,
 }
 
-/// The part of a run that the timeline may show. While the user has a question to answer, later events are left out so
-/// that they do not reveal the answer.
+/// The part of a run that the timeline may show. While the user has a question to answer, later
+/// events are left out so that they do not reveal the answer.
 struct VisibleRun<'a> {
     run: &'a Run,
     verdict: &'a Verdict,
@@ -283,8 +294,8 @@ fn first_hidden_time(at: Millis, later: &[Event]) -> Millis {
 }
 
 impl Timeline {
-    /// Builds the timeline of a run. If `until` is set, the timeline stops at that instant, and unfinished spans
-    /// have no end. This hides the answer to a question about what happens next.
+    /// Builds the timeline of a run. If `until` is set, the timeline stops at that instant, and
+    /// unfinished spans have no end. This hides the answer to a question about what happens next.
     pub fn new(
         run: &Run,
         verdict: &Verdict,
@@ -319,8 +330,8 @@ impl Timeline {
         stalls::add_hw_stalls(&mut timeline, &visible_run);
 
         timeline.marks.sort_by_key(|mark| {
-            // Among events with the same timestamp, sort only those of the `Story` column by event id. The others keep
-            // their insertion order.
+            // Among events with the same timestamp, sort only those of the `Story` column by event
+            // id. The others keep their insertion order.
             let event = if mark.lane == Lane::Story {
                 mark.event
             } else {
@@ -343,7 +354,8 @@ impl Timeline {
             .filter(move |span| span.lane == Lane::Broker(broker))
     }
 
-    /// The unbroken periods in which the broker's HW is behind the leader's, by however many records.
+    /// The unbroken periods in which the broker's HW is behind the leader's, by however many
+    /// records.
     pub(crate) fn hw_lags(&self, broker: BrokerId) -> Vec<Span> {
         let spans = self.spans_of(broker);
         let mut lags: Vec<Span> = Vec::new();
@@ -355,14 +367,16 @@ impl Timeline {
         lags
     }
 
-    /// The broker's waits to learn each of the leader's HWs. Every "late" label gives the length of one.
+    /// The broker's waits to learn each of the leader's HWs. Every "late" label gives the length of
+    /// one.
     pub fn hw_waits(&self, broker: BrokerId) -> impl DoubleEndedIterator<Item = &Span> + Clone {
         self.hw_waits
             .iter()
             .filter(move |wait| wait.lane == Lane::Broker(broker))
     }
 
-    /// The longest wait for one HW during one of the [`Self::hw_lags`]. `None` if the follower did not catch up.
+    /// The longest wait for one HW during one of the [`Self::hw_lags`]. `None` if the follower did
+    /// not catch up.
     pub(crate) fn hw_lateness(&self, lag: &Span) -> Option<Millis> {
         let [from, to] = [lag.start, lag.start.plus(lag.duration()?)]
             .map(|at| self.hw_waits.partition_point(|wait| wait.start < at));
@@ -372,8 +386,8 @@ impl Timeline {
         own.filter_map(Span::duration).max()
     }
 
-    /// Whether `hold`, a period in which a write waits for one reason, lasts at most 10 ms (a few round trips). Time after
-    /// the timeline's end does not count.
+    /// Whether `hold`, a period in which a write waits for one reason, lasts at most 10 ms (a few
+    /// round trips). Time after the timeline's end does not count.
     fn is_brief(&self, hold: &Hold) -> bool {
         let end = hold.end.map_or(self.end, |end| end.min(self.end));
         end.since(hold.start) <= Millis(10)
@@ -402,7 +416,8 @@ impl Timeline {
         }
     }
 
-    /// Merges similar events with the same column and timestamp, so that a burst of batches gets one label.
+    /// Merges similar events with the same column and timestamp, so that a burst of batches gets
+    /// one label.
     fn merge_marks(&mut self) {
         for mark in std::mem::take(&mut self.marks) {
             let earlier = self.marks.iter_mut().rev();
@@ -441,10 +456,12 @@ impl Mark {
         self.last = at;
     }
 
-    /// Merges the event `next` into this one if one label can describe both. Returns whether they were merged.
+    /// Merges the event `next` into this one if one label can describe both. Returns whether they
+    /// were merged.
     fn try_merge(&mut self, next: &Mark) -> bool {
         use MarkKind::*;
-        // Do not merge losses from different events, because the Story view assigns each loss to the scene of its event.
+        // Do not merge losses from different events, because the Story view assigns each loss to
+        // the scene of its event.
         if self.kind == Lost && self.event != next.event {
             return false;
         }

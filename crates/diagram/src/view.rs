@@ -35,8 +35,8 @@ impl Panel {
         }
     }
 
-    /// The title above the timeline's columns in a table. For `Lag` it is "Logs · Follower HW lag", because those columns
-    /// also show each broker's log.
+    /// The title above the timeline's columns in a table. For `Lag` it is "Logs · Follower HW lag",
+    /// because those columns also show each broker's log.
     pub fn heading(self, text: &Text) -> String {
         match self {
             Panel::Lag => format!("{} · {}", say!(text, StoryLogs), self.title(text)),
@@ -60,7 +60,8 @@ pub struct Source<'a> {
     pub name: String,
 }
 
-/// The brokers that have a column in any of the compared runs, without repeats and with run A's first.
+/// The brokers that have a column in any of the compared runs, without repeats and with run A's
+/// first.
 pub(crate) fn all_brokers<'a>(timelines: impl Iterator<Item = &'a Timeline>) -> Vec<BrokerId> {
     let mut seen = Set::new();
     let all = timelines.flat_map(|timeline| &timeline.brokers).copied();

@@ -1,8 +1,8 @@
-//! The evidence page's claims about Kafka's behaviour. A claim must hold both in recordings of real clusters and when the
-//! simulator replays those recordings.
+//! The evidence page's claims about Kafka's behaviour. A claim must hold both in recordings of real
+//! clusters and when the simulator replays those recordings.
 //!
-//! Versions, records and brokers in the text come from the recordings. A refuted claim fails the build; one without
-//! recordings is omitted.
+//! Versions, records and brokers in the text come from the recordings. A refuted claim fails the
+//! build; one without recordings is omitted.
 
 mod checks;
 
@@ -16,21 +16,24 @@ use crate::history::Replay;
 
 pub use checks::CLAIMS;
 
-/// A statement about Kafka on the evidence page, such as "Acknowledged records were lost even with ELR".
+/// A statement about Kafka on the evidence page, such as "Acknowledged records were lost even with
+/// ELR".
 #[derive(Clone, Copy, Debug)]
 pub struct Claim {
     /// The claim's HTML anchor on the evidence page.
     pub name: &'static str,
     pub title: Key,
     body: Key,
-    /// The ids of the supporting recordings. An id `x` also matches variants with a dotted suffix, such as `x.elr`.
+    /// The ids of the supporting recordings. An id `x` also matches variants with a dotted suffix,
+    /// such as `x.elr`.
     pub recordings: &'static [&'static str],
     /// Checks the claim against its recordings, oldest release first, and returns the values for
     /// `body`.
     confirm: fn(&[SupportingRecording<'_>]) -> Result<PlaceholderValues>,
 }
 
-/// The values to insert into a claim's text. For example, `("records", "m3, m4")` fills `{records}`.
+/// The values to insert into a claim's text. For example, `("records", "m3, m4")` fills
+/// `{records}`.
 pub type PlaceholderValues = Vec<(&'static str, String)>;
 
 pub struct SupportingRecording<'a> {
@@ -53,7 +56,8 @@ pub struct ConfirmedClaim<'a> {
     pub recordings: Vec<SupportingRecording<'a>>,
 }
 
-/// Checks each claim against its recordings. A claim with no recording in `all` is left out of the result.
+/// Checks each claim against its recordings. A claim with no recording in `all` is left out of the
+/// result.
 ///
 /// # Errors
 /// Fails if a recording, or the simulator's replay of it, contradicts a claim.

@@ -1,5 +1,5 @@
-//! Derives facts from a sequence of cluster states: lost records, truncations, diverged logs, errors after an append,
-//! and an emptied ELR.
+//! Derives facts from a sequence of cluster states: lost records, truncations, diverged logs,
+//! errors after an append, and an emptied ELR.
 //!
 //! A field of an [`Observation`] is `None` if it was not recorded. So a `leader` of `Some(None)`
 //! means that the partition is known to have no leader.
@@ -49,7 +49,8 @@ pub struct RefusedAfterAppend {
     pub error: KafkaError,
     /// Whether the batch's first record is still in the leader's log in the final state.
     pub kept: bool,
-    /// Whether the ISR was below `min.insync.replicas` at any point between the request and the error response.
+    /// Whether the ISR was below `min.insync.replicas` at any point between the request and the
+    /// error response.
     pub isr_fell: bool,
 }
 
@@ -64,20 +65,22 @@ pub struct EmptiedElr {
     pub ended_uncleanly: bool,
 }
 
-/// The outcomes derived from one recording or its simulation. Records are identified by number (3 for `m3`).
+/// The outcomes derived from one recording or its simulation. Records are identified by number (3
+/// for `m3`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordingFacts {
     pub acknowledged: BTreeSet<u64>,
     /// The acknowledged records that were sent with `acks=all`.
     pub acks_all: BTreeSet<u64>,
-    /// The acknowledged records that the final leader lacks or, if there is no leader, that every electable replica
-    /// lacks.
+    /// The acknowledged records that the final leader lacks or, if there is no leader, that every
+    /// electable replica lacks.
     pub lost: BTreeSet<u64>,
     /// The log truncations, except those caused by a power loss.
     pub truncations: Vec<Truncation>,
     /// The offsets at which a replica's record changed from one state to the next.
     pub replaced: Vec<ReplacedRecord>,
-    /// The first offset at which running ISR members hold different records in the final state, with each one's record.
+    /// The first offset at which running ISR members hold different records in the final state,
+    /// with each one's record.
     pub divergence: Option<(Offset, BTreeMap<BrokerId, u64>)>,
     pub refused_after_append: Vec<RefusedAfterAppend>,
     /// The first config change that emptied the ELR while there was no leader, if any.
@@ -123,8 +126,9 @@ fn records(log: &[LogEntry]) -> BTreeSet<u64> {
     log.iter().filter_map(|entry| entry.record).collect()
 }
 
-/// Returns the records that a consumer could still read: those in the leader's log. Without a leader, uses the logs of
-/// the ISR and ELR members, or of all replicas if neither set was recorded.
+/// Returns the records that a consumer could still read: those in the leader's log. Without a
+/// leader, uses the logs of the ISR and ELR members, or of all replicas if neither set was
+/// recorded.
 fn readable_records(state: &Observation) -> BTreeSet<u64> {
     if let Some(leader) = state.leader.flatten() {
         return state

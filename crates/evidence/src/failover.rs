@@ -1,4 +1,5 @@
-//! Compares write and read outages on Kafka and in the model when one of three combined broker/controller nodes fails.
+//! Compares write and read outages on Kafka and in the model when one of three combined
+//! broker/controller nodes fails.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -15,9 +16,11 @@ use crate::files;
 /// The output of `cargo xtask record --failover`, relative to the repository root.
 pub const FILE: &str = "crates/evidence/failover.json";
 
-/// How far the model's outage length may be from the median measured on Kafka, as a percentage of that median.
+/// How far the model's outage length may be from the median measured on Kafka, as a percentage of
+/// that median.
 pub const TOLERANCE_PERCENT: u64 = 20;
-/// The difference that is always allowed, even if an outage is so short that [`TOLERANCE_PERCENT`] would allow less.
+/// The difference that is always allowed, even if an outage is so short that [`TOLERANCE_PERCENT`]
+/// would allow less.
 pub const ABSOLUTE_TOLERANCE: Millis = Millis(1_500);
 
 /// The failover measurements taken on one real Kafka cluster. Times are in milliseconds.
@@ -86,7 +89,8 @@ impl NodeFault {
     }
 }
 
-/// The outage lengths for one kind of node failure: every measurement on Kafka, and the model's result.
+/// The outage lengths for one kind of node failure: every measurement on Kafka, and the model's
+/// result.
 #[derive(Debug)]
 pub struct FailoverCase {
     pub fault: NodeFault,
@@ -104,14 +108,18 @@ pub struct FailoverCase {
 /// A known reason for the model's outage length to differ from Kafka's median.
 #[derive(Clone, Copy, Debug)]
 pub enum KnownDifference {
-    /// Kafka's clients pause briefly when a controlled shutdown moves the leadership. The model's clients do not.
+    /// Kafka's clients pause briefly when a controlled shutdown moves the leadership. The model's
+    /// clients do not.
     Handover,
-    /// The outage's length depends on when the leader's periodic check for lagging followers runs. The model's check
-    /// runs at almost the worst moment, so the model's outage is close to `longest`.
+    /// The outage's length depends on when the leader's periodic check for lagging followers runs.
+    /// The model's check runs at almost the worst moment, so the model's outage is close to
+    /// `longest`.
     LagCheck {
-        /// The outage's length if a check runs just after the follower has exceeded `replica.lag.time.max.ms`.
+        /// The outage's length if a check runs just after the follower has exceeded
+        /// `replica.lag.time.max.ms`.
         shortest: Millis,
-        /// The outage's length if a check runs just before the follower exceeds `replica.lag.time.max.ms`.
+        /// The outage's length if a check runs just before the follower exceeds
+        /// `replica.lag.time.max.ms`.
         longest: Millis,
     },
 }
@@ -121,8 +129,8 @@ pub enum KnownDifference {
 pub struct OutageDurations {
     /// The outage lengths measured on Kafka, shortest first. There is at least one.
     pub kafka: Vec<Millis>,
-    /// The longest outage in the simulation that the What if page also runs. If a single record waited clearly longer,
-    /// this is that record's wait.
+    /// The longest outage in the simulation that the What if page also runs. If a single record
+    /// waited clearly longer, this is that record's wait.
     pub model: Millis,
 }
 
@@ -133,12 +141,14 @@ impl OutageDurations {
         OutageDurations { kafka, model }
     }
 
-    /// The median of the outage lengths on Kafka. For an even count, it is the larger of the two middle values.
+    /// The median of the outage lengths on Kafka. For an even count, it is the larger of the two
+    /// middle values.
     pub fn median(&self) -> Millis {
         self.kafka[self.kafka.len() / 2]
     }
 
-    /// Whether the model's outage length is within [`ABSOLUTE_TOLERANCE`] or [`TOLERANCE_PERCENT`] of Kafka's median.
+    /// Whether the model's outage length is within [`ABSOLUTE_TOLERANCE`] or [`TOLERANCE_PERCENT`]
+    /// of Kafka's median.
     pub fn is_within_tolerance(&self) -> bool {
         let median = self.median().0;
         self.model.0.abs_diff(median) <= ABSOLUTE_TOLERANCE.0.max(median * TOLERANCE_PERCENT / 100)
@@ -151,7 +161,8 @@ impl FailoverRecording {
         files::json(&root.join(FILE))
     }
 
-    /// Builds a script without steps for the measured cluster. `voters` is the controller quorum, such as `1:active,2,3`.
+    /// Builds a script without steps for the measured cluster. `voters` is the controller quorum,
+    /// such as `1:active,2,3`.
     pub fn cluster_script(&self, voters: &str) -> Result<Script> {
         let query = SettingOverrides::from_iter([
             ("kafka.version", self.kafka.as_str()),
@@ -162,7 +173,8 @@ impl FailoverRecording {
         Ok(query.cluster()?)
     }
 
-    /// Groups the measurements by `fault`, `leader` and `active`, and simulates each combination in the model.
+    /// Groups the measurements by `fault`, `leader` and `active`, and simulates each combination in
+    /// the model.
     pub fn cases(&self) -> Result<Vec<FailoverCase>> {
         let mut groups = BTreeMap::<_, Vec<Measurement>>::new();
         for measurement in &self.measurements {

@@ -1,4 +1,5 @@
-//! A recording as a sequence of states, as the cluster reported them and as the model computes them.
+//! A recording as a sequence of states, as the cluster reported them and as the model computes
+//! them.
 //!
 //! [`Known`] accumulates the recorded values step by step. Its `unknown` set names those that the
 //! recording does not determine at that step, such as `hw/2`.
@@ -16,14 +17,16 @@ use highwater_core::sim::replay::{self, Report};
 pub struct Moment {
     /// The actions of the preceding step. Empty for the initial state.
     pub actions: Vec<Action>,
-    /// The settled state. Values that the recording lacks are omitted, even if the state comes from the simulator.
+    /// The settled state. Values that the recording lacks are omitted, even if the state comes from
+    /// the simulator.
     pub state: Observation,
 }
 
 /// The records of one produce call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SentBatch {
-    /// The number of the call's first record. Records are numbered from 1 across the whole recording.
+    /// The number of the call's first record. Records are numbered from 1 across the whole
+    /// recording.
     pub first: u64,
     /// The number of records in the call.
     pub records: u64,
@@ -87,8 +90,8 @@ impl Replay {
     }
 }
 
-/// Reduces `state` to the values that the evidence page uses and the recording has at this step, so that real and
-/// simulated states can be compared.
+/// Reduces `state` to the values that the evidence page uses and the recording has at this step, so
+/// that real and simulated states can be compared.
 fn filter_to_recorded_fields(state: &Observation, known: &Known) -> Observation {
     let recorded = &known.state;
     Observation {
@@ -118,7 +121,8 @@ fn filter_to_recorded_value<T: Clone>(
     }
 }
 
-/// Keeps the entries that the recording has at this step. `name` is the field's prefix in `known.unknown`: `hw` in `hw/2`.
+/// Keeps the entries that the recording has at this step. `name` is the field's prefix in
+/// `known.unknown`: `hw` in `hw/2`.
 fn filter_to_recorded_keys<K: Clone + Ord + Display, V: Clone>(
     name: &str,
     values: &BTreeMap<K, V>,
@@ -132,8 +136,8 @@ fn filter_to_recorded_keys<K: Clone + Ord + Display, V: Clone>(
     values
 }
 
-/// Returns a recording's produce calls by id. Records are numbered consecutively across all calls, including calls that
-/// could not be sent. A retry reuses the numbers of the original call.
+/// Returns a recording's produce calls by id. Records are numbered consecutively across all calls,
+/// including calls that could not be sent. A retry reuses the numbers of the original call.
 fn sent_batches(trace: &Trace) -> BTreeMap<String, SentBatch> {
     let mut next = 1;
     let mut calls: BTreeMap<String, SentBatch> = BTreeMap::new();

@@ -1,5 +1,5 @@
-//! Data for the site's evidence page: test results, and claims about Kafka that are checked against cluster recordings.
-//! Used at build time only.
+//! Data for the site's evidence page: test results, and claims about Kafka that are checked against
+//! cluster recordings. Used at build time only.
 
 pub mod claim;
 pub mod facts;

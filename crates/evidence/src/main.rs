@@ -1,4 +1,5 @@
-//! Writes `crates/evidence/checked.json` from test reports. Run `highwater-evidence COMMIT REPORT...` in the repo root.
+//! Writes `crates/evidence/checked.json` from test reports. Run
+//! `highwater-evidence COMMIT REPORT...` in the repo root.
 
 use std::hash::Hasher;
 use std::path::Path;

@@ -61,7 +61,8 @@ pub struct SuiteResults {
     /// Cases that were not run, each with the reason.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub skipped_cases: BTreeMap<String, String>,
-    /// Other counts by name, such as events simulated, permitted property violations, or states searched.
+    /// Other counts by name, such as events simulated, permitted property violations, or states
+    /// searched.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub figures: BTreeMap<String, u64>,
 }

@@ -39,7 +39,8 @@ pub struct SearchCase {
     pub settings: SearchSettings,
     /// The maximum number of occurrences of each fault: a number or `unbounded`.
     pub faults: BTreeMap<String, serde_json::Value>,
-    /// The length of the shortest counterexample for each property, or `None` if the property holds.
+    /// The length of the shortest counterexample for each property, or `None` if the property
+    /// holds.
     pub expect: BTreeMap<String, Option<u64>>,
 }
 
@@ -104,7 +105,8 @@ impl std::fmt::Display for SearchSettings {
     }
 }
 
-/// Returns the Kafka class that a case's `source` starts with, such as `PartitionTest` for `PartitionTest.testX`.
+/// Returns the Kafka class that a case's `source` starts with, such as `PartitionTest` for
+/// `PartitionTest.testX`.
 pub fn class(source: &str) -> &str {
     let end = source.find(|c: char| !c.is_ascii_alphanumeric());
     end.map_or(source, |end| &source[..end])
@@ -121,7 +123,8 @@ pub fn classes(cases: &[UnitCase]) -> Vec<(&str, usize)> {
     list
 }
 
-/// Returns the URL of a citation that starts with `https://` or with a GitHub issue such as `apache/kafka#1146`.
+/// Returns the URL of a citation that starts with `https://` or with a GitHub issue such as
+/// `apache/kafka#1146`.
 pub fn address(source: &str) -> Option<String> {
     let first = source.split_whitespace().next()?;
     if first.starts_with("https://") {

@@ -8,7 +8,8 @@ use highwater_core::sim;
 /// The id prefix of the recordings that take a zone down, send a record and wait for the result.
 const RECORDING_ID_PREFIX: &str = "zone-";
 
-/// The time from a zone's failure to the next ack, in one recording and in the simulation of the same steps.
+/// The time from a zone's failure to the next ack, in one recording and in the simulation of the
+/// same steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZoneFailure {
     /// The recording's id.
@@ -17,14 +18,17 @@ pub struct ZoneFailure {
     pub replicas: Vec<usize>,
     /// Whether the zone's traffic was dropped (`blackhole`) instead of its processes being killed.
     pub is_unreachable: bool,
-    /// The time from the zone's failure to the next ack on the real cluster. `None` if the send failed.
+    /// The time from the zone's failure to the next ack on the real cluster. `None` if the send
+    /// failed.
     pub recorded: Option<Millis>,
-    /// The time from the zone's failure to the next ack in the model. `None` if the send was not acknowledged.
+    /// The time from the zone's failure to the next ack in the model. `None` if the send was not
+    /// acknowledged.
     pub model: Option<Millis>,
 }
 
 impl ZoneFailure {
-    /// Measures the time to the next ack in `trace` and in the model. `None` if `trace` is not a complete `zone-` recording.
+    /// Measures the time to the next ack in `trace` and in the model. `None` if `trace` is not a
+    /// complete `zone-` recording.
     pub fn of(trace: &Trace) -> Option<ZoneFailure> {
         if !trace.id.starts_with(RECORDING_ID_PREFIX) {
             return None;
@@ -39,7 +43,8 @@ impl ZoneFailure {
             return None;
         };
 
-        // Measure up to the step after the wait, because that step begins as soon as the send has its result.
+        // Measure up to the step after the wait, because that step begins as soon as the send has
+        // its result.
         let waited = trace.steps.get(wait + 1)?.at.since(trace.steps[fault].at);
         let ack = trace
             .steps

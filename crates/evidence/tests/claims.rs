@@ -1,4 +1,5 @@
-//! Checks that every claim on the evidence page holds in its recordings and in the simulator's replays of them.
+//! Checks that every claim on the evidence page holds in its recordings and in the simulator's
+//! replays of them.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use std::path::{Path, PathBuf};

@@ -1,4 +1,5 @@
-//! The published results must cover the cases in the repository. Nothing here depends on the engine's output.
+//! The published results must cover the cases in the repository. Nothing here depends on the
+//! engine's output.
 
 use std::path::{Path, PathBuf};
 

@@ -1,4 +1,5 @@
-//! Formats a run's [`Answer`], its four-part summary (Data, Copies, Writes and Reads), as translated text.
+//! Formats a run's [`Answer`], its four-part summary (Data, Copies, Writes and Reads), as
+//! translated text.
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::answer::{Availability, Data, Period};
@@ -77,8 +78,8 @@ fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
     })
 }
 
-/// Like [`format_part`], but worded for a table that compares runs. The table has no column for the cause, so the note in
-/// the Writes cell gives it, such as "below min ISR".
+/// Like [`format_part`], but worded for a table that compares runs. The table has no column for the
+/// cause, so the note in the Writes cell gives it, such as "below min ISR".
 pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = format_part(text, answer, of);
     match of {
@@ -124,13 +125,15 @@ fn reword_writes_for_table(text: &Text, answer: &Answer, words: &mut PartText) {
         _ => {}
     }
 
-    // Prefix "acks=all writes", because the column's heading is just "Writes" and other writes were not blocked.
+    // Prefix "acks=all writes", because the column's heading is just "Writes" and other writes were
+    // not blocked.
     if answer.only_acks_all {
         words.value = say!(text, AnswerLine, name = words.name, value = words.value);
     }
 }
 
-/// The length of the longest outage, if nothing was sent during it and nothing worse happened to writes.
+/// The length of the longest outage, if nothing was sent during it and nothing worse happened to
+/// writes.
 fn idle_outage_length(writes: Availability) -> Option<Millis> {
     let has_worse = writes.wait_longer_than_outage().is_some() || writes.has_outage_ahead();
     if has_worse || writes.hypothetical != Some(HypotheticalSend::Waits) {
@@ -139,8 +142,8 @@ fn idle_outage_length(writes: Availability) -> Option<Millis> {
     writes.longest_outage?.duration()
 }
 
-/// Formats a line such as "Writes: stopped for 10.1 s" for the grid that compares combinations of settings. The Writes line
-/// is empty if writes were unaffected.
+/// Formats a line such as "Writes: stopped for 10.1 s" for the grid that compares combinations of
+/// settings. The Writes line is empty if writes were unaffected.
 pub fn format_grid_line(text: &Text, answer: &Answer, of: Part) -> String {
     let words = format_part(text, answer, of);
     match of {
@@ -151,17 +154,20 @@ pub fn format_grid_line(text: &Text, answer: &Answer, of: Part) -> String {
     }
 }
 
-/// Explains the run's worst problem and any outage that outlasts the run. Empty if there is nothing to explain.
+/// Explains the run's worst problem and any outage that outlasts the run. Empty if there is nothing
+/// to explain.
 pub fn explain_cause(text: &Text, answer: &Answer) -> String {
     text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
 }
 
-/// Describes an outage's main cause with [`cause_clause`]. `None` if the outage has no recorded cause.
+/// Describes an outage's main cause with [`cause_clause`]. `None` if the outage has no recorded
+/// cause.
 pub fn describe_outage_cause(text: &Text, outage: &ServiceOutage) -> Option<String> {
     outage.causes.first().map(|cause| cause_clause(text, cause))
 }
 
-/// Formats the answer's Data, Copies, Writes and Reads, one per line, then a line with the cause if there is one.
+/// Formats the answer's Data, Copies, Writes and Reads, one per line, then a line with the cause if
+/// there is one.
 pub fn format_lines(text: &Text, answer: &Answer) -> Vec<String> {
     let mut lines: Vec<_> = Part::ALL
         .map(|each| format_part(text, answer, each).line(text))
@@ -299,7 +305,8 @@ fn describe_copies(text: &Text, answer: &Answer) -> ValueAndNotes {
     (value, note.into_iter().collect())
 }
 
-/// If true, the Writes line leads with "1 send failed", because "never stopped" would hide the problem.
+/// If true, the Writes line leads with "1 send failed", because "never stopped" would hide the
+/// problem.
 fn has_failures_without_delay(answer: &Answer) -> bool {
     answer.failed > 0 && is_uninterrupted(answer.writes)
 }
@@ -433,7 +440,8 @@ fn describe_outlook(text: &Text, of: Availability) -> Option<String> {
     })
 }
 
-/// Describes what would have happened to a send during a write outage in which the script sent nothing.
+/// Describes what would have happened to a send during a write outage in which the script sent
+/// nothing.
 pub(crate) fn describe_hypothetical_send(
     text: &Text,
     send: HypotheticalSend,

@@ -12,7 +12,8 @@ use highwater_core::kafka::settings::Acks;
 use super::{Key, Text};
 use crate::say;
 
-/// A value for a placeholder (slot) in a message. Formatting is deferred, which keeps the many call sites small.
+/// A value for a placeholder (slot) in a message. Formatting is deferred, which keeps the many call
+/// sites small.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arg<'a> {
     /// A count, offset, epoch or broker id, written without digit separators as Kafka does.
@@ -49,7 +50,8 @@ pub enum Arg<'a> {
     Unnamed(u64),
 }
 
-/// Implements `From<&T>` and `From<&&T>` for `Arg`. `say!` borrows each argument, so one that is already a reference needs `&&T`.
+/// Implements `From<&T>` and `From<&&T>` for `Arg`. `say!` borrows each argument, so one that is
+/// already a reference needs `&&T`.
 macro_rules! arg_from {
     ($($from:ty => |$x:ident| $make:expr;)*) => {$(
         impl<'a> From<&'a $from> for Arg<'a> { fn from($x: &'a $from) -> Arg<'a> { $make } }
@@ -87,7 +89,8 @@ pub fn acks_word(acks: Acks) -> &'static str {
     }
 }
 
-/// A duration or an instant: `524 ms`, `5.00 s`, `5.533 s`, `30 s`. Exact: a millisecond is never rounded away.
+/// A duration or an instant: `524 ms`, `5.00 s`, `5.533 s`, `30 s`. Exact: a millisecond is never
+/// rounded away.
 pub fn millis(time: Millis) -> String {
     let (seconds, rest) = (time.0 / 1000, time.0 % 1000);
     if seconds == 0 {
@@ -219,14 +222,16 @@ pub fn broker_set(members: impl Iterator<Item = BrokerId>) -> String {
     format!("{{{}}}", ids.join(", "))
 }
 
-/// Formats successive ISRs, such as `ISR {1, 2, 3} → {1, 2}`. Omits an ISR that equals the one just before it.
+/// Formats successive ISRs, such as `ISR {1, 2, 3} → {1, 2}`. Omits an ISR that equals the one just
+/// before it.
 pub fn format_isr_history<'a>(isrs: impl IntoIterator<Item = &'a BrokerSet>) -> String {
     let mut sets: Vec<_> = isrs.into_iter().map(set).collect();
     sets.dedup();
     format!("ISR {}", sets.join(" → "))
 }
 
-/// Inserts a zero-width space after every underscore, so that a browser can wrap Kafka's long error names.
+/// Inserts a zero-width space after every underscore, so that a browser can wrap Kafka's long error
+/// names.
 pub fn with_break_opportunities(words: &str) -> String {
     words.replace('_', "_\u{200b}")
 }

@@ -1,6 +1,7 @@
 //! Event captions: what happened and why, with the values involved and links to Kafka's source.
 //!
-//! Nothing is recomputed: every value is read from the event, its cause or the message it refers to.
+//! Nothing is recomputed: every value is read from the event, its cause or the message it refers
+//! to.
 
 mod clients;
 mod cluster;
@@ -35,7 +36,8 @@ use crate::say;
 /// The explanation of an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
-    /// A sentence that describes the event. A second sentence gives the reason, unless the first already does.
+    /// A sentence that describes the event. A second sentence gives the reason, unless the first
+    /// already does.
     pub text: String,
     /// Links to the Kafka method and the KIP behind the event.
     pub links: Vec<SourceLink>,
@@ -54,7 +56,8 @@ pub(crate) fn sent_records(run: &Run, send: SendId) -> Arg<'static> {
     }
 }
 
-/// Converts a batch's content (records or a transaction marker) to an argument for a translated message.
+/// Converts a batch's content (records or a transaction marker) to an argument for a translated
+/// message.
 fn payload_arg(batch: &Batch) -> Arg<'static> {
     match batch.payload {
         Payload::Records { first } => Arg::Records {

@@ -5,7 +5,8 @@ use std::ops::Range;
 
 use super::keys::Key;
 
-/// The messages of one language. A language file has one message per line, in the order of the keys.
+/// The messages of one language. A language file has one message per line, in the order of the
+/// keys.
 #[derive(Clone, Debug)]
 pub struct Catalogue {
     text: Cow<'static, str>,
@@ -13,7 +14,8 @@ pub struct Catalogue {
     ranges: Vec<Range<usize>>,
 }
 
-/// A language file has the wrong number of lines: it is truncated, or the server sent an error page.
+/// A language file has the wrong number of lines: it is truncated, or the server sent an error
+/// page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("found {found} messages, expected {}", Key::ALL.len())]
 pub struct CatalogueError {
@@ -26,7 +28,8 @@ impl Catalogue {
         Catalogue::new(include_str!(concat!(env!("OUT_DIR"), "/en.txt")).into())
     }
 
-    /// Parses a language file. It must come from the same build, because messages are matched to keys by line number.
+    /// Parses a language file. It must come from the same build, because messages are matched to
+    /// keys by line number.
     pub fn read(file: String) -> Result<Catalogue, CatalogueError> {
         let catalogue = Catalogue::new(file.into());
         match catalogue.ranges.len() {

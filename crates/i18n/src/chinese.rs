@@ -1,5 +1,6 @@
-//! Chinese spacing: a space separates a Han character from a Latin letter or digit, but not from another Han character.
-//! Literal message text already includes these spaces; this module handles the boundaries of inserted values.
+//! Chinese spacing: a space separates a Han character from a Latin letter or digit, but not from
+//! another Han character. Literal message text already includes these spaces; this module handles
+//! the boundaries of inserted values.
 
 /// Inserts a space between Han and Latin characters, and removes one between two Han characters.
 pub fn spaced(text: &str) -> String {

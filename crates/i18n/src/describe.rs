@@ -18,7 +18,8 @@ pub fn config_value(text: &Text, of: &Value) -> String {
     }
 }
 
-/// One record's facts in a line: `m3: sent at 522 ms, acknowledged at 524 ms, never committed, lost at 5.53 s`.
+/// One record's facts in a line:
+/// `m3: sent at 522 ms, acknowledged at 524 ms, never committed, lost at 5.53 s`.
 pub fn record_line(text: &Text, record: &RecordVerdict, impact: &Impact) -> String {
     let facts = record_facts(text, record, impact);
     let facts = text.join(Key::ListMore, &mut facts.into_iter());

@@ -94,8 +94,8 @@ fn attempt_result(text: &Text, run: &Run, of: SendId, up_to: u32) -> String {
     }
 }
 
-/// Formats the leader, ISR or ELR of `run` at a time when only the other run changed it. Returns `None` if both runs
-/// then have the same value.
+/// Formats the leader, ISR or ELR of `run` at a time when only the other run changed it. Returns
+/// `None` if both runs then have the same value.
 fn unchanged_value(text: &Text, difference: &Difference, run: &Run) -> Option<String> {
     // The partition state at that time is the result of the last change up to it or, if there was
     // none, the state before the first change.

@@ -1,4 +1,5 @@
-//! Short labels for how long a record waited to be acknowledged or readable, and what it waited for.
+//! Short labels for how long a record waited to be acknowledged or readable, and what it waited
+//! for.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::impact::Blocker;

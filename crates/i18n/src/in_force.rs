@@ -41,7 +41,8 @@ pub fn not_in_force(text: &Text, run: &Run) -> Vec<String> {
     sentences
 }
 
-/// Whether the script has produce steps and each sets its own `acks`. Resends inherit `acks`, so they are ignored.
+/// Whether the script has produce steps and each sets its own `acks`. Resends inherit `acks`, so
+/// they are ignored.
 fn every_call_has_acks(scenario: &Scenario) -> bool {
     let mut calls = scenario.steps.iter().filter_map(|step| match &step.action {
         Action::Produce(Produce {

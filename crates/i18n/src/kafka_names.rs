@@ -5,7 +5,8 @@ use highwater_summary::setting_names::ELR;
 
 use crate::{Text, say};
 
-/// Prefixes of script settings that Kafka does not have. `consumer.request.timeout.ms` is real, so [`name`] handles it first.
+/// Prefixes of script settings that Kafka does not have. `consumer.request.timeout.ms` is real, so
+/// [`name`] handles it first.
 const SIMULATOR_PREFIXES: [&str; 8] = [
     "rule.",
     "isr",
@@ -17,7 +18,8 @@ const SIMULATOR_PREFIXES: [&str; 8] = [
     "settle",
 ];
 
-/// Returns Kafka's name for a script setting, or a short description if Kafka has none. `name` must not be an alias.
+/// Returns Kafka's name for a script setting, or a short description if Kafka has none. `name` must
+/// not be an alias.
 pub fn name(text: &Text, name: &str) -> String {
     match name {
         ELR => format!("{ELR}.version"),
@@ -40,8 +42,8 @@ pub fn name(text: &Text, name: &str) -> String {
     }
 }
 
-/// The label of a setting's input field. The ELR field takes `on` or `off`, so it is labelled "ELR": Kafka's
-/// `eligible.leader.replicas.version` would suggest a number.
+/// The label of a setting's input field. The ELR field takes `on` or `off`, so it is labelled
+/// "ELR": Kafka's `eligible.leader.replicas.version` would suggest a number.
 pub fn label(text: &Text, script_name: &str) -> String {
     match script_name {
         ELR => "ELR".to_owned(),
@@ -49,8 +51,8 @@ pub fn label(text: &Text, script_name: &str) -> String {
     }
 }
 
-/// A setting with its value in Kafka's terms, such as `acks=all`, `eligible.leader.replicas.version=1` or "replication
-/// factor 3".
+/// A setting with its value in Kafka's terms, such as `acks=all`,
+/// `eligible.leader.replicas.version=1` or "replication factor 3".
 pub fn setting(text: &Text, script_name: &str, value: &str) -> String {
     let name = name(text, script_name);
     match (script_name, value) {
@@ -62,7 +64,8 @@ pub fn setting(text: &Text, script_name: &str, value: &str) -> String {
         ("client", _) => Client::from_id(value)
             .map_or(value, |client| client.name())
             .to_owned(),
-        // Write "racks …" and not `broker.rack=…`, because the script lists every broker's rack and Kafka takes only one.
+        // Write "racks …" and not `broker.rack=…`, because the script lists every broker's rack and
+        // Kafka takes only one.
         ("broker.rack", _) => format!("{} {value}", say!(text, KafkaNameRacks)),
         ("replication.factor" | "replicas" | "brokers" | "voters", _) => format!("{name} {value}"),
         _ => format!("{name}={value}"),

@@ -1,5 +1,5 @@
-//! Korean particles: 은/는, 이/가, 을/를, 과/와, 으로/로 follow the last sound of the word before them, as it is read
-//! aloud: ISR is read 아이에스알, 10 is read 십, REQUEST_TIMED_OUT ends in 아웃.
+//! Korean particles: 은/는, 이/가, 을/를, 과/와, 으로/로 follow the last sound of the word before them, as it
+//! is read aloud: ISR is read 아이에스알, 10 is read 십, REQUEST_TIMED_OUT ends in 아웃.
 
 /// How a word ends when it is read aloud.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +28,8 @@ pub fn with_spelled_seconds(text: &str) -> String {
 
 /// The last sound of `word`, ignoring trailing punctuation.
 pub fn last_sound(word: &str) -> Sound {
-    // Ignore a trailing "(예: …)" ("for example …"), because the particle agrees with the word before the parentheses.
+    // Ignore a trailing "(예: …)" ("for example …"), because the particle agrees with the word
+    // before the parentheses.
     let word = match word.rsplit_once("(예: ") {
         Some((before, example)) if example.ends_with(')') => before,
         _ => word,
@@ -47,7 +48,8 @@ fn is_hangul(c: char) -> bool {
     ('가'..='힣').contains(&c)
 }
 
-/// A syllable's index in Unicode's Hangul block, modulo 28, gives its final consonant (0 = none, 8 = ㄹ).
+/// A syllable's index in Unicode's Hangul block, modulo 28, gives its final consonant (0 = none,
+/// 8 = ㄹ).
 fn hangul(syllable: char) -> Sound {
     match (syllable as u32).wrapping_sub('가' as u32) % 28 {
         0 => Sound::Vowel,
@@ -61,7 +63,8 @@ fn number(word: &str) -> Sound {
     let digits = word.get(before.len()..).unwrap_or("");
     let significant = digits.trim_end_matches('0');
     let zeros = digits.len() - significant.len();
-    // The particle depends on the last spoken word. For 300 that is "hundred", but decimals are spoken digit by digit.
+    // The particle depends on the last spoken word. For 300 that is "hundred", but decimals are
+    // spoken digit by digit.
     if zeros > 0 && !significant.is_empty() && !before.ends_with('.') {
         // 십, 백, 천, 만, 억 and 경 end in a consonant; 조 (10^12) in a vowel.
         return if (12..16).contains(&zeros) {
@@ -78,8 +81,8 @@ fn number(word: &str) -> Sound {
     }
 }
 
-/// English words whose Korean reading ends in ㄹ (올, 어베일러블). Words in neither this list nor `CONSONANT` are taken to end
-/// in a vowel.
+/// English words whose Korean reading ends in ㄹ (올, 어베일러블). Words in neither this list nor
+/// `CONSONANT` are taken to end in a vowel.
 const RIEUL: [&str; 6] = ["all", "available", "enable", "interval", "null", "level"];
 const CONSONANT: [&str; 13] = [
     "out",
@@ -100,7 +103,8 @@ const CONSONANT: [&str; 13] = [
 fn latin(word: &str) -> Sound {
     let before = word.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let token = word.get(before.len()..).unwrap_or("");
-    // Abbreviations such as ISR are read letter by letter, but NOT_ENOUGH_REPLICAS is read as words.
+    // Abbreviations such as ISR are read letter by letter, but NOT_ENOUGH_REPLICAS is read as
+    // words.
     if !before.ends_with('_') && token.len() <= 4 && token.chars().all(|c| c.is_ascii_uppercase()) {
         return match token.chars().next_back() {
             Some('L' | 'R') => Sound::Rieul,

@@ -1,8 +1,9 @@
 //! Message catalogues, and the sentences that describe a run.
 //!
-//! The messages of a language are in `locales/LANG/`. The build script checks them and generates [`Key`]. Format a
-//! message with [`say!`]: an unknown key, or an unknown or missing placeholder (slot), does not compile. The browser
-//! embeds English and loads other languages with [`Text::read`].
+//! The messages of a language are in `locales/LANG/`. The build script checks them and generates
+//! [`Key`]. Format a message with [`say!`]: an unknown key, or an unknown or missing placeholder
+//! (slot), does not compile. The browser embeds English and loads other languages with
+//! [`Text::read`].
 
 pub mod answer;
 pub mod arg;
@@ -65,7 +66,8 @@ impl Text {
         })
     }
 
-    /// Loads a language that is compiled into the binary. Calling this in the browser app would embed every language.
+    /// Loads a language that is compiled into the binary. Calling this in the browser app would
+    /// embed every language.
     pub fn bundled(locale: Locale) -> Text {
         Text::read(locale, bundle(locale).to_owned())
             .expect("the build script checked the catalogue")
@@ -75,8 +77,8 @@ impl Text {
         self.locale
     }
 
-    /// Formats a message. Prefer [`say!`](crate::say), which checks the placeholder names at compile time. A
-    /// placeholder without a value is printed as `{name}`.
+    /// Formats a message. Prefer [`say!`](crate::say), which checks the placeholder names at
+    /// compile time. A placeholder without a value is printed as `{name}`.
     pub fn fill(&self, key: Key, args: &[(u16, Arg<'_>)]) -> String {
         let mut out = String::new();
         let mut rest = self.catalogue.message(key);
@@ -106,8 +108,8 @@ impl Text {
         self.join(Key::Sentences, &mut all.into_iter())
     }
 
-    /// Joins items with a translated separator. `pair` is a message such as `{a}, {b}`. The iterator is `dyn` to keep the Wasm
-    /// binary small.
+    /// Joins items with a translated separator. `pair` is a message such as `{a}, {b}`. The
+    /// iterator is `dyn` to keep the Wasm binary small.
     pub(crate) fn join(&self, pair: Key, items: &mut dyn Iterator<Item = String>) -> String {
         let both = |a: String, b: String| {
             self.fill(pair, &[(slot::a, Arg::Text(&a)), (slot::b, Arg::Text(&b))])
@@ -151,8 +153,8 @@ fn capitalize(word: &str) -> String {
     }
 }
 
-/// Formats a translated message: `say!(text, QueryLatest, offset = latest)`. Every placeholder needs a value. As in a
-/// struct literal, `offset` alone is short for `offset = offset`.
+/// Formats a translated message: `say!(text, QueryLatest, offset = latest)`. Every placeholder
+/// needs a value. As in a struct literal, `offset` alone is short for `offset = offset`.
 #[macro_export]
 macro_rules! say {
     (@value $name:ident) => { $name };

@@ -38,8 +38,8 @@ impl Locale {
         self.tag().get(..2).unwrap_or("en")
     }
 
-    /// The language for a tag such as `ko-KR`, `zh` or `zh-Hans-CN`. Returns `None` for an unsupported language,
-    /// including Traditional Chinese.
+    /// The language for a tag such as `ko-KR`, `zh` or `zh-Hans-CN`. Returns `None` for an
+    /// unsupported language, including Traditional Chinese.
     pub fn of_tag(tag: &str) -> Option<Locale> {
         let mut parts = tag.split(['-', '_']);
         let language = parts.next()?;

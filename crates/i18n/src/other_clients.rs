@@ -1,4 +1,5 @@
-//! Notes on how a client library other than the Java one would act differently. `docs/clients.md` names the sources.
+//! Notes on how a client library other than the Java one would act differently. `docs/clients.md`
+//! names the sources.
 
 use highwater_core::clients::{Client, UNLIMITED_RETRIES};
 use highwater_core::kafka::cause::Rule;
@@ -10,12 +11,14 @@ use highwater_core::sim::{self, Impact, Run};
 use crate::impact::duration;
 use crate::{Text, say};
 
-/// Returns a note that the run uses `client`'s default settings but the Java client's logic. `None` for Java itself.
+/// Returns a note that the run uses `client`'s default settings but the Java client's logic. `None`
+/// for Java itself.
 pub fn java_logic_note(text: &Text, client: Client) -> Option<String> {
     (client != Client::Java).then(|| say!(text, ClientJavaLogic, name = client.name()))
 }
 
-/// Describes how `client` would behave differently from the Java client in this run, with one message per known difference.
+/// Describes how `client` would behave differently from the Java client in this run, with one
+/// message per known difference.
 pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
     if client == Client::Java {
         return Vec::new();
@@ -72,7 +75,8 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
     notes
 }
 
-/// Names the defaults of `client` that would have mattered in a run, but that the Java client of its release cannot express.
+/// Names the defaults of `client` that would have mattered in a run, but that the Java client of
+/// its release cannot express.
 fn describe_unapplied_defaults(
     text: &Text,
     client: Client,
@@ -113,15 +117,16 @@ fn describe_unapplied_defaults(
     notes
 }
 
-/// Whether a send waited out a leader outage that would have cost `client` some of its limited retries. The Java client
-/// waits without using a retry.
+/// Whether a send waited out a leader outage that would have cost `client` some of its limited
+/// retries. The Java client waits without using a retry.
 pub fn would_use_up_retries(client: Client, run: &Run) -> bool {
     let writes = || Impact::new(run, &sim::verdict(run)).writes;
     spends_retries_on_failed_connections(client, run)
         && writes().iter().any(waited_during_leader_outage)
 }
 
-/// Whether failed connections can exhaust `client`'s retries. Always false if `retries` is unlimited.
+/// Whether failed connections can exhaust `client`'s retries. Always false if `retries` is
+/// unlimited.
 fn spends_retries_on_failed_connections(client: Client, run: &Run) -> bool {
     matches!(client, Client::Sarama | Client::KafkaGo | Client::KafkaJs)
         && run.scenario.settings.retries < UNLIMITED_RETRIES

@@ -1,4 +1,5 @@
-//! Describes the changes of settings that prevent a run's damage, such as data loss, and the side effects of each change.
+//! Describes the changes of settings that prevent a run's damage, such as data loss, and the side
+//! effects of each change.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::Data;
@@ -12,7 +13,8 @@ use crate::arg::{Arg, list, record_range};
 use crate::impact::duration;
 use crate::{Key, Text, kafka_names, say};
 
-/// Formats a setting as the lab's controls label it, such as `acks=1` or "ELR on". `name` must not be an alias.
+/// Formats a setting as the lab's controls label it, such as `acks=1` or "ELR on". `name` must not
+/// be an alias.
 pub fn setting_label(text: &Text, name: &str, value: &str) -> String {
     let switch = match name {
         ELR => "ELR".to_owned(),
@@ -27,7 +29,8 @@ pub fn setting_label(text: &Text, name: &str, value: &str) -> String {
 
 pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     let each = |(name, value)| match name {
-        // Write "retries≥1", because idempotence needs at least one retry and "retries=1" would read as advice to lower it.
+        // Write "retries≥1", because idempotence needs at least one retry and "retries=1" would
+        // read as advice to lower it.
         RETRIES => format!("retries≥{value}"),
         _ => setting_label(text, name, value),
     };
@@ -41,8 +44,8 @@ pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     }
 }
 
-/// Formats a remedy's remaining delays and main side effects in brackets, to follow [`describe_remedy_settings`].
-/// Empty if none was found.
+/// Formats a remedy's remaining delays and main side effects in brackets, to follow
+/// [`describe_remedy_settings`]. Empty if none was found.
 pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     let remaining = remedy
         .remaining
@@ -145,7 +148,8 @@ pub fn remedy_lines<'a>(text: &Text, prevention: &'a Prevention) -> Vec<RemedyLi
     lines
 }
 
-/// Formats the [`remedy_lines`] as plain text: each remedy with its side effects, then any note about the search.
+/// Formats the [`remedy_lines`] as plain text: each remedy with its side effects, then any note
+/// about the search.
 pub fn format_remedy_lines(text: &Text, prevention: &Prevention) -> Vec<String> {
     let format = |line: RemedyLine<'_>| {
         let remedies = line.remedies.iter();
@@ -161,8 +165,9 @@ pub fn format_remedy_lines(text: &Text, prevention: &Prevention) -> Vec<String> 
         .collect()
 }
 
-/// Describes what a change of settings gained and cost, such as "m3 is no longer lost. The cost: 1 more send fails."
-/// A previously lost record that is now rejected or unacknowledged does not count as saved.
+/// Describes what a change of settings gained and cost, such as "m3 is no longer lost. The cost: 1
+/// more send fails." A previously lost record that is now rejected or unacknowledged does not count
+/// as saved.
 pub fn describe_prevented_problem(text: &Text, problem: &Problem, costs: &[ChangeCost]) -> String {
     let mut saved = problem.records().to_vec();
     let mut not_saved = Vec::new();
@@ -202,7 +207,8 @@ pub fn describe_prevented_problem(text: &Text, problem: &Problem, costs: &[Chang
     text.sentences(gain.into_iter().chain(not_saved).chain(costs))
 }
 
-/// Describes how a change of settings altered one record's outcome or wait, although the run's summary stayed the same.
+/// Describes how a change of settings altered one record's outcome or wait, although the run's
+/// summary stayed the same.
 pub fn describe_record_change(text: &Text, change: RecordChange) -> String {
     match change {
         RecordChange::Outcome(record) => {

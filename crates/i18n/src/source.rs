@@ -1,5 +1,5 @@
-//! Parses and validates the language files and generates the key table. The build script includes this file, so an
-//! invalid entry fails the build with its key and file.
+//! Parses and validates the language files and generates the key table. The build script includes
+//! this file, so an invalid entry fails the build with its key and file.
 
 use std::collections::BTreeSet;
 
@@ -25,7 +25,8 @@ pub struct LanguageFile {
     pub entries: Vec<Entry>,
 }
 
-/// Parses and validates `text`, the content of the language file `file`. `tag` is the language, such as `ko`.
+/// Parses and validates `text`, the content of the language file `file`. `tag` is the language,
+/// such as `ko`.
 ///
 /// # Errors
 /// One error for each malformed line, duplicate key or invalid slot.
@@ -81,8 +82,8 @@ fn is_slot_name(name: &str) -> bool {
     !name.is_empty() && name.chars().all(|c| c.is_ascii_lowercase() || c == '_')
 }
 
-/// Validates a message. Rejects malformed placeholders, plural forms outside English, particles outside Korean, and a
-/// hard-coded Korean particle directly after a placeholder.
+/// Validates a message. Rejects malformed placeholders, plural forms outside English, particles
+/// outside Korean, and a hard-coded Korean particle directly after a placeholder.
 fn validate(tag: &str, message: &str) -> Option<String> {
     if message.trim() != message || message.is_empty() {
         return Some("the message is empty or begins or ends with a space".to_owned());
@@ -154,7 +155,8 @@ fn slots_with_form(message: &str, is_wanted: fn(Form<'_>) -> bool) -> BTreeSet<S
     names
 }
 
-/// Checks that a translation has the same keys as the English file, in the same order and with the same placeholders.
+/// Checks that a translation has the same keys as the English file, in the same order and with the
+/// same placeholders.
 pub fn check_translation(english: &LanguageFile, other: &LanguageFile) -> Vec<String> {
     let mut errors = Vec::new();
     for entry in &english.entries {
@@ -209,14 +211,15 @@ fn slot_errors(english: &Entry, translated: &Entry, file: &str) -> Vec<String> {
     errors
 }
 
-/// Formats a language file as a catalogue: one message per line, in the file's order, without the keys.
+/// Formats a language file as a catalogue: one message per line, in the file's order, without the
+/// keys.
 pub fn format_catalogue(file: &LanguageFile) -> String {
     let entries = file.entries.iter();
     entries.flat_map(|entry| [&entry.message, "\n"]).collect()
 }
 
-/// Generates the `Key` enum, and for each key a struct with one field per placeholder. The structs let the compiler
-/// check `say!` calls.
+/// Generates the `Key` enum, and for each key a struct with one field per placeholder. The structs
+/// let the compiler check `say!` calls.
 pub fn generate_key_module(english: &LanguageFile) -> String {
     let mut variants = String::new();
     let mut all = String::new();
@@ -250,7 +253,8 @@ impl Key {{
     pub const ALL: &'static [Key] = &[{all}];
 }}
 
-/// One struct per message, with a field per placeholder. `say!` builds it so that the compiler checks the names.
+/// One struct per message, with a field per placeholder. `say!` builds it so that the compiler
+/// checks the names.
 pub mod args {{ {structs} }}
 
 /// The names of all placeholders, sorted. The constants in [`slot`] are indices into this list.

@@ -32,7 +32,8 @@ pub fn step_of_run(text: &Text, run: &Run, index: u32) -> String {
     describe_step(text, steps, step, record_after(&steps[..index as usize]))
 }
 
-/// Describes one of `steps`. A send begins at `next_record`, unless it resends the records of an earlier step.
+/// Describes one of `steps`. A send begins at `next_record`, unless it resends the records of an
+/// earlier step.
 fn describe_step(text: &Text, steps: &[Step], step: &Step, next_record: u64) -> String {
     match &step.action {
         Action::Produce(
@@ -74,7 +75,8 @@ fn new_records(step: &Step) -> u64 {
     }
 }
 
-/// Describes a script action. `first_record` lets a send name its records (`m3–m4`). With `None` it counts them (`2 records`).
+/// Describes a script action. `first_record` lets a send name its records (`m3–m4`). With `None` it
+/// counts them (`2 records`).
 pub fn describe_action(text: &Text, action: &Action, first_record: Option<u64>) -> String {
     match action {
         Action::Produce(call) => {
@@ -227,7 +229,8 @@ fn describe_produce(text: &Text, call: &Produce, batch: Option<(u64, u64)>) -> S
     words
 }
 
-/// Explains a step that returned a Kafka error or was skipped as impossible. `None` for every other outcome.
+/// Explains a step that returned a Kafka error or was skipped as impossible. `None` for every other
+/// outcome.
 pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
     match outcome {
         StepOutcome::Done | StepOutcome::NeverHappened => None,

@@ -1,4 +1,5 @@
-//! Message templates: literal text with named slots. Build-time validation and rendering share this parser.
+//! Message templates: literal text with named slots. Build-time validation and rendering share this
+//! parser.
 //!
 //! - `{hw}` inserts the value.
 //! - `{^node}` inserts it with a capital first letter.
@@ -26,12 +27,13 @@ pub enum Form<'a> {
     Capital,
     /// The singular or the plural word, chosen by the value's count.
     Count(&'a str, &'a str),
-    /// The value followed by a Korean particle: the first after a consonant, the second after a vowel.
+    /// The value followed by a Korean particle: the first after a consonant, the second after a
+    /// vowel.
     Particle(&'a str, &'a str),
 }
 
-/// Splits a message into its first piece and the rest, or returns `None` for an empty message. An unclosed slot is
-/// returned as literal text, which the build script then rejects.
+/// Splits a message into its first piece and the rest, or returns `None` for an empty message. An
+/// unclosed slot is returned as literal text, which the build script then rejects.
 pub fn next(message: &str) -> Option<(Piece<'_>, &str)> {
     if message.is_empty() {
         return None;

@@ -15,7 +15,8 @@ use crate::say;
 /// Which events a transcript includes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Detail {
-    /// The events that are not [routine](Prominence::Routine), with repeated retries collapsed into one line.
+    /// The events that are not [routine](Prominence::Routine), with repeated retries collapsed into
+    /// one line.
     #[default]
     Plain,
     /// Every event, including idle polling, heartbeats and messages.
@@ -25,8 +26,8 @@ pub enum Detail {
 /// A transcript collapses a retry only if it repeats at least this many times.
 const MIN_FOLDED_REPEATS: usize = 3;
 
-/// Formats the events that `detail` selects, one per line. [`Detail::Plain`] prints a retry that repeats at least
-/// three times only once, with a count of the repeats.
+/// Formats the events that `detail` selects, one per line. [`Detail::Plain`] prints a retry that
+/// repeats at least three times only once, with a count of the repeats.
 pub fn transcript(text: &Text, run: &Run, detail: Detail) -> String {
     let narrator = Narrator::new(text, run);
     if detail == Detail::Everything {
@@ -43,7 +44,8 @@ pub fn transcript(text: &Text, run: &Run, detail: Detail) -> String {
         .filter(|event| Prominence::Explanation.is_reached_by(event))
         .collect();
     let mut out = String::new();
-    // Collapse repeated retries only between cluster changes, so that the effect of each change stays visible.
+    // Collapse repeated retries only between cluster changes, so that the effect of each change
+    // stays visible.
     for phase in events.split_inclusive(|event| changes_cluster(&event.kind)) {
         write_with_folded_retries(&mut out, &narrator, phase);
     }
@@ -94,11 +96,12 @@ fn changes_cluster(kind: &EventKind) -> bool {
     )
 }
 
-/// Returns a key that is equal for all repeats of an event in a retry loop, or `None` for an event outside such loops.
+/// Returns a key that is equal for all repeats of an event in a retry loop, or `None` for an event
+/// outside such loops.
 fn retry_key(narrator: &Narrator<'_>, event: &Event) -> Option<String> {
     match event.kind {
-        // The captions of these two events include an attempt number or a deadline that changes with each retry, so
-        // they cannot serve as the key. Build one from the events' fields.
+        // The captions of these two events include an attempt number or a deadline that changes
+        // with each retry, so they cannot serve as the key. Build one from the events' fields.
         EventKind::ProduceSent {
             send,
             attempt: 2..,

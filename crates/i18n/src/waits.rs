@@ -7,8 +7,8 @@ use super::Text;
 use super::arg::{broker_list, record_range};
 use crate::say;
 
-/// Explains why a record is not yet acknowledged, committed or visible, or says that it is all three. Also reports a
-/// loss up to that instant.
+/// Explains why a record is not yet acknowledged, committed or visible, or says that it is all
+/// three. Also reports a loss up to that instant.
 pub fn explain_record_wait(
     text: &Text,
     run: &Run,

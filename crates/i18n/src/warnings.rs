@@ -19,8 +19,8 @@ pub use traffic_pause::traffic_pause;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WarningSeverity {
-    /// The run may not match what the script asks for. For example, it ended early, Kafka would reject or lack a setting,
-    /// or the script's client library would behave differently.
+    /// The run may not match what the script asks for. For example, it ended early, Kafka would
+    /// reject or lack a setting, or the script's client library would behave differently.
     Warning,
     /// The run is valid, and the message explains a setting or the Kafka release.
     Note,
@@ -103,7 +103,8 @@ fn missing_feature_warnings(text: &Text, scenario: &Scenario, client: Client) ->
         let name = missing.name;
         let since = missing.feature.since().name();
         match name {
-            // Say "with KRaft", because the same release does support these settings in ZooKeeper mode.
+            // Say "with KRaft", because the same release does support these settings in ZooKeeper
+            // mode.
             "unclean.leader.election.enable" | "auto.leader.rebalance.enable"
                 if scenario.settings.rules.controller == ControllerKind::KRaft =>
             {
@@ -140,7 +141,8 @@ fn release_warnings(text: &Text, run: &Run) -> Vec<String> {
     warnings
 }
 
-/// Returns the [`warnings`] of a run, plus those about its script's timing, client library and controller quorum (`voters`).
+/// Returns the [`warnings`] of a run, plus those about its script's timing, client library and
+/// controller quorum (`voters`).
 pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> {
     let mut all = warnings_for_client(text, run, script.client().unwrap_or(Client::Java));
     all.extend(traffic_pause(text, script, run).map(Warning::severe));
@@ -170,8 +172,8 @@ fn assumes_controller_survives(script: &Script) -> bool {
     !has_active_voter && script.statements().iter().any(loses_voter)
 }
 
-/// Whether a reassignment replaced another under ZooKeeper, for which the model has only KRaft's rule
-/// (`kafka-rules.md` 5.8).
+/// Whether a reassignment replaced another under ZooKeeper, for which the model has only KRaft's
+/// rule (`kafka-rules.md` 5.8).
 fn replaces_zookeeper_reassignment(run: &Run) -> bool {
     run.scenario.settings.rules.controller == ControllerKind::ZooKeeper
         && run.events.iter().any(|event| {
@@ -187,8 +189,8 @@ fn release_notes(text: &Text, settings: &Settings) -> Vec<String> {
         .iter()
         .map(|(name, value)| kafka_names::setting(text, name, value))
         .collect();
-    // Skip this note for recordings of real clusters, which have their own settings. Recordings are recognized by their
-    // producer metadata mode, which is `fresh` instead of `cached`.
+    // Skip this note for recordings of real clusters, which have their own settings. Recordings are
+    // recognized by their producer metadata mode, which is `fresh` instead of `cached`.
     if !defaults.is_empty() && settings.producer_metadata == ProducerMetadata::Cached {
         notes.push(say!(
             text,

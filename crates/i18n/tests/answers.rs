@@ -1,4 +1,5 @@
-//! The answers of reported incidents and of random scripts. The CLI's snapshots have those of the built-in scenarios.
+//! The answers of reported incidents and of random scripts. The CLI's snapshots have those of the
+//! built-in scenarios.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use highwater_core::check::random;
@@ -17,7 +18,8 @@ use highwater_summary::answer::Period;
 use highwater_summary::prevention::Problem;
 use highwater_summary::{Part, Severity};
 
-/// Runs a file of `scenarios/` or `tests/reports/` with these settings, or a script with " / " between its lines.
+/// Runs a file of `scenarios/` or `tests/reports/` with these settings, or a script with " / "
+/// between its lines.
 fn run(script: &str, settings: &str) -> Run {
     let root = env!("CARGO_MANIFEST_DIR");
     let read = |folder| std::fs::read_to_string(format!("{root}/{folder}/{script}.hw"));
@@ -91,7 +93,8 @@ fn an_outage_is_endless_hypothetical_or_repeated_where_that_is_so() {
         }
     }
     for (script, phrases) in [
-        // The restarted follower cannot register, and so cannot fetch, until its old session expires.
+        // The restarted follower cannot register, and so cannot fetch, until its old session
+        // expires.
         (
             "at 1s kill 3 / at 2s start 3",
             "Writes: a send would have waited up to 9 s … could not fetch",

@@ -1,4 +1,5 @@
-//! Whole cause lines of runs that no built-in scenario resembles. The CLI's snapshots have those of the built-in ones.
+//! Whole cause lines of runs that no built-in scenario resembles. The CLI's snapshots have those of
+//! the built-in ones.
 
 use highwater_core::scenario::parse;
 use highwater_core::sim;

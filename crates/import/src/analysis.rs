@@ -129,8 +129,9 @@ fn assessment_basis(parsed: &ParsedInput, findings: &[PartitionHealth]) -> Asses
     }
 }
 
-/// Invents a healthy partition for each topic whose partitions the input does not list, so that its settings can still be
-/// simulated. Internal topics get one only if their replication factor is a risk.
+/// Invents a healthy partition for each topic whose partitions the input does not list, so that its
+/// settings can still be simulated. Internal topics get one only if their replication factor is a
+/// risk.
 fn invent_unlisted_partitions(parsed: &ParsedInput, config: &Config) -> Vec<Partition> {
     let mut topics: BTreeSet<&str> = parsed.topics.keys().map(|topic| &**topic).collect();
     let has_only_quorum = parsed.quorum.is_described
@@ -197,8 +198,8 @@ fn group_into_profiles(
     Ok((findings, profiles))
 }
 
-/// Warns about inconsistent partitions and unused checkpoint files. The report can use one checkpoint file, the first, and only
-/// when there is exactly one partition.
+/// Warns about inconsistent partitions and unused checkpoint files. The report can use one
+/// checkpoint file, the first, and only when there is exactly one partition.
 fn warn_about_partitions_and_checkpoints(findings: &[PartitionHealth], parsed: &mut ParsedInput) {
     for PartitionHealth { partition, at, .. } in findings {
         if let Some(at) = *at
@@ -215,7 +216,8 @@ fn warn_about_partitions_and_checkpoints(findings: &[PartitionHealth], parsed: &
     }
 }
 
-/// Sets a partition's status and weakest broker, by simulating its current state and a crash of each ISR member.
+/// Sets a partition's status and weakest broker, by simulating its current state and a crash of
+/// each ISR member.
 fn assess_partition(finding: &mut PartitionHealth, simulator: &mut Simulator) {
     let partition = &finding.partition;
     let profile = finding.profile;
@@ -277,7 +279,8 @@ fn broker_reports(
     };
     let mut brokers: Vec<_> = hosted.into_iter().map(report).collect();
 
-    // List the most harmful crash first. Harmless crashes (`LeaderMoves`, `Unchanged`) tie and stay in id order.
+    // List the most harmful crash first. Harmless crashes (`LeaderMoves`, `Unchanged`) tie and stay
+    // in id order.
     brokers.sort_by_key(|broker| {
         broker
             .crash

@@ -49,17 +49,21 @@ pub enum Reason {
     Quorum(QuorumTrigger, Majority),
     /// This many of the partitions that were read have this status.
     Partitions(Status, usize),
-    /// This many topics, whose partitions are not in the input, have settings that would not survive the loss of one broker.
+    /// This many topics, whose partitions are not in the input, have settings that would not
+    /// survive the loss of one broker.
     WeakTopics(usize),
     /// One crash or network partition can lose a record.
     LosesRecord,
-    /// The deployment is at risk whatever the state of its partitions, for example because of ephemeral storage.
+    /// The deployment is at risk whatever the state of its partitions, for example because of
+    /// ephemeral storage.
     Hazard(Problem),
-    /// This line belongs to an unrecognized chart, wrapper, image or application, so its settings may not reach Kafka.
+    /// This line belongs to an unrecognized chart, wrapper, image or application, so its settings
+    /// may not reach Kafka.
     UnknownSoftware(Location),
     /// This line configures known software in a way that may not take effect.
     UncertainConfig(Location, UncertainConfig),
-    /// These nodes have no known rack, so they may be in the stopped zones. Stopping them too would not be safe.
+    /// These nodes have no known rack, so they may be in the stopped zones. Stopping them too would
+    /// not be safe.
     UnknownRacks(Vec<u32>),
     /// Part of the input is missing or unreadable.
     Damaged,
@@ -69,15 +73,18 @@ pub enum Reason {
     Piped(Location),
     /// The command on this line has no output in the input.
     NoOutput(Location),
-    /// The command on this line, with an option such as `--under-replicated-partitions`, counted this many partitions.
+    /// The command on this line, with an option such as `--under-replicated-partitions`, counted
+    /// this many partitions.
     UnhealthyCount(Location, String, u32),
-    /// The command on this line may have changed the cluster in a way that the output does not show.
+    /// The command on this line may have changed the cluster in a way that the output does not
+    /// show.
     Changed(Location, CommandKind),
     /// This line shows that a server is down, but not its node id.
     UnnamedOutage(Location),
     /// The list of running nodes on this line has none of the brokers that hold the partitions.
     NoBrokerListed(Location),
-    /// A voter is behind, the input does not say which, and it may be a broker that an ISR still lists.
+    /// A voter is behind, the input does not say which, and it may be a broker that an ISR still
+    /// lists.
     UnnamedLag,
     /// Some partitions are known only from log lines.
     OnlyLogs,
@@ -92,7 +99,8 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Whether this reason shows a definite risk (`Risk`) or only leaves doubt (`Unknown`). Never returns `Safe`.
+    /// Whether this reason shows a definite risk (`Risk`) or only leaves doubt (`Unknown`). Never
+    /// returns `Safe`.
     pub fn answer(&self) -> ImportAnswer {
         match self {
             Reason::StopHarms(_)
@@ -106,7 +114,8 @@ impl Reason {
     }
 }
 
-/// The risks and doubts found in a cluster or a planned shutdown. [`Assessment::answer`] reduces them to one result.
+/// The risks and doubts found in a cluster or a planned shutdown. [`Assessment::answer`] reduces
+/// them to one result.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assessment {
     /// The reasons, with risks before unknowns. Empty if the answer is "safe".

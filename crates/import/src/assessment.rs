@@ -23,7 +23,8 @@ impl Assessment {
         }
     }
 
-    /// Reports the quorum and partitions that are or may be down already. Call this first, so that they are listed first.
+    /// Reports the quorum and partitions that are or may be down already. Call this first, so that
+    /// they are listed first.
     fn add_current_outage_reasons(&mut self, report: &ImportReport) {
         if problems(report).any(|problem| *problem == Problem::NoQuorumLeader) {
             self.add(Reason::Hazard(Problem::NoQuorumLeader));
@@ -77,7 +78,8 @@ impl Assessment {
         }
     }
 
-    /// `majority` is the state after `trigger`. A majority that is lost already is not blamed on the trigger.
+    /// `majority` is the state after `trigger`. A majority that is lost already is not blamed on
+    /// the trigger.
     fn add_quorum_reason_if_worse(
         &mut self,
         report: &ImportReport,
@@ -90,8 +92,9 @@ impl Assessment {
         }
     }
 
-    /// Asks for the voters if one broker is down and another goes, because two missing brokers end a quorum of three combined
-    /// nodes. Call this after the risks were added: the voters cannot change that answer.
+    /// Asks for the voters if one broker is down and another goes, because two missing brokers end
+    /// a quorum of three combined nodes. Call this after the risks were added: the voters cannot
+    /// change that answer.
     fn add_unknown_voters_reason(&mut self, report: &ImportReport, stopped: &[u32]) {
         let quorum = &report.cluster.quorum;
         // A node in trouble is no second absence if it is the only one being stopped.
@@ -107,7 +110,8 @@ impl Assessment {
 
     /// Reports the settings that matter for a stop, but are unreadable or may not reach Kafka.
     fn add_doubtful_stop_settings(&mut self, report: &ImportReport) {
-        // After a controlled shutdown, the producer's acks only decide a note about records in flight.
+        // After a controlled shutdown, the producer's acks only decide a note about records in
+        // flight.
         let matters = |name: &&str| {
             [MIN_ISR, CONTROLLED_SHUTDOWN, VOTERS].contains(name)
                 || (*name == ACKS && report.cluster.stops_abruptly)
@@ -124,7 +128,8 @@ impl Assessment {
         }
     }
 
-    /// Reports that settings may have no effect. Prefers a specific [`Problem::UncertainConfig`] to "unknown software at `at`".
+    /// Reports that settings may have no effect. Prefers a specific [`Problem::UncertainConfig`] to
+    /// "unknown software at `at`".
     fn add_unverified_config_reason(&mut self, report: &ImportReport, at: Location) {
         let uncertain = report
             .problems
@@ -161,7 +166,8 @@ pub struct ShutdownReport {
     pub assessment: Assessment,
 }
 
-/// Answers "can these zones and brokers be stopped now?". A zone is the set of nodes with that `broker.rack`.
+/// Answers "can these zones and brokers be stopped now?". A zone is the set of nodes with that
+/// `broker.rack`.
 pub fn assess_zone_shutdown(
     report: &ImportReport,
     zones: &[String],
@@ -219,8 +225,8 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
     let majority = report.cluster.quorum.majority_without(brokers);
     assessment.add_quorum_reason_if_worse(report, QuorumTrigger::Stop, majority);
 
-    // Simulate each partition with no broker stopped, so that `deciding_settings` below also names the unknown settings
-    // that could make it unavailable already.
+    // Simulate each partition with no broker stopped, so that `deciding_settings` below also names
+    // the unknown settings that could make it unavailable already.
     for finding in described_partitions(&report.findings).flat_map(|(_, it)| it.states()) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
         simulator.record_and_merge_results(
@@ -259,8 +265,9 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
     }
 }
 
-/// Answers "does the cluster withstand the crash of any one node?". `loses_record` is whether a leader's crash can lose a
-/// record of any topic, and `deciding_settings` names the unknown settings that changed a simulation's result.
+/// Answers "does the cluster withstand the crash of any one node?". `loses_record` is whether a
+/// leader's crash can lose a record of any topic, and `deciding_settings` names the unknown
+/// settings that changed a simulation's result.
 pub(crate) fn assess_one_failure(
     report: &ImportReport,
     loses_record: bool,
@@ -293,7 +300,8 @@ pub(crate) fn assess_one_failure(
         assessment.add(Reason::Hazard(problem.clone()));
     }
 
-    // Unrecognized software may ignore its config files, so report it if the result relies on values from config files.
+    // Unrecognized software may ignore its config files, so report it if the result relies on
+    // values from config files.
     let depends_on_files =
         findings().any(PartitionHealth::is_example) || !report.unverified_settings.is_empty();
     if depends_on_files && let Some(at) = report.unknown_software {

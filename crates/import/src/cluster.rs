@@ -28,13 +28,15 @@ pub struct Cluster {
     pub racks: BTreeMap<u32, String>,
     /// The replica hosts and quorum voters whose rack is unknown, ascending.
     pub without_rack: Vec<u32>,
-    /// The first line that sets a rack through unrecognized software, which may not pass the rack on to Kafka.
+    /// The first line that sets a rack through unrecognized software, which may not pass the rack
+    /// on to Kafka.
     pub unverified_rack: Option<Location>,
     /// Whether controlled shutdown is disabled.
     pub stops_abruptly: bool,
     /// The nodes that cannot be relied on.
     pub troubles: BTreeMap<u32, NodeTrouble>,
-    /// Whether one of [`Quorum::suspects`] holds a replica, so that an ISR may list a broker that is down.
+    /// Whether one of [`Quorum::suspects`] holds a replica, so that an ISR may list a broker that
+    /// is down.
     pub(crate) has_suspect_host: bool,
     /// Whether some output shows trouble that later output does not. The trouble still counts.
     pub(crate) shows_recovery: bool,
@@ -45,8 +47,8 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Builds the cluster from the parsed input, and warns about dangers such as a quorum that cannot lose a voter. Empties
-    /// `parsed.deployments` and `parsed.racks`.
+    /// Builds the cluster from the parsed input, and warns about dangers such as a quorum that
+    /// cannot lose a voter. Empties `parsed.deployments` and `parsed.racks`.
     pub(crate) fn inspect(
         parsed: &mut ParsedInput,
         config: &Config,
@@ -106,7 +108,8 @@ impl Cluster {
         }
     }
 
-    /// Returns the outage to simulate. Without controlled shutdown, stopping a broker has the effect of a crash.
+    /// Returns the outage to simulate. Without controlled shutdown, stopping a broker has the
+    /// effect of a crash.
     pub(crate) fn effective_outage(&self, outage: Outage) -> Outage {
         if self.stops_abruptly {
             Outage::Crash
@@ -156,8 +159,9 @@ fn doubts_about_output(parsed: &ParsedInput, findings: &[PartitionHealth]) -> Ve
     parsed.transcript.doubts(shows_configs, &(first..=last))
 }
 
-/// Warns if a deployment has fewer brokers than `largest` (the highest replication factor and its topic), or too few voters to
-/// survive losing one. Too few voters also sets `parsed.quorum.may_be_small`.
+/// Warns if a deployment has fewer brokers than `largest` (the highest replication factor and its
+/// topic), or too few voters to survive losing one. Too few voters also sets
+/// `parsed.quorum.may_be_small`.
 fn check_deployment(
     id: &DeploymentId,
     pools: &[Pool],
@@ -192,7 +196,8 @@ fn check_deployment(
         let fewest = parsed.quorum.controller_count.get_or_insert(count);
         *fewest = count.min(*fewest);
     }
-    // The deployment's controller count only estimates the voters, so ignore it if a tool has listed the real ones.
+    // The deployment's controller count only estimates the voters, so ignore it if a tool has
+    // listed the real ones.
     if let Some((at, voters @ 1..MIN_VOTERS)) = controllers
         && !parsed.quorum.is_described
     {

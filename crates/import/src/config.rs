@@ -1,4 +1,5 @@
-//! Combines the input's settings with the user's edits, and marks each remaining setting as a default or as unknown.
+//! Combines the input's settings with the user's edits, and marks each remaining setting as a
+//! default or as unknown.
 //!
 //! A row is one value of a setting, either cluster-wide (shared) or of the topics that override it.
 //! A query is a set of settings in the form that the simulator takes. An unknown setting's row
@@ -22,11 +23,12 @@ use crate::precedence;
 use crate::problem::Problem;
 use crate::setting::{Edit, Origin, SettingRow, Target};
 
-/// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
+/// The settings that decide whether a record can be lost. They are listed even if the input lacks
+/// them.
 const DURABILITY_SETTINGS: [&str; 5] = [VERSION, ACKS, MIN_ISR, UNCLEAN, ELR];
 
-/// The replication factor assumed if the input has neither a factor nor a broker's config. It is also Kafka's default for
-/// internal topics.
+/// The replication factor assumed if the input has neither a factor nor a broker's config. It is
+/// also Kafka's default for internal topics.
 pub const TYPICAL_REPLICAS: usize = 3;
 
 /// The settings in force, for the cluster and for each topic that overrides them.
@@ -37,17 +39,21 @@ pub struct Config {
     shared: BTreeMap<String, usize>,
     /// The indexes in `rows` of the settings that each topic overrides.
     topics: BTreeMap<String, Vec<usize>>,
-    /// Maps an index in `rows` to the lowest of conflicting min ISR values. Given 1 and 2, the row holds 2 and this map 1.
+    /// Maps an index in `rows` to the lowest of conflicting min ISR values. Given 1 and 2, the row
+    /// holds 2 and this map 1.
     lowest_min_isr: BTreeMap<usize, u32>,
     /// The indexes in `rows` of the values that may never reach Kafka. See `Layer::is_unverified`.
     unverified: BTreeSet<usize>,
-    /// The oldest Kafka release to simulate, 2.8 by default. `None` if the input or the user gives the release.
+    /// The oldest Kafka release to simulate, 2.8 by default. `None` if the input or the user gives
+    /// the release.
     pub oldest_release: Option<Version>,
-    /// The safety-related settings whose value could not be read, and which the user has not edited.
+    /// The safety-related settings whose value could not be read, and which the user has not
+    /// edited.
     pub unread: Vec<String>,
 }
 
-/// The min ISR and unclean election settings that apply to one topic, and which of its settings are unknown.
+/// The min ISR and unclean election settings that apply to one topic, and which of its settings are
+/// unknown.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub struct TopicSettings<'a> {
     min_isr: &'a str,
@@ -56,7 +62,8 @@ pub struct TopicSettings<'a> {
     pub unknown_min_isr: bool,
     pub unknown_factor: bool,
     pub unknown_unclean: bool,
-    /// Whether to simulate `acks=all` instead of the application's `acks`, because Kafka itself writes this internal topic.
+    /// Whether to simulate `acks=all` instead of the application's `acks`, because Kafka itself
+    /// writes this internal topic.
     pub overrides_acks: bool,
 }
 
@@ -147,7 +154,8 @@ impl Config {
         }
     }
 
-    /// Fills in the defaults of the client library that the user chose. Values from the input or the user are kept.
+    /// Fills in the defaults of the client library that the user chose. Values from the input or
+    /// the user are kept.
     fn add_chosen_client(&mut self) {
         let client = self.row(CLIENT).and_then(|row| Client::from_id(&row.value));
         for (name, value) in client.into_iter().flat_map(keys::client_defaults) {
@@ -180,7 +188,8 @@ impl Config {
         };
         self.set_if_absent(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
 
-        // An unrecognized client library may default to any `acks`. Idempotence removes the doubt, as it requires `acks=all`.
+        // An unrecognized client library may default to any `acks`. Idempotence removes the doubt,
+        // as it requires `acks=all`.
         if only_clients
             && !parsed.has_standard_client
             && self.row(IDEMPOTENCE).is_none_or(|row| row.value != "true")
@@ -215,7 +224,8 @@ impl Config {
             self.set_if_absent(UNCLEAN, "false", Origin::Unknown);
         }
 
-        // Releases 2.8 to 3.9 run with ZooKeeper or KRaft, so the controller is unknown. An ELR in the input proves KRaft.
+        // Releases 2.8 to 3.9 run with ZooKeeper or KRaft, so the controller is unknown. An ELR in
+        // the input proves KRaft.
         let release = Version::of_release(&defaults.value(VERSION));
         if release.is_some_and(|release| (Version::V2_8..Version::V4_0).contains(&release))
             && !parsed.reports_elr
@@ -223,8 +233,8 @@ impl Config {
             self.set_if_absent(CONTROLLER, &defaults.value(CONTROLLER), Origin::Unknown);
         }
 
-        // ELR is on by default only in new clusters, so it is unknown if the release is a guess or the cluster may have
-        // been upgraded without it.
+        // ELR is on by default only in new clusters, so it is unknown if the release is a guess or
+        // the cluster may have been upgraded without it.
         let may_be_upgraded = !parsed.partitions.is_empty() || parsed.upgrade_leaves_elr_off;
         if defaults.value(ELR) == "on" && (is_guessed || may_be_upgraded) {
             self.set_if_absent(ELR, "off", Origin::Unknown);
@@ -315,7 +325,8 @@ impl Config {
                     .is_some_and(|row| !matches!(row.known_value(), Some("all" | "-1"))),
         };
 
-        // Kafka creates the transaction and share topics with a min ISR from their own broker settings.
+        // Kafka creates the transaction and share topics with a min ISR from their own broker
+        // settings.
         if let Some(internal) = internal.filter(|internal| internal.min_isr != MIN_ISR)
             && visibility == ConfigVisibility::Hidden
             && self.topic_override_index(topic, MIN_ISR).is_none()
@@ -327,7 +338,8 @@ impl Config {
         config
     }
 
-    /// The simulator's settings for a topic. The caller must add the replicas or the replication factor.
+    /// The simulator's settings for a topic. The caller must add the replicas or the replication
+    /// factor.
     pub fn topic_query(&self, topic: &TopicSettings) -> SettingOverrides {
         let mut query = self.shared_query();
         for (name, value) in [(MIN_ISR, topic.min_isr), (UNCLEAN, topic.unclean)] {
@@ -349,7 +361,8 @@ impl Config {
         query.remove(DEFAULT_REPLICATION_FACTOR);
         query.set("defaults", "kafka");
 
-        // Drop a redundant controller setting: the model defaults to KRaft since 3.0, and 4.0 removed ZooKeeper.
+        // Drop a redundant controller setting: the model defaults to KRaft since 3.0, and 4.0
+        // removed ZooKeeper.
         let release = Version::of_release(&query.value(VERSION));
         let is_kraft = self.row(CONTROLLER).is_some_and(|row| row.value == "kraft");
         if release >= Some(Version::V4_0) || (is_kraft && release >= Some(Version::V3_0)) {
@@ -380,8 +393,9 @@ impl Config {
         (!self.is_unread(internal.factor)).then_some(TYPICAL_REPLICAS)
     }
 
-    /// Whether an internal topic has too few replicas (under three, or none to spare above min ISR), or more than the
-    /// smallest deployment has brokers. False if its replication factor is unknown.
+    /// Whether an internal topic has too few replicas (under three, or none to spare above min
+    /// ISR), or more than the smallest deployment has brokers. False if its replication factor is
+    /// unknown.
     pub fn is_internal_topic_at_risk(&self, topic: InternalTopic, parsed: &ParsedInput) -> bool {
         let Some(factor) = self.replication_factor(topic.name) else {
             return false;
@@ -393,7 +407,8 @@ impl Config {
             return false;
         }
 
-        // Without a broker's config, the default factor may not apply: an operator or a managed service may lower it to fit.
+        // Without a broker's config, the default factor may not apply: an operator or a managed
+        // service may lower it to fit.
         let is_certain = is_stated || !parsed.broker_sections.is_empty();
         let min_isr = min_isr.and_then(|row| row.value.parse().ok());
         factor <= min_isr.unwrap_or(0).max(2)
@@ -403,7 +418,8 @@ impl Config {
                     .is_some_and(|count| count < factor))
     }
 
-    /// The names of the settings that the assessment relies on, but whose values may never reach Kafka.
+    /// The names of the settings that the assessment relies on, but whose values may never reach
+    /// Kafka.
     pub fn unverified_settings(&self, findings: &[PartitionHealth]) -> Vec<String> {
         let is_used = |index: usize, row: &SettingRow| match row.name.as_str() {
             MIN_ISR | UNCLEAN => findings.iter().any(|finding| {
@@ -426,8 +442,8 @@ impl Config {
         self.rows[self.shared[MIN_ISR]].origin = Origin::Unknown;
     }
 
-    /// The rows in display order, which does not depend on edits. Omits assumed topic defaults that no topic uses, such as
-    /// the default min ISR when every topic sets its own.
+    /// The rows in display order, which does not depend on edits. Omits assumed topic defaults that
+    /// no topic uses, such as the default min ISR when every topic sets its own.
     pub fn into_rows(mut self, findings: &[PartitionHealth]) -> Vec<SettingRow> {
         let mut unused = BTreeSet::from([MIN_ISR, UNCLEAN, DEFAULT_REPLICATION_FACTOR]);
         for PartitionHealth { partition, at, .. } in findings {

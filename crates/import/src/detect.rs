@@ -1,5 +1,5 @@
-//! Distinguishes Kafka's output and configs from scenario scripts. It calls none of the parsers in `read`, so that they are
-//! not linked into the lab.
+//! Distinguishes Kafka's output and configs from scenario scripts. It calls none of the parsers in
+//! `read`, so that they are not linked into the lab.
 
 use highwater_core::scenario::{normalize, parse};
 
@@ -36,7 +36,8 @@ const KAFKA_TEXT_MARKERS: [&str; 26] = [
 /// Only this much of a large text is inspected.
 const SAMPLE_BYTES: usize = 64_000;
 
-/// Whether text given to the lab belongs on the "My cluster" page. A script never does, even an invalid one.
+/// Whether text given to the lab belongs on the "My cluster" page. A script never does, even an
+/// invalid one.
 pub fn looks_like_kafka_text(text: &str) -> bool {
     let sample =
         normalize::text(&text[..text.floor_char_boundary(SAMPLE_BYTES)]).to_ascii_lowercase();
@@ -46,7 +47,8 @@ pub fn looks_like_kafka_text(text: &str) -> bool {
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
         .collect();
 
-    // Rule out JSON scenarios, exported pictures and recordings, because the lab opens those files itself.
+    // Rule out JSON scenarios, exported pictures and recordings, because the lab opens those files
+    // itself.
     if ["\"steps\"", "<svg", "\0"]
         .iter()
         .any(|mark| sample.contains(mark))

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use crate::location::Location;
 
-/// Identifies a part of the input that configures one thing: a file, a YAML document or a container.
+/// Identifies a part of the input that configures one thing: a file, a YAML document or a
+/// container.
 pub type Section = usize;
 
 #[derive(Clone, Debug)]
@@ -18,13 +19,16 @@ pub struct Entry {
 /// Where a setting applies, lowest precedence first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
-    /// A guess, such as release 2.8 from `kafka-topics --zookeeper`, or a value of an MSK configuration that may be unused.
+    /// A guess, such as release 2.8 from `kafka-topics --zookeeper`, or a value of an MSK
+    /// configuration that may be unused.
     Inferred,
-    /// A default of a managed service, such as MSK, or of Confluent's operator. A value in a config file overrides it.
+    /// A default of a managed service, such as MSK, or of Confluent's operator. A value in a config
+    /// file overrides it.
     ServiceDefault,
     /// The default of the image, chart, library or framework that a section configures.
     SoftwareDefault,
-    /// A value from a config file or a client's code, or a fact that the input shows for certain, such as the release.
+    /// A value from a config file or a client's code, or a fact that the input shows for certain,
+    /// such as the release.
     #[default]
     Static,
     /// The dynamic default of all brokers.
@@ -39,8 +43,9 @@ pub enum Scope {
 pub struct Layer {
     pub scope: Scope,
     pub section: Section,
-    /// Detects repeated assignments: a later value with the same key in the same section replaces this one. It is the
-    /// property key as written, or a command's topic. `None` exempts the value, as does a section of concatenated files.
+    /// Detects repeated assignments: a later value with the same key in the same section replaces
+    /// this one. It is the property key as written, or a command's topic. `None` exempts the value,
+    /// as does a section of concatenated files.
     pub key: Option<Rc<str>>,
     /// The Spring or Quarkus profiles in which the value applies.
     pub profile: Option<Rc<str>>,
@@ -50,9 +55,11 @@ pub struct Layer {
     pub spring_rank: Option<u8>,
     /// Whether a broker would ignore the key as written.
     pub is_ignored_by_broker: bool,
-    /// Whether the value may never reach Kafka, for example because it is in an unrecognized Helm chart.
+    /// Whether the value may never reach Kafka, for example because it is in an unrecognized Helm
+    /// chart.
     pub is_unverified: bool,
-    /// Whether the software's default differs between versions. The value is then the least safe of those defaults.
+    /// Whether the software's default differs between versions. The value is then the least safe of
+    /// those defaults.
     pub is_uncertain: bool,
 }
 

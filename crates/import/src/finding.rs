@@ -24,12 +24,14 @@ pub enum Status {
     NotSimulated,
     /// A replica is out of sync, but it would survive a crash.
     UnderReplicated,
-    /// Every replica is in sync, and the partition would survive a crash. [`OutageEffect::LosesLatest`] is still possible.
+    /// Every replica is in sync, and the partition would survive a crash.
+    /// [`OutageEffect::LosesLatest`] is still possible.
     Healthy,
 }
 
 impl Status {
-    /// Whether the status is anything but `Healthy` or `UnderReplicated`. `Unknown` and `NotSimulated` count as risks.
+    /// Whether the status is anything but `Healthy` or `UnderReplicated`. `Unknown` and
+    /// `NotSimulated` count as risks.
     pub fn is_risk(self) -> bool {
         self <= Status::NotSimulated
     }
@@ -53,7 +55,8 @@ pub enum OutageEffect {
     NotSimulated,
     /// Another replica becomes the leader, and no record is lost.
     LeaderMoves,
-    /// The outage changes neither the partition's leader nor its availability. The partition may be offline already.
+    /// The outage changes neither the partition's leader nor its availability. The partition may be
+    /// offline already.
     Unchanged,
 }
 
@@ -63,7 +66,8 @@ impl OutageEffect {
         self <= OutageEffect::LosesLatest
     }
 
-    /// Like [`OutageEffect::is_outage_or_loss`], but also true if the effect is unknown or was not simulated.
+    /// Like [`OutageEffect::is_outage_or_loss`], but also true if the effect is unknown or was not
+    /// simulated.
     pub fn is_risk(self) -> bool {
         self <= OutageEffect::NotSimulated
     }
@@ -71,27 +75,31 @@ impl OutageEffect {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartitionHealth {
-    /// The partition's state as the input describes it, or an invented healthy state if `at` is `None`.
+    /// The partition's state as the input describes it, or an invented healthy state if `at` is
+    /// `None`.
     pub partition: Partition,
     /// The line that describes the partition. `None` for an [example](PartitionHealth::is_example).
     pub at: Option<Location>,
     /// The index in [`crate::ImportReport::profiles`] of the partition's settings.
     pub profile: usize,
     pub status: Status,
-    /// The in-sync broker whose crash would do the most harm, with the crash's effect (never `LosesLatest`). Set for
-    /// `OneFailureAway` partitions, and for `BelowMinIsr` partitions that a crash would make worse.
+    /// The in-sync broker whose crash would do the most harm, with the crash's effect (never
+    /// `LosesLatest`). Set for `OneFailureAway` partitions, and for `BelowMinIsr` partitions that a
+    /// crash would make worse.
     pub weakest: Option<(u32, OutageEffect)>,
     /// The partition's other states in the input. None of them has a worse status.
     pub other_states: Vec<PartitionHealth>,
 }
 
 impl PartitionHealth {
-    /// Whether the partition is invented. An example stands in for a topic whose partitions are not in the input.
+    /// Whether the partition is invented. An example stands in for a topic whose partitions are not
+    /// in the input.
     pub fn is_example(&self) -> bool {
         self.at.is_none()
     }
 
-    /// Whether the status is in doubt, because it rests on a broker that only counts as down, or a later state is better.
+    /// Whether the status is in doubt, because it rests on a broker that only counts as down, or a
+    /// later state is better.
     pub(crate) fn is_presumed(&self) -> bool {
         self.partition.stale_members().next().is_some()
             || self.other_states.iter().any(|other| other.at > self.at)
@@ -109,7 +117,8 @@ impl PartitionHealth {
     }
 }
 
-/// Leaves one finding for each partition that has several states: the worst, and of equally bad ones the last.
+/// Leaves one finding for each partition that has several states: the worst, and of equally bad
+/// ones the last.
 pub(crate) fn merge_states(findings: Vec<PartitionHealth>) -> Vec<PartitionHealth> {
     let mut merged: Vec<PartitionHealth> = Vec::with_capacity(findings.len());
     let mut indexes = BTreeMap::new();

@@ -7,7 +7,8 @@ use crate::partition::ReplicaRole;
 use crate::scenario::Outage;
 use crate::simulator::Simulator;
 
-/// Simulates an outage of `brokers`, which must be sorted, and groups the indexes of `findings` by effect, worst first.
+/// Simulates an outage of `brokers`, which must be sorted, and groups the indexes of `findings` by
+/// effect, worst first.
 pub fn impacts<'a>(
     findings: impl Iterator<Item = (usize, &'a PartitionHealth)>,
     simulator: &mut Simulator,

@@ -75,7 +75,8 @@ struct BrokerJson<'a> {
     crash: Vec<ImpactJson<'a>>,
 }
 
-/// The serializable form of an [`OutageImpact`]. It names the partitions only if [`OutageEffect::is_risk`] is true.
+/// The serializable form of an [`OutageImpact`]. It names the partitions only if
+/// [`OutageEffect::is_risk`] is true.
 #[derive(Serialize)]
 pub struct ImpactJson<'a> {
     effect: OutageEffect,
@@ -99,7 +100,8 @@ impl<'a> ReportJson<'a> {
         let rows = || report.settings.iter();
         let pair = |row: &'a SettingRow| (row.name.as_str(), row.value.as_str());
 
-        // Later pairs replace earlier ones: topics override the cluster, and the most common value wins.
+        // Later pairs replace earlier ones: topics override the cluster, and the most common value
+        // wins.
         let mut stated: Vec<_> = rows()
             .filter(|row| {
                 !row.is_assumed() && row.name != VERSION && !keys::is_outside_model(&row.name)

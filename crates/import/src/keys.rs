@@ -21,7 +21,8 @@ const SHARE_TOPIC_MIN_ISR: &str = "share.coordinator.state.topic.min.isr";
 
 pub const CONTROLLER_BOOTSTRAP_SERVERS: &str = "controller.quorum.bootstrap.servers";
 
-/// The settings for new topics that a KRaft controller takes from its own config. Both default to 1.
+/// The settings for new topics that a KRaft controller takes from its own config. Both default
+/// to 1.
 pub const NEW_TOPIC_DEFAULT_KEYS: [&str; 2] = [DEFAULT_REPLICATION_FACTOR, MIN_ISR];
 
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
@@ -34,7 +35,8 @@ pub struct InternalTopic {
     pub name: &'static str,
     /// The name of the setting for the topic's replication factor, which defaults to 3.
     pub factor: &'static str,
-    /// The name of the setting for the topic's min ISR. A topic's own, such as `transaction.state.log.min.isr`, defaults to 2.
+    /// The name of the setting for the topic's min ISR. A topic's own, such as
+    /// `transaction.state.log.min.isr`, defaults to 2.
     pub min_isr: &'static str,
 }
 
@@ -73,7 +75,8 @@ pub fn is_min_isr(name: &str) -> bool {
     INTERNAL_TOPICS.iter().any(|topic| topic.min_isr == name)
 }
 
-/// The highest valid replication factor and the longest valid list of replicas. A longer list of voters is truncated.
+/// The highest valid replication factor and the longest valid list of replicas. A longer list of
+/// voters is truncated.
 pub const MAX_LISTED_REPLICAS: usize = 100;
 
 /// The component that a setting configures.
@@ -129,8 +132,8 @@ const ALIASES: [(&str, &str); 4] = [
     ("message.timeout.ms", "delivery.timeout.ms"),
 ];
 
-/// The words that may come directly before a setting's name in a key. Any other word usually makes it a different setting,
-/// as in `config.storage.replication.factor`.
+/// The words that may come directly before a setting's name in a key. Any other word usually makes
+/// it a different setting, as in `config.storage.replication.factor`.
 const ALLOWED_PREFIX_WORDS: [&str; 14] = [
     "streams",
     "kafka",
@@ -148,7 +151,8 @@ const ALLOWED_PREFIX_WORDS: [&str; 14] = [
     "consumer",
 ];
 
-/// Rewrites `KAFKA_MIN_INSYNC_REPLICAS`, `isolation-level` or `minInsyncReplicas` as lower-case words joined by dots.
+/// Rewrites `KAFKA_MIN_INSYNC_REPLICAS`, `isolation-level` or `minInsyncReplicas` as lower-case
+/// words joined by dots.
 pub fn dotted(key: &str) -> String {
     let mut dotted = String::with_capacity(key.len());
     let mut previous = '.';
@@ -180,7 +184,8 @@ pub fn find(key: &str) -> Option<(&'static str, Owner)> {
     })
 }
 
-/// Whether `<prefix>.<name>` still means the setting `name`. For `replication.factor`, `kafka` does, `config.storage` does not.
+/// Whether `<prefix>.<name>` still means the setting `name`. For `replication.factor`, `kafka`
+/// does, `config.storage` does not.
 fn prefix_keeps_meaning(prefix: &str, name: &str, owner: Owner) -> bool {
     let words = || prefix.rsplit('.');
     let has = |word| words().any(|other| other == word);
@@ -188,13 +193,14 @@ fn prefix_keeps_meaning(prefix: &str, name: &str, owner: Owner) -> bool {
         .next()
         .is_some_and(|last| ALLOWED_PREFIX_WORDS.contains(&last));
 
-    // The client word nearest to the name decides which client is meant, because a service called "consumer" may
-    // configure a producer.
+    // The client word nearest to the name decides which client is meant, because a service called
+    // "consumer" may configure a producer.
     let client = words()
         .find(|word| ["producer", "outgoing", "consumer", "incoming", "admin"].contains(word));
     match (owner, client) {
         (Owner::Broker, _) => has_parent_word,
-        // Only a producer has `acks`, so accept keys such as `kafka.orders.acks` without an allowed prefix word.
+        // Only a producer has `acks`, so accept keys such as `kafka.orders.acks` without an allowed
+        // prefix word.
         (_, Some("producer") | None)
             if name == ACKS && has("kafka") && !has("commit") && !has("spring") =>
         {
@@ -205,7 +211,8 @@ fn prefix_keeps_meaning(prefix: &str, name: &str, owner: Owner) -> bool {
             has_parent_word
         }
         (_, Some(_)) => false,
-        // Brokers have a `request.timeout.ms` too, so a key that names no client is the producer's only in a Spring config.
+        // Brokers have a `request.timeout.ms` too, so a key that names no client is the producer's
+        // only in a Spring config.
         (_, None) if name == "request.timeout.ms" => has_parent_word && has("spring"),
         (_, None) => has_parent_word && (name != "retries" || has("kafka")),
     }
@@ -226,7 +233,8 @@ pub fn affects_answer(name: &str) -> bool {
         )
 }
 
-/// Returns the `KEYS` defaults in which a client library differs from the latest Java client. `acks` is always included.
+/// Returns the `KEYS` defaults in which a client library differs from the latest Java client.
+/// `acks` is always included.
 pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
     let java = Settings::kafka_defaults(Version::LATEST);
     let mut settings = java.clone();
@@ -240,7 +248,8 @@ pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
         .collect()
 }
 
-/// Lower-cases a value other than a rack. Also replaces a client's `acks` constant with 0, 1 or `all`, and reduces voters to their ids.
+/// Lower-cases a value other than a rack. Also replaces a client's `acks` constant with 0, 1 or
+/// `all`, and reduces voters to their ids.
 pub fn canonical_value(name: &str, value: &str) -> String {
     if name == RACK {
         return value.to_owned();
@@ -272,8 +281,8 @@ pub fn canonical_value(name: &str, value: &str) -> String {
     }
 }
 
-/// Returns `value`, capped at the simulator's longest duration if `name` ends in `.ms`. Kafka accepts longer durations, and
-/// `Integer.MAX_VALUE` is common.
+/// Returns `value`, capped at the simulator's longest duration if `name` ends in `.ms`. Kafka
+/// accepts longer durations, and `Integer.MAX_VALUE` is common.
 pub fn model_value(name: &str, value: &str) -> String {
     match value.parse::<u64>() {
         Ok(millis) if name.ends_with(".ms") => millis.min(LONGEST.0).to_string(),

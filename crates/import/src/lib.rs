@@ -1,8 +1,9 @@
 //! Reads Kafka tool output and config files, and simulates what a failure would do to that cluster.
 //!
-//! [`import`] has four stages: `read` extracts partitions and settings from the text, `config` applies precedence, edits
-//! and defaults, `analysis` runs the simulator once per partition shape, and `assessment` gives the answer. Only topic
-//! and rack names, numbers and the settings listed in `keys` survive the first stage, so hosts and passwords cannot reach a report.
+//! [`import`] has four stages: `read` extracts partitions and settings from the text, `config`
+//! applies precedence, edits and defaults, `analysis` runs the simulator once per partition shape,
+//! and `assessment` gives the answer. Only topic and rack names, numbers and the settings listed in
+//! `keys` survive the first stage, so hosts and passwords cannot reach a report.
 
 mod analysis;
 mod answer;
@@ -58,12 +59,14 @@ pub use source::{ImportError, MAX_BYTES, Source};
 pub use summary::{CommonCause, ImportSummary};
 pub use zone::ZoneLoss;
 
-/// Reads the sources as one cluster, applies the edits and simulates failures. Edits must pass [`Edit::validate`].
+/// Reads the sources as one cluster, applies the edits and simulates failures. Edits must pass
+/// [`Edit::validate`].
 pub fn import(sources: &[Source], edits: &[Edit]) -> Result<ImportReport, ImportError> {
     import_ignoring(sources, edits, &[])
 }
 
-/// Like [`import`], without the topics that match a pattern. `*` matches any text and `?` one character.
+/// Like [`import`], without the topics that match a pattern. `*` matches any text and `?` one
+/// character.
 pub fn import_ignoring(
     sources: &[Source],
     edits: &[Edit],

@@ -1,4 +1,5 @@
-//! Each node's value of one setting, such as its rack, collected from tool output and from config files.
+//! Each node's value of one setting, such as its rack, collected from tool output and from config
+//! files.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +10,8 @@ const MAX_NAME_BYTES: usize = 100;
 
 #[derive(Default)]
 pub struct NodeValues {
-    /// Each node's value as a running cluster reports it. `None` if it is empty, is not a literal name, or conflicts.
+    /// Each node's value as a running cluster reports it. `None` if it is empty, is not a literal
+    /// name, or conflicts.
     reported: BTreeMap<u32, Option<String>>,
     configured: BTreeMap<Section, SectionValues>,
 }
@@ -43,8 +45,9 @@ impl NodeValues {
         values.push(parse_literal_name(value));
     }
 
-    /// Merges both sources by node id, with tool output overriding config files. `None` marks an unusable or conflicting
-    /// value. A config file's node is omitted if no value can be paired with its id.
+    /// Merges both sources by node id, with tool output overriding config files. `None` marks an
+    /// unusable or conflicting value. A config file's node is omitted if no value can be paired
+    /// with its id.
     pub fn resolve(self) -> BTreeMap<u32, Option<String>> {
         let mut all = BTreeMap::new();
         for SectionValues { nodes, mut values } in self.configured.into_values() {

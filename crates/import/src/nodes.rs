@@ -1,4 +1,5 @@
-//! One state for each node, from all of the input. Partitions, zones and the controller quorum all use it.
+//! One state for each node, from all of the input. Partitions, zones and the controller quorum all
+//! use it.
 //!
 //! An ISR lists a dead broker until its session expires, so any sign of trouble outweighs it.
 
@@ -41,7 +42,8 @@ pub struct NodeSigns {
     troubles: BTreeMap<u32, NodeTrouble>,
     /// The lists in which a tool names every running broker.
     node_lists: Vec<(Location, BTreeSet<u32>)>,
-    /// For each topic and partition number, the brokers that the logs show to have left the ISR and not returned.
+    /// For each topic and partition number, the brokers that the logs show to have left the ISR and
+    /// not returned.
     logged_exits: BTreeMap<(String, u32), Vec<u32>>,
 }
 
@@ -76,7 +78,8 @@ impl NodeSigns {
         }
     }
 
-    /// Returns the nodes in trouble, and marks their replicas as offline wherever a partition would rely on them.
+    /// Returns the nodes in trouble, and marks their replicas as offline wherever a partition would
+    /// rely on them.
     pub fn resolve(
         mut self,
         partitions: &mut [(Location, Partition)],
@@ -123,7 +126,8 @@ impl NodeSigns {
         in_sync.into_keys().collect()
     }
 
-    /// The electable replicas of a partition without a leader, or else the ISR members that the logs show to have left.
+    /// The electable replicas of a partition without a leader, or else the ISR members that the
+    /// logs show to have left.
     fn contradicted_members(&self, partition: &Partition) -> Vec<u32> {
         if partition.leader.is_none() {
             return union(&partition.isr, &partition.elr);
@@ -146,7 +150,8 @@ impl NodeSigns {
                     transcript.add_partial_node_list(*at);
                 }
             } else if node_list.is_disjoint(hosts) {
-                // Some broker described the partitions, so a list without any of them does not show which are down.
+                // Some broker described the partitions, so a list without any of them does not show
+                // which are down.
                 transcript.node_list_without_brokers.get_or_insert(*at);
             } else {
                 listed.retain(|id| node_list.contains(id));

@@ -24,8 +24,9 @@ use crate::transcript::Transcript;
 
 /// The most warnings of one [`Problem`] variant that [`ParsedInput::warn`] keeps.
 const MAX_WARNINGS: usize = 1_000;
-/// Every this many bytes of a string count as one more value towards [`InputLimit::Values`]. Long strings need the extra weight
-/// because each YAML alias or Terraform reference reads the string again.
+/// Every this many bytes of a string count as one more value towards [`InputLimit::Values`]. Long
+/// strings need the extra weight because each YAML alias or Terraform reference reads the string
+/// again.
 pub(crate) const BYTES_PER_VALUE: usize = 32;
 
 /// A kind of text that the import recognizes.
@@ -89,7 +90,8 @@ pub enum DeploymentId {
 }
 
 impl DeploymentId {
-    /// Whether the cluster may have more brokers than the input declares: a Compose file with one broker may cover only one host.
+    /// Whether the cluster may have more brokers than the input declares: a Compose file with one
+    /// broker may cover only one host.
     pub fn may_be_partial(&self, brokers: usize) -> bool {
         matches!(self, DeploymentId::Compose(_)) && brokers == 1
     }
@@ -100,8 +102,8 @@ pub struct MskResource {
     pub at: Location,
     /// The section of the input that has the resource's settings or defaults.
     pub section: Section,
-    /// The name of the MSK configuration that this resource defines or uses. Empty if the name is unknown, and `None` for a
-    /// cluster that uses no configuration.
+    /// The name of the MSK configuration that this resource defines or uses. Empty if the name is
+    /// unknown, and `None` for a cluster that uses no configuration.
     pub configuration: Option<String>,
 }
 
@@ -123,13 +125,15 @@ pub struct NodeRoles {
 #[derive(Default)]
 pub struct Profiles {
     pub activated: BTreeSet<String>,
-    /// Whether profiles are also chosen in a way that is not evaluated, such as a variable or a group.
+    /// Whether profiles are also chosen in a way that is not evaluated, such as a variable or a
+    /// group.
     pub is_undecided: bool,
     pub by_section: BTreeMap<Section, Rc<str>>,
 }
 
 impl Profiles {
-    /// The active profiles. `None` if the input activates none, or does so in a way that is not evaluated.
+    /// The active profiles. `None` if the input activates none, or does so in a way that is not
+    /// evaluated.
     pub fn active(&self) -> Option<&BTreeSet<String>> {
         (!self.is_undecided && !self.activated.is_empty()).then_some(&self.activated)
     }
@@ -140,7 +144,8 @@ impl Profiles {
 pub struct ParsedInput {
     pub formats: BTreeSet<Format>,
     pub partitions: Vec<(Location, Partition)>,
-    /// The latest index in `partitions` for each topic and partition number. Cleared once all sources are read.
+    /// The latest index in `partitions` for each topic and partition number. Cleared once all
+    /// sources are read.
     pub index: BTreeMap<(String, u32), usize>,
     /// The topics that have a header, a definition or settings.
     pub topics: BTreeMap<Rc<str>, ParsedTopic>,
@@ -158,49 +163,59 @@ pub struct ParsedInput {
     pub broker_sections: BTreeSet<Section>,
     /// The sections that hold several blocks, or several files without a separator.
     pub concatenated_sections: BTreeSet<Section>,
-    /// The keys that identify a broker's or client's config, such as `broker.id`, seen so far in each section. A repeat
-    /// suggests that several files were concatenated.
+    /// The keys that identify a broker's or client's config, such as `broker.id`, seen so far in
+    /// each section. A repeat suggests that several files were concatenated.
     pub signatures: BTreeSet<(Section, &'static str)>,
     /// The containers that run a broker and have all of its settings in their environment.
     pub containers: BTreeMap<Section, Location>,
     /// The sections that configure a dedicated controller, meaning a node without the broker role.
     pub controllers: BTreeMap<Section, Location>,
-    /// The `NEW_TOPIC_DEFAULT_KEYS` that a `KRaftController` resource omits. The import does not know the operator's
-    /// defaults for them.
+    /// The `NEW_TOPIC_DEFAULT_KEYS` that a `KRaftController` resource omits. The import does not
+    /// know the operator's defaults for them.
     pub controller_omissions: BTreeMap<&'static str, Location>,
-    /// Keys that resemble a broker setting, each with the setting that was probably meant. Their warnings wait until all
-    /// sources are read, because the warning depends on whether the section is a broker's config.
+    /// Keys that resemble a broker setting, each with the setting that was probably meant. Their
+    /// warnings wait until all sources are read, because the warning depends on whether the section
+    /// is a broker's config.
     pub lookalike_keys: Vec<(Section, Location, &'static str)>,
     /// The name of each known piece of software in the input, with its [`Software::source`].
     pub software: BTreeMap<&'static str, &'static str>,
-    /// The first line that suggests an unknown chart, wrapper, image or application, or that has an [`UncertainConfig`].
+    /// The first line that suggests an unknown chart, wrapper, image or application, or that has an
+    /// [`UncertainConfig`].
     pub unknown_software: Option<Location>,
     /// The indexes of the sources that may be a Helm chart's values.
     pub chart_sources: BTreeSet<usize>,
     pub msk_clusters: Vec<MskResource>,
     pub msk_configurations: Vec<MskResource>,
-    /// The named volumes of the current Compose file that start empty, and so cannot hold a config file.
+    /// The named volumes of the current Compose file that start empty, and so cannot hold a config
+    /// file.
     pub empty_volumes: BTreeSet<String>,
-    /// The first line that suggests a broker container takes its settings from a file, such as a mounted
-    /// `server.properties`.
+    /// The first line that suggests a broker container takes its settings from a file, such as a
+    /// mounted `server.properties`.
     pub mounted_config: Option<Location>,
-    /// The first StatefulSet without a known broker image. Its image may ignore or override the input's `server.properties`.
+    /// The first StatefulSet without a known broker image. Its image may ignore or override the
+    /// input's `server.properties`.
     pub unknown_stateful_set: Option<Location>,
-    /// The first Kubernetes workload without a known broker image. It may read a `server.properties` in a ConfigMap.
+    /// The first Kubernetes workload without a known broker image. It may read a
+    /// `server.properties` in a ConfigMap.
     pub unknown_workload: Option<Location>,
     /// Whether a ConfigMap or a Secret holds a `server.properties`.
     pub has_config_map_properties: bool,
     pub has_known_image: bool,
-    /// Whether the input has a broker's config in Kafka's own format, recognized by a key such as `node.id` or `log.dirs`.
+    /// Whether the input has a broker's config in Kafka's own format, recognized by a key such as
+    /// `node.id` or `log.dirs`.
     pub has_broker_file: bool,
-    /// Whether a setting that can change the assessment comes from a config file rather than from a tool's output.
+    /// Whether a setting that can change the assessment comes from a config file rather than from a
+    /// tool's output.
     pub has_file_settings: bool,
-    /// The lowest `inter.broker.protocol.version` or finalized `metadata.version`. The brokers' release is at least this.
+    /// The lowest `inter.broker.protocol.version` or finalized `metadata.version`. The brokers'
+    /// release is at least this.
     pub protocol_version: Option<Version>,
-    /// Whether the cluster's operator raises only `metadata.version` in an upgrade, as Strimzi does.
+    /// Whether the cluster's operator raises only `metadata.version` in an upgrade, as Strimzi
+    /// does.
     pub upgrade_leaves_elr_off: bool,
     pub racks: NodeValues,
-    /// The first `broker.rack` that may have no effect, because the import cannot tell whether it reaches the broker.
+    /// The first `broker.rack` that may have no effect, because the import cannot tell whether it
+    /// reaches the broker.
     pub unverified_rack: Option<Location>,
     pub brokers: BTreeSet<u32>,
     /// The node pools that each deployment declares, by their names.
@@ -209,7 +224,8 @@ pub struct ParsedInput {
     pub nodes: NodeSigns,
     pub transcript: Transcript,
     pub has_client: bool,
-    /// Whether a key shows that a client is Java's or librdkafka, which have the same default `acks`.
+    /// Whether a key shows that a client is Java's or librdkafka, which have the same default
+    /// `acks`.
     pub has_standard_client: bool,
     /// Whether a client's default `acks` depends on a version that the input does not show.
     pub has_ambiguous_client: bool,
@@ -221,18 +237,22 @@ pub struct ParsedInput {
     pub reports_elr: bool,
     /// The first limit that was exceeded. Nothing more is stored after that.
     pub exceeded: Option<InputLimit>,
-    /// The number of YAML, JSON and HCL values so far, for [`InputLimit::Values`]. Aliases and long strings count extra.
+    /// The number of YAML, JSON and HCL values so far, for [`InputLimit::Values`]. Aliases and long
+    /// strings count extra.
     pub values: usize,
-    /// The total replicas passed to [`ParsedInput::add_partition`], including repeated partitions, for [`InputLimit::Replicas`].
+    /// The total replicas passed to [`ParsedInput::add_partition`], including repeated partitions,
+    /// for [`InputLimit::Replicas`].
     replica_count: usize,
     last_section: Section,
-    /// The source index, scope, name and value of each implied setting, so that [`ParsedInput::add_implied_setting`] skips repeats.
+    /// The source index, scope, name and value of each implied setting, so that
+    /// [`ParsedInput::add_implied_setting`] skips repeats.
     implied_settings: BTreeSet<(usize, Scope, &'static str, String)>,
     warning_counts: HashMap<Discriminant<Problem>, usize>,
 }
 
 impl ParsedInput {
-    /// Records `limit` as exceeded if `count` is above it. Returns whether the input is still within every limit.
+    /// Records `limit` as exceeded if `count` is above it. Returns whether the input is still
+    /// within every limit.
     pub fn check_limit(&mut self, limit: InputLimit, count: usize) -> bool {
         if count > limit.max() {
             self.exceeded.get_or_insert(limit);
@@ -272,7 +292,8 @@ impl ParsedInput {
         self.add_unknown_software(at);
     }
 
-    /// The broker count of the smallest deployment. Skips those without a broker pool and those that may span more hosts.
+    /// The broker count of the smallest deployment. Skips those without a broker pool and those
+    /// that may span more hosts.
     pub fn min_declared_brokers(&self) -> Option<usize> {
         let counts = self.deployments.iter().filter_map(|(id, pools)| {
             let pools = pools.values().filter(|pool| pool.roles.is_broker);
@@ -288,8 +309,9 @@ impl ParsedInput {
         }
     }
 
-    /// Records that a topic exists, and returns the scope for its settings. If `name` is `None`, the topic gets a numbered
-    /// placeholder name, so that its settings are not mixed with another topic's.
+    /// Records that a topic exists, and returns the scope for its settings. If `name` is `None`,
+    /// the topic gets a numbered placeholder name, so that its settings are not mixed with another
+    /// topic's.
     pub fn add_topic(&mut self, name: Option<&str>, configs: ConfigVisibility) -> Scope {
         let name: Rc<str> = name.map_or_else(
             || format!("unnamed{}", self.topics.len() + 1).into(),
@@ -311,7 +333,8 @@ impl ParsedInput {
         scope
     }
 
-    /// Adds a pool of nodes to a deployment. Of two pools with the same name, the one with fewer nodes is kept.
+    /// Adds a pool of nodes to a deployment. Of two pools with the same name, the one with fewer
+    /// nodes is kept.
     pub fn add_pool(&mut self, deployment: DeploymentId, name: &str, pool: Pool) {
         self.quorum.has_combined_nodes |=
             pool.roles.is_broker && pool.roles.is_controller && pool.count > 0;
@@ -349,8 +372,9 @@ impl ParsedInput {
         }
     }
 
-    /// Adds a partition and its brokers. If tools report different states for it, all are kept with a warning, since any may be
-    /// current. A tool's output overrides log lines, and a later log line overrides an earlier one.
+    /// Adds a partition and its brokers. If tools report different states for it, all are kept with
+    /// a warning, since any may be current. A tool's output overrides log lines, and a later log
+    /// line overrides an earlier one.
     pub fn add_partition(&mut self, format: Format, at: Location, mut partition: Partition) {
         self.formats.insert(format);
         self.replica_count += partition.replicas.len();
@@ -444,8 +468,9 @@ impl ParsedInput {
         }
     }
 
-    /// Records a setting that the input implies, such as the release. Skips an invalid value, and one that the source
-    /// already implies in this scope. Unlike `add_setting`, this does not mark a format as recognized.
+    /// Records a setting that the input implies, such as the release. Skips an invalid value, and
+    /// one that the source already implies in this scope. Unlike `add_setting`, this does not mark
+    /// a format as recognized.
     pub fn add_implied_setting(
         &mut self,
         at: Location,
@@ -463,7 +488,8 @@ impl ParsedInput {
         }
     }
 
-    /// Records Kafka's default for a node that omits a setting, with the same precedence as a value in a config file.
+    /// Records Kafka's default for a node that omits a setting, with the same precedence as a value
+    /// in a config file.
     pub fn add_kafka_default(&mut self, at: Location, name: &'static str, value: &str) {
         self.add_entry(at, Layer::default(), name, value);
     }
@@ -492,8 +518,8 @@ fn resolve_placeholder<'a>(name: &str, value: &'a str) -> &'a str {
         .strip_prefix("${")
         .and_then(|rest| rest.strip_suffix('}'));
     match inner.and_then(|inner| inner.split_once(':')) {
-        // Spring reads `${NAME:-1}` as -1 and a shell reads it as 1. For `acks` these differ, so the value stays
-        // unresolved.
+        // Spring reads `${NAME:-1}` as -1 and a shell reads it as 1. For `acks` these differ, so
+        // the value stays unresolved.
         Some((_, "-1")) if name == keys::ACKS => value,
         Some((_, error)) if error.starts_with('?') => value,
         Some((_, default)) => default.strip_prefix('-').unwrap_or(default),

@@ -26,7 +26,8 @@ pub struct Partition {
     /// Confluent's observers, which stay out of the ISR by design.
     pub observers: Box<[u32]>,
     pub reassigning: bool,
-    /// Whether the state comes from broker logs. Logs may not mention every replica, so `replicas` may be incomplete.
+    /// Whether the state comes from broker logs. Logs may not mention every replica, so `replicas`
+    /// may be incomplete.
     pub from_log: bool,
 }
 
@@ -52,7 +53,8 @@ impl Partition {
         }
     }
 
-    /// The partition's name in Kafka's notation, such as `orders-0`. An unnamed topic is shown as `topic`.
+    /// The partition's name in Kafka's notation, such as `orders-0`. An unnamed topic is shown as
+    /// `topic`.
     pub fn name(&self) -> String {
         let topic = if self.topic.is_empty() {
             "topic"
@@ -92,7 +94,8 @@ impl Partition {
         offline.filter(|id| self.leader.is_some() && self.isr.contains(id))
     }
 
-    /// The state after the controller has removed the [stale members](Self::stale_members). `None` if there are none.
+    /// The state after the controller has removed the [stale members](Self::stale_members). `None`
+    /// if there are none.
     pub(crate) fn after_fencing(&self) -> Option<Partition> {
         self.stale_members().next()?;
 

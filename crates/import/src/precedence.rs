@@ -1,5 +1,5 @@
-//! Chooses among the values that the input gives one setting. If neither Kafka's nor Spring's precedence decides, the
-//! least safe value counts.
+//! Chooses among the values that the input gives one setting. If neither Kafka's nor Spring's
+//! precedence decides, the least safe value counts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,8 @@ use crate::location::Location;
 use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
 
-/// The least safe and the safest value of one setting, among those that precedence does not override.
+/// The least safe and the safest value of one setting, among those that precedence does not
+/// override.
 pub struct ValueRange<'a> {
     pub worst: &'a Entry,
     pub best: &'a Entry,
@@ -19,8 +20,8 @@ pub struct ValueRange<'a> {
     pub is_verified: bool,
 }
 
-/// Returns the range of values in force, keyed by topic and setting. The topic is `None` for a cluster-wide value. Adds a
-/// warning to `problems` for values that conflict.
+/// Returns the range of values in force, keyed by topic and setting. The topic is `None` for a
+/// cluster-wide value. Adds a warning to `problems` for values that conflict.
 pub fn resolve<'a>(
     parsed: &'a ParsedInput,
     problems: &mut Vec<(Location, Problem)>,
@@ -78,8 +79,8 @@ pub fn resolve<'a>(
         );
     }
 
-    // If producers disagree on `acks`, idempotence is dropped, so that one producer's idempotence is not combined with
-    // another's `acks=1`.
+    // If producers disagree on `acks`, idempotence is dropped, so that one producer's idempotence
+    // is not combined with another's `acks=1`.
     if let Some(ValueRange { worst, best, .. }) = ranges.get(&(None, ACKS))
         && safety_rank(worst) != safety_rank(best)
         && ranges
@@ -91,8 +92,8 @@ pub fn resolve<'a>(
     ranges
 }
 
-/// Ranks the values of a setting, least safe first. A higher min ISR counts as less safe, because it stops writes
-/// sooner.
+/// Ranks the values of a setting, least safe first. A higher min ISR counts as less safe, because
+/// it stops writes sooner.
 fn safety_rank(entry: &Entry) -> i64 {
     let value = entry.value.as_str();
     let number = match value {
@@ -111,7 +112,8 @@ fn safety_rank(entry: &Entry) -> i64 {
     }
 }
 
-/// False only if the input names the active Spring or Quarkus profiles, and they exclude this entry.
+/// False only if the input names the active Spring or Quarkus profiles, and they exclude this
+/// entry.
 fn profile_may_be_active(entry: &Entry, parsed: &ParsedInput) -> bool {
     let (Some(profiles), Some(active)) = (&entry.layer.profile, parsed.profiles.active()) else {
         return true;
@@ -199,8 +201,8 @@ fn merge_order(entry: &Entry) -> (bool, Option<u8>, bool) {
 /// For each producer, keeps the value that its framework merges last.
 fn keep_last_merged<'a>(entries: &mut Vec<&'a Entry>, parsed: &ParsedInput) {
     let is_decided = parsed.profiles.active().is_some();
-    // An active profile's file, such as `application-prod.yml`, overrides the base file, so treat all Spring sections as one
-    // application.
+    // An active profile's file, such as `application-prod.yml`, overrides the base file, so treat
+    // all Spring sections as one application.
     let has_active = is_decided && entries.iter().any(|entry| entry.layer.profile.is_some());
     let producer_of = |entry: &'a Entry| {
         let layer = &entry.layer;

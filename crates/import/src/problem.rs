@@ -9,23 +9,27 @@ use crate::keys::{ACKS, MIN_ISR};
 pub enum UncertainConfig {
     /// The settings have the wrong type, such as a string where the software expects a map.
     WrongType,
-    /// A map has the same key twice, or two keys of which one overrides the other, so some settings may be dropped.
+    /// A map has the same key twice, or two keys of which one overrides the other, so some settings
+    /// may be dropped.
     CompetingKeys,
     /// The image's Kafka release suggests a Helm chart that predates this key and would ignore it.
     NewerKey,
     /// A Kubernetes resource whose status shows that it has not been applied.
     NotReady,
-    /// An MSK configuration that no cluster uses, or an MSK cluster without a configuration next to a cluster that has one.
+    /// An MSK configuration that no cluster uses, or an MSK cluster without a configuration next to
+    /// a cluster that has one.
     Unattached,
     /// An MSK cluster uses a configuration, or a revision of one, that is not in the input.
     UnseenConfiguration,
-    /// The image may ignore `controller.quorum.voters`, so that each node forms its own quorum. Debezium's does from 3.4.
+    /// The image may ignore `controller.quorum.voters`, so that each node forms its own quorum.
+    /// Debezium's does from 3.4.
     OwnQuorum,
     /// Bitnami's image runs a controller of a dynamic quorum without `KAFKA_INITIAL_CONTROLLERS`.
     NoInitialControllers,
 }
 
-/// Something in the input that was skipped, is doubtful or is dangerous. It never quotes a line, which may hold secrets.
+/// Something in the input that was skipped, is doubtful or is dangerous. It never quotes a line,
+/// which may hold secrets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Problem {
     /// A setting's name and its invalid value, masked if it could be a secret.
@@ -89,12 +93,14 @@ pub enum Problem {
     EphemeralStorage,
     /// The number of brokers, and a replication factor that exceeds it.
     TooFewBrokers(usize, usize),
-    /// An internal topic needs more brokers than exist. Holds the topic, the number of brokers and the replication factor.
+    /// An internal topic needs more brokers than exist. Holds the topic, the number of brokers and
+    /// the replication factor.
     TooFewForInternal(String, usize, usize),
-    /// A Compose file has one broker, but a topic needs this many brokers. The others are assumed to run on other hosts.
+    /// A Compose file has one broker, but a topic needs this many brokers. The others are assumed
+    /// to run on other hosts.
     OtherBrokersAssumed(usize),
-    /// An internal topic of a component such as Connect has one replica. The string is the prefix of the topic's settings,
-    /// such as `config.storage`.
+    /// An internal topic of a component such as Connect has one replica. The string is the prefix
+    /// of the topic's settings, such as `config.storage`.
     SingleReplica(String),
     NoQuorumLeader,
     /// The controller quorum has only this many voters, so losing one loses the majority.
@@ -138,7 +144,8 @@ impl Problem {
         )
     }
 
-    /// The setting whose value could not be read because of this problem, such as `acks` for `acks=${ACKS}`.
+    /// The setting whose value could not be read because of this problem, such as `acks` for
+    /// `acks=${ACKS}`.
     pub(crate) fn unread_setting(&self) -> Option<&str> {
         match self {
             Problem::Unresolved(name)

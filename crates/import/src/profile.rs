@@ -1,4 +1,5 @@
-//! The settings that a group of partitions share, with the plausible values of those that are unknown.
+//! The settings that a group of partitions share, with the plausible values of those that are
+//! unknown.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +14,8 @@ use crate::partition::{Partition, ids};
 /// The settings that a group of partitions share.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Profile {
-    /// The settings, with the first partition's replicas. Invalid if there are more than the model supports.
+    /// The settings, with the first partition's replicas. Invalid if there are more than the model
+    /// supports.
     pub query: SettingOverrides,
     pub replicas: usize,
     /// The configured `min.insync.replicas`; the highest if brokers disagree.
@@ -60,7 +62,8 @@ impl Profile {
     /// durable, for [`highwater_checker::LossChecks`]. An unknown `acks`, for example, gets the
     /// override `acks=all`. The release and unclean election are never overridden.
     ///
-    /// Returns `None` if the replication factor is unknown or the simulator does not support the settings.
+    /// Returns `None` if the replication factor is unknown or the simulator does not support the
+    /// settings.
     pub fn loss_check_settings(&self) -> Option<(SettingOverrides, SettingOverrides)> {
         let mut weakest = self.query.clone();
         if self.lowest_min_isr < self.min_isr {
@@ -69,7 +72,8 @@ impl Profile {
 
         let all_replicas = self.replicas.to_string();
         let mut changes = vec![(ACKS, "all"), (MIN_ISR, all_replicas.as_str()), (ELR, "on")];
-        // With unclean election on, ZooKeeper is less durable: it elects out-of-sync replicas, and KRaft before 3.9 may not.
+        // With unclean election on, ZooKeeper is less durable: it elects out-of-sync replicas, and
+        // KRaft before 3.9 may not.
         if self.is_unknown(CONTROLLER) && weakest.value(UNCLEAN) == "true" {
             weakest.set(CONTROLLER, "zookeeper");
             changes.push((CONTROLLER, "kraft"));
@@ -111,8 +115,8 @@ impl Profile {
         variants
     }
 
-    /// The unknown settings that can flip a check's result when no other setting changes. `results` holds the check's result
-    /// for each of the [`Profile::variants`], in order.
+    /// The unknown settings that can flip a check's result when no other setting changes. `results`
+    /// holds the check's result for each of the [`Profile::variants`], in order.
     pub(crate) fn deciding_settings(&self, results: &[bool]) -> BTreeSet<&str> {
         let variants = self.variants();
         let with = |wanted| {

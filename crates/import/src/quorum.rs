@@ -1,4 +1,5 @@
-//! The controller quorum: its voters, their state, and whether a majority remains when nodes go down.
+//! The controller quorum: its voters, their state, and whether a majority remains when nodes go
+//! down.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,32 +21,37 @@ pub const MIN_VOTERS: usize = 3;
 pub enum Majority {
     /// No more than half of the voters run.
     Lost,
-    /// The majority depends on a voter that may be down. See `Quorum::behind` and `Quorum::suspects`.
+    /// The majority depends on a voter that may be down. See `Quorum::behind` and
+    /// `Quorum::suspects`.
     InDoubt,
     /// The majority cannot be counted, because the input does not say which nodes are voters.
     Uncounted,
-    /// More than half of the voters run. Also assumed if nothing in the input suggests that a broker is a voter.
+    /// More than half of the voters run. Also assumed if nothing in the input suggests that a
+    /// broker is a voter.
     Kept,
 }
 
-/// The controller quorum's state as parsed from the input. The voters' ids are stored separately, in the [`VOTERS`] setting.
+/// The controller quorum's state as parsed from the input. The voters' ids are stored separately,
+/// in the [`VOTERS`] setting.
 #[derive(Default)]
 pub struct ParsedQuorum {
     /// Whether the output of `kafka-metadata-quorum.sh` in the input lists the voters.
     pub is_described: bool,
     /// Whether `kafka-metadata-quorum.sh describe --replication` shows a voter as behind.
     pub names_lagging_voter: bool,
-    /// The quorum leaders that have a lagging follower, according to `kafka-metadata-quorum.sh describe --status`, which does
-    /// not name the follower. `None` stands for a leader whose id is missing from the output.
+    /// The quorum leaders that have a lagging follower, according to
+    /// `kafka-metadata-quorum.sh describe --status`, which does not name the follower. `None`
+    /// stands for a leader whose id is missing from the output.
     pub leaders_with_lag: BTreeSet<Option<u32>>,
-    /// The longest `controller.quorum.bootstrap.servers` list: its line and its number of addresses. The number is 0 if the
-    /// value is a variable.
+    /// The longest `controller.quorum.bootstrap.servers` list: its line and its number of
+    /// addresses. The number is 0 if the value is a variable.
     pub bootstrap: Option<(Location, usize)>,
     /// The `process.roles` of each node.
     pub roles: NodeValues,
     /// Whether any node is both broker and controller.
     pub has_combined_nodes: bool,
-    /// Whether a deployment's controller count or a dynamic quorum's settings suggest fewer than [`MIN_VOTERS`] voters.
+    /// Whether a deployment's controller count or a dynamic quorum's settings suggest fewer than
+    /// [`MIN_VOTERS`] voters.
     pub may_be_small: bool,
     /// The number of controllers in the smallest deployment that has any.
     pub controller_count: Option<usize>,
@@ -68,21 +74,26 @@ pub struct Quorum {
     /// The voters' node ids. Empty if the input does not name them.
     pub voters: Vec<u32>,
     pub down: Vec<u32>,
-    /// The voters that are not known to be down but may be, because they have some other [`NodeTrouble`].
+    /// The voters that are not known to be down but may be, because they have some other
+    /// [`NodeTrouble`].
     pub behind: Vec<u32>,
     /// The part of `behind` whose sign is not a lag in the quorum, but for example a shrunk ISR.
     pub(crate) without_lag: Vec<u32>,
-    /// The followers of a leader that reports lag without naming the lagging voter. At least one of them is behind.
+    /// The followers of a leader that reports lag without naming the lagging voter. At least one of
+    /// them is behind.
     pub suspects: Vec<u32>,
-    /// Whether the input has `kafka-metadata-quorum.sh` output that lists the voters. Without it, their lag is unknown.
+    /// Whether the input has `kafka-metadata-quorum.sh` output that lists the voters. Without it,
+    /// their lag is unknown.
     pub shows_lag: bool,
     /// The number of controllers that a deployment's files define.
     pub(crate) controller_count: Option<usize>,
     /// Whether the cluster may use KRaft, and so have a quorum.
     pub(crate) may_exist: bool,
-    /// The brokers that are down or behind. Set only if some brokers are also voters but the input does not say which.
+    /// The brokers that are down or behind. Set only if some brokers are also voters but the input
+    /// does not say which.
     absent_brokers: Option<Vec<u32>>,
-    /// Whether the quorum may have fewer than [`MIN_VOTERS`] voters. Always false if `voters` lists them.
+    /// Whether the quorum may have fewer than [`MIN_VOTERS`] voters. Always false if `voters` lists
+    /// them.
     may_be_small: bool,
 }
 
@@ -114,7 +125,8 @@ impl Quorum {
             return quorum;
         }
 
-        // `describe --status` reports lag without naming the voter. Suspect every follower, unless `--replication` named one.
+        // `describe --status` reports lag without naming the voter. Suspect every follower, unless
+        // `--replication` named one.
         let follows = |id: &u32| {
             !facts.names_lagging_voter
                 && facts
@@ -140,7 +152,8 @@ impl Quorum {
         quorum
     }
 
-    /// Whether the quorum keeps its majority if `nodes` go down, in addition to the voters that are down already.
+    /// Whether the quorum keeps its majority if `nodes` go down, in addition to the voters that are
+    /// down already.
     pub fn majority_without(&self, nodes: &[u32]) -> Majority {
         if self.voters.is_empty() {
             return self.majority_with_unlisted_voters(nodes);
@@ -154,7 +167,8 @@ impl Quorum {
         };
         let current = || remaining().filter(|id| !self.behind.contains(id));
 
-        // Cap the suspects at a minority of the voters, because the leader that reported the lag had a live majority.
+        // Cap the suspects at a minority of the voters, because the leader that reported the lag
+        // had a live majority.
         let suspects = current().filter(|id| self.suspects.contains(id)).count();
         let suspects = suspects.min(self.voters.len() - needed);
         // That majority still holds unless `nodes` includes a voter.
@@ -170,8 +184,9 @@ impl Quorum {
         }
     }
 
-    /// [`Quorum::majority_without`] for an input that does not list the voters. With combined broker-controller nodes, any
-    /// broker may be a voter. A quorum of three or more is then certain to survive one absent broker, but not two.
+    /// [`Quorum::majority_without`] for an input that does not list the voters. With combined
+    /// broker-controller nodes, any broker may be a voter. A quorum of three or more is then
+    /// certain to survive one absent broker, but not two.
     fn majority_with_unlisted_voters(&self, nodes: &[u32]) -> Majority {
         let (Some(absent), [first, ..]) = (&self.absent_brokers, nodes) else {
             return Majority::Kept;

@@ -1,7 +1,7 @@
 //! Extracts facts from text in which several formats may be mixed.
 //!
-//! The readers run from the most distinctive format to the least. Each one blanks the lines it has used, and the last
-//! warns about remaining lines that look relevant.
+//! The readers run from the most distinctive format to the least. Each one blanks the lines it has
+//! used, and the last warns about remaining lines that look relevant.
 
 mod attachment;
 mod blocks;

@@ -43,7 +43,8 @@ impl BrokerReport {
     }
 }
 
-/// The result of an import: the settings and cluster state that were read or assumed, and the simulated effects of outages.
+/// The result of an import: the settings and cluster state that were read or assumed, and the
+/// simulated effects of outages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportReport {
     /// The names of the sources.
@@ -66,16 +67,20 @@ pub struct ImportReport {
     pub cluster: Cluster,
     /// The topics that were left out at the user's request, sorted.
     pub ignored: Vec<String>,
-    /// The settings that can change the answer, have an unreadable value in the input, and were not set by the user.
+    /// The settings that can change the answer, have an unreadable value in the input, and were not
+    /// set by the user.
     pub unread_settings: Vec<String>,
     pub basis: AssessmentBasis,
-    /// The images, charts and libraries recognized in the input, as (name, reference to the code or docs for its behaviour).
+    /// The images, charts and libraries recognized in the input, as (name, reference to the code or
+    /// docs for its behaviour).
     pub software: Vec<(String, String)>,
-    /// The first line that suggests an unknown chart, wrapper, image or application, or config that may not take effect.
+    /// The first line that suggests an unknown chart, wrapper, image or application, or config that
+    /// may not take effect.
     pub unknown_software: Option<Location>,
     /// The indexes of the sources that may be a Helm chart's values.
     pub chart_sources: Vec<usize>,
-    /// The settings that the assessment uses, although the import cannot tell whether they reach Kafka.
+    /// The settings that the assessment uses, although the import cannot tell whether they reach
+    /// Kafka.
     pub unverified_settings: Vec<String>,
     /// The effect of losing each zone, worst first. These results do not affect `assessment`.
     pub zones: Vec<ZoneLoss>,
@@ -102,7 +107,8 @@ impl ImportReport {
             .map(|index| self.findings[*index].partition.name())
     }
 
-    /// The partitions with this status that the input describes. Excludes the examples generated for undescribed topics.
+    /// The partitions with this status that the input describes. Excludes the examples generated
+    /// for undescribed topics.
     pub fn described_partitions_with_status(
         &self,
         status: Status,
@@ -117,8 +123,8 @@ impl ImportReport {
         described_partitions(&self.findings).next().is_some()
     }
 
-    /// A scenario script, without a title, in which `brokers` go down. With no brokers it shows the partition as it is.
-    /// `None` if the partition cannot be simulated.
+    /// A scenario script, without a title, in which `brokers` go down. With no brokers it shows the
+    /// partition as it is. `None` if the partition cannot be simulated.
     pub fn script(
         &self,
         finding: &PartitionHealth,
@@ -127,7 +133,8 @@ impl ImportReport {
     ) -> Option<String> {
         let settings = self.profiles.get(finding.profile)?.query.settings().ok()?;
 
-        // A checkpoint file does not name its partition, so it is used only if the report has exactly one partition.
+        // A checkpoint file does not name its partition, so it is used only if the report has
+        // exactly one partition.
         let epochs: &[_] = match &self.epochs {
             Some((_, epochs)) if self.findings.len() == 1 => epochs,
             _ => &[],

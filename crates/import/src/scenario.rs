@@ -1,4 +1,5 @@
-//! Turns a partition's state and an outage into a scenario. The analysis runs it, and links open it in the lab.
+//! Turns a partition's state and an outage into a scenario. The analysis runs it, and links open it
+//! in the lab.
 
 use highwater_core::kafka::ids::{BrokerId, LeaderEpoch, Millis, Offset};
 use highwater_core::kafka::settings::{Acks, Settings};
@@ -26,8 +27,9 @@ pub enum Outage {
     Crash,
 }
 
-/// Builds a scenario that writes a record, takes `brokers` down and writes another. It has only one write if none of
-/// `brokers` hosts a running replica. `None` if the partition is inconsistent or outside the model's limits.
+/// Builds a scenario that writes a record, takes `brokers` down and writes another. It has only one
+/// write if none of `brokers` hosts a running replica. `None` if the partition is inconsistent or
+/// outside the model's limits.
 pub(crate) fn build(
     partition: &Partition,
     settings: &Settings,
@@ -75,7 +77,8 @@ fn start(partition: &Partition, settings: &Settings, epochs: &[(u32, u64)]) -> S
         let older = epochs
             .array_windows()
             .map(|[(epoch, start), (_, end)]| (LeaderEpoch(*epoch), end - start));
-        // In a partition without a leader, every electable replica must be down, or it would have been elected.
+        // In a partition without a leader, every electable replica must be down, or it would have
+        // been elected.
         let may_lead = role != ReplicaRole::Lagging
             || settings.unclean_leader_election
             || partition.last_known_elr.contains(&broker);
@@ -132,7 +135,8 @@ fn steps(start: &Start, settings: &Settings, outage: Outage, brokers: &[u32]) ->
         action,
     };
 
-    // Without acks=all, the worst moment for a crash is between the leader's append and the next fetch.
+    // Without acks=all, the worst moment for a crash is between the leader's append and the next
+    // fetch.
     let races_fetch = outage == Outage::Crash
         && settings.acks != Acks::All
         && start.leader.is_some_and(|leader| failing.contains(&leader));

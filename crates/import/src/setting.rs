@@ -11,7 +11,8 @@ use crate::location::Location;
 pub enum Target {
     /// The value for brokers and clients. Topics that set their own keep it.
     Cluster,
-    /// The topic overrides that share this value in the input, such as every topic with `min.insync.replicas=1` for `"1"`.
+    /// The topic overrides that share this value in the input, such as every topic with
+    /// `min.insync.replicas=1` for `"1"`.
     Topics(String),
     /// The cluster-wide value and every topic's override.
     Everywhere,
@@ -65,9 +66,11 @@ pub enum Origin {
 pub struct SettingRow {
     /// Kafka's name for the setting.
     pub name: String,
-    /// The value in force, as Kafka spells it. With [`Origin::Unknown`], it is only one of the plausible values.
+    /// The value in force, as Kafka spells it. With [`Origin::Unknown`], it is only one of the
+    /// plausible values.
     pub value: String,
-    /// The source of the value. If several topics share the row, it is the source of the first topic's value.
+    /// The source of the value. If several topics share the row, it is the source of the first
+    /// topic's value.
     pub origin: Origin,
     /// The target of an edit that changes this row.
     pub target: Target,

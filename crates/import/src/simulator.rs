@@ -1,4 +1,5 @@
-//! Runs the model once for each shape of partition, outage and plausible value of the unknown settings.
+//! Runs the model once for each shape of partition, outage and plausible value of the unknown
+//! settings.
 //!
 //! A `profile` is the index of a group of partitions with the same settings. A variant is one
 //! combination of values for its unknown settings; the first has those that the report shows.
@@ -17,10 +18,12 @@ use crate::partition::{Partition, ReplicaRole};
 use crate::profile::Profile;
 use crate::scenario::{self, Outage};
 
-/// The producer's request and delivery timeout. It only decides how long a run waits for a write that cannot succeed.
+/// The producer's request and delivery timeout. It only decides how long a run waits for a write
+/// that cannot succeed.
 const WRITE_TIMEOUT: Millis = Millis(2_000);
 
-/// Omits broker ids and replica order, so that partitions which differ only in those share a cached result.
+/// Omits broker ids and replica order, so that partitions which differ only in those share a cached
+/// result.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct SimulationKey {
     profile: usize,
@@ -42,7 +45,8 @@ pub struct Simulator<'a> {
     /// For each profile, the settings of each variant, if the model supports them.
     settings: Vec<Vec<Option<Settings>>>,
     effects: BTreeMap<SimulationKey, Rc<[OutageEffect]>>,
-    /// The checks whose outcome depended on an unknown setting: the profile's index, and one outcome per [`Profile::variants`].
+    /// The checks whose outcome depended on an unknown setting: the profile's index, and one
+    /// outcome per [`Profile::variants`].
     disagreements: BTreeSet<(usize, Vec<bool>)>,
 }
 
@@ -60,7 +64,8 @@ impl<'a> Simulator<'a> {
         self.effects.values().map(|effects| effects.len()).sum()
     }
 
-    /// The effect of an outage of `brokers` on the partition, for each of the [`Profile::variants`] of its profile.
+    /// The effect of an outage of `brokers` on the partition, for each of the [`Profile::variants`]
+    /// of its profile.
     pub fn run(
         &mut self,
         profile: usize,
@@ -72,7 +77,8 @@ impl<'a> Simulator<'a> {
             return self.run_cached(profile, partition, outage, brokers);
         };
 
-        // A broker that counts as down may still run and lead, so the worse of the two states decides.
+        // A broker that counts as down may still run and lead, so the worse of the two states
+        // decides.
         let mut listed = partition.clone();
         listed.offline.retain(|id| !partition.isr.contains(id));
         let [fenced, listed] =
@@ -123,7 +129,8 @@ impl<'a> Simulator<'a> {
         Rc::clone(effects)
     }
 
-    /// Whether a crash of the leader at the worst moment can lose a record. `None` if the variants differ.
+    /// Whether a crash of the leader at the worst moment can lose a record. `None` if the variants
+    /// differ.
     pub fn loses_record(&mut self, profile: usize) -> Option<bool> {
         let own = &self.profiles[profile];
         let effects = for_each_variant(&self.settings[profile], |settings| {
@@ -143,8 +150,9 @@ impl<'a> Simulator<'a> {
         self.record_and_merge_results(profile, losses)
     }
 
-    /// Takes one result per combination of the profile's unknown settings, and returns the result if all agree. Otherwise
-    /// returns `None` and records the disagreement for [`Self::deciding_settings`].
+    /// Takes one result per combination of the profile's unknown settings, and returns the result
+    /// if all agree. Otherwise returns `None` and records the disagreement for
+    /// [`Self::deciding_settings`].
     pub fn record_and_merge_results(
         &mut self,
         profile: usize,
@@ -176,8 +184,8 @@ fn variant_settings(profile: &Profile) -> Vec<Option<Settings>> {
     let settings = |changes: Vec<(&str, &str)>| {
         let query: highwater_checker::SettingOverrides = base.pairs().chain(changes).collect();
         let settings = query.settings().ok()?;
-        // Retries never change the `OutageEffect`, and retrying against an offline partition would be most of a run's
-        // cost.
+        // Retries never change the `OutageEffect`, and retrying against an offline partition would
+        // be most of a run's cost.
         Some(Settings {
             retries: 0,
             idempotence: false,
@@ -208,18 +216,21 @@ fn for_each_variant(
     effects.into()
 }
 
-/// Simulates a crash of the leader at the moment when the fewest replicas have an acknowledged record.
+/// Simulates a crash of the leader at the moment when the fewest replicas have an acknowledged
+/// record.
 fn worst_leader_crash(mut settings: Settings) -> OutageEffect {
     let mut partition = Partition::healthy("", settings.replicas.len());
     if settings.acks == Acks::All {
-        // In the worst case, only the followers that min ISR requires have the record, and they have since left the
-        // ISR. They are taken from the end of the replica list, so an unclean election prefers the others.
+        // In the worst case, only the followers that min ISR requires have the record, and they
+        // have since left the ISR. They are taken from the end of the replica list, so an unclean
+        // election prefers the others.
         let followers = partition.isr.split_off(1).into_iter().rev();
         partition.elr = followers
             .take(settings.min_insync_replicas.saturating_sub(1) as usize)
             .collect();
     } else {
-        // Min ISR does not protect these writes, and falling below it would be reported instead of the loss.
+        // Min ISR does not protect these writes, and falling below it would be reported instead of
+        // the loss.
         settings.min_insync_replicas = 1;
     }
     simulate(&partition, &settings, Outage::Crash, &[1])
@@ -263,8 +274,9 @@ fn run_and_classify(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
     }
 }
 
-/// Whether the partition ends below min ISR. Reruns the scenario with acks=all, since only then does `sim::verdict` report it.
-/// Min ISR matters with any acks: the topic may have other producers, and since Kafka 3.7 the HW stops advancing below it.
+/// Whether the partition ends below min ISR. Reruns the scenario with acks=all, since only then
+/// does `sim::verdict` report it. Min ISR matters with any acks: the topic may have other
+/// producers, and since Kafka 3.7 the HW stops advancing below it.
 fn rejects_acks_all(scenario: &Scenario) -> bool {
     let mut scenario = scenario.clone();
     scenario.settings.acks = Acks::All;

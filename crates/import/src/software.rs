@@ -1,7 +1,9 @@
-//! The images, operators, charts and frameworks that the import recognizes, and where each one reads Kafka settings.
+//! The images, operators, charts and frameworks that the import recognizes, and where each one
+//! reads Kafka settings.
 //!
-//! A config file can be "safe" only if it belongs to a [`Software`] defined here, and that software reads every key that
-//! decides the answer. Paths are [`keys::dotted`], start at the root of the software's own document, and may contain `*`.
+//! A config file can be "safe" only if it belongs to a [`Software`] defined here, and that software
+//! reads every key that decides the answer. Paths are [`keys::dotted`], start at the root of the
+//! software's own document, and may contain `*`.
 
 use wildmatch::WildMatch;
 
@@ -24,11 +26,14 @@ pub struct Software {
     texts: PathPatterns,
     /// The paths in `configs` where the software expects a list of lines instead of a map.
     lists: PathPatterns,
-    /// The full paths of the software's own keys for broker and topic settings, such as `spec.replicas`.
+    /// The full paths of the software's own keys for broker and topic settings, such as
+    /// `spec.replicas`.
     keys: PathPatterns,
-    /// The full paths of the software's own keys for client settings, such as `spring.kafka.producer.acks`.
+    /// The full paths of the software's own keys for client settings, such as
+    /// `spring.kafka.producer.acks`.
     client_keys: PathPatterns,
-    /// The prefixes of a Java client's settings, such as `producer.override` in `producer.override.acks`.
+    /// The prefixes of a Java client's settings, such as `producer.override` in
+    /// `producer.override.acks`.
     client_configs: PathPatterns,
     /// The paths of the maps that define a topic.
     topics: PathPatterns,
@@ -42,13 +47,16 @@ pub struct Software {
     ignores: PathPatterns,
     /// The software's defaults that differ from Kafka's, as names and values.
     pub defaults: &'static [(&'static str, &'static str)],
-    /// Whether a broker setting that is in neither the input nor `defaults` gets Kafka's default. If false, it is unknown.
+    /// Whether a broker setting that is in neither the input nor `defaults` gets Kafka's default.
+    /// If false, it is unknown.
     pub has_kafka_defaults: bool,
-    /// Substrings that identify the application's files. One match is enough. An empty list matches every file.
+    /// Substrings that identify the application's files. One match is enough. An empty list matches
+    /// every file.
     markers: &'static [&'static str],
 }
 
-/// Whether the software reads a key as a setting or ignores it. `Unknown` if this module has no rule for the key.
+/// Whether the software reads a key as a setting or ignores it. `Unknown` if this module has no
+/// rule for the key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyUsage {
     Read,
@@ -110,7 +118,8 @@ pub const TOOLS: Software = Software {
     ..EMPTY_BASE
 };
 
-/// A broker's container that reads the user's `server.properties` instead of its environment variables.
+/// A broker's container that reads the user's `server.properties` instead of its environment
+/// variables.
 pub const CUSTOM_CONFIG_CONTAINER: Software = Software {
     name: "A container with its own server.properties",
     source: "apache/kafka: Kafka.getPropsFromArgs; bitnami/charts: README.md, \"To 24.0.0\"",
@@ -119,8 +128,8 @@ pub const CUSTOM_CONFIG_CONTAINER: Software = Software {
     ..EMPTY_BASE
 };
 
-/// A ConfigMap, a Secret, or a container without a known image. It reads no settings itself, but may pass files and
-/// variables to one of the [`APPLICATIONS`].
+/// A ConfigMap, a Secret, or a container without a known image. It reads no settings itself, but
+/// may pass files and variables to one of the [`APPLICATIONS`].
 pub const PASS_THROUGH_RESOURCE: Software = EMPTY_BASE;
 
 // Images
@@ -191,7 +200,8 @@ pub const BITNAMI_IMAGE_4: Software = Software {
     ..BITNAMI_IMAGE_3
 };
 
-/// Confluent's and Debezium's Connect images. They turn `CONNECT_*` variables into a worker's settings.
+/// Confluent's and Debezium's Connect images. They turn `CONNECT_*` variables into a worker's
+/// settings.
 pub const CONNECT_IMAGE: Software = Software {
     name: "Confluent's and Debezium's Connect images",
     source: "confluentinc/kafka-images; debezium/container-images: docker-entrypoint.sh",
@@ -241,7 +251,8 @@ pub const STRIMZI_BRIDGE: Software = Software {
     ..EMPTY_BASE
 };
 
-/// Confluent's operator. It generates broker settings itself, so an omitted setting may not have Kafka's default.
+/// Confluent's operator. It generates broker settings itself, so an omitted setting may not have
+/// Kafka's default.
 pub const CONFLUENT_OPERATOR: Software = Software {
     name: "Confluent for Kubernetes",
     source: "confluentinc/confluent-kubernetes-examples",
@@ -252,7 +263,8 @@ pub const CONFLUENT_OPERATOR: Software = Software {
     ..EMPTY_BASE
 };
 
-/// The replication factors that Confluent's operator sets for one or two brokers. None are known for a larger cluster.
+/// The replication factors that Confluent's operator sets for one or two brokers. None are known
+/// for a larger cluster.
 pub fn confluent_operator_defaults(brokers: usize) -> &'static [(&'static str, &'static str)] {
     match brokers {
         ..3 => &[
@@ -336,7 +348,8 @@ pub const BITNAMI_CHART_32: Software = Software {
     ..BITNAMI_CHART_BASE
 };
 
-/// Bitnami's Helm chart before version 32 with the `config` value set, which replaces the generated `server.properties`.
+/// Bitnami's Helm chart before version 32 with the `config` value set, which replaces the generated
+/// `server.properties`.
 pub const BITNAMI_CHART_CUSTOM_PROPERTIES: Software = Software {
     name: "Bitnami's chart with its own config",
     configs: &[
@@ -369,7 +382,8 @@ pub const MSK: Software = Software {
     ..EMPTY_BASE
 };
 
-/// MSK's defaults for a cluster that spans `zones` availability zones. Pass `is_tiered` as true for Express brokers too.
+/// MSK's defaults for a cluster that spans `zones` availability zones. Pass `is_tiered` as true for
+/// Express brokers too.
 pub fn msk_defaults(zones: usize, is_tiered: bool) -> Vec<(&'static str, &'static str)> {
     let mut defaults = vec![(keys::UNCLEAN, if is_tiered { "false" } else { "true" })];
     match zones {
@@ -401,7 +415,8 @@ pub const AIVEN_TOPIC: Software = Software {
     ..EMPTY_BASE
 };
 
-/// A Terraform topic on Confluent Cloud, with that service's defaults. Its replication factor cannot be changed.
+/// A Terraform topic on Confluent Cloud, with that service's defaults. Its replication factor
+/// cannot be changed.
 pub const CONFLUENT_CLOUD_TOPIC: Software = Software {
     name: "Terraform's confluent_kafka_topic",
     source: "confluentinc/terraform-provider-confluent: confluent_kafka_topic.md; \
@@ -414,7 +429,8 @@ pub const CONFLUENT_CLOUD_TOPIC: Software = Software {
 
 // Clients and frameworks
 
-/// The client software that may read a key that its host does not, such as `SPRING_KAFKA_PRODUCER_ACKS` in a container.
+/// The client software that may read a key that its host does not, such as
+/// `SPRING_KAFKA_PRODUCER_ACKS` in a container.
 pub const APPLICATIONS: [&Software; 8] = [
     &SPRING,
     &SPRING_CLOUD_STREAM,
@@ -449,8 +465,9 @@ const SPRING: Software = Software {
     ..EMPTY_BASE
 };
 
-/// Spring Cloud Stream. `defaults` omits `acks`: it is 1 up to 5.0.1 and `all` later, and the files do not show the version.
-/// Keys under a named binder's `environment` are not listed, because they do not apply to the other binders.
+/// Spring Cloud Stream. `defaults` omits `acks`: it is 1 up to 5.0.1 and `all` later, and the files
+/// do not show the version. Keys under a named binder's `environment` are not listed, because they
+/// do not apply to the other binders.
 const SPRING_CLOUD_STREAM: Software = Software {
     name: "Spring Cloud Stream",
     source: "spring-cloud/spring-cloud-stream: KafkaBinderConfigurationProperties, BindingUtils",
@@ -532,7 +549,8 @@ pub const CLIENT_LIBRARIES: Software = Software {
     ..EMPTY_BASE
 };
 
-/// A key in the input and the Kafka setting that it may set, such as `KAFKA_MIN_INSYNC_REPLICAS` and `min.insync.replicas`.
+/// A key in the input and the Kafka setting that it may set, such as `KAFKA_MIN_INSYNC_REPLICAS`
+/// and `min.insync.replicas`.
 pub struct InputKey<'a> {
     /// The path of the map or string that holds the key.
     pub parent: &'a str,
@@ -576,7 +594,8 @@ impl Software {
             };
         }
 
-        // Kafka has no topic config named `replication.factor`, so software that defines topics needs its own key for it.
+        // Kafka has no topic config named `replication.factor`, so software that defines topics
+        // needs its own key for it.
         let is_config = key.setting != keys::REPLICATION_FACTOR || self.topics.is_empty();
         if key.text == key.setting && is_config && self.expects_config_at(key.parent) {
             return KeyUsage::Read;
@@ -606,7 +625,8 @@ impl Software {
         matches_any(self.configs, path)
     }
 
-    /// The type that the software expects for the settings at this path. `None` if it expects no settings there.
+    /// The type that the software expects for the settings at this path. `None` if it expects no
+    /// settings there.
     pub fn expected_value_type(&self, path: &str) -> Option<ValueType> {
         let types = [
             (self.texts, ValueType::Text),
@@ -623,7 +643,8 @@ impl Software {
         matches_any(self.topics, path)
     }
 
-    /// Whether a file with this text may belong to the application. Always true for an application without `markers`.
+    /// Whether a file with this text may belong to the application. Always true for an application
+    /// without `markers`.
     pub fn matches_markers(&self, text: &str) -> bool {
         self.markers.is_empty() || self.markers.iter().any(|marker| text.contains(marker))
     }

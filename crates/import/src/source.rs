@@ -30,7 +30,8 @@ pub enum ImportError {
     /// The text contains no supported format.
     #[error("no supported format was recognized")]
     Unrecognized,
-    /// A format was recognized, but nothing in it was valid. These are the source, line and kind of the first problem.
+    /// A format was recognized, but nothing in it was valid. These are the source, line and kind of
+    /// the first problem.
     #[error("line {} is invalid", .1.line)]
     Invalid(String, Location, Problem),
 }

@@ -13,7 +13,8 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 
 const MAX_EXAMPLES: usize = 3;
-/// Above this limit, down or out-of-sync brokers are grouped in [`CommonCause::ManyBehind`] to keep the summary short.
+/// Above this limit, down or out-of-sync brokers are grouped in [`CommonCause::ManyBehind`] to keep
+/// the summary short.
 const MAX_BROKERS_REPORTED_SEPARATELY: usize = 2;
 
 /// A cause that several findings share.
@@ -23,17 +24,22 @@ pub enum CommonCause {
     EarlierOutput,
     /// A broker that counts as down, the reason, and the number of ISRs that still list it.
     StillListed(u32, NodeTrouble, usize),
-    /// A broker that is down, and the number of partitions in which it is offline or outside the ISR.
+    /// A broker that is down, and the number of partitions in which it is offline or outside the
+    /// ISR.
     Down(u32, usize),
     /// A broker that is not known to be down, and the number of ISRs that it is missing from.
     Behind(u32, usize),
-    /// Down or out-of-sync brokers that are too many to report separately. Those in the most at-risk partitions come first.
+    /// Down or out-of-sync brokers that are too many to report separately. Those in the most
+    /// at-risk partitions come first.
     ManyBehind(Vec<u32>),
-    /// The brokers that hold Confluent's observers. Given only if no partition is at risk, to explain their short ISRs.
+    /// The brokers that hold Confluent's observers. Given only if no partition is at risk, to
+    /// explain their short ISRs.
     Observers(Vec<u32>),
-    /// The at-risk topics that have one replica, sorted. An empty name means topics that are yet to be created.
+    /// The at-risk topics that have one replica, sorted. An empty name means topics that are yet to
+    /// be created.
     SingleReplica(Vec<String>),
-    /// The at-risk topics, sorted, whose min ISR requires every replica, such as min ISR 3 with replication factor 3.
+    /// The at-risk topics, sorted, whose min ISR requires every replica, such as min ISR 3 with
+    /// replication factor 3.
     NoSpareReplica(Vec<String>),
     /// The number of at-risk partitions in which the shutdown stops two or more in-sync replicas.
     StoppedTogether(usize),
@@ -45,17 +51,21 @@ pub enum CommonCause {
     UncleanByDefault,
 }
 
-/// The short form of an [`ImportReport`]: the common causes of its findings, and a few example partitions.
+/// The short form of an [`ImportReport`]: the common causes of its findings, and a few example
+/// partitions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportSummary {
-    /// The causes in display order. [`CommonCause::StoppedTogether`] is first if it covers most at-risk partitions.
+    /// The causes in display order. [`CommonCause::StoppedTogether`] is first if it covers most
+    /// at-risk partitions.
     pub causes: Vec<CommonCause>,
-    /// The worst partitions, of different topics where possible, as indexes in [`ImportReport::findings`].
+    /// The worst partitions, of different topics where possible, as indexes in
+    /// [`ImportReport::findings`].
     pub examples: Vec<usize>,
 }
 
 impl ImportSummary {
-    /// Summarizes the findings for the shutdown `stop`. If `stop` is `None`, summarizes those for the crash of any one node.
+    /// Summarizes the findings for the shutdown `stop`. If `stop` is `None`, summarizes those for
+    /// the crash of any one node.
     pub fn new(report: &ImportReport, stop: Option<&ShutdownReport>) -> ImportSummary {
         let affected = at_risk_partition_indexes(report, stop);
         let findings: Vec<_> = affected
@@ -128,8 +138,9 @@ fn unclean_election_cause(report: &ImportReport) -> CommonCause {
     }
 }
 
-/// The indexes in [`ImportReport::findings`] of the partitions that are or may be at risk, worst first. For a planned
-/// shutdown, lists the partitions that it endangers, then those that are already unavailable.
+/// The indexes in [`ImportReport::findings`] of the partitions that are or may be at risk, worst
+/// first. For a planned shutdown, lists the partitions that it endangers, then those that are
+/// already unavailable.
 fn at_risk_partition_indexes(report: &ImportReport, stop: Option<&ShutdownReport>) -> Vec<usize> {
     let with_status = |is_wanted: fn(Status) -> bool| {
         report
@@ -186,11 +197,13 @@ fn still_listed_causes(report: &ImportReport) -> Vec<CommonCause> {
     causes.take(MAX_EXAMPLES).collect()
 }
 
-/// The ids of the replicas that the partition itself shows as missing, each with `true` if it is known to be down.
+/// The ids of the replicas that the partition itself shows as missing, each with `true` if it is
+/// known to be down.
 fn down_or_lagging_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
     partition.replicas.iter().filter_map(|id| {
         let is_in_isr = partition.isr.contains(id);
-        // Without a leader, a member of the ISR or the ELR must be down, or it would have been elected.
+        // Without a leader, a member of the ISR or the ELR must be down, or it would have been
+        // elected.
         let is_down = (partition.offline.contains(id) && !is_in_isr)
             || (partition.leader.is_none() && (is_in_isr || partition.elr.contains(id)));
         (is_down || !(is_in_isr || partition.is_observer(*id))).then_some((*id, is_down))
@@ -232,7 +245,8 @@ fn down_or_lagging_causes(
     brokers.retain(|(_, count)| count.affected > 0 || affected.is_empty());
     brokers.sort_by_key(|(_, count)| Reverse((count.affected, count.all)));
 
-    // Keep the worst broker out of `ManyBehind` if it explains most of the problem while the others lag on a few partitions.
+    // Keep the worst broker out of `ManyBehind` if it explains most of the problem while the others
+    // lag on a few partitions.
     let dominates =
         matches!(&brokers[..], [(_, first), (_, second), ..] if first.all >= 2 * second.all);
     let named = match brokers.len() {

@@ -87,7 +87,8 @@ pub fn format_partition_state(report: &ImportReport, finding: &PartitionHealth) 
     )
 }
 
-/// Notes to show with a partition, such as "If broker 2 crashes, the partition goes offline." May be empty.
+/// Notes to show with a partition, such as "If broker 2 crashes, the partition goes offline." May
+/// be empty.
 pub fn remarks(text: &Text, report: &ImportReport, finding: &PartitionHealth) -> String {
     let in_sync = finding.partition.isr.len();
     let may_fail_now = report.profiles[finding.profile].is_unknown(keys::MIN_ISR)

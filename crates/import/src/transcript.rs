@@ -47,7 +47,8 @@ pub enum Change {
     Alteration,
     /// It is not known to be harmless, so it may have done anything.
     Unknown,
-    /// Like `Unknown`, but it seems to stop a node abruptly, which the output that follows does not show at once.
+    /// Like `Unknown`, but it seems to stop a node abruptly, which the output that follows does not
+    /// show at once.
     Crash,
 }
 
@@ -86,7 +87,8 @@ pub struct Transcript {
     commands: BTreeMap<Location, CommandFacts>,
     /// The kinds of output anywhere in the input.
     shown: BTreeSet<OutputKind>,
-    /// The kinds of output that a visible command printed without a filter. Filters hide nothing about them.
+    /// The kinds of output that a visible command printed without a filter. Filters hide nothing
+    /// about them.
     complete: BTreeSet<OutputKind>,
 
     // Output that is filtered or missing.
@@ -102,7 +104,8 @@ pub struct Transcript {
     // Changes to the cluster, and the output that they make stale.
     /// For each kind, the queries whose output no change has followed yet.
     current: BTreeMap<OutputKind, BTreeSet<String>>,
-    /// The queries whose output is older than a change, with that change. Grouped by the change's source and the kind.
+    /// The queries whose output is older than a change, with that change. Grouped by the change's
+    /// source and the kind.
     stale: BTreeMap<(usize, OutputKind), BTreeMap<String, Location>>,
     /// Each source's last change, unless a query for the partitions follows it.
     last_changes: BTreeMap<usize, Location>,
@@ -110,8 +113,8 @@ pub struct Transcript {
     known_changes: BTreeSet<Location>,
     /// The last command that creates a topic, unless a complete list of partitions follows it.
     creation: Option<Location>,
-    /// The last command that kills or pauses something. No later command cancels it: a start can fail, and the ISR lists
-    /// a dead broker until its session expires.
+    /// The last command that kills or pauses something. No later command cancels it: a start can
+    /// fail, and the ISR lists a dead broker until its session expires.
     crash: Option<Location>,
 
     // Signs of trouble in the output itself.
@@ -148,7 +151,8 @@ impl Transcript {
     pub fn add_filter(&mut self, at: Location, kind: OutputKind, filter: Filter) {
         match filter {
             Filter::Topics => self.topic_filter = Some(at),
-            // A filtered list of nodes hides nothing if it still names every broker. See `add_partial_node_list`.
+            // A filtered list of nodes hides nothing if it still names every broker. See
+            // `add_partial_node_list`.
             Filter::Lines if kind == OutputKind::Nodes => {}
             Filter::Lines => _ = self.filters.insert(kind, at),
         }
@@ -169,7 +173,8 @@ impl Transcript {
         self.without_output.remove(&kind);
     }
 
-    /// Records output that no visible query asks for, as from `cat`. It may be old or filtered, so it replaces nothing.
+    /// Records output that no visible query asks for, as from `cat`. It may be old or filtered, so
+    /// it replaces nothing.
     pub fn add_unrequested_output(&mut self, kinds: &BTreeSet<OutputKind>) {
         for kind in kinds {
             let queries = self.current.entry(*kind).or_default();
@@ -177,7 +182,8 @@ impl Transcript {
         }
     }
 
-    /// Records the output of the query at `at`. Complete output replaces all stale output of its kind in this source.
+    /// Records the output of the query at `at`. Complete output replaces all stale output of its
+    /// kind in this source.
     pub fn add_fresh_output(
         &mut self,
         at: Location,
@@ -245,18 +251,20 @@ impl Transcript {
         }
     }
 
-    /// A change that some output does not show. `partitions` has the first and last lines that describe a partition.
+    /// A change that some output does not show. `partitions` has the first and last lines that
+    /// describe a partition.
     fn unseen_change(&self, partitions: &RangeInclusive<Location>) -> Option<Location> {
         let stale = self.stale.values().flat_map(BTreeMap::values);
-        // This covers tables that `current` does not know, and other sources, which may have been saved at any time.
+        // This covers tables that `current` does not know, and other sources, which may have been
+        // saved at any time.
         let may_follow_partitions =
             |at: &&Location| partitions.start() < *at || partitions.end().source != at.source;
         let last = self.last_changes.values().filter(may_follow_partitions);
         self.crash.or(stale.chain(last).min().copied())
     }
 
-    /// The reasons that rule out "safe" for a running cluster. `shows_configs` is whether the input shows each topic's
-    /// configs, so that a command about configs can hide nothing.
+    /// The reasons that rule out "safe" for a running cluster. `shows_configs` is whether the input
+    /// shows each topic's configs, so that a command about configs can hide nothing.
     pub fn doubts(
         &self,
         shows_configs: bool,

@@ -28,13 +28,15 @@ pub struct ZoneLoss {
 }
 
 impl ZoneLoss {
-    /// Whether losing the zone would or might cause partition [`outages`](Self::outages) or cost the quorum its majority.
+    /// Whether losing the zone would or might cause partition [`outages`](Self::outages) or cost
+    /// the quorum its majority.
     pub fn may_cause_outage(&self) -> bool {
         self.majority != Majority::Kept || self.outages().next().is_some()
     }
 
     /// The impacts that would or might make partitions unavailable or lose committed records.
-    /// [`OutageEffect::LosesLatest`] is left out, because a crash of the leader alone causes it too.
+    /// [`OutageEffect::LosesLatest`] is left out, because a crash of the leader alone causes it
+    /// too.
     pub fn outages(&self) -> impl Iterator<Item = &OutageImpact> {
         self.impacts
             .iter()
@@ -49,7 +51,8 @@ struct Zone {
     hosted: Vec<usize>,
 }
 
-/// Simulates a crash of each zone. The results are sorted worst first: by quorum majority, then by effect on partitions.
+/// Simulates a crash of each zone. The results are sorted worst first: by quorum majority, then by
+/// effect on partitions.
 pub(crate) fn simulate_zone_losses(
     findings: &[PartitionHealth],
     profiles: &[Profile],
@@ -76,8 +79,9 @@ pub(crate) fn simulate_zone_losses(
         }
     }
 
-    // A simulator records which unknown settings affect its results. Use a new one here, so that a setting which matters
-    // only when a zone fails does not change the cluster's overall assessment.
+    // A simulator records which unknown settings affect its results. Use a new one here, so that a
+    // setting which matters only when a zone fails does not change the cluster's overall
+    // assessment.
     let mut simulator = Simulator::new(profiles);
     let zone = |(name, Zone { nodes, hosted }): (&str, Zone)| {
         let hosted = hosted.into_iter().map(|index| (index, &findings[index]));

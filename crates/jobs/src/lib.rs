@@ -1,7 +1,7 @@
 //! The searches and imports that the web worker runs, and the messages between it and the page.
 //!
-//! A job is an iterator of [`Update`]s. The page pulls them one at a time, so it cancels a job by no longer pulling, and
-//! several jobs share one worker.
+//! A job is an iterator of [`Update`]s. The page pulls them one at a time, so it cancels a job by
+//! no longer pulling, and several jobs share one worker.
 
 use std::iter;
 
@@ -10,15 +10,18 @@ use highwater_checker::{Search, SearchReport, SettingOverrides};
 use highwater_import::{Edit, ImportError, ImportReport, Source};
 use serde::{Deserialize, Serialize};
 
-/// With four or more replicas, a What if search gives up after this many states, so that it takes only several seconds.
+/// With four or more replicas, a What if search gives up after this many states, so that it takes
+/// only several seconds.
 const MAX_WHAT_IF_STATES: u64 = 1_500_000;
-/// A [`Request::Search`] gives up after this many states, to stay within the memory that browsers give to WebAssembly.
+/// A [`Request::Search`] gives up after this many states, to stay within the memory that browsers
+/// give to WebAssembly.
 const MAX_SEARCH_STATES: u64 = 30_000_000;
 
 /// A job to start.
 #[derive(Serialize, Deserialize)]
 pub enum Request {
-    /// Computes the What if table, which shows how the cluster in the query copes with each kind of failure.
+    /// Computes the What if table, which shows how the cluster in the query copes with each kind of
+    /// failure.
     WhatIf(SettingOverrides),
     /// A custom search.
     Search(SettingOverrides),
@@ -41,8 +44,8 @@ pub enum Update {
 pub type Job = Box<dyn Iterator<Item = Update>>;
 
 impl Request {
-    /// Starts the job. An import runs to completion in this call. A job with an invalid query yields no updates; the page
-    /// validates queries and shows the error.
+    /// Starts the job. An import runs to completion in this call. A job with an invalid query
+    /// yields no updates; the page validates queries and shows the error.
     pub fn start(self) -> Job {
         match self {
             Request::WhatIf(query) => {

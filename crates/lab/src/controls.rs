@@ -68,7 +68,8 @@ impl Controls {
         offer
     }
 
-    /// Returns a button that crashes or restarts the zone, and a menu of network actions. Empty for [`Controls::NONE`].
+    /// Returns a button that crashes or restarts the zone, and a menu of network actions. Empty for
+    /// [`Controls::NONE`].
     pub fn zone_controls(
         &self,
         text: &Text,
@@ -181,7 +182,8 @@ impl ControlSet {
 
     fn add_controller_controls(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
         if !snapshot.controller_up {
-            // A KRaft controller needs a majority of its voters, so offer no restart until the user has restored that majority.
+            // A KRaft controller needs a majority of its voters, so offer no restart until the user
+            // has restored that majority.
             let voters = &snapshot.zones.voters;
             let running = voters.iter().filter(|(_, is_running)| *is_running).count();
             if voters.is_empty() || running > voters.len() / 2 {

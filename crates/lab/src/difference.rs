@@ -17,7 +17,8 @@ pub struct ComparisonSummary {
     pub title: String,
     /// A sentence that describes the first difference between the runs.
     pub sentence: String,
-    /// Sentences that give the cause of the first difference in each run, then the settings that differ.
+    /// Sentences that give the cause of the first difference in each run, then the settings that
+    /// differ.
     pub reasons: Vec<String>,
     /// The number of differences between the outcomes of runs A and B.
     pub count: usize,
@@ -87,7 +88,8 @@ fn cause(
 
     let event = reason(result, subject, moment)?;
     Some(match &event.kind {
-        // The usual explanation of a partition change describes the ISR, so a growing ELR needs its own wording.
+        // The usual explanation of a partition change describes the ISR, so a growing ELR needs its
+        // own wording.
         EventKind::PartitionChanged { before, after, .. }
             if subject == Subject::Elr && after.elr.len() > before.elr.len() =>
         {

@@ -5,14 +5,16 @@ use highwater_core::scenario::{ScriptError, normalize};
 /// The maximum length of each of the three text fields of `ErrorSpan`, in characters.
 const MAX_EXCERPT_CHARS: usize = 80;
 
-/// An excerpt of the script line that has an error, and the range to select in the editor's `<textarea>`.
+/// An excerpt of the script line that has an error, and the range to select in the editor's
+/// `<textarea>`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ErrorSpan {
     pub before: String,
     /// The offending text, or a space where something is missing.
     pub marked: String,
     pub after: String,
-    /// The error's start and end in the script, in UTF-16 code units. Each line break counts as one unit.
+    /// The error's start and end in the script, in UTF-16 code units. Each line break counts as one
+    /// unit.
     pub selection: (u32, u32),
 }
 

@@ -1,4 +1,5 @@
-//! Explains the effect of a changed setting: the problem that it prevented, or why the run's outcome stayed the same.
+//! Explains the effect of a changed setting: the problem that it prevented, or why the run's
+//! outcome stayed the same.
 
 use std::mem::discriminant;
 
@@ -15,7 +16,8 @@ use crate::toggle::Toggle;
 /// The explanation that the lab shows after the user changes a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChangeRemark {
-    /// The change prevented a problem, such as a loss or an outage. The list holds the drawbacks of the change.
+    /// The change prevented a problem, such as a loss or an outage. The list holds the drawbacks of
+    /// the change.
     Prevented(Problem, Vec<ChangeCost>),
     /// The run's overall outcome is the same, but one record's outcome or waiting time changed.
     Record(RecordChange),
@@ -137,7 +139,8 @@ fn smallest_isr(run: &Run) -> usize {
     )
 }
 
-/// The `acks` of each `send()` call. It can differ from the setting, because a script step may override it.
+/// The `acks` of each `send()` call. It can differ from the setting, because a script step may
+/// override it.
 fn acks_used(run: &Run) -> impl Iterator<Item = Acks> {
     run.events.iter().filter_map(|event| match event.kind {
         EventKind::ProduceCalled { acks, .. } => Some(acks),

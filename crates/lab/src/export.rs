@@ -1,4 +1,5 @@
-//! Exports a session as a standalone picture. The file embeds a link that reopens the session ([`metadata`]).
+//! Exports a session as a standalone picture. The file embeds a link that reopens the session
+//! ([`metadata`]).
 
 pub mod alt;
 mod figures;
@@ -43,8 +44,9 @@ impl Export {
     /// Draws the session's current view, or the table of outcomes if `options` has one.
     pub fn of(session: &Session, text: &Text, options: &ExportOptions<'_>) -> Export {
         let mut session = session.clone();
-        // As in a widget, draw timelines instead of the Messages view while a prediction question is unanswered. Do the same if
-        // the figure selects only some timelines and does not ask for the sequence diagram (`FigurePart::Requests`).
+        // As in a widget, draw timelines instead of the Messages view while a prediction question
+        // is unanswered. Do the same if the figure selects only some timelines and does not ask for
+        // the sequence diagram (`FigurePart::Requests`).
         let parts = options.figure.parts;
         let has_all_timelines = Panel::ALL.into_iter().all(|panel| parts.has(panel));
         session.messages &=
@@ -206,8 +208,9 @@ fn draw_caption_line(line: &str, width: u32) -> Figure {
     figure
 }
 
-/// Returns the picture's last line, such as "Try it live in Highwater → example.org/lab". A picture is not a link, so there is
-/// no such line unless `page` is an absolute URL that the reader can type.
+/// Returns the picture's last line, such as "Try it live in Highwater → example.org/lab". A picture
+/// is not a link, so there is no such line unless `page` is an absolute URL that the reader can
+/// type.
 fn lab_link_text(text: &Text, page: &str) -> Option<String> {
     let (_, address) = page.split_once("://")?;
     let words = say!(text, PictureInvitation);
@@ -220,8 +223,8 @@ fn with_trailing_colon(name: &str) -> String {
     format!("{name}{}", if has_mark { "" } else { ":" })
 }
 
-/// Returns the picture's title and its description for screen readers. An unanswered prediction question replaces the
-/// run's outcome in both texts, so that they do not reveal the solution.
+/// Returns the picture's title and its description for screen readers. An unanswered prediction
+/// question replaces the run's outcome in both texts, so that they do not reveal the solution.
 fn title_and_description(
     session: &Session,
     text: &Text,

@@ -1,4 +1,5 @@
-//! The options that define a figure's content. Widgets, exported pictures and embed code all use them.
+//! The options that define a figure's content. Widgets, exported pictures and embed code all use
+//! them.
 
 mod entry;
 pub mod fragment;
@@ -24,15 +25,16 @@ pub struct FigureSpec {
     pub answer: bool,
     /// The diagrams to draw, and their visible parts. At least one diagram is always selected.
     pub parts: Parts,
-    /// The `rows` attribute, in the syntax of [`TableEntry`]. If it is not empty, a table of outcomes replaces the
-    /// diagrams.
+    /// The `rows` attribute, in the syntax of [`TableEntry`]. If it is not empty, a table of
+    /// outcomes replaces the diagrams.
     pub rows: String,
-    /// The `columns` attribute, in the syntax of [`TableEntry`]. If it is not empty, each row is run once for each
-    /// column's settings.
+    /// The `columns` attribute, in the syntax of [`TableEntry`]. If it is not empty, each row is
+    /// run once for each column's settings.
     pub columns: String,
     /// The settings that the widget's reader can change.
     pub controls: Vec<Toggle>,
-    /// The outcome that the reader must predict, and the question's text. Empty text selects the default wording.
+    /// The outcome that the reader must predict, and the question's text. Empty text selects the
+    /// default wording.
     pub question: Option<(PredictionKind, String)>,
     pub theme: Theme,
 }
@@ -64,8 +66,8 @@ impl FigureSpec {
         !self.answer && !self.has_timelines_or_messages()
     }
 
-    /// Shows or hides a part. The sequence diagram and the timelines exclude each other, so showing one hides the other.
-    /// At least one diagram and one table column always stay visible.
+    /// Shows or hides a part. The sequence diagram and the timelines exclude each other, so showing
+    /// one hides the other. At least one diagram and one table column always stay visible.
     pub fn set_part_visible(&mut self, part: FigurePart, shown: bool) {
         let mut parts = self.parts;
         parts.set(part, shown);
@@ -82,8 +84,8 @@ impl FigureSpec {
         }
     }
 
-    /// Returns the widget attributes that differ from their defaults. Omits `theme`, which also depends on the publishing
-    /// platform.
+    /// Returns the widget attributes that differ from their defaults. Omits `theme`, which also
+    /// depends on the publishing platform.
     pub fn attributes(&self) -> Vec<(&'static str, String)> {
         let defaults = FigureSpec::default().all_attributes();
         let mut attributes = Vec::from(self.all_attributes());

@@ -1,4 +1,5 @@
-//! The inspector panel: the cluster's internal state at an instant, and the tool output that an operator would see.
+//! The inspector panel: the cluster's internal state at an instant, and the tool output that an
+//! operator would see.
 
 mod broker;
 mod controller;
@@ -64,7 +65,8 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<InspectorTable> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecentMessage {
     pub id: MessageId,
-    /// A line with the send and arrival times, sender, receiver and message type. `×` means lost and `…` in flight.
+    /// A line with the send and arrival times, sender, receiver and message type. `×` means lost
+    /// and `…` in flight.
     pub summary: String,
     /// The message's protocol fields.
     pub fields: Vec<Field>,
@@ -104,7 +106,8 @@ pub fn recent_messages(run: &Run, instant: Instant) -> Vec<RecentMessage> {
         .collect()
 }
 
-/// Simulated output that an operator would see, in Kafka's own format: a CLI tool's output, a file or metrics.
+/// Simulated output that an operator would see, in Kafka's own format: a CLI tool's output, a file
+/// or metrics.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Output {
     /// The heading of the output: the command line, or the names of the process and its file.

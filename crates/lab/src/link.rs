@@ -1,6 +1,8 @@
-//! The link format, which encodes a scenario and the state of its view in a URL query. See `docs/links.md`.
+//! The link format, which encodes a scenario and the state of its view in a URL query. See
+//! `docs/links.md`.
 //!
-//! The format has its own types and defaults, so that published links keep their meaning when the model changes.
+//! The format has its own types and defaults, so that published links keep their meaning when the
+//! model changes.
 
 pub mod frozen;
 #[cfg(test)]
@@ -26,13 +28,16 @@ pub const LONGEST: usize = 8_000;
 /// A changelog of the model fixes after which a published link can give a different result.
 pub const CORRECTIONS: &str = include_str!("link/changes.txt");
 
-/// The scenario that opens when the URL has no lab parameters. The puzzle also starts from this scenario.
+/// The scenario that opens when the URL has no lab parameters. The puzzle also starts from this
+/// scenario.
 pub const FRONT_PAGE_SCENARIO_ID: &str = "four-toggles";
 
-/// The query that opens a healthy, empty cluster, as the lab's New button does. The caller appends `&v=1`.
+/// The query that opens a healthy, empty cluster, as the lab's New button does. The caller appends
+/// `&v=1`.
 pub const NEW_CLUSTER_QUERY: &str = "?script=set_client=java";
 
-/// Whether a query has nothing but `lang`, `theme` and tracking parameters, and so opens the front page.
+/// Whether a query has nothing but `lang`, `theme` and tracking parameters, and so opens the front
+/// page.
 pub fn opens_front_page(query: &str) -> bool {
     let is_neutral = |name: &str| {
         ["lang", "theme"]
@@ -62,8 +67,9 @@ pub fn to_recording(id: &str) -> String {
     })
 }
 
-/// Returns the lesson URL, relative to the course index, for a link with `lesson` or `step`: `lesson=isr&step=2` gives
-/// `isr/?step=2`, and a missing or malformed `lesson` gives "". The lab rejects both parameters, so they are in `errors`.
+/// Returns the lesson URL, relative to the course index, for a link with `lesson` or `step`:
+/// `lesson=isr&step=2` gives `isr/?step=2`, and a missing or malformed `lesson` gives "". The lab
+/// rejects both parameters, so they are in `errors`.
 pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
     if !errors.iter().any(LinkError::names_a_lesson) {
         return None;
@@ -130,7 +136,8 @@ pub struct View {
     pub idle: bool,
     /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
-    /// The timeline view: Story, Steps or Charts. With `None`, the number of sends in the run decides.
+    /// The timeline view: Story, Steps or Charts. With `None`, the number of sends in the run
+    /// decides.
     pub timeline_view: Option<TimelineView>,
     /// A language tag, or `None` for the user's language.
     pub language: Option<String>,
@@ -141,15 +148,16 @@ pub struct View {
 pub struct Link {
     /// The scenario and display state, built from the link's valid parameters.
     pub view: View,
-    /// An error for each parameter that is invalid or cannot be applied. A script without the `v` (version) parameter is an
-    /// error too, because the link may have been cut off.
+    /// An error for each parameter that is invalid or cannot be applied. A script without the `v`
+    /// (version) parameter is an error too, because the link may have been cut off.
     pub mistakes: Vec<LinkError>,
     /// Each parameter's canonical name and its 1-based character position in the link.
     pub places: Vec<(String, usize)>,
 }
 
 impl Link {
-    /// Records an error for a parameter that parsed but cannot be applied, such as a time after the end of the run.
+    /// Records an error for a parameter that parsed but cannot be applied, such as a time after the
+    /// end of the run.
     pub fn refuse(&mut self, part: &str, found: &str, expected: Expected, instead: Option<String>) {
         let place = self
             .places
@@ -160,7 +168,8 @@ impl Link {
         self.mistakes.push(LinkError { instead, ..mistake });
     }
 
-    /// Records an error for each setting that cannot be applied. `prefix` is `b.` for the settings of run B.
+    /// Records an error for each setting that cannot be applied. `prefix` is `b.` for the settings
+    /// of run B.
     pub fn refuse_settings(&mut self, prefix: &str, invalid: Vec<InvalidSetting>) {
         for InvalidSetting { name, value, error } in invalid {
             self.refuse(
@@ -179,7 +188,8 @@ impl Link {
 pub struct LinkError {
     /// The name of the parameter.
     pub part: String,
-    /// The parameter's 1-based character position in the link, or 0 if it has none, as for a widget attribute.
+    /// The parameter's 1-based character position in the link, or 0 if it has none, as for a widget
+    /// attribute.
     pub place: usize,
     /// The invalid text, truncated to 40 characters.
     pub found: String,
@@ -190,7 +200,8 @@ pub struct LinkError {
 }
 
 impl LinkError {
-    /// Creates an error without a suggested correction. `part` and `found` are cut to 40 characters.
+    /// Creates an error without a suggested correction. `part` and `found` are cut to 40
+    /// characters.
     pub fn new(part: &str, place: usize, found: &str, expected: Expected) -> LinkError {
         let short = |text: &str| -> String {
             let mut short: String = text.chars().take(40).collect();
@@ -227,7 +238,8 @@ impl LinkError {
         say!(text, LinkMistake, part, place = self.place, found, expected)
     }
 
-    /// Whether the rejected parameter is `lesson` or `step`, which identify a lesson instead of a lab scenario.
+    /// Whether the rejected parameter is `lesson` or `step`, which identify a lesson instead of a
+    /// lab scenario.
     pub fn names_a_lesson(&self) -> bool {
         matches!(self.part.as_str(), "lesson" | "step")
     }

@@ -1,4 +1,5 @@
-//! The fields of each message, named as in Kafka's protocol (`clients/src/main/resources/common/message`).
+//! The fields of each message, named as in Kafka's protocol
+//! (`clients/src/main/resources/common/message`).
 
 use std::fmt::Display;
 
@@ -101,7 +102,8 @@ fn error(error: Option<KafkaError>, meaning: Key) -> Field {
     field("errorCode", value, meaning)
 }
 
-/// Lists the fields that the lab shows for a message, with their values. They are a subset of the protocol's fields.
+/// Lists the fields that the lab shows for a message, with their values. They are a subset of the
+/// protocol's fields.
 pub fn fields(body: &Body) -> Vec<Field> {
     match body {
         Body::ProduceRequest(request) => vec![
@@ -367,7 +369,8 @@ pub fn batch_offsets(batch: &Batch) -> String {
     }
 }
 
-/// Describes a batch without its offsets, as in "m1–m3, partitionLeaderEpoch 0". Appends the producer's fields, if any.
+/// Describes a batch without its offsets, as in "m1–m3, partitionLeaderEpoch 0". Appends the
+/// producer's fields, if any.
 pub fn batch_content(batch: &Batch) -> String {
     let stamp = batch.producer.map(|stamp| {
         format!(

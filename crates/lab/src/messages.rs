@@ -30,7 +30,8 @@ pub fn counterpart(run: &Run, id: MessageId) -> Option<&MessageRecord> {
     }
 }
 
-/// Describes a message in one line: its sender and receiver, its type, and when or whether it arrived.
+/// Describes a message in one line: its sender and receiver, its type, and when or whether it
+/// arrived.
 pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
     let truncation = run.scenario.settings.rules.truncation;
     let label = short_label(text, &record.message.body, truncation, Parts::ALL).text;
@@ -70,7 +71,8 @@ pub fn delivery(text: &Text, run: &Run, record: &MessageRecord) -> String {
     }
 }
 
-/// Returns the first few significant events that a message's arrival caused, or `None` if it never arrived.
+/// Returns the first few significant events that a message's arrival caused, or `None` if it never
+/// arrived.
 pub fn effects<'a>(run: &'a Run, record: &MessageRecord) -> Option<Vec<&'a Event>> {
     let arrival = record.arrived_at.and(record.end_event)?;
     // The arrival and every event that it has led to so far, whether notable or not.
@@ -118,7 +120,8 @@ pub enum Move {
 }
 
 impl Move {
-    /// Returns the message to select after a key press. If no message is selected, moves relative to the playhead.
+    /// Returns the message to select after a key press. If no message is selected, moves relative
+    /// to the playhead.
     pub fn target(
         self,
         run: &Run,

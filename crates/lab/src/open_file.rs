@@ -1,5 +1,5 @@
-//! Recognizes a file or pasted text by its content: a script, JSON, a cluster trace, an exported picture, a snippet
-//! or a link.
+//! Recognizes a file or pasted text by its content: a script, JSON, a cluster trace, an exported
+//! picture, a snippet or a link.
 
 use highwater_core::scenario::file::{self as scenario_file, File};
 use highwater_core::scenario::{ScriptError, parse, parser};
@@ -13,7 +13,8 @@ use crate::recording;
 use crate::session::editing::insert::exceeds_step_limit;
 use crate::session::{Command, library};
 
-/// The file size limit. It allows for exported pictures, which can be larger than the largest script.
+/// The file size limit. It allows for exported pictures, which can be larger than the largest
+/// script.
 pub const MAX_FILE_BYTES: usize = 8_000_000;
 const MAX_REPORTED_ERRORS: usize = 3;
 
@@ -54,10 +55,12 @@ impl OpenError {
     }
 }
 
-/// Returns the command that opens a file. A script with errors opens too, so that the user can correct it.
+/// Returns the command that opens a file. A script with errors opens too, so that the user can
+/// correct it.
 ///
 /// # Errors
-/// Fails if the file is too large, is a picture without a link, has too many steps, or is invalid and not a script.
+/// Fails if the file is too large, is a picture without a link, has too many steps, or is invalid
+/// and not a script.
 pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
     let errors = match open_strictly(bytes) {
         Err(OpenError::Invalid(errors)) => errors,
@@ -80,11 +83,12 @@ pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
     }
 }
 
-/// Returns the command that opens pasted text. A paste may be accidental, so a script with errors is rejected,
-/// and a link without a run is only reported.
+/// Returns the command that opens pasted text. A paste may be accidental, so a script with errors
+/// is rejected, and a link without a run is only reported.
 ///
 /// # Errors
-/// Fails if the text is too large, or is neither a link, a snippet nor a valid scenario, trace or exported picture.
+/// Fails if the text is too large, or is neither a link, a snippet nor a valid scenario, trace or
+/// exported picture.
 pub fn pasted(text: &str) -> Result<Command, OpenError> {
     let word = text.trim();
     let is_link =
@@ -98,7 +102,8 @@ pub fn pasted(text: &str) -> Result<Command, OpenError> {
         .or_else(|error| published::lab_link(text).map(open_or_refuse).ok_or(error))
 }
 
-/// Refuses a link that would only fall back to the default scenario, such as one to a lesson or to another site.
+/// Refuses a link that would only fall back to the default scenario, such as one to a lesson or to
+/// another site.
 fn open_or_refuse(link: String) -> Command {
     let read = link::read(&link);
     // Without such a parameter, `content` holds the default scenario.

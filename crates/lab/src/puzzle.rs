@@ -1,4 +1,5 @@
-//! The front page's puzzle: find settings that prevent the loss of a record without making another result worse.
+//! The front page's puzzle: find settings that prevent the loss of a record without making another
+//! result worse.
 
 use std::sync::Arc;
 
@@ -38,7 +39,8 @@ impl Default for Puzzle {
 }
 
 impl Puzzle {
-    /// Compares `attempt`, a run of the puzzle's script with the reader's settings, with the initial run.
+    /// Compares `attempt`, a run of the puzzle's script with the reader's settings, with the
+    /// initial run.
     pub fn judge(&self, attempt: &RunResult) -> PuzzleState {
         if self.start.script.settings() == attempt.script.settings() {
             return PuzzleState::Untouched;
@@ -63,7 +65,8 @@ impl Puzzle {
         }
     }
 
-    /// Returns the feedback for a state. Until the puzzle is solved it names no setting, so that it does not give the solution away.
+    /// Returns the feedback for a state. Until the puzzle is solved it names no setting, so that it
+    /// does not give the solution away.
     pub fn message(&self, text: &Text, state: &PuzzleState) -> String {
         let records = Arg::RecordList(self.loss.records());
         match state {

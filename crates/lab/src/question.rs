@@ -1,4 +1,5 @@
-//! Prediction questions and their grading, shared by lessons and widgets. The solution always comes from a run.
+//! Prediction questions and their grading, shared by lessons and widgets. The solution always comes
+//! from a run.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
@@ -32,7 +33,8 @@ pub struct Choice {
     pub reason: String,
 }
 
-/// A multiple-choice or ordering question in one language. An answer is a list of picks: indices into `choices`.
+/// A multiple-choice or ordering question in one language. An answer is a list of picks: indices
+/// into `choices`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
     pub mode: Mode,
@@ -51,7 +53,8 @@ pub enum Response {
 }
 
 impl Question {
-    /// Builds a question that asks the reader to predict the run's outcome, such as which records are lost.
+    /// Builds a question that asks the reader to predict the run's outcome, such as which records
+    /// are lost.
     pub fn about_run(asks: PredictionKind, result: &RunResult, text: &Text) -> Question {
         match asks {
             PredictionKind::Leader => Self::about_leader(result, text),
@@ -113,13 +116,15 @@ impl Question {
         }
     }
 
-    /// Returns the initial answer: all choices in the order shown for an ordering question, and no choices otherwise.
+    /// Returns the initial answer: all choices in the order shown for an ordering question, and no
+    /// choices otherwise.
     pub fn initial_picks(&self) -> Vec<usize> {
         if self.mode != Mode::Order {
             return Vec::new();
         }
 
-        // A reversed list takes the most moves to sort. The choices keep their indices, which saved answers refer to.
+        // A reversed list takes the most moves to sort. The choices keep their indices, which saved
+        // answers refer to.
         let count = self.choices.len();
         let mut picks: Vec<usize> = (0..count).collect();
         if count > 2 && picks.iter().eq(self.solution.iter().rev()) {
@@ -145,8 +150,8 @@ impl Question {
         }
     }
 
-    /// Returns the choices that were wrongly picked and then, in `Mode::Many`, those wrongly omitted. For an ordering
-    /// question, returns only the first misplaced choice.
+    /// Returns the choices that were wrongly picked and then, in `Mode::Many`, those wrongly
+    /// omitted. For an ordering question, returns only the first misplaced choice.
     pub fn mistakes(&self, picks: &[usize]) -> Vec<usize> {
         match self.mode {
             Mode::Many => {
@@ -179,8 +184,9 @@ pub fn default_prompt(asks: PredictionKind, text: &Text) -> String {
     }
 }
 
-/// Returns where playback pauses for a question by default: after the fault, but before any record is lost. The fault is
-/// taken to be the last non-produce step before the first loss, falling back to the script's last step.
+/// Returns where playback pauses for a question by default: after the fault, but before any record
+/// is lost. The fault is taken to be the last non-produce step before the first loss, falling back
+/// to the script's last step.
 pub fn default_pause(result: &RunResult) -> Instant {
     let losses = result.verdict.lost().filter_map(|record| record.lost);
     let first_loss = losses.map(|since| since.at).min();

@@ -1,4 +1,5 @@
-//! Builds the record table, which has a row for each record and a column for each fact, such as committed or lost.
+//! Builds the record table, which has a row for each record and a column for each fact, such as
+//! committed or lost.
 
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::impact::{Delivery, Impact};
@@ -66,7 +67,8 @@ impl RecordCell {
     }
 }
 
-/// Returns notes on a record, one per line, if it was reordered, skipped by the consumer or deleted by retention.
+/// Returns notes on a record, one per line, if it was reordered, skipped by the consumer or deleted
+/// by retention.
 pub fn remarks(text: &Text, record: &RecordVerdict) -> String {
     let all = [
         (record.reordered, Key::CellReordered),
@@ -80,8 +82,8 @@ pub fn remarks(text: &Text, record: &RecordVerdict) -> String {
         .join("\n")
 }
 
-/// Builds a record's table row. `baseline` is the same record in the other run of a comparison. If it is given, the
-/// acknowledgement cell also shows the time difference between the runs.
+/// Builds a record's table row. `baseline` is the same record in the other run of a comparison. If
+/// it is given, the acknowledgement cell also shows the time difference between the runs.
 pub fn cells(
     text: &Text,
     record: &RecordVerdict,
@@ -127,8 +129,9 @@ fn appended_cell(text: &Text, record: &RecordVerdict) -> Option<RecordCell> {
     Some(RecordCell::new(value, CellTone::Plain))
 }
 
-/// Returns the acknowledgement cell of a send that timed out, or `None` for any other send. The cell shows the
-/// exception that the application receives, not the last error that the producer retried.
+/// Returns the acknowledgement cell of a send that timed out, or `None` for any other send. The
+/// cell shows the exception that the application receives, not the last error that the producer
+/// retried.
 fn timeout_cell(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<RecordCell> {
     let write = impact.record(record.record)?;
     let wait = write.ack.as_ref()?.duration()?;

@@ -1,4 +1,5 @@
-//! Recordings of real Kafka clusters, which the lab plays back and compares with the simulator's results.
+//! Recordings of real Kafka clusters, which the lab plays back and compares with the simulator's
+//! results.
 
 mod convert;
 mod format;

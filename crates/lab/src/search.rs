@@ -1,7 +1,8 @@
 //! Finds scenarios, lessons and recordings by everyday words in English, Korean and Chinese.
 //!
-//! The site build writes an [`IndexFile`] per language, which the picker loads on first use. A query is split into terms,
-//! each with its synonyms and translations. Documents are ranked by where the terms occur and by how rare they are.
+//! The site build writes an [`IndexFile`] per language, which the picker loads on first use. A
+//! query is split into terms, each with its synonyms and translations. Documents are ranked by
+//! where the terms occur and by how rare they are.
 
 mod terms;
 mod words;
@@ -12,16 +13,19 @@ use serde::{Deserialize, Serialize};
 use terms::{Term, Vocabulary};
 use words::normalize;
 
-/// The maximum number of scenarios, and of lessons, that a search returns. Recordings have no limit.
+/// The maximum number of scenarios, and of lessons, that a search returns. Recordings have no
+/// limit.
 const MAX_RESULTS_PER_KIND: usize = 6;
-/// A result is dropped if it scores below this fraction of the best result of the same [`DocumentKind`].
+/// A result is dropped if it scores below this fraction of the best result of the same
+/// [`DocumentKind`].
 const KIND_SCORE_CUTOFF: f32 = 0.3;
-/// Like [`KIND_SCORE_CUTOFF`], but across all kinds. It is lower so that wordy lessons do not push out every scenario.
+/// Like [`KIND_SCORE_CUTOFF`], but across all kinds. It is lower so that wordy lessons do not push
+/// out every scenario.
 const OVERALL_SCORE_CUTOFF: f32 = 0.15;
 /// The weight of a synonym, relative to the typed word.
 const SYNONYM_WEIGHT: f32 = 0.6;
-/// Scales down a query term that is in no title, keyword or synonym list. Such a term is seldom the topic of the query,
-/// but its rarity would otherwise give it a high weight.
+/// Scales down a query term that is in no title, keyword or synonym list. Such a term is seldom the
+/// topic of the query, but its rarity would otherwise give it a high weight.
 const BODY_ONLY_TERM_WEIGHT: f32 = 0.3;
 
 /// Returns the path of a language's index file, relative to the site root.
@@ -52,7 +56,8 @@ pub struct Document {
     pub about: String,
     /// Search words that are not displayed. A match weighs as much as one in the title.
     pub keywords: String,
-    /// The document's full text, which is searched but not displayed. A single match weighs less than in the other fields.
+    /// The document's full text, which is searched but not displayed. A single match weighs less
+    /// than in the other fields.
     pub body: String,
 }
 
@@ -71,8 +76,9 @@ pub struct IndexFile {
 pub struct SearchResults<'a> {
     /// The matches, best first.
     pub documents: Vec<&'a Document>,
-    /// Whether a document matches every term of the query, and the query has no misspelled or unknown word. Synonyms and
-    /// word prefixes count as matches. Stop words and unknown Chinese characters are ignored.
+    /// Whether a document matches every term of the query, and the query has no misspelled or
+    /// unknown word. Synonyms and word prefixes count as matches. Stop words and unknown Chinese
+    /// characters are ignored.
     pub exact: bool,
 }
 
@@ -84,7 +90,8 @@ pub struct SearchIndex {
     vocabulary: Vocabulary,
 }
 
-/// A document's text after [`normalize`]. A match scores highest in `title`, which also holds the keywords.
+/// A document's text after [`normalize`]. A match scores highest in `title`, which also holds the
+/// keywords.
 #[derive(Debug)]
 struct NormalizedDocument {
     title: String,
@@ -93,7 +100,8 @@ struct NormalizedDocument {
 }
 
 impl NormalizedDocument {
-    /// Scores the document for one term. The score is 0 if the document has neither the term nor a synonym.
+    /// Scores the document for one term. The score is 0 if the document has neither the term nor a
+    /// synonym.
     fn score(&self, term: &Term) -> f32 {
         let weight = |phrase: &String| {
             let mentions = self.body.matches(phrase).count() as f32;
@@ -134,8 +142,8 @@ impl SearchIndex {
         &self.documents
     }
 
-    /// `weights` holds a term's score in each document. Recordings are not counted: they have no body text, so they would
-    /// make every word look rare.
+    /// `weights` holds a term's score in each document. Recordings are not counted: they have no
+    /// body text, so they would make every word look rare.
     fn inverse_document_frequency(&self, weights: &[f32]) -> f32 {
         let pairs = self.documents.iter().zip(weights);
         let counted = pairs.filter(|(document, _)| document.kind != DocumentKind::Recording);
@@ -143,7 +151,8 @@ impl SearchIndex {
         (1.0 + counted.count() as f32 / with_term.max(1) as f32).ln()
     }
 
-    /// Returns the best matches for `query`, best first. Drops weak matches and limits the number of scenarios and lessons.
+    /// Returns the best matches for `query`, best first. Drops weak matches and limits the number
+    /// of scenarios and lessons.
     pub fn find(&self, query: &str) -> SearchResults<'_> {
         let query = self.vocabulary.parse_query(query);
         let relevances = self.relevances(&query.terms);

@@ -7,8 +7,8 @@ use highwater_i18n::Key;
 
 use crate::toggle::Toggle;
 
-/// The form's headings, each with the name prefixes of its settings. A setting goes under the first heading that
-/// matches, and the last heading matches every name.
+/// The form's headings, each with the name prefixes of its settings. A setting goes under the first
+/// heading that matches, and the last heading matches every name.
 const GROUPS: [(Key, &[&str]); 7] = [
     (
         Key::GroupTopic,
@@ -73,7 +73,8 @@ pub fn groups() -> Vec<(Key, Vec<&'static str>)> {
         .collect()
 }
 
-/// The values to offer for a setting, including its current value. Empty if the setting takes free text.
+/// The values to offer for a setting, including its current value. Empty if the setting takes free
+/// text.
 pub fn choices(name: &str, settings: &Settings) -> Vec<String> {
     let mut choices: Vec<String> = match names::find(name).map(|setting| setting.expected()) {
         Some(Expected::OneOf(words)) => words.iter().map(ToString::to_string).collect(),

@@ -1,5 +1,5 @@
-//! Turns a run or a lesson step into a figure for a blog post: its URLs, its picture and the code to paste (the
-//! snippet).
+//! Turns a run or a lesson step into a figure for a blog post: its URLs, its picture and the code
+//! to paste (the snippet).
 
 mod code;
 mod draft;
@@ -33,20 +33,24 @@ use crate::session::{Session, naming};
 
 /// The widths in px of a typical blog's text column on a desktop and on a phone.
 pub const TEXT_COLUMN_WIDTHS: [u32; 2] = [700, 358];
-/// The width in px of a picture for phones. Scaled down to a phone's text column, its 11 px text is still 10 px high.
+/// The width in px of a picture for phones. Scaled down to a phone's text column, its 11 px text is
+/// still 10 px high.
 pub const NARROW_PICTURE_WIDTH: u32 = 390;
-/// The height in px to reserve for the feedback that appears once the reader answers a question: `[desktop, phone]`.
+/// The height in px to reserve for the feedback that appears once the reader answers a question:
+/// `[desktop, phone]`.
 const FEEDBACK_HEIGHTS: [u32; 2] = [170, 280];
 
 /// A figure to put into another page, with the options that the author chose in the Share dialog.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Embed {
     form: EmbedForm,
-    /// The URL of the Highwater site that the author is using. Unlike the snippet's URLs, it ignores the hosting options.
+    /// The URL of the Highwater site that the author is using. Unlike the snippet's URLs, it
+    /// ignores the hosting options.
     local_site: String,
     /// The URLs that this figure uses.
     addresses: Addresses,
-    /// The URLs that the author chose for all figures. They may name widget files that this figure cannot use.
+    /// The URLs that the author chose for all figures. They may name widget files that this figure
+    /// cannot use.
     chosen_addresses: Addresses,
     /// The query of the lab link to the run, without the figure's attributes. It ends in `&v=1`.
     query: String,
@@ -65,8 +69,8 @@ pub struct Embed {
 }
 
 impl Embed {
-    /// Prepares a figure of the session. `site` is the URL of this copy of Highwater, with a trailing slash. `text`
-    /// holds the translations for the figure's language.
+    /// Prepares a figure of the session. `site` is the URL of this copy of Highwater, with a
+    /// trailing slash. `text` holds the translations for the figure's language.
     pub fn new(session: &Session, text: &Text, site: &str, form: EmbedForm) -> Embed {
         let mut view = link::read(&session.link(Some(form.locale.folder()))).view;
         form.apply_to_view(&mut view);
@@ -97,8 +101,8 @@ impl Embed {
         }
     }
 
-    /// Points the URLs in the snippet and in the picture at the hosts that the author chose. A self-hosted widget folder is
-    /// used only if [`Embed::can_self_host`] is true.
+    /// Points the URLs in the snippet and in the picture at the hosts that the author chose. A
+    /// self-hosted widget folder is used only if [`Embed::can_self_host`] is true.
     pub fn with_hosting(self, hosting: &Hosting) -> Embed {
         let chosen_addresses = hosting.addresses(&self.local_site);
         let mut addresses = chosen_addresses.clone();
@@ -137,8 +141,8 @@ impl Embed {
         own == other
     }
 
-    /// Records the figure's measured height in px in a desktop and in a phone text column. A height that the author typed
-    /// takes precedence.
+    /// Records the figure's measured height in px in a desktop and in a phone text column. A height
+    /// that the author typed takes precedence.
     pub fn with_measured_heights(self, measured: Option<[u32; 2]>) -> Embed {
         Embed { measured, ..self }
     }
@@ -157,7 +161,8 @@ impl Embed {
         fallback || (platform.needs_picture() && !self.is_netlify_embed())
     }
 
-    /// Returns `highwater-NAME-HASH.png` or `.svg`. The hash distinguishes pictures of one scenario with different options.
+    /// Returns `highwater-NAME-HASH.png` or `.svg`. The hash distinguishes pictures of one scenario
+    /// with different options.
     pub fn picture_file_name(&self) -> String {
         let extension = if self.is_svg() { "svg" } else { "png" };
         let query = self.widget_query(self.form.attributes(self.form.snippet_theme()));
@@ -165,7 +170,8 @@ impl Embed {
         format!("{}-{}.{extension}", self.file_stem, file_name_hash(&view))
     }
 
-    /// Returns a warning if the snippet shows a picture that the author saved or linked before the figure's last change.
+    /// Returns a warning if the snippet shows a picture that the author saved or linked before the
+    /// figure's last change.
     pub fn outdated_picture_warning(&self, text: &Text) -> Option<String> {
         if !self.needs_published_picture() {
             return None;
@@ -182,7 +188,8 @@ impl Embed {
         }
     }
 
-    /// Returns the error messages that the published widget would show for these options. A lesson is not checked.
+    /// Returns the error messages that the published widget would show for these options. A lesson
+    /// is not checked.
     pub fn errors(&self, session: &Session, text: &Text) -> Vec<String> {
         if self.form.kind.is_lesson() {
             return Vec::new();
@@ -196,8 +203,8 @@ impl Embed {
         widget::error_messages(text, &options.mistakes)
     }
 
-    /// Applies the Share dialog's options to a copy of `session`, as the published widget will. Also runs the figure's
-    /// table of outcomes, if it has one.
+    /// Applies the Share dialog's options to a copy of `session`, as the published widget will.
+    /// Also runs the figure's table of outcomes, if it has one.
     fn preview_widget(
         &self,
         session: &Session,
@@ -222,8 +229,8 @@ impl Embed {
             link: Some(self.figure_link()),
             outcomes: outcomes.as_ref(),
         };
-        // Draw a PNG with the `auto` theme as light. A PNG cannot adapt to the reader's theme, and would otherwise get
-        // the author's.
+        // Draw a PNG with the `auto` theme as light. A PNG cannot adapt to the reader's theme, and
+        // would otherwise get the author's.
         if export.figure.theme == Theme::Auto && !self.is_svg() {
             export.figure.theme = Theme::Light;
         }
@@ -243,8 +250,8 @@ impl Embed {
         }
     }
 
-    /// Returns the value of the `height` attribute: the typed height, or else the measured heights plus a margin, as
-    /// `desktop,phone`. `None` if there is neither.
+    /// Returns the value of the `height` attribute: the typed height, or else the measured heights
+    /// plus a margin, as `desktop,phone`. `None` if there is neither.
     fn height_attribute(&self) -> Option<String> {
         if let Some(typed) = self.form.custom_height() {
             return Some(typed);
@@ -269,7 +276,8 @@ impl Embed {
         }
     }
 
-    /// Returns the attribute that limits a lesson to one step or one question, or `None` for the whole lesson.
+    /// Returns the attribute that limits a lesson to one step or one question, or `None` for the
+    /// whole lesson.
     fn lesson_scope_attribute(&self) -> Option<(&'static str, String)> {
         let name = match self.form.kind {
             FigureKind::Step => "step",
@@ -279,7 +287,8 @@ impl Embed {
         Some((name, self.lesson_step()?.number.to_string()))
     }
 
-    /// The snippet's `<highwater-lab>` attributes. A lesson gets only `lesson`, `theme`, and `step` or `question`.
+    /// The snippet's `<highwater-lab>` attributes. A lesson gets only `lesson`, `theme`, and `step`
+    /// or `question`.
     fn attributes(&self) -> Vec<(&'static str, String)> {
         let mut attributes = self.form.attributes(self.form.snippet_theme());
         if let Some(step) = self.lesson_step() {

@@ -12,7 +12,8 @@ pub enum Toggle {
     Acks,
     /// `min.insync.replicas`: the smallest ISR that accepts an `acks=all` write.
     MinIsr,
-    /// `unclean.leader.election.enable`: whether a replica outside the ISR and the ELR may become leader.
+    /// `unclean.leader.election.enable`: whether a replica outside the ISR and the ELR may become
+    /// leader.
     Unclean,
     /// `eligible.leader.replicas`: whether ELR (KIP-966) is enabled.
     Elr,

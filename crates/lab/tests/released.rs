@@ -1,4 +1,5 @@
-//! Links, pictures and scripts saved by earlier releases still open. `released/` has a folder for each release.
+//! Links, pictures and scripts saved by earlier releases still open. `released/` has a folder for
+//! each release.
 #![allow(clippy::unwrap_used)]
 
 use std::path::Path;
@@ -21,8 +22,9 @@ const R2F23872F: &str = include_str!("released/2f23872f/links.txt");
 const R653CA528: &str = include_str!("released/653ca528/links.txt");
 const R13D9045A: &str = include_str!("released/13d9045a/links.txt");
 
-/// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as the application
-/// experiences it, and the full verdict gives the answer's figure. The other changes are wording.
+/// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as
+/// the application experiences it, and the full verdict gives the answer's figure. The other
+/// changes are wording.
 const CORRECTED: [(&str, &str); 9] = [
     ("1.3 s 동안", "1.3초 동안"),
     ("没有记录丢失。", "没有消息丢失。"),

@@ -105,7 +105,8 @@ impl Address {
     }
 }
 
-/// Builds the query string that opens `step`. Only `embed` and `theme` are carried over from `search`, the current query.
+/// Builds the query string that opens `step`. Only `embed` and `theme` are carried over from
+/// `search`, the current query.
 pub fn query_for_step(search: &str, step: usize, retry: Option<ReturnPage>) -> String {
     let mut query = format!("?step={step}");
     if let Some(retry) = retry {

@@ -1,4 +1,5 @@
-//! Loads `lessons/`, checks every statement in it against the simulator, and produces the pages' content.
+//! Loads `lessons/`, checks every statement in it against the simulator, and produces the pages'
+//! content.
 //!
 //! Start at [`Course::load`]. `lessons/README.md` describes the files.
 

@@ -1,4 +1,5 @@
-//! Challenges: the learner chooses settings and actions, and any run that meets the goals is a solution.
+//! Challenges: the learner chooses settings and actions, and any run that meets the goals is a
+//! solution.
 
 mod shortfall;
 
@@ -48,7 +49,8 @@ impl Attempt {
         self.settings.push((name.to_owned(), value.to_owned()));
     }
 
-    /// The query of a link to this attempt. It spells the moves out, so it survives a reordering of the actions.
+    /// The query of a link to this attempt. It spells the moves out, so it survives a reordering of
+    /// the actions.
     pub fn to_query(&self) -> String {
         let settings = self
             .settings
@@ -84,7 +86,8 @@ impl Rules {
         (attempt, errors)
     }
 
-    /// Checks an attempt against the rules. The errors contain no English, because every language shows them.
+    /// Checks an attempt against the rules. The errors contain no English, because every language
+    /// shows them.
     fn allow(&self, attempt: &Attempt) -> Result<(), Mismatch> {
         for (name, value) in &attempt.settings {
             let Some((_, values)) = self.settings.iter().find(|(other, _)| other == name) else {
@@ -121,8 +124,8 @@ impl Rules {
         self.script_for_attempt(attempt).map(Scenario::from)
     }
 
-    /// Builds a script from the challenge's initial script and an attempt's moves and settings. Fails if the rules
-    /// forbid the attempt, or if a move or setting is invalid.
+    /// Builds a script from the challenge's initial script and an attempt's moves and settings.
+    /// Fails if the rules forbid the attempt, or if a move or setting is invalid.
     pub fn script_for_attempt(&self, attempt: &Attempt) -> Result<Script, Mismatch> {
         self.allow(attempt)?;
 
@@ -154,7 +157,8 @@ impl Rules {
         scenario.steps.pop().map(|step| step.action)
     }
 
-    /// The index in the scenario of each move's first step. A script line can expand to several steps.
+    /// The index in the scenario of each move's first step. A script line can expand to several
+    /// steps.
     pub fn move_steps(&self, attempt: &Attempt) -> Vec<usize> {
         let steps_before = |count: usize| {
             let earlier = Attempt {
@@ -171,8 +175,8 @@ impl Rules {
         goal.is_some_and(|goal| goal.holds(result, at) == Ok(true))
     }
 
-    /// Returns whether each goal is met at the script's last step. A goal about a record that was never sent is not met.
-    /// A run that hit the simulation limit meets no goal.
+    /// Returns whether each goal is met at the script's last step. A goal about a record that was
+    /// never sent is not met. A run that hit the simulation limit meets no goal.
     pub fn grade(&self, result: &RunResult) -> Vec<bool> {
         let met = |goal: &Condition| {
             !result.run.cut_off && goal.holds(result, present(result)) == Ok(true)
@@ -186,8 +190,8 @@ pub fn present(result: &RunResult) -> Instant {
     result.settle(result.times.last().copied().unwrap_or_default())
 }
 
-/// Whether `action` would change nothing, such as starting a running broker. Only start, stop, kill, pause-fetch and
-/// resume-fetch are checked; every other action returns false.
+/// Whether `action` would change nothing, such as starting a running broker. Only start, stop,
+/// kill, pause-fetch and resume-fetch are checked; every other action returns false.
 pub fn has_no_effect(action: &Action, cluster: &ClusterSnapshot) -> bool {
     let replica = |id| cluster.replica(Node::Broker(id));
     // Only a running follower fetches, so only its card can show a pause.

@@ -16,7 +16,8 @@ use crate::marks::LessonMarks;
 use crate::query::Query;
 use crate::walkthrough::Walkthrough;
 
-/// Playback of a lesson step's outcome or of a challenge's move is sped up to fit in this many wall-clock ms.
+/// Playback of a lesson step's outcome or of a challenge's move is sped up to fit in this many
+/// wall-clock ms.
 pub const MAX_OUTCOME_PLAYBACK_MS: f64 = 2_600.0;
 
 /// A view in which a lesson step can show its run.
@@ -56,13 +57,16 @@ impl From<Cue> for Instant {
 pub struct LessonClip {
     /// One script, or two to compare.
     pub scripts: Vec<String>,
-    /// The instant at which the timelines view starts. Used only if the timelines view is the main view.
+    /// The instant at which the timelines view starts. Used only if the timelines view is the main
+    /// view.
     pub from: Option<Cue>,
-    /// The instant at which playback waits for the reader. In a step without playback it equals `outcome` and `end`.
+    /// The instant at which playback waits for the reader. In a step without playback it equals
+    /// `outcome` and `end`.
     pub pause: Cue,
     /// The instant that the step is about, where playback stops.
     pub outcome: Cue,
-    /// The last instant that the reader can play to. Until the reader answers or starts playback, the limit is `pause`.
+    /// The last instant that the reader can play to. Until the reader answers or starts playback,
+    /// the limit is `pause`.
     pub end: Cue,
     /// The lanes under the cluster.
     pub lanes: Option<StepLanes>,
@@ -70,17 +74,21 @@ pub struct LessonClip {
     pub record: Option<u64>,
     /// The main view, then the views that start collapsed.
     pub views: Vec<View>,
-    /// The parts to draw, such as the followers or the HW. They apply to the cluster view and to whichever view is the main one.
+    /// The parts to draw, such as the followers or the HW. They apply to the cluster view and to
+    /// whichever view is the main one.
     pub parts: Parts,
     /// The marks that the step adds to the cluster view.
     pub marks: LessonMarks,
-    /// The parts that would reveal the answer. The cluster view hides them until the reader has answered.
+    /// The parts that would reveal the answer. The cluster view hides them until the reader has
+    /// answered.
     pub spoilers: Vec<FigurePart>,
     /// The values that the cluster view replaces with "?" until the reader has answered.
     pub masks: Vec<Mask>,
-    /// Those of `masks` that the author named in `hide`. Only they apply before the question appears.
+    /// Those of `masks` that the author named in `hide`. Only they apply before the question
+    /// appears.
     pub lead_up_masks: Vec<Mask>,
-    /// Whether the step shows playback captions and lists the run's settings. A step that compares two runs does neither.
+    /// Whether the step shows playback captions and lists the run's settings. A step that compares
+    /// two runs does neither.
     pub narrate: bool,
     /// Whether playback advances one captioned event, such as a request or an append, at a time.
     /// Such a step is not sped up to fit [`MAX_OUTCOME_PLAYBACK_MS`].
@@ -104,8 +112,8 @@ impl LessonClip {
         self.play_from(self.pause.into(), session);
     }
 
-    /// Where a replay begins. A comparison that opens as a still picture plays from the start of its runs. A walkthrough
-    /// has no replay, because its sentences lead back.
+    /// Where a replay begins. A comparison that opens as a still picture plays from the start of
+    /// its runs. A walkthrough has no replay, because its sentences lead back.
     pub fn replay_start(&self) -> Option<Instant> {
         if self.walkthrough.is_some() {
             return None;
@@ -137,7 +145,8 @@ impl LessonClip {
         }
     }
 
-    /// Builds the step's session. A second script becomes run B. The playhead is at `pause`, or at `outcome` once `answered`.
+    /// Builds the step's session. A second script becomes run B. The playhead is at `pause`, or at
+    /// `outcome` once `answered`.
     pub fn session(&self, answered: bool) -> Session {
         let mut session = self.sandbox();
         if let Some(Ok(other)) = self.scripts.get(1).map(|script| Script::parse(script)) {
@@ -174,8 +183,8 @@ impl LessonClip {
         }
     }
 
-    /// Like [`LessonClip::cluster_parts`], at `now`. The moments that lead up to a question are its premise, so the value
-    /// that it asks for is masked only from the last of them on.
+    /// Like [`LessonClip::cluster_parts`], at `now`. The moments that lead up to a question are its
+    /// premise, so the value that it asks for is masked only from the last of them on.
     pub fn cluster_parts_at(&self, is_asking: bool, now: Instant) -> Parts {
         let last_premise = self
             .walkthrough
@@ -196,8 +205,8 @@ impl LessonClip {
         !self.spoilers.is_empty() || !self.masks.is_empty()
     }
 
-    /// Whether `view` could reveal the answer, and so stays locked until the reader has answered. The cluster view is never
-    /// locked, because it hides the spoilers itself.
+    /// Whether `view` could reveal the answer, and so stays locked until the reader has answered.
+    /// The cluster view is never locked, because it hides the spoilers itself.
     pub fn gives_answer_away(&self, view: View) -> bool {
         match view {
             View::Cluster => false,
@@ -206,9 +215,11 @@ impl LessonClip {
         }
     }
 
-    /// Builds a session of the first script for the reader to change. It starts at `pause` and can play the whole run.
+    /// Builds a session of the first script for the reader to change. It starts at `pause` and can
+    /// play the whole run.
     pub fn sandbox(&self) -> Session {
-        // Clone a cached session, because `Session::default` runs a simulation and the site build needs hundreds of sessions.
+        // Clone a cached session, because `Session::default` runs a simulation and the site build
+        // needs hundreds of sessions.
         static NEW: LazyLock<Session> = LazyLock::new(Session::default);
         let mut session = NEW.clone();
         session.apply(Command::OpenText(

@@ -1,6 +1,8 @@
-//! The content of a course page in one language. The build renders it and embeds it in the page for the app.
+//! The content of a course page in one language. The build renders it and embeds it in the page for
+//! the app.
 //!
-//! Fields that end in `_html` hold rendered Markdown. Titles, headings, prompts, labels and results may have `code` in backticks.
+//! Fields that end in `_html` hold rendered Markdown. Titles, headings, prompts, labels and results
+//! may have `code` in backticks.
 
 use std::collections::BTreeMap;
 
@@ -48,7 +50,8 @@ pub struct Entry {
     pub questions: Vec<QuestionSolution>,
 }
 
-/// A question's wording and correct answer. Used to grade saved answers and to list the questions to retry.
+/// A question's wording and correct answer. Used to grade saved answers and to list the questions
+/// to retry.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct QuestionSolution {
     /// The number of the question's step, from 1.
@@ -57,7 +60,8 @@ pub struct QuestionSolution {
     pub heading: String,
     /// The question as the reader sees it, without its choices.
     pub prompt: String,
-    /// The indices of the correct choices: in the correct order if `ordered`, and otherwise ascending.
+    /// The indices of the correct choices: in the correct order if `ordered`, and otherwise
+    /// ascending.
     pub picks: Vec<usize>,
     /// Whether the reader must put the choices in order.
     pub ordered: bool,
@@ -87,7 +91,8 @@ pub struct Lesson {
     pub next: Link,
     /// The following page of its chapter, if `next` skips it to stay on the core path.
     pub next_in_chapter: Option<Link>,
-    /// Links to prerequisite lessons, and to recordings of real clusters that show the same behaviour.
+    /// Links to prerequisite lessons, and to recordings of real clusters that show the same
+    /// behaviour.
     pub related: Vec<Link>,
     /// The glossary terms in its prose: id and wording.
     pub terms: Vec<(String, String)>,
@@ -99,14 +104,15 @@ pub struct Step {
     pub body_html: String,
     /// The sentences of the walkthrough, except those that explain an answer.
     pub sentences_html: Vec<String>,
-    /// The text that appears after those sentences, or after the playback of a step without a question.
+    /// The text that appears after those sentences, or after the playback of a step without a
+    /// question.
     pub after_html: String,
-    /// The label of the button that starts playback. `None` if the step has no playback. A step with a question has this
-    /// button only if it sets `press` or labels the button.
+    /// The label of the button that starts playback. `None` if the step has no playback. A step
+    /// with a question has this button only if it sets `press` or labels the button.
     pub action: Option<String>,
     pub clip: LessonClip,
-    /// A sentence that lists the run's non-default Kafka settings. `None` if there are none, if the step compares two
-    /// runs, or if [`LessonClip::narrate`] is false.
+    /// A sentence that lists the run's non-default Kafka settings. `None` if there are none, if the
+    /// step compares two runs, or if [`LessonClip::narrate`] is false.
     pub settings: Option<String>,
     /// The labels of runs A and B, if the step compares two runs.
     pub comparison: Option<[String; 2]>,
@@ -116,7 +122,8 @@ pub struct Step {
     pub trace: Vec<TraceLine>,
     /// Its question.
     pub prediction: Option<Prediction>,
-    /// The setting that the reader can change. Only a last step that is a still picture of one run has one.
+    /// The setting that the reader can change. Only a last step that is a still picture of one run
+    /// has one.
     pub setting: Option<Setting>,
 }
 
@@ -147,7 +154,8 @@ pub struct Prediction {
     pub prompt: String,
     /// The choices and the solution.
     pub question: Question,
-    /// If it asks for the leader's HW, the offset of each choice, so that dragging the marker can choose.
+    /// If it asks for the leader's HW, the offset of each choice, so that dragging the marker can
+    /// choose.
     pub hw_choices: Vec<u64>,
     /// Whether the question is left out of the lesson's score.
     pub optional: bool,
@@ -176,7 +184,8 @@ pub struct Challenge {
     pub entry: Entry,
     /// The title of its chapter.
     pub chapter: String,
-    /// The task, then each hint, then the explanation for those who solved it: heading and rendered Markdown.
+    /// The task, then each hint, then the explanation for those who solved it: heading and rendered
+    /// Markdown.
     pub sections: Vec<(String, String)>,
     /// The controls and goals.
     pub rules: Rules,

@@ -1,4 +1,5 @@
-//! Decision lines: the values that a node compared, and the result. The build writes them, so the app only picks one.
+//! Decision lines: the values that a node compared, and the result. The build writes them, so the
+//! app only picks one.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
@@ -76,7 +77,8 @@ impl DecisionLine {
 pub struct Decisions(pub Vec<DecisionLine>);
 
 impl Decisions {
-    /// The line that the step's run number `side` shows while `sentence` of the walkthrough is marked.
+    /// The line that the step's run number `side` shows while `sentence` of the walkthrough is
+    /// marked.
     pub fn shown(
         &self,
         side: usize,

@@ -1,7 +1,8 @@
 //! The course: lessons, challenges and the reader's progress.
 //!
-//! At build time, [`authoring`] loads `lessons/`, checks it against the simulator and produces [`content`]. The browser
-//! gets only that content, so it needs neither a TOML nor a Markdown parser.
+//! At build time, [`authoring`] loads `lessons/`, checks it against the simulator and produces
+//! [`content`]. The browser gets only that content, so it needs neither a TOML nor a Markdown
+//! parser.
 
 pub mod address;
 #[cfg(not(target_arch = "wasm32"))]

@@ -1,4 +1,5 @@
-//! The marks that only lessons add to the cluster view. They are here so that the lab and widgets do not download them.
+//! The marks that only lessons add to the cluster view. They are here so that the lab and widgets
+//! do not download them.
 
 mod disk;
 mod exchange;

@@ -1,6 +1,8 @@
-//! The reader's progress, stored as `{slug: {seen: [1], done: true, picks: {"3": ["0"] | "shown"}}}`.
+//! The reader's progress, stored as
+//! `{slug: {seen: [1], done: true, picks: {"3": ["0"] | "shown"}}}`.
 //!
-//! The data stays untyped JSON so that one damaged or unknown field never costs the reader the rest.
+//! The data stays untyped JSON so that one damaged or unknown field never costs the reader the
+//! rest.
 
 use highwater_lab::question::{Question, Response};
 use serde_json::{Map, Value};
@@ -74,7 +76,8 @@ impl Progress {
         }
     }
 
-    /// The number of a lesson's questions that are answered correctly. Optional questions do not count.
+    /// The number of a lesson's questions that are answered correctly. Optional questions do not
+    /// count.
     pub fn score(&self, entry: &Entry) -> usize {
         let questions = entry.questions.iter();
         questions
@@ -82,7 +85,8 @@ impl Progress {
             .count()
     }
 
-    /// Returns the questions that the reader missed or skipped. A question that the reader has not reached yet is not skipped.
+    /// Returns the questions that the reader missed or skipped. A question that the reader has not
+    /// reached yet is not skipped.
     pub fn questions_to_retry(&self, entry: &Entry) -> Vec<QuestionSolution> {
         let slug = &entry.slug;
         let seen = self.seen(slug);
@@ -135,8 +139,9 @@ impl Progress {
         };
     }
 
-    /// Returns the unfinished lesson or challenge to resume, and the step to open, from 1. Prefers the entry that was visited
-    /// last, then a started one, then a core one. Returns `None` if all are finished.
+    /// Returns the unfinished lesson or challenge to resume, and the step to open, from 1. Prefers
+    /// the entry that was visited last, then a started one, then a core one. Returns `None` if all
+    /// are finished.
     pub fn resume<'a>(&self, entries: &'a [Entry]) -> Option<(&'a Entry, usize)> {
         let unfinished = entries.iter().filter(|entry| !self.is_done(&entry.slug));
         let entry = unfinished.min_by_key(|entry| {

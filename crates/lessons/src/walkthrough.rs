@@ -32,7 +32,8 @@ pub struct Walkthrough {
 }
 
 impl Walkthrough {
-    /// Whether sentences tell the step's outcome. Otherwise they all precede its question, whose answer plays in one go.
+    /// Whether sentences tell the step's outcome. Otherwise they all precede its question, whose
+    /// answer plays in one go.
     pub fn tells_outcome(&self) -> bool {
         self.lead_up < self.moments.len()
     }
@@ -46,7 +47,8 @@ impl Walkthrough {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Moment {
     pub at: Cue,
-    /// The index of the subject's run among those of the step. `None` if the sentence is about all of them.
+    /// The index of the subject's run among those of the step. `None` if the sentence is about all
+    /// of them.
     pub side: Option<usize>,
     pub subject: Subject,
 }

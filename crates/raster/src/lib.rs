@@ -33,7 +33,8 @@ pub enum RasterError {
 /// A renderer that loads the system's fonts once.
 pub struct Rasterizer {
     fonts: Arc<Database>,
-    /// `fonts` without the "Serif" and "Mono" families, so that font fallback can try sans-serif first. Font ids are the same.
+    /// `fonts` without the "Serif" and "Mono" families, so that font fallback can try sans-serif
+    /// first. Font ids are the same.
     sans_serif: Arc<Database>,
 }
 
@@ -65,7 +66,8 @@ impl Rasterizer {
         Ok(pixmap.encode_png().map_err(std::io::Error::other)?)
     }
 
-    /// Parses an SVG. Fails if a visible character is missing from every font, because resvg would silently omit it.
+    /// Parses an SVG. Fails if a visible character is missing from every font, because resvg would
+    /// silently omit it.
     fn parse(&self, svg: &str) -> Result<Tree, RasterError> {
         let (report_missing, missing) = mpsc::channel();
         let select = FontResolver::default_fallback_selector();

@@ -1,6 +1,7 @@
 //! `rasterize WIDTH HEIGHT FILE.svg…` writes `FILE.png` beside each file.
 //!
-//! The site build runs this as a separate program, so that a build without link previews does not compile resvg.
+//! The site build runs this as a separate program, so that a build without link previews does not
+//! compile resvg.
 
 use std::error::Error;
 use std::path::Path;
@@ -17,7 +18,8 @@ fn main() -> ExitCode {
         return ExitCode::from(2);
     };
 
-    // Warn but exit with success, so that a missing font does not fail the site build. The caller checks which PNGs exist.
+    // Warn but exit with success, so that a missing font does not fail the site build. The caller
+    // checks which PNGs exist.
     match Rasterizer::new() {
         Ok(rasterizer) => write_pngs(&rasterizer, &arguments[2..], size),
         Err(error) => eprintln!("warning: {error}"),

@@ -33,7 +33,8 @@ impl PageMetadata {
     }
 }
 
-/// Disables the controls of a static page, because the app would discard their input when it starts.
+/// Disables the controls of a static page, because the app would discard their input when it
+/// starts.
 #[component]
 pub fn UntilReady(children: Children) -> impl IntoView {
     view! {
@@ -105,7 +106,8 @@ pub fn Document(
     }
 }
 
-/// Tags for search engines and link previews. Those that need absolute URLs are omitted without `address`.
+/// Tags for search engines and link previews. Those that need absolute URLs are omitted without
+/// `address`.
 #[component]
 fn SearchEngineTags(page: PageMetadata, address: Option<String>) -> impl IntoView {
     let absolute = address.map(|address| {
@@ -158,7 +160,8 @@ fn open_graph(name: &str, content: &str) -> AnyView {
         .into_any()
 }
 
-/// The page at a URL without a language. It redirects to the visitor's language or, without JavaScript, to English.
+/// The page at a URL without a language. It redirects to the visitor's language or, without
+/// JavaScript, to English.
 #[component]
 pub fn LanguageRedirect(boot: String) -> impl IntoView {
     let links = Locale::ALL.map(|locale| {

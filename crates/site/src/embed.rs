@@ -31,8 +31,8 @@ pub fn render_html(site: &Site, shell: &Shell) -> String {
     })
 }
 
-/// The widget's content until the app starts. CSS selects which language and which elements are visible. The boot
-/// script adds the figure's text and completes the link to the lab.
+/// The widget's content until the app starts. CSS selects which language and which elements are
+/// visible. The boot script adds the figure's text and completes the link to the lab.
 #[component]
 fn Placeholder(locale: Locale, lab_url: String) -> impl IntoView {
     let text = text(locale);

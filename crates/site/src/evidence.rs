@@ -1,4 +1,5 @@
-//! Writes the evidence page. It has no interactive parts, so its components stay out of the wasm module.
+//! Writes the evidence page. It has no interactive parts, so its components stay out of the wasm
+//! module.
 
 mod claims;
 mod failover;

@@ -22,8 +22,8 @@ use figure::GalleryFigure;
 /// The URL of the site root, relative to `gallery/en/` or `embed-examples/en/`.
 const SITE_ROOT: &str = "../../";
 
-/// Writes the gallery and the example posts in every language. Returns the paths of the figures' SVG files.
-/// `lessons` has the lessons in each of [`Locale::ALL`].
+/// Writes the gallery and the example posts in every language. Returns the paths of the figures'
+/// SVG files. `lessons` has the lessons in each of [`Locale::ALL`].
 pub fn write(site: &Site, lessons: &[Vec<Lesson>]) -> Result<Vec<String>> {
     let mut pictures = Vec::new();
     // A picture spells out the site's address, if the build has one.
@@ -170,7 +170,8 @@ impl Section {
     }
 }
 
-/// Replaces each `<!-- figure ID -->` in the locale's example blog post with the HTML that embeds that gallery figure.
+/// Replaces each `<!-- figure ID -->` in the locale's example blog post with the HTML that embeds
+/// that gallery figure.
 fn insert_example_post_figures(
     site: &Site,
     locale: Locale,

@@ -1,4 +1,5 @@
-//! Writes `index.html`, with the front page in every language. `src/boot/first-screen.js` selects the language.
+//! Writes `index.html`, with the front page in every language. `src/boot/first-screen.js` selects
+//! the language.
 
 use anyhow::Result;
 use highwater::components::header::Header;

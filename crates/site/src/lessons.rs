@@ -1,5 +1,5 @@
-//! Writes `lessons/`: the index, every lesson, challenge and recap, and the lessons' pictures. Also writes the lab's
-//! search index, which consists mostly of lesson text.
+//! Writes `lessons/`: the index, every lesson, challenge and recap, and the lessons' pictures. Also
+//! writes the lab's search index, which consists mostly of lesson text.
 
 use std::panic::resume_unwind;
 use std::path::Path;
@@ -62,7 +62,8 @@ fn write_language(
             page.preview = Some(write_pictures(site, lesson, text)?.to_owned());
         }
 
-        // Escape `</` and `<!`, because they could end or corrupt the `<script>` element that holds this JSON.
+        // Escape `</` and `<!`, because they could end or corrupt the `<script>` element that holds
+        // this JSON.
         let json = serde_json::to_string(&content)?
             .replace("</", r"<\/")
             .replace("<!", r"<\u0021");

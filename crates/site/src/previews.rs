@@ -10,8 +10,8 @@ use highwater_lessons::authoring::{Course, preview};
 
 use crate::site::{self, Site};
 
-/// Writes the link preview [`preview::FILE`] into each lesson's folder. A preview that fails to render, for example
-/// because a font is missing, is skipped with a warning.
+/// Writes the link preview [`preview::FILE`] into each lesson's folder. A preview that fails to
+/// render, for example because a font is missing, is skipped with a warning.
 pub fn write(site: &Site, course: &Course) -> Result<()> {
     let mut cards = Vec::new();
     for locale in Locale::ALL {

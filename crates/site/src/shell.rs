@@ -1,6 +1,7 @@
 //! Turns Trunk's output into the assets that all pages share.
 //!
-//! Assets are named after their content, so that a cached page can never load a file of another build.
+//! Assets are named after their content, so that a cached page can never load a file of another
+//! build.
 
 use std::fs;
 use std::hash::{DefaultHasher, Hasher};
@@ -26,7 +27,8 @@ pub struct Shell {
     pub chinese: String,
     /// The inline script that `trunk serve` adds to reload the page.
     pub live_reload: Option<String>,
-    /// Overrides the lab's URL, which is the site root by default. An empty string hides the link to the lab.
+    /// Overrides the lab's URL, which is the site root by default. An empty string hides the link
+    /// to the lab.
     pub lab_url: Option<String>,
 }
 
@@ -67,7 +69,8 @@ impl Shell {
             policy = policy.replace("script-src", "script-src 'unsafe-inline'");
         }
 
-        // The boot script keeps its name, so that an outdated page can still report that its module is gone.
+        // The boot script keeps its name, so that an outdated page can still report that its module
+        // is gone.
         let boot = concat_and_remove_files(output, &attribute_values(&source, "src/boot/")?)?;
         fs::write(output.join("boot.js"), &boot)?;
 
@@ -92,7 +95,8 @@ impl Shell {
         })
     }
 
-    /// The URL with which the page at `route` links to the lab. Empty in the widget zip if `HIGHWATER_ADDRESS` is not set.
+    /// The URL with which the page at `route` links to the lab. Empty in the widget zip if
+    /// `HIGHWATER_ADDRESS` is not set.
     pub fn lab_url(&self, route: &Route) -> String {
         self.lab_url.as_deref().unwrap_or(route.root()).to_owned()
     }
@@ -133,8 +137,9 @@ fn attribute_values(html: &str, prefix: &str) -> Result<Vec<String>> {
     Ok(values)
 }
 
-/// Returns the concatenated content of Trunk's copies of `sources` in `output`, and deletes the copies. The site serves one
-/// bundle instead, because many small files would delay the first paint.
+/// Returns the concatenated content of Trunk's copies of `sources` in `output`, and deletes the
+/// copies. The site serves one bundle instead, because many small files would delay the first
+/// paint.
 fn concat_and_remove_files(output: &Path, sources: &[String]) -> Result<Vec<u8>> {
     let mut content = Vec::new();
     for source in sources {

@@ -63,7 +63,8 @@ impl Site {
             .with_context(|| format!("cannot write {}", path.display()))
     }
 
-    /// Renders a page and writes it to the file that its URL maps to, such as `gallery/en/index.html`.
+    /// Renders a page and writes it to the file that its URL maps to, such as
+    /// `gallery/en/index.html`.
     pub fn write_page<V: IntoView + 'static>(
         &self,
         page: PageMetadata,
@@ -100,8 +101,8 @@ impl Site {
     }
 }
 
-/// Removes Leptos's `<!>` markers, which would show as text in `<title>` and `<textarea>`. Only hydration needs them, and the
-/// app does not hydrate.
+/// Removes Leptos's `<!>` markers, which would show as text in `<title>` and `<textarea>`. Only
+/// hydration needs them, and the app does not hydrate.
 fn without_hydration_markers(html: &str) -> String {
     html.replace("<!>", "")
 }

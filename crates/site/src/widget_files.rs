@@ -11,7 +11,8 @@ use zip::write::SimpleFileOptions;
 use crate::embed;
 use crate::site::Site;
 
-/// Zips the widget's files, the licences and `pictures`. The paths in `pictures` are relative to the site root.
+/// Zips the widget's files, the licences and `pictures`. The paths in `pictures` are relative to
+/// the site root.
 pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
     let mut shell = site.shell.clone();
     // The blog has no lab, so link to the public site's. Without an address, the link is hidden.

@@ -1,4 +1,5 @@
-//! Computes a run's [`Answer`]: whether data was lost, how many copies it had, how long writes and reads stopped, and why.
+//! Computes a run's [`Answer`]: whether data was lost, how many copies it had, how long writes and
+//! reads stopped, and why.
 
 mod ack;
 mod copies;
@@ -41,31 +42,41 @@ use crate::{Analysis, NOTICEABLE, SendFailure};
 pub struct Answer {
     /// The worst outcome for any record, such as a loss or a duplicate.
     pub data: Data,
-    /// The acting leader at the end, if it replaced another broker or the run started without a leader.
+    /// The acting leader at the end, if it replaced another broker or the run started without a
+    /// leader.
     pub new_leader: Option<BrokerId>,
-    /// The number of copies that the least replicated record had at its ack. `None` if no record was acknowledged.
+    /// The number of copies that the least replicated record had at its ack. `None` if no record
+    /// was acknowledged.
     pub copies: Option<Copies>,
-    /// The number and `acks` of the least replicated record, if it was sent with an `acks` other than the run's setting.
+    /// The number and `acks` of the least replicated record, if it was sent with an `acks` other
+    /// than the run's setting.
     pub acks_exception: Option<(u64, Acks)>,
-    /// The longest period in which the producer could get no ack, and the longest wait from a send to its ack.
+    /// The longest period in which the producer could get no ack, and the longest wait from a send
+    /// to its ack.
     pub writes: Availability,
-    /// The longest period in which the consumer could get no committed record, and the longest wait from append to receipt.
+    /// The longest period in which the consumer could get no committed record, and the longest wait
+    /// from append to receipt.
     pub reads: Availability,
     /// The number of records whose send ended in an error.
     pub failed: u64,
     /// How the failed sends failed. `None` if there are none, or if they failed in different ways.
     pub failure: Option<SendFailure>,
-    /// The last error with which a broker rejected a send, if the ISR fell below `min.insync.replicas` and writes never resumed.
+    /// The last error with which a broker rejected a send, if the ISR fell below
+    /// `min.insync.replicas` and writes never resumed.
     pub rejection: Option<KafkaError>,
-    /// The condition that blocked the producer longest during the longest outage of writes. See [`ServiceOutage::blocker`].
+    /// The condition that blocked the producer longest during the longest outage of writes. See
+    /// [`ServiceOutage::blocker`].
     pub writes_blocked_by: Option<Blocker>,
-    /// Whether the longest outage of writes blocked only `acks=all` sends, as shown by an ack that arrived during the outage.
+    /// Whether the longest outage of writes blocked only `acks=all` sends, as shown by an ack that
+    /// arrived during the outage.
     pub only_acks_all: bool,
-    /// Whether a simulation limit ended the run early. If so, an unfinished outage might end in a longer run.
+    /// Whether a simulation limit ended the run early. If so, an unfinished outage might end in a
+    /// longer run.
     pub hit_limit: bool,
     /// Whether a record in the log is unreadable when the run ends, and no timer will change that.
     pub records_stay_hidden: bool,
-    /// A short explanation of the worst problem, and of any outage that never ends. An uneventful run has at most one note.
+    /// A short explanation of the worst problem, and of any outage that never ends. An uneventful
+    /// run has at most one note.
     pub reasons: Vec<Finding>,
     /// The detailed findings: each problem with its causes, then notes.
     pub full: Details,

@@ -1,4 +1,5 @@
-//! The causes of a service outage or of a record's wait, with the timeouts that decided their length.
+//! The causes of a service outage or of a record's wait, with the timeouts that decided their
+//! length.
 //!
 //! The core divides each wait into intervals, and gives each a [`Blocker`] such as "the leader is
 //! down". [`explain`] reads an interval's events to refine that into a [`WaitCause`], such as "the
@@ -26,26 +27,34 @@ use crate::timeout::Timeout;
 /// The condition that kept a client waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WaitReason {
-    /// The leader was down (if `dead`) or unresponsive until its session expired. Several `brokers` led one after another.
+    /// The leader was down (if `dead`) or unresponsive until its session expired. Several `brokers`
+    /// led one after another.
     LeaderSession { brokers: BrokerSet, dead: bool },
-    /// The leader was down (if `dead`) or unresponsive, and the wait was not ended by a session timeout.
+    /// The leader was down (if `dead`) or unresponsive, and the wait was not ended by a session
+    /// timeout.
     LeaderAway { broker: BrokerId, dead: bool },
-    /// The links of both clients to this leader were cut or held. That gives the controller no reason to replace it.
+    /// The links of both clients to this leader were cut or held. That gives the controller no
+    /// reason to replace it.
     ClientsCutOff(BrokerId),
-    /// No controller was running. `quorum` is true under KRaft, where this means that the quorum was lost.
+    /// No controller was running. `quorum` is true under KRaft, where this means that the quorum
+    /// was lost.
     NoController { quorum: bool },
     /// The KRaft quorum had lost its active controller, and was electing another.
     ControllerElection,
-    /// Only the `awaited` brokers could be elected. The `out_of_sync` ones were up, but unclean election was off or ignored.
+    /// Only the `awaited` brokers could be elected. The `out_of_sync` ones were up, but unclean
+    /// election was off or ignored.
     NoCandidate {
         awaited: BrokerSet,
         out_of_sync: BrokerSet,
-        /// The one of `out_of_sync` that was eligible last, if ELR's rules or its absence decided that it no longer was.
+        /// The one of `out_of_sync` that was eligible last, if ELR's rules or its absence decided
+        /// that it no longer was.
         excluded: Option<Exclusion>,
-        /// Whether the controller ignores `unclean.leader.election.enable`, as KRaft does before Kafka 3.9.
+        /// Whether the controller ignores `unclean.leader.election.enable`, as KRaft does before
+        /// Kafka 3.9.
         is_unclean_ignored: bool,
     },
-    /// Unclean election was on, but every replica was unregistered, fenced or in controlled shutdown.
+    /// Unclean election was on, but every replica was unregistered, fenced or in controlled
+    /// shutdown.
     NoReplicaUp,
     /// This replica would have been elected, but it restarted with a new disk (KIP-858).
     NewDisk(BrokerId),
@@ -53,23 +62,28 @@ pub enum WaitReason {
     UncleanTimer,
     /// The elected leader had not received its metadata.
     LateMetadata(BrokerId),
-    /// The ISR was below the minimum, because these replicas had left it. `missing` is empty if they changed meanwhile.
+    /// The ISR was below the minimum, because these replicas had left it. `missing` is empty if
+    /// they changed meanwhile.
     SmallIsr { missing: BrokerSet, min: u32 },
     /// `min.insync.replicas` exceeds the number of replicas.
     ImpossibleMinIsr { replicas: usize, min: u32 },
     /// The HW could not advance, because the ISR was below min ISR.
     HwFrozen { min: u32 },
-    /// The HW waited for these ISR members. `removed` is true if a timeout then took them out of the ISR.
+    /// The HW waited for these ISR members. `removed` is true if a timeout then took them out of
+    /// the ISR.
     Followers {
         brokers: BrokerSet,
         fault: FollowerFault,
         removed: bool,
     },
-    /// The HW waited for these ISR members until they exceeded `replica.lag.max.messages` (before Kafka 0.9).
+    /// The HW waited for these ISR members until they exceeded `replica.lag.max.messages` (before
+    /// Kafka 0.9).
     TooFarBehind(BrokerSet),
-    /// The HW waited for these replicas outside the controller's ISR, for example because they were joining the ISR.
+    /// The HW waited for these replicas outside the controller's ISR, for example because they were
+    /// joining the ISR.
     JoiningFollowers(BrokerSet),
-    /// The HW waited for these ISR members, which could not be removed while the controller was down.
+    /// The HW waited for these ISR members, which could not be removed while the controller was
+    /// down.
     RemovalNeededController(BrokerSet),
     /// A transaction held the LSO at `offset`.
     Transaction {
@@ -77,7 +91,8 @@ pub enum WaitReason {
         offset: Offset,
         timed_out: bool,
     },
-    /// This broker became the leader without having the transaction's commit or abort marker, so the LSO stays at `offset`.
+    /// This broker became the leader without having the transaction's commit or abort marker, so
+    /// the LSO stays at `offset`.
     MarkerLost {
         number: u32,
         offset: Offset,
@@ -85,11 +100,13 @@ pub enum WaitReason {
     },
     /// The coordinator has ended this transaction, but no marker in the leader's log closes it.
     HangingTransaction { number: u32, offset: Offset },
-    /// The producer could not send until the marker of this transaction, its previous one, was committed.
+    /// The producer could not send until the marker of this transaction, its previous one, was
+    /// committed.
     PreviousTransaction(u32),
     /// The consumer's read replica had not learned the HW yet.
     FollowerHw(BrokerId),
-    /// The consumer kept polling this follower, which had stopped learning the HW, until its choice of replica expired.
+    /// The consumer kept polling this follower, which had stopped learning the HW, until its choice
+    /// of replica expired.
     ConsumerAtStalledFollower(BrokerId),
     /// The producer waited for a former leader.
     WrongLeader { broker: BrokerId, timed_out: bool },
@@ -102,41 +119,49 @@ pub enum WaitReason {
     Connecting(BrokerId),
     /// The consumer was connecting to this broker, which did not answer connection attempts.
     ConsumerConnecting(BrokerId),
-    /// The leader rejects the sequence numbers of a producer that never resets them (`producer.metadata=fresh`).
+    /// The leader rejects the sequence numbers of a producer that never resets them
+    /// (`producer.metadata=fresh`).
     SequenceGap,
     /// The producer waited before a retry.
     RetryBackoff,
-    /// The consumer kept polling this broker, which did not know that it had been replaced as leader.
+    /// The consumer kept polling this broker, which did not know that it had been replaced as
+    /// leader.
     ConsumerAtStaleLeader(BrokerId),
     /// The consumer's fetch to this broker got no response.
     ConsumerUnanswered { broker: BrokerId, timed_out: bool },
     /// The consumer could not reach this leader.
     ConsumerCutOff(BrokerId),
-    /// The consumer ignored all metadata, because its committed offset has a leader epoch that the partition has not reached.
+    /// The consumer ignored all metadata, because its committed offset has a leader epoch that the
+    /// partition has not reached.
     ConsumerEpochAhead,
     /// The consumer threw an exception and did not resume.
     ConsumerStopped {
         position: Offset,
         exception: &'static str,
     },
-    /// The record was readable, but the broker held the consumer's fetch for all of `fetch.max.wait.ms`.
+    /// The record was readable, but the broker held the consumer's fetch for all of
+    /// `fetch.max.wait.ms`.
     ConsumerFetchWait,
-    /// The request lay unread at this broker, which was working through earlier requests of the same connection.
+    /// The request lay unread at this broker, which was working through earlier requests of the
+    /// same connection.
     ConnectionQueue(BrokerId),
     /// The request or its response was in transit.
     Network,
-    /// The batch was queued in the producer, for example behind earlier batches. A retry back-off is `RetryBackoff`.
+    /// The batch was queued in the producer, for example behind earlier batches. A retry back-off
+    /// is `RetryBackoff`.
     ProducerQueue,
 }
 
 /// The reason that one or more followers held the HW back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FollowerFault {
-    /// At least one of the followers could reach the leader, but fetched late or had its fetching paused.
+    /// At least one of the followers could reach the leader, but fetched late or had its fetching
+    /// paused.
     Slow,
     /// None of the followers was running.
     Down,
-    /// None of these followers could reach the leader (down, frozen, blackholed, unregistered or cut off), and not all were down.
+    /// None of these followers could reach the leader (down, frozen, blackholed, unregistered or
+    /// cut off), and not all were down.
     Unreachable,
 }
 
@@ -146,12 +171,14 @@ pub struct WaitCause {
     pub cause: WaitReason,
     /// The timeout that ended the blocking condition, or that will end it after the run.
     pub timeout: Option<Timeout>,
-    /// How long this cause blocked the client. `None` if it is reported as the cause of the whole wait.
+    /// How long this cause blocked the client. `None` if it is reported as the cause of the whole
+    /// wait.
     pub duration: Option<Millis>,
 }
 
 impl WaitReason {
-    /// Whether this condition keeps appended records from becoming readable, by holding the leader's HW or LSO back.
+    /// Whether this condition keeps appended records from becoming readable, by holding the
+    /// leader's HW or LSO back.
     pub(crate) fn hides_records(&self) -> bool {
         matches!(
             self,
@@ -183,7 +210,8 @@ impl WaitCause {
             )
     }
 
-    /// How long the client waits before giving up on a former leader or an unresponsive broker. `None` for any other cause.
+    /// How long the client waits before giving up on a former leader or an unresponsive broker.
+    /// `None` for any other cause.
     pub(crate) fn client_timeout(&self) -> Option<Millis> {
         let is_client = matches!(
             self.cause,
@@ -204,7 +232,8 @@ impl From<WaitReason> for WaitCause {
     }
 }
 
-/// Explains an interval in which the partition was unavailable or a record waited. `None` if no [`WaitReason`] fits its blocker.
+/// Explains an interval in which the partition was unavailable or a record waited. `None` if no
+/// [`WaitReason`] fits its blocker.
 pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     Some(match &interval.by {
         &(Blocker::LeaderDown(broker) | Blocker::LeaderUnresponsive(broker)) => {

@@ -5,7 +5,8 @@ use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{EventId, Offset};
 use highwater_core::sim::{RecordVerdict, Run};
 
-/// The consumer's position was not valid in the leader's log, so it moved to the log's start or end.
+/// The consumer's position was not valid in the leader's log, so it moved to the log's start or
+/// end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ConsumerReset {
     pub event: EventId,
@@ -28,7 +29,8 @@ impl ConsumerReset {
         }
     }
 
-    /// The reset that took the consumer past a skipped record. `None` if it had already read beyond the record.
+    /// The reset that took the consumer past a skipped record. `None` if it had already read beyond
+    /// the record.
     pub(crate) fn that_skipped(run: &Run, record: &RecordVerdict) -> Option<ConsumerReset> {
         let append = record.appended.last()?;
         let later = &run.events[append.since.event.0 as usize..];

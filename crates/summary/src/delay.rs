@@ -18,14 +18,16 @@ use crate::trial::RelativeOutcome;
 #[derive(Clone, Copy)]
 pub struct RecordWait<'a> {
     pub record: u64,
-    /// The time from the send to the ack, or from the append until the consumer received the record.
+    /// The time from the send to the ack, or from the append until the consumer received the
+    /// record.
     pub period: Period,
     /// The core's wait, with its blockers. For a read, it ends when the record becomes readable,
     /// which can be before `period` ends.
     wait: &'a Wait,
 }
 
-/// How long each send waited for its ack, or is still waiting. Omits sends that failed, timed out or used `acks=0`.
+/// How long each send waited for its ack, or is still waiting. Omits sends that failed, timed out
+/// or used `acks=0`.
 pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     let wait = |write: &'a Write| {
         if matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut) {
@@ -41,8 +43,9 @@ pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     facts.impact.writes.iter().filter_map(wait).collect()
 }
 
-/// How long each send took from its first append to the read that could deliver it. The wait has no end if the consumer has
-/// yet to receive the records. If it never will, the wait ends when they become readable. Omits discarded and skipped records.
+/// How long each send took from its first append to the read that could deliver it. The wait has no
+/// end if the consumer has yet to receive the records. If it never will, the wait ends when they
+/// become readable. Omits discarded and skipped records.
 pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     let reads = &facts.index.read_times;
     let skipped = facts.records(&|record| record.skipped).unwrap_or_default();
@@ -99,8 +102,8 @@ pub fn longest<'a>(
     waits.rev().max_by_key(|wait| wait.period.length())
 }
 
-/// The longest wait that is worth reporting in addition to the outages. `outages` has one list per service (writes, reads).
-/// A wait is ignored if one service's outages cover more than half of it.
+/// The longest wait that is worth reporting in addition to the outages. `outages` has one list per
+/// service (writes, reads). A wait is ignored if one service's outages cover more than half of it.
 pub fn longest_wait_outside_outages<'a>(
     waits: &[RecordWait<'a>],
     outages: &[&[ServiceOutage]],
@@ -125,7 +128,8 @@ impl RecordWait<'_> {
             .intervals()
             .into_iter()
             .partition(|part| part.by == Blocker::ProducerQueue);
-        // A back-off delays nothing while an earlier attempt still waits for followers, because no retry can overtake it.
+        // A back-off delays nothing while an earlier attempt still waits for followers, because no
+        // retry can overtake it.
         for lower_priority in [self.replication_waits(facts), queued] {
             intervals = merge_preferring_first(intervals, &lower_priority);
         }
@@ -145,8 +149,9 @@ impl RecordWait<'_> {
         causes
     }
 
-    /// The times in which the request lay unread while a broker completed earlier ones, if they are a major part of this wait.
-    /// An earlier request that took a major part by itself is left out, because whatever held it up is the better explanation.
+    /// The times in which the request lay unread while a broker completed earlier ones, if they are
+    /// a major part of this wait. An earlier request that took a major part by itself is left out,
+    /// because whatever held it up is the better explanation.
     fn connection_queue_waits(&self, facts: Facts<'_>) -> Option<(BrokerId, Vec<Interval>)> {
         let total = self.period.duration()?;
         let own = facts.impact.record(self.record)?.send;
@@ -187,8 +192,9 @@ impl RecordWait<'_> {
         is_major_part(total_length(&unread), total).then_some((leader, unread))
     }
 
-    /// Whether this wait for an ack would be shorter if the model batched sends. A real producer merges what it has queued, so
-    /// a send waits only for the requests in flight and then for its own.
+    /// Whether this wait for an ack would be shorter if the model batched sends. A real producer
+    /// merges what it has queued, so a send waits only for the requests in flight and then for its
+    /// own.
     pub fn is_due_to_no_batching(&self, facts: Facts<'_>) -> bool {
         let was_queued = self
             .wait
@@ -220,7 +226,8 @@ impl RecordWait<'_> {
             })
     }
 
-    /// The causes of a wait for the consumer, the most important first. `outages` are those of reads.
+    /// The causes of a wait for the consumer, the most important first. `outages` are those of
+    /// reads.
     pub fn read_causes(&self, facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<WaitCause> {
         if let (Some(readable_at), None) = (self.wait.end, self.period.end) {
             return explain_unread_record(facts, outages, readable_at)
@@ -241,8 +248,9 @@ impl RecordWait<'_> {
             by: Blocker::Network,
         });
 
-        // A cause that ends while another still holds the record decides nothing, as with a follower that catches up before a
-        // slower one. Here the other is a consumer's fetch that was already waiting at the append.
+        // A cause that ends while another still holds the record decides nothing, as with a
+        // follower that catches up before a slower one. Here the other is a consumer's fetch that
+        // was already waiting at the append.
         let held = delivery
             .as_ref()
             .filter(|part| part.length() > facts.settings().link_latency);
@@ -264,7 +272,8 @@ impl RecordWait<'_> {
         self.wait.holds.iter().map(Interval::from).collect()
     }
 
-    /// The parts of a wait for the consumer. A record that the leader lacks waits for whatever delays the producer's retry.
+    /// The parts of a wait for the consumer. A record that the leader lacks waits for whatever
+    /// delays the producer's retry.
     fn hidden_intervals(&self, facts: Facts<'_>) -> Vec<Interval> {
         let all = self.intervals();
         let ack = facts
@@ -287,7 +296,8 @@ impl RecordWait<'_> {
         merge_preferring_first(in_log, &sending)
     }
 
-    /// The parts of this wait in which the record of an `acks=all` send was appended and waited for followers.
+    /// The parts of this wait in which the record of an `acks=all` send was appended and waited for
+    /// followers.
     fn replication_waits(&self, facts: Facts<'_>) -> Vec<Interval> {
         let write = facts
             .impact
@@ -313,7 +323,8 @@ fn total_length(intervals: &[Interval]) -> Millis {
         .fold(Millis(0), Millis::plus)
 }
 
-/// Explains why the consumer has not received a record that the leader would have given it since `readable_at`.
+/// Explains why the consumer has not received a record that the leader would have given it since
+/// `readable_at`.
 fn explain_unread_record(
     facts: Facts<'_>,
     outages: &[ServiceOutage],
@@ -351,7 +362,8 @@ fn explain_delivery_delay(
     }
 }
 
-/// Like [`explain`], but an ISR below the minimum is reported as a frozen HW, because the record is already appended.
+/// Like [`explain`], but an ISR below the minimum is reported as a frozen HW, because the record is
+/// already appended.
 fn explain_unreadable_record(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     match interval.by {
         Blocker::BelowMinIsr { min, .. } => Some(WaitReason::HwFrozen { min }.into()),

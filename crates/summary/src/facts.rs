@@ -16,19 +16,21 @@ use crate::index::{ClusterStatus, RunIndex};
 use crate::interval::{Interval, Period};
 use crate::send_failure::SendFailure;
 
-/// The shortest outage or wait worth reporting. Shorter ones are normal, such as a planned leader change or a round of
-/// replication.
+/// The shortest outage or wait worth reporting. Shorter ones are normal, such as a planned leader
+/// change or a round of replication.
 pub const NOTICEABLE: Millis = Millis(100);
 
-/// A client wait shorter than this is reported only as part of a partition outage. The value exceeds the default retry
-/// back-off, because even a planned leader change can cost a client one back-off.
+/// A client wait shorter than this is reported only as part of a partition outage. The value
+/// exceeds the default retry back-off, because even a planned leader change can cost a client one
+/// back-off.
 pub const SHORTEST_STALL: Millis = Millis(200);
 
-/// An outage or a record's wait of at least this length is serious: it gets a warning or worse, and can be reported even if
-/// it is not the run's longest.
+/// An outage or a record's wait of at least this length is serious: it gets a warning or worse, and
+/// can be reported even if it is not the run's longest.
 pub const LONG_WAIT: Millis = Millis(1_000);
 
-/// A run with its analyses: the cluster status (`index`), each record's fate (`verdict`) and the clients' waits (`impact`).
+/// A run with its analyses: the cluster status (`index`), each record's fate (`verdict`) and the
+/// clients' waits (`impact`).
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
     pub run: &'a Run,
@@ -66,7 +68,8 @@ impl<'a> Facts<'a> {
         self.run.at(Instant::end_of(at))
     }
 
-    /// The controller's partition state after all events at time `at`. Unlike [`Facts::state_at`], it needs no replay.
+    /// The controller's partition state after all events at time `at`. Unlike [`Facts::state_at`],
+    /// it needs no replay.
     pub fn partition_at(self, at: Millis) -> &'a PartitionState {
         &self.index.at(at).partition
     }
@@ -79,7 +82,8 @@ impl<'a> Facts<'a> {
         &events[start..end]
     }
 
-    /// The periods in which `blocker` finds a reason for a client to wait, such as a cut link to the leader.
+    /// The periods in which `blocker` finds a reason for a client to wait, such as a cut link to
+    /// the leader.
     pub fn blocked_intervals(
         self,
         blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>,
@@ -112,7 +116,8 @@ impl<'a> Facts<'a> {
         received
     }
 
-    /// The `acks` that a record was sent with. Its produce step may have overridden the scenario's setting.
+    /// The `acks` that a record was sent with. Its produce step may have overridden the scenario's
+    /// setting.
     pub fn acks(self, record: &RecordVerdict) -> Option<Acks> {
         Some(self.calls().get(record.send.0 as usize)?.acks)
     }
@@ -136,8 +141,9 @@ impl<'a> Facts<'a> {
         self.settings().acks == Acks::None && !self.uses_acks_all()
     }
 
-    /// The number of copies to report for the duplicated `records`, which must be sorted. Takes the record with the most
-    /// appends, and returns its highest count in any replica's final log, but at least 2.
+    /// The number of copies to report for the duplicated `records`, which must be sorted. Takes the
+    /// record with the most appends, and returns its highest count in any replica's final log, but
+    /// at least 2.
     pub fn duplicate_copy_count(self, records: &[u64]) -> usize {
         let logs = self.final_cluster().brokers.iter().map(|b| &b.log);
         let all = self.verdict.records.iter();
@@ -148,7 +154,8 @@ impl<'a> Facts<'a> {
         counts.fold(2, usize::max)
     }
 
-    /// Whether the script sends no record and has no `start` section, which could put records in the initial logs.
+    /// Whether the script sends no record and has no `start` section, which could put records in
+    /// the initial logs.
     pub fn has_no_records(self) -> bool {
         self.verdict.records.is_empty() && self.run.scenario.start.is_none()
     }
@@ -159,7 +166,8 @@ impl<'a> Facts<'a> {
             .is_some_and(|write| write.aborted)
     }
 
-    /// Whether the producer sent a record with `acks=0`. False if the send failed before a request went out.
+    /// Whether the producer sent a record with `acks=0`. False if the send failed before a request
+    /// went out.
     pub fn is_unconfirmed(self, record: &RecordVerdict) -> bool {
         self.impact
             .record(record.record)

@@ -1,4 +1,5 @@
-//! The statements in a run's summary (`Answer::reasons` and `Answer::full`). Each is rendered as one sentence.
+//! The statements in a run's summary (`Answer::reasons` and `Answer::full`). Each is rendered as
+//! one sentence.
 
 use std::ops::Range;
 
@@ -20,14 +21,18 @@ use crate::timeout::Timeout;
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
 
-/// How serious the outcome is for one [`Part`] (data, copies, writes or reads). Decides its colour. Ordered up to `Loss`.
+/// How serious the outcome is for one [`Part`] (data, copies, writes or reads). Decides its colour.
+/// Ordered up to `Loss`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
-    /// Neither good nor bad. For example, nothing was sent or confirmed, a delay was brief, or the result is not known yet.
+    /// Neither good nor bad. For example, nothing was sent or confirmed, a delay was brief, or the
+    /// result is not known yet.
     Neutral,
-    /// Nothing was lost (data), every record had several copies at its ack (copies), or no delay was noticeable (writes, reads).
+    /// Nothing was lost (data), every record had several copies at its ack (copies), or no delay
+    /// was noticeable (writes, reads).
     Good,
-    /// Something went wrong, but less than a loss. Examples are a duplicate, a failed send and a long wait.
+    /// Something went wrong, but less than a loss. Examples are a duplicate, a failed send and a
+    /// long wait.
     Warning,
     /// Something was lost, or writes or reads stay stopped until an operator acts.
     Loss,
@@ -49,11 +54,13 @@ pub struct IsrShortfall {
 /// One statement about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// What happened to the records, such as duplication. Never [`Data::Lost`], which [`Finding::Lost`] and its siblings cover.
+    /// What happened to the records, such as duplication. Never [`Data::Lost`], which
+    /// [`Finding::Lost`] and its siblings cover.
     Data(Data),
     /// All acknowledged records are in the log; this is their count.
     Survived(usize),
-    /// Some records are not in the final log, but each was either deleted by retention or never acknowledged.
+    /// Some records are not in the final log, but each was either deleted by retention or never
+    /// acknowledged.
     NoAcknowledgedLoss,
     /// All records sent with `acks=0` are in the log.
     UnconfirmedInLog,
@@ -74,15 +81,19 @@ pub enum Finding {
     /// A simulation limit ended the run early.
     HitLimit(CutOff),
 
-    /// With `acks=1`, the leader acknowledged these records before replication. `crashed` is true if it then crashed.
+    /// With `acks=1`, the leader acknowledged these records before replication. `crashed` is true
+    /// if it then crashed.
     EarlyAck { records: Records, crashed: bool },
     /// A fenced or replaced leader went on acknowledging these records.
     KeptAcknowledging { broker: BrokerId, records: Records },
-    /// With `acks=1`, a leader that had already been replaced acknowledged these records, which were never committed.
+    /// With `acks=1`, a leader that had already been replaced acknowledged these records, which
+    /// were never committed.
     StaleLeaderAck { broker: BrokerId, records: Records },
-    /// A leader that had already been replaced appended these records, which were lost without an ack.
+    /// A leader that had already been replaced appended these records, which were lost without an
+    /// ack.
     StaleLeaderAppend { broker: BrokerId, records: Records },
-    /// An unclean election chose a broker without these lost records. The `initial` ones predate the first step.
+    /// An unclean election chose a broker without these lost records. The `initial` ones predate
+    /// the first step.
     UncleanLoss {
         broker: BrokerId,
         records: Records,
@@ -98,7 +109,8 @@ pub enum Finding {
     TruncatedToHw(BrokerId),
     /// The partition has no leader, and no replica that can be elected has the lost records.
     NoElectableCopy,
-    /// The leader mistook these records for a retry of an earlier batch, and acknowledged them without appending them.
+    /// The leader mistook these records for a retry of an earlier batch, and acknowledged them
+    /// without appending them.
     MistakenForRetry(Records),
     /// This broker was elected cleanly, although it lacked the lost records.
     LeaderLacked(BrokerId),
@@ -109,17 +121,21 @@ pub enum Finding {
     /// This broker was elected uncleanly, without loss.
     ElectedUncleanly(BrokerId),
 
-    /// The leader treated a retry as a new write. `idempotence_off` is true if idempotence was available but disabled.
-    /// `is_scripted` is true if a step of the script resent the records, rather than the producer.
+    /// The leader treated a retry as a new write. `idempotence_off` is true if idempotence was
+    /// available but disabled. `is_scripted` is true if a step of the script resent the records,
+    /// rather than the producer.
     UnrecognizedRetry {
         idempotence_off: bool,
         is_scripted: bool,
     },
-    /// A later batch was appended before an earlier one. `in_flight` is the configured maximum of requests in flight.
+    /// A later batch was appended before an earlier one. `in_flight` is the configured maximum of
+    /// requests in flight.
     Overtaken { in_flight: u32, idempotence: bool },
-    /// A send timed out waiting for followers (`request.timeout.ms`), and retries without idempotence left `copies` copies.
+    /// A send timed out waiting for followers (`request.timeout.ms`), and retries without
+    /// idempotence left `copies` copies.
     TimedOutAndRetried { copies: usize, timeout: Millis },
-    /// This many records were skipped because the consumer's position was already past their offsets.
+    /// This many records were skipped because the consumer's position was already past their
+    /// offsets.
     PositionPassed(usize),
     /// A reset to the end of the log (`auto.offset.reset=latest`) made the consumer skip records.
     ResetToLatest(ConsumerReset),
@@ -132,7 +148,8 @@ pub enum Finding {
     /// Before KIP-207 a new leader answers ListOffsets with its stale HW.
     StaleLatestOffset,
 
-    /// Writes or reads (`part`) were unavailable during `period`. `is_longest` marks the longest outage of that `part`.
+    /// Writes or reads (`part`) were unavailable during `period`. `is_longest` marks the longest
+    /// outage of that `part`.
     Outage {
         part: Part,
         period: Period,
@@ -141,7 +158,8 @@ pub enum Finding {
         /// Whether this is an outage of writes during which a send with weaker `acks` succeeded.
         only_acks_all: bool,
     },
-    /// The longest wait of a record, for its ack or for the consumer. Waits that lie mostly within outages do not count.
+    /// The longest wait of a record, for its ack or for the consumer. Waits that lie mostly within
+    /// outages do not count.
     Waited {
         part: Part,
         record: u64,
@@ -157,25 +175,31 @@ pub enum Finding {
     HiddenRecordsCause(WaitCause),
     /// Why writes or reads (the `Part`) are still stopped when the run ends.
     OngoingOutageCause(Part, WaitCause),
-    /// An outage that outlasts the run ends when the controller's periodic check elects the preferred leader.
+    /// An outage that outlasts the run ends when the controller's periodic check elects the
+    /// preferred leader.
     EndsAtRebalance(Timeout),
-    /// This stale leader serves `traffic` when the run ends, but the next metadata refresh begins an endless outage.
+    /// This stale leader serves `traffic` when the run ends, but the next metadata refresh begins
+    /// an endless outage.
     OutageAtRefresh {
         broker: BrokerId,
         traffic: Traffic,
         timeout: Timeout,
     },
-    /// A timer will remove the present cause of an outage of writes, but this condition then keeps them stopped.
+    /// A timer will remove the present cause of an outage of writes, but this condition then keeps
+    /// them stopped.
     WritesStayBlocked(Blocker),
-    /// The time within an outage or record wait that the `Because` findings before this one leave unexplained.
+    /// The time within an outage or record wait that the `Because` findings before this one leave
+    /// unexplained.
     OtherWaits(Millis),
-    /// The controller replaced this leader when its session expired, although clients could still reach it.
+    /// The controller replaced this leader when its session expired, although clients could still
+    /// reach it.
     LeaderLostContact {
         broker: BrokerId,
         at: Millis,
         timeout: Timeout,
     },
-    /// The replaced leader could not reach these in-sync followers either, so its HW could not advance.
+    /// The replaced leader could not reach these in-sync followers either, so its HW could not
+    /// advance.
     CutOffFromFollowers(BrokerSet),
     /// The ISR fell below the minimum, but no write used `acks=all`.
     MinIsrUnenforced,
@@ -186,7 +210,8 @@ pub enum Finding {
     ControllerDown,
     /// A leader below min ISR rejected a transaction's marker.
     MarkerRejected(RejectedMarker),
-    /// An open transaction keeps the LSO at `offset` until the producer ends it, or until it times out at `expires`.
+    /// An open transaction keeps the LSO at `offset` until the producer ends it, or until it times
+    /// out at `expires`.
     TransactionOpen {
         number: u32,
         offset: Offset,
@@ -200,12 +225,14 @@ pub enum Finding {
         /// Whether brokers rejected every attempt, so that none appended the records.
         is_rejected: bool,
     },
-    /// No broker appended these records, and the last one to respond rejected them because its ISR was too small.
+    /// No broker appended these records, and the last one to respond rejected them because its ISR
+    /// was too small.
     RejectedBelowMinIsr {
         records: Records,
         shortfall: IsrShortfall,
     },
-    /// The producer failed these records without sending them, because their transaction was unusable.
+    /// The producer failed these records without sending them, because their transaction was
+    /// unusable.
     Discarded(Records),
     /// These records expired in the producer. `setting` names the timeout.
     TimedOut {
@@ -234,25 +261,29 @@ pub enum Finding {
     },
     /// Several planned leader changes, and the duration of the longest.
     Handovers { count: usize, time: Millis },
-    /// An `acks=all` write was acknowledged with `copies` copies, without waiting for these replicas.
+    /// An `acks=all` write was acknowledged with `copies` copies, without waiting for these
+    /// replicas.
     AckedWithout { brokers: BrokerSet, copies: usize },
-    /// Even the least replicated record was on every replica at its ack. It was sent with `acks=all`.
+    /// Even the least replicated record was on every replica at its ack. It was sent with
+    /// `acks=all`.
     AckedByAll,
-    /// This `acks=all` record was acknowledged with only `copies` copies, which met `min.insync.replicas`.
+    /// This `acks=all` record was acknowledged with only `copies` copies, which met
+    /// `min.insync.replicas`.
     AckedWithFewer {
         record: u64,
         copies: usize,
         min: u32,
     },
-    /// In a run without problems, the longest waits for an acknowledgment and for an appended record to become
-    /// readable.
+    /// In a run without problems, the longest waits for an acknowledgment and for an appended
+    /// record to become readable.
     Latency { ack: Millis, hidden: Millis },
     /// Invites the user to send a record.
     SendHint,
 }
 
 impl Finding {
-    /// States a cause of a delay of writes or reads. A held HW can delay either client, so the finding says if it was the consumer.
+    /// States a cause of a delay of writes or reads. A held HW can delay either client, so the
+    /// finding says if it was the consumer.
     pub(crate) fn of_delay(part: Part, cause: WaitCause) -> Finding {
         if part == Part::Reads && cause.cause.hides_records() {
             Finding::ReadDelayCause(cause)

@@ -1,6 +1,7 @@
 //! Indexes a run's state: the faults, the replica roles and the ISR after each event.
 //!
-//! The index is built once per run, from its events alone. The run's [`Answer`](crate::Answer) and every view read it, so they agree.
+//! The index is built once per run, from its events alone. The run's [`Answer`](crate::Answer) and
+//! every view read it, so they agree.
 
 mod status;
 #[cfg(test)]
@@ -104,7 +105,8 @@ impl RunIndex {
         self.status_after_events(u32::MAX)
     }
 
-    /// A transaction's state according to the coordinator, even if the log lacks the marker. `Began` at any time before it ends.
+    /// A transaction's state according to the coordinator, even if the log lacks the marker.
+    /// `Began` at any time before it ends.
     pub fn transaction_state_at(&self, transaction: u32, at: Millis) -> TransactionState {
         let end = self.transaction_ends.get(&transaction);
         end.filter(|(ended, _)| *ended <= at)
@@ -120,8 +122,9 @@ impl RunIndex {
             .collect()
     }
 
-    /// Splits the run wherever `property` changes, and omits the periods in which it is `None`. For example,
-    /// `|status| status.partition.leader` gives each leader's term. Only the last status of each millisecond counts.
+    /// Splits the run wherever `property` changes, and omits the periods in which it is `None`. For
+    /// example, `|status| status.partition.leader` gives each leader's term. Only the last status
+    /// of each millisecond counts.
     pub fn spans<T: PartialEq>(
         &self,
         property: impl Fn(&ClusterStatus) -> Option<T>,

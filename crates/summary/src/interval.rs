@@ -21,7 +21,8 @@ impl Period {
         self.end.map(|end| end.since(self.start))
     }
 
-    /// The duration, or `u64::MAX` ms if the period has no end, so that such a period compares as the longest.
+    /// The duration, or `u64::MAX` ms if the period has no end, so that such a period compares as
+    /// the longest.
     pub fn length(self) -> Millis {
         self.duration().unwrap_or(FOREVER)
     }
@@ -50,7 +51,8 @@ impl From<&Wait> for Period {
     }
 }
 
-/// A half-open period with one reason for waiting. It mirrors [`Hold`], which only the core can construct.
+/// A half-open period with one reason for waiting. It mirrors [`Hold`], which only the core can
+/// construct.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Interval {
     pub start: Millis,
@@ -85,7 +87,8 @@ impl Interval {
         self.period().length()
     }
 
-    /// The time halfway through the interval. For an interval without an end, this is far beyond the end of the run.
+    /// The time halfway through the interval. For an interval without an end, this is far beyond
+    /// the end of the run.
     pub fn middle(&self) -> Millis {
         self.start.plus(Millis(self.length().0 / 2))
     }
@@ -115,7 +118,8 @@ impl Interval {
     }
 }
 
-/// Sorts intervals and trims the later of two that overlap: 0..5 and 3..8 become 0..5 and 5..8, or 0..8 if their blockers match.
+/// Sorts intervals and trims the later of two that overlap: 0..5 and 3..8 become 0..5 and 5..8, or
+/// 0..8 if their blockers match.
 pub fn remove_overlaps(mut intervals: Vec<Interval>) -> Vec<Interval> {
     intervals.sort_by_key(|interval| interval.start);
     let mut flat: Vec<Interval> = Vec::new();
@@ -154,18 +158,21 @@ pub fn subtract_intervals(intervals: &[Interval], covered: &[Interval]) -> Vec<I
     parts
 }
 
-/// Merges two lists, each sorted and free of overlaps. Where both cover a time, the interval of `first` is kept.
+/// Merges two lists, each sorted and free of overlaps. Where both cover a time, the interval of
+/// `first` is kept.
 pub fn merge_preferring_first(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
     let rest = subtract_intervals(second, &first);
     remove_overlaps([first, rest].concat())
 }
 
-/// One or more adjacent intervals in which a client got no ack or record. It is a candidate for a `ServiceOutage`.
+/// One or more adjacent intervals in which a client got no ack or record. It is a candidate for a
+/// `ServiceOutage`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gap(Vec<Interval>);
 
 impl Gap {
-    /// Joins adjacent intervals into gaps. An ack or read (a time in `served`) ends a gap. Both slices must be sorted.
+    /// Joins adjacent intervals into gaps. An ack or read (a time in `served`) ends a gap. Both
+    /// slices must be sorted.
     pub fn from_intervals(intervals: &[Interval], served: &[Millis]) -> Vec<Gap> {
         let mut gaps: Vec<Gap> = Vec::new();
         for interval in intervals {
@@ -213,7 +220,8 @@ mod tests {
 
     use super::*;
 
-    /// Times are below this, so checking every millisecond up to it also checks the intervals without an end.
+    /// Times are below this, so checking every millisecond up to it also checks the intervals
+    /// without an end.
     const HORIZON: u64 = 40;
 
     fn random_intervals(random: &mut Random) -> Vec<Interval> {

@@ -1,5 +1,6 @@
-//! Summarizes a run. The [`RunIndex`] has its faults, roles and ISR, and [`ServiceOutages`] its periods without writes or
-//! reads. The [`Answer`] has the outcome for the application, in four [`Part`]s: data, copies, writes and reads.
+//! Summarizes a run. The [`RunIndex`] has its faults, roles and ISR, and [`ServiceOutages`] its
+//! periods without writes or reads. The [`Answer`] has the outcome for the application, in four
+//! [`Part`]s: data, copies, writes and reads.
 //!
 //! The facts come from `highwater-core`, and `highwater-i18n` puts the findings into words.
 
@@ -67,7 +68,8 @@ pub struct Summary {
     pub index: RunIndex,
     /// The periods in which the producer could get no ack, or the consumer no committed record.
     pub outages: ServiceOutages,
-    /// Lost log entries that have no name like m1 (transaction markers, initial records), each with the event that lost it.
+    /// Lost log entries that have no name like m1 (transaction markers, initial records), each with
+    /// the event that lost it.
     pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
     /// The run's effect on the application's data, copies, writes and reads.
     pub answer: Answer,

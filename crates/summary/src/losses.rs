@@ -1,4 +1,5 @@
-//! Finds the event that lost each record, so that a view can show the loss at the right point of the run.
+//! Finds the event that lost each record, so that a view can show the loss at the right point of
+//! the run.
 
 use std::ops::Range;
 
@@ -13,7 +14,8 @@ use crate::facts::{Facts, is_missing};
 /// Lost log entries that have no name like m1, because the script did not send them as records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UnnamedLoss {
-    /// The records at these offsets (the end is exclusive), which were committed before the script's first step.
+    /// The records at these offsets (the end is exclusive), which were committed before the
+    /// script's first step.
     Offsets(Offset, Offset),
     /// The marker that ended a transaction.
     Marker {
@@ -22,12 +24,14 @@ pub enum UnnamedLoss {
     },
 }
 
-/// The event in which a record was lost, or `None` if it was not. A missing record counts as lost only if it was
-/// acknowledged or readable, or if it was sent with `acks=0` and no simulation limit ended the run early.
+/// The event in which a record was lost, or `None` if it was not. A missing record counts as lost
+/// only if it was acknowledged or readable, or if it was sent with `acks=0` and no simulation limit
+/// ended the run early.
 pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
     if let Some(lost) = record.lost {
-        // `lost.event` can be just the run's last event, unrelated to the loss, so search back for a plausible cause.
-        // Stop at the record's ack (without an ack, where it became readable), because the loss cannot be earlier.
+        // `lost.event` can be just the run's last event, unrelated to the loss, so search back for
+        // a plausible cause. Stop at the record's ack (without an ack, where it became readable),
+        // because the loss cannot be earlier.
         let promise = record.acknowledged.or(record.visible);
         let is_cause = |event: &&Event| {
             promise.is_some_and(|since| since.event == event.id) || may_cause_loss(&event.kind)
@@ -51,7 +55,8 @@ fn unconfirmed_loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) ->
     let write = impact.record(record.record);
     let write = write.filter(|write| write.delivery == Delivery::Unconfirmed)?;
     let Some(append) = record.appended.last() else {
-        // No broker appended this `acks=0` record, so it is lost once the producer considers it sent.
+        // No broker appended this `acks=0` record, so it is lost once the producer considers it
+        // sent.
         let sent = record.last_outcome.map_or(record.sent, |(_, since)| since);
         return Some(sent.event);
     };
@@ -70,7 +75,8 @@ fn unconfirmed_loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) ->
     Some(election.map_or(append.since.event, |event| event.id))
 }
 
-/// Whether an event is of a kind that can remove records from a log, or change which replica leads or can be elected.
+/// Whether an event is of a kind that can remove records from a log, or change which replica leads
+/// or can be elected.
 fn may_cause_loss(kind: &EventKind) -> bool {
     matches!(
         kind,
@@ -82,7 +88,8 @@ fn may_cause_loss(kind: &EventKind) -> bool {
     )
 }
 
-/// Finds the losses of transaction markers and of records that predate the script, and the event in which each happened.
+/// Finds the losses of transaction markers and of records that predate the script, and the event in
+/// which each happened.
 pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
     let initial = facts.verdict.lost_initial.iter().map(|offsets| {
         let event = initial_loss_event(&facts.run.events, offsets);

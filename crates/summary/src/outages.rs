@@ -1,6 +1,6 @@
 //! Finds the outages of writes and reads, and their causes. A [`ServiceOutage`] is a period in
-//! which the producer can get no ack, or the consumer no committed record. Unlike a partition outage (the core's
-//! `Outage`), it can occur while the partition has a working leader.
+//! which the producer can get no ack, or the consumer no committed record. Unlike a partition
+//! outage (the core's `Outage`), it can occur while the partition has a working leader.
 
 mod reads;
 mod sequence_gap;
@@ -23,8 +23,8 @@ use crate::interval::{Gap, Interval, Period};
 /// A run's outages of writes and of reads, each in order of time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServiceOutages {
-    /// The periods in which the producer could get no ack. If the `acks` setting or any send uses `all`, only `acks=all`
-    /// sends count.
+    /// The periods in which the producer could get no ack. If the `acks` setting or any send uses
+    /// `all`, only `acks=all` sends count.
     pub writes: Vec<ServiceOutage>,
     /// The periods in which the consumer could receive no committed record.
     pub reads: Vec<ServiceOutage>,
@@ -39,27 +39,30 @@ pub enum Service {
 /// A continuous period in which the producer could get no ack, or the consumer no committed record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServiceOutage {
-    /// When service stopped and resumed. It has no end if service had not resumed when the run ended.
+    /// When service stopped and resumed. It has no end if service had not resumed when the run
+    /// ended.
     pub period: Period,
     /// Whether the outage outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// What would have happened to a send during the outage. `None` for reads, or if a real send was in progress. In a
-    /// run with `acks=all`, a real send with weaker `acks` is ignored.
+    /// What would have happened to a send during the outage. `None` for reads, or if a real send
+    /// was in progress. In a run with `acks=all`, a real send with weaker `acks` is ignored.
     pub hypothetical: Option<HypotheticalSend>,
-    /// The condition that blocked the client longest without a break. `None` for a hanging transaction or a sequence gap.
+    /// The condition that blocked the client longest without a break. `None` for a hanging
+    /// transaction or a sequence gap.
     pub blocker: Option<Blocker>,
-    /// The outage's causes, the most important first. An outage that outlasts the run has only the cause that applies at
-    /// the end of the run.
+    /// The outage's causes, the most important first. An outage that outlasts the run has only the
+    /// cause that applies at the end of the run.
     pub causes: Vec<WaitCause>,
 }
 
-/// The result that a send would have had during an outage of writes. See [`ServiceOutage::hypothetical`].
+/// The result that a send would have had during an outage of writes. See
+/// [`ServiceOutage::hypothetical`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HypotheticalSend {
     /// The send would have waited until the outage ended.
     Waits,
-    /// The send could have waited beyond the outage: for an unresponsive or replaced leader, or for a follower that is
-    /// still stalled.
+    /// The send could have waited beyond the outage: for an unresponsive or replaced leader, or for
+    /// a follower that is still stalled.
     WaitsLonger,
     /// The leader would have rejected the send.
     Rejected,
@@ -91,7 +94,8 @@ impl Service {
         }
     }
 
-    /// What becomes of an outage of this service that outlasts the run. It looks ahead, so call it only if there is one.
+    /// What becomes of an outage of this service that outlasts the run. It looks ahead, so call it
+    /// only if there is one.
     pub(crate) fn recovery(self, facts: Facts<'_>) -> Recovery {
         match self {
             Service::Writes => match facts.run.outlook().writes {
@@ -135,7 +139,8 @@ impl ServiceOutage {
         }
     }
 
-    /// An outage without an end that the state of the log causes, although the partition is available.
+    /// An outage without an end that the state of the log causes, although the partition is
+    /// available.
     fn endless_from(start: Millis, cause: WaitCause) -> ServiceOutage {
         ServiceOutage {
             period: Period { start, end: None },
@@ -146,7 +151,8 @@ impl ServiceOutage {
         }
     }
 
-    /// The outage's duration, or `u64::MAX` ms if it outlasts the run, so that it compares as the longest.
+    /// The outage's duration, or `u64::MAX` ms if it outlasts the run, so that it compares as the
+    /// longest.
     pub fn length(&self) -> Millis {
         self.period.length()
     }

@@ -34,25 +34,29 @@ use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
 use crate::{Analysis, Answer, Severity, Summary};
 use candidates::Candidate;
 
-/// The event limit that trials begin with. After a loss, a consumer that is ahead of the HW can poll in a busy loop, which
-/// would use up any limit to no purpose.
+/// The event limit that trials begin with. After a loss, a consumer that is ahead of the HW can
+/// poll in a busy loop, which would use up any limit to no purpose.
 const SHORT_RUN_EVENTS: u32 = 10_000;
-/// The event limit for one run in the search for remedies. It is low because a run blocks the browser page.
+/// The event limit for one run in the search for remedies. It is low because a run blocks the
+/// browser page.
 const MAX_RUN_EVENTS: u32 = 60_000;
 /// The event limit for the second trial of a single setting, if the first was undecided.
 const MAX_SECOND_TRIAL_EVENTS: u32 = 200_000;
-/// The search for remedies starts no further run once its runs have produced this many events in total.
+/// The search for remedies starts no further run once its runs have produced this many events in
+/// total.
 const MAX_SEARCH_EVENTS: usize = 600_000;
 
-/// The changes of settings that prevent a run's worst lasting damage, such as lost records or a permanent outage.
+/// The changes of settings that prevent a run's worst lasting damage, such as lost records or a
+/// permanent outage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prevention {
     /// The worst damage that remains when the original run ends.
     pub problem: Problem,
-    /// The smallest changes of settings that prevent the damage. Safeguards come before trade-offs, and within each
-    /// the one with the mildest side effects is first.
+    /// The smallest changes of settings that prevent the damage. Safeguards come before trade-offs,
+    /// and within each the one with the mildest side effects is first.
     pub remedies: Vec<Remedy>,
-    /// False if an event limit left a trial undecided or ended the search early, in which case more remedies may exist.
+    /// False if an event limit left a trial undecided or ended the search early, in which case more
+    /// remedies may exist.
     pub is_complete: bool,
 }
 
@@ -60,13 +64,15 @@ pub struct Prevention {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
     pub change: SettingsChange,
-    /// Whether the new values must also replace those of the script's `config` steps. See [`config_steps::rewrite`].
+    /// Whether the new values must also replace those of the script's `config` steps. See
+    /// [`config_steps::rewrite`].
     pub edits_config_steps: bool,
     /// Whether the change ends an outage by weakening a safeguard. `costs` then includes the risk.
     pub is_trade_off: bool,
     /// The outcome of the rerun with the changed settings.
     pub answer: Answer,
-    /// The side effects of the change, compared with the original run. Readers see the [`main_costs`].
+    /// The side effects of the change, compared with the original run. Readers see the
+    /// [`main_costs`].
     pub costs: Vec<ChangeCost>,
     /// What is left of a [`Problem::Stall`], such as the outage of a failover.
     pub remaining: Vec<RemainingDelay>,
@@ -147,7 +153,8 @@ impl PreventionSearch {
         self.pending.is_empty().then_some(&self.found)
     }
 
-    /// Reruns the script with the next candidate change of settings. Does nothing once the search has finished.
+    /// Reruns the script with the next candidate change of settings. Does nothing once the search
+    /// has finished.
     pub fn step(&mut self) {
         let Some(mut candidate) = self.pending.pop_front() else {
             return;
@@ -172,7 +179,8 @@ impl PreventionSearch {
         }
     }
 
-    /// Drops the larger candidates that `found` makes needless. Those that remain must do better than its `remedy`.
+    /// Drops the larger candidates that `found` makes needless. Those that remain must do better
+    /// than its `remedy`.
     fn narrow_search(&mut self, found: &Candidate, remedy: &Remedy) {
         self.pending.retain_mut(|next| {
             if next.is_alternative_to(found) {
@@ -209,7 +217,8 @@ impl PreventionSearch {
         let (base, change) = self.prepare(candidate).ok_or(TrialFailure::Refuted)?;
         let script = change.apply(&base).ok_or(TrialFailure::Refuted)?;
 
-        // A release can weaken a safeguard too: since 3.7, min ISR is capped at the replication factor.
+        // A release can weaken a safeguard too: since 3.7, min ISR is capped at the replication
+        // factor.
         let is_weaker = !cost::risks([&self.script, &script]).is_empty();
         if is_weaker != candidate.is_trade_off || release::ignores_more(&base, &script) {
             return Err(TrialFailure::Refuted);
@@ -239,7 +248,8 @@ impl PreventionSearch {
         Ok(remedy)
     }
 
-    /// Returns the script with the candidate's edits of `config` steps, and its change with what Kafka needs to accept it.
+    /// Returns the script with the candidate's edits of `config` steps, and its change with what
+    /// Kafka needs to accept it.
     fn prepare(&self, candidate: &Candidate) -> Option<(Script, SettingsChange)> {
         let mut base = self.script.clone();
         if candidate.edits_config_steps {

@@ -3,16 +3,19 @@
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{Event, EventKind};
 
-/// How noticeable an event is, from least to most. A view shows the events at or above a level of its choice.
+/// How noticeable an event is, from least to most. A view shows the events at or above a level of
+/// its choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Prominence {
     /// Polling, messages in transit and bookkeeping.
     Routine,
-    /// A detail that explains the cluster's behaviour, such as a HW that is held back or a fetch that returns an error.
+    /// A detail that explains the cluster's behaviour, such as a HW that is held back or a fetch
+    /// that returns an error.
     Explanation,
     /// An action that may lead to a visible change, such as a request that the producer sends.
     Activity,
-    /// A change of state, such as an append or an election. Every event that fits no lower level has this one.
+    /// A change of state, such as an append or an election. Every event that fits no lower level
+    /// has this one.
     Change,
 }
 

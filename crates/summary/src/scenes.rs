@@ -1,7 +1,8 @@
 //! Divides a run into scenes, which are groups of consecutive events.
 //!
-//! A scene can begin at a script step, where a timer changes the cluster or a client times out, or where writes or reads
-//! resume after a long outage. The Story view has a row for each scene, and playback moves by scene.
+//! A scene can begin at a script step, where a timer changes the cluster or a client times out, or
+//! where writes or reads resume after a long outage. The Story view has a row for each scene, and
+//! playback moves by scene.
 
 mod builder;
 mod causes;
@@ -17,7 +18,8 @@ use highwater_core::sim::{Impact, Instant, Run, Verdict};
 
 use crate::{Prominence, Service, Summary};
 
-/// A run with more sends than this counts as steady traffic, and its sends are merged into the surrounding scenes.
+/// A run with more sends than this counts as steady traffic, and its sends are merged into the
+/// surrounding scenes.
 const MAX_SENDS_WITH_OWN_SCENES: usize = 20;
 
 /// Whether a run has so many sends that they join the current scene instead of opening their own.
@@ -27,8 +29,8 @@ pub fn has_steady_traffic(run: &Run) -> bool {
     sends.count() > MAX_SENDS_WITH_OWN_SCENES
 }
 
-/// A gap of at least this length counts as a long pause. Story and playback point it out, and a step, timer or recovery
-/// that follows it usually opens a new scene.
+/// A gap of at least this length counts as a long pause. Story and playback point it out, and a
+/// step, timer or recovery that follows it usually opens a new scene.
 pub const LONG_PAUSE: Millis = Millis(2_000);
 
 /// The scenes of a run, in order. There is at least one.
@@ -39,9 +41,11 @@ pub struct Scenes(Vec<Scene>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
     pub opening: Opening,
-    /// The indexes of the scene's script steps. Steps that only wait are omitted, unless they belong to a [`ZoneChange`].
+    /// The indexes of the scene's script steps. Steps that only wait are omitted, unless they
+    /// belong to a [`ZoneChange`].
     pub steps: Vec<u32>,
-    /// The subset of `steps` that the parser added, such as stopping the controller when the voters lose their majority.
+    /// The subset of `steps` that the parser added, such as stopping the controller when the voters
+    /// lose their majority.
     pub quorum_steps: Vec<u32>,
     /// The ids of the scene's events.
     pub events: Range<u32>,
@@ -49,8 +53,8 @@ pub struct Scene {
     pub start: Instant,
     /// The instant from which nothing visible changes until the next scene.
     pub end: Instant,
-    /// The quiet time before this scene, counted from the previous scene's last step or, if it has none, from its start.
-    /// Sends under steady traffic do not count as steps.
+    /// The quiet time before this scene, counted from the previous scene's last step or, if it has
+    /// none, from its start. Sends under steady traffic do not count as steps.
     pub pause: Millis,
     /// Whether and how the scene contributed to the run's loss or delay.
     pub role: Role,
@@ -78,8 +82,8 @@ pub enum Opening {
     Step(u32),
     /// An event that a timer caused, such as the fencing of a broker whose session expired.
     Timer(EventId),
-    /// Writes or reads resume after a long outage with no recent step or timer scene to explain it, for example because a
-    /// client refreshes its metadata.
+    /// Writes or reads resume after a long outage with no recent step or timer scene to explain it,
+    /// for example because a client refreshes its metadata.
     Recovery(Service),
 }
 
@@ -128,7 +132,8 @@ impl Scenes {
         &self.0[self.index_at(instant)]
     }
 
-    /// Returns the nearest scene ends on either side of `instant`: the last at or before it, and the first after it.
+    /// Returns the nearest scene ends on either side of `instant`: the last at or before it, and
+    /// the first after it.
     pub fn ends_around(&self, instant: Instant) -> (Option<Instant>, Option<Instant>) {
         let (over, later) = self
             .0
@@ -136,8 +141,9 @@ impl Scenes {
         (over.last().map(|s| s.end), later.first().map(|s| s.end))
     }
 
-    /// Returns a key for each scene, for matching the scenes of two runs of one script. A scene opened by step 3 has
-    /// `(Some(3), 0)`, and the timer or recovery scenes that follow it have `(Some(3), 1)`, `(Some(3), 2)` and so on.
+    /// Returns a key for each scene, for matching the scenes of two runs of one script. A scene
+    /// opened by step 3 has `(Some(3), 0)`, and the timer or recovery scenes that follow it have
+    /// `(Some(3), 1)`, `(Some(3), 2)` and so on.
     pub fn script_positions(&self) -> impl Iterator<Item = (Option<u32>, usize)> {
         self.0.iter().scan((None, 0), |place, scene| {
             *place = match scene.opening {
@@ -178,8 +184,9 @@ fn last_shown_event<'a>(run: &'a Run, scene: &Scene) -> Option<&'a Event> {
         .last()
 }
 
-/// Whether an event changes the cluster as the UI draws it. Failed attempts, such as a lost message, change nothing. ISR
-/// proposals are excluded because the UI shows only the controller's decision.
+/// Whether an event changes the cluster as the UI draws it. Failed attempts, such as a lost
+/// message, change nothing. ISR proposals are excluded because the UI shows only the controller's
+/// decision.
 fn changes_cluster_view(event: &Event) -> bool {
     let is_attempt = matches!(
         event.kind,

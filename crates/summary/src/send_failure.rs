@@ -1,4 +1,5 @@
-//! Decides what a failed send is called. The answer, the cluster view and the timelines share this rule.
+//! Decides what a failed send is called. The answer, the cluster view and the timelines share this
+//! rule.
 
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::SendId;
@@ -11,12 +12,14 @@ pub enum SendFailure {
     NotDelivered,
     /// Every request got an error that rules out an append.
     Rejected,
-    /// A request may have been appended. That includes a lost request, which looks like a lost response to the producer.
+    /// A request may have been appended. That includes a lost request, which looks like a lost
+    /// response to the producer.
     Unknown,
 }
 
 impl SendFailure {
-    /// Classifies every send that fails in `events`. The result is valid for the sends that also begin in `events`.
+    /// Classifies every send that fails in `events`. The result is valid for the sends that also
+    /// begin in `events`.
     pub fn of_sends(events: &[Event]) -> Map<SendId, SendFailure> {
         // A send has no entry until its first request.
         let mut may_be_appended = Map::<SendId, bool>::default();

@@ -1,4 +1,5 @@
-//! The canonical script names of the settings that code refers to. `highwater_core::scenario::names` parses them.
+//! The canonical script names of the settings that code refers to.
+//! `highwater_core::scenario::names` parses them.
 
 pub const ACKS: &str = "acks";
 pub const BROKERS: &str = "brokers";

@@ -15,9 +15,11 @@ pub struct Timeout {
     pub setting: &'static str,
     /// The setting's value in this run.
     pub value: Millis,
-    /// How often the timeout is checked, if only periodically. A wait can exceed the timeout by that much.
+    /// How often the timeout is checked, if only periodically. A wait can exceed the timeout by
+    /// that much.
     pub checked_every: Option<Millis>,
-    /// Whether the timeout counts from the last heartbeat, so that the wait can be shorter than `value`.
+    /// Whether the timeout counts from the last heartbeat, so that the wait can be shorter than
+    /// `value`.
     pub from_heartbeat: bool,
     /// Whether the model always uses Kafka's default, so that no script can change the value.
     pub is_fixed: bool,
@@ -50,7 +52,8 @@ impl Timeout {
         }
     }
 
-    /// Whether this timeout is long enough to be reported as the cause of `interval`: at least half the interval's length.
+    /// Whether this timeout is long enough to be reported as the cause of `interval`: at least half
+    /// the interval's length.
     pub(crate) fn can_explain(self, interval: &Interval) -> bool {
         interval.length().0 / 2 <= self.value.0
     }

@@ -44,7 +44,8 @@ impl<'a> AnalyzedRun<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RelativeOutcome {
     Better,
-    /// The result is unchanged. Two durations count as equal if they differ by at most 10 % of the longer.
+    /// The result is unchanged. Two durations count as equal if they differ by at most 10 % of the
+    /// longer.
     Same,
     Worse,
 }
@@ -59,7 +60,8 @@ impl RelativeOutcome {
         }
     }
 
-    /// Compares two durations, where longer is worse. They count as equal if they differ by at most 10 % of the longer.
+    /// Compares two durations, where longer is worse. They count as equal if they differ by at most
+    /// 10 % of the longer.
     pub fn compare_durations(before: Millis, after: Millis) -> RelativeOutcome {
         if before.0.abs_diff(after.0) > before.max(after).0 / 10 {
             RelativeOutcome::of(before, after)
@@ -68,9 +70,9 @@ impl RelativeOutcome {
         }
     }
 
-    /// Compares the worst delays ([`Availability::delay`]), with the longest outage as the tie-breaker. Two outages that never
-    /// end have no lengths to compare, so the one that starts earlier is worse. An endless outage that begins after the
-    /// run is worse than any that ends.
+    /// Compares the worst delays ([`Availability::delay`]), with the longest outage as the
+    /// tie-breaker. Two outages that never end have no lengths to compare, so the one that starts
+    /// earlier is worse. An endless outage that begins after the run is worse than any that ends.
     pub fn compare_availability(before: Availability, after: Availability) -> RelativeOutcome {
         if let (Some(old @ Period { end: None, .. }), Some(new @ Period { end: None, .. })) =
             (before.longest_outage, after.longest_outage)
@@ -100,7 +102,8 @@ impl RelativeOutcome {
     }
 }
 
-/// Whether a change made each [`Part`] of a run's outcome (data, copies, writes, reads) better or worse.
+/// Whether a change made each [`Part`] of a run's outcome (data, copies, writes, reads) better or
+/// worse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AnswerDiff([RelativeOutcome; 4]);
 
@@ -109,9 +112,11 @@ impl AnswerDiff {
     pub const PARTS_BY_SERIOUSNESS: [Part; 4] =
         [Part::Data, Part::Writes, Part::Reads, Part::Copies];
 
-    /// Compares the answers part by part. [`RelativeOutcome::Better`] means that `after` is the better one.
+    /// Compares the answers part by part. [`RelativeOutcome::Better`] means that `after` is the
+    /// better one.
     pub fn new(before: &Answer, after: &Answer) -> AnswerDiff {
-        // `Reverse` makes fewer copies worse. `None` sorts first and so ranks best: a run without an ack puts nothing at risk.
+        // `Reverse` makes fewer copies worse. `None` sorts first and so ranks best: a run without
+        // an ack puts nothing at risk.
         let copies = |of: &Answer| of.copies.map(|c| Reverse((c.fewest, c.replicas)));
         AnswerDiff(Part::ALL.map(|part| {
             match part {
@@ -139,8 +144,9 @@ impl AnswerDiff {
     }
 }
 
-/// Returns a sort key that is greater for a worse outcome. The kind of outcome counts most, then the number of affected
-/// records. The last two fields only break ties, so that, for example, losing m1 and losing m2 are not rated the same.
+/// Returns a sort key that is greater for a worse outcome. The kind of outcome counts most, then
+/// the number of affected records. The last two fields only break ties, so that, for example,
+/// losing m1 and losing m2 are not rated the same.
 fn data_rank(data: &Data) -> (u8, u64, &[u64], usize) {
     let (kind, records, detail): (u8, &[u64], usize) = match data {
         Data::Lost {

@@ -1,4 +1,5 @@
-//! Entry point of the web worker. It is a separate package, so that its Cargo profile can optimize for speed.
+//! Entry point of the web worker. It is a separate package, so that its Cargo profile can optimize
+//! for speed.
 
 use gloo_worker::{Bincode, Codec};
 use highwater_jobs::{Job, Request};
@@ -10,8 +11,8 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 
 fn main() {}
 
-/// A job with bincode-encoded messages. `worker_loader.js` runs it in a web worker; where workers are forbidden, the
-/// page runs it on its main thread.
+/// A job with bincode-encoded messages. `worker_loader.js` runs it in a web worker; where workers
+/// are forbidden, the page runs it on its main thread.
 #[wasm_bindgen]
 pub struct EncodedJob(Job);
 
@@ -23,7 +24,8 @@ impl EncodedJob {
         EncodedJob(Bincode::decode::<Request>(request).start())
     }
 
-    /// Runs the job until its next update. Returns an encoded `Option<Update>`, which is `None` once the job has finished.
+    /// Runs the job until its next update. Returns an encoded `Option<Update>`, which is `None`
+    /// once the job has finished.
     pub fn advance(&mut self) -> JsValue {
         Bincode::encode(self.0.next())
     }

@@ -25,7 +25,8 @@ pub fn ActionBar(
 ) -> impl IntoView {
     let lab = use_lab();
 
-    // Buttons are keyed by position from the right, so that the Crash button keeps the focus when it turns into Restart.
+    // Buttons are keyed by position from the right, so that the Crash button keeps the focus when
+    // it turns into Restart.
     let button = move |slot: usize| {
         let control = move || controls.read().buttons.iter().nth_back(slot).cloned();
         let act = move |_| {
@@ -90,7 +91,8 @@ fn ActionMenu(controls: Memo<ControlSet>, name: Signal<String>) -> impl IntoView
         view! { <button type="button" on:click=act>{label}</button> }
     };
 
-    // Listen on the wrapper `<div>`, because the "⋯" button keeps the focus on opening, so its keys never reach the menu.
+    // Listen on the wrapper `<div>`, because the "⋯" button keeps the focus on opening, so its keys
+    // never reach the menu.
     let keydown = move |event: ev::KeyboardEvent| {
         if let Some(menu) = menu.get()
             && is_open.get()

@@ -43,7 +43,8 @@ impl Board {
         self.snapshot.read().replica(node).map(read)
     }
 
-    /// The rows in the zone with this index. `None` gives the top level: the zones and the nodes in no zone. Reactive.
+    /// The rows in the zone with this index. `None` gives the top level: the zones and the nodes in
+    /// no zone. Reactive.
     pub fn rows_in_zone(self, zone: Option<usize>) -> Vec<Row> {
         let mut rows = self.rows.get();
         rows.retain(|row| match *row {

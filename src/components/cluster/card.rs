@@ -53,7 +53,8 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
 
     let is_leader =
         board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
-    // Take the followers' role badges out of the tab order, because they would repeat the same glossary terms.
+    // Take the followers' role badges out of the tab order, because they would repeat the same
+    // glossary terms.
     let focusable = Signal::derive(move || is_leader.get() || !is_broker);
 
     let class = board.select(move |snapshot, parts| {

@@ -10,7 +10,8 @@ use leptos::prelude::*;
 
 use super::Board;
 
-/// Marks that a page adds to a [`ClusterView`](super::ClusterView). Only the binary of that page contains their code.
+/// Marks that a page adds to a [`ClusterView`](super::ClusterView). Only the binary of that page
+/// contains their code.
 pub trait ClusterExtras: Send + Sync {
     /// Words to add to the label of a send.
     fn send_detail(&self, sent: &Sent) -> Option<String>;
@@ -18,7 +19,8 @@ pub trait ClusterExtras: Send + Sync {
     fn bands(&self, board: Board, replica: &Replica) -> Option<Vec<(Range<usize>, Band)>>;
     /// The last lines of a node's card.
     fn card_footer(&self, board: Board, node: Node) -> AnyView;
-    /// Whether the footer gives the reason for a decision of `node`, which its status then leaves out. Reactive.
+    /// Whether the footer gives the reason for a decision of `node`, which its status then leaves
+    /// out. Reactive.
     fn explains(&self, board: Board, node: Node) -> bool;
     /// Rows under the nodes, and marks on the wires.
     fn row(&self, board: Board) -> AnyView;

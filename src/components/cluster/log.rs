@@ -14,7 +14,8 @@ use super::board::Board;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Renders the HW, LSO and LEO lines and their labels. Each line reuses its element, so that CSS can animate its move.
+/// Renders the HW, LSO and LEO lines and their labels. Each line reuses its element, so that CSS
+/// can animate its move.
 fn offset_marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
     let line = |term| {
         let column = marks.iter().find(|mark| mark.term == term)?.column?;

@@ -66,7 +66,8 @@ fn select_flights(board: Board, keep: fn(&Flight) -> bool) -> Memo<Vec<Flight>> 
 }
 
 impl Board {
-    /// The inline style of a `.cl-wire` from one node to another. `None` unless both are drawn. Reactive.
+    /// The inline style of a `.cl-wire` from one node to another. `None` unless both are drawn.
+    /// Reactive.
     pub fn connection_style(self, from: Node, to: Node) -> Option<String> {
         let rows = self.rows.get();
         let wires = self.wires.get();
@@ -76,7 +77,8 @@ impl Board {
     }
 }
 
-/// The inline style that stretches a connection from one row to another, along `wire` if the two nodes have one.
+/// The inline style that stretches a connection from one row to another, along `wire` if the two
+/// nodes have one.
 fn connection_style([from, to]: [usize; 2], wire: Option<&Wire>) -> String {
     let top = from.min(to) + 1;
     let span = from.abs_diff(to);

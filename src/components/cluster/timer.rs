@@ -8,7 +8,8 @@ use super::board::Board;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Shows the time left until a broker's session timeout or a follower's replica lag timeout expires, on the card of `node`.
+/// Shows the time left until a broker's session timeout or a follower's replica lag timeout
+/// expires, on the card of `node`.
 #[component]
 pub fn TimeoutCountdown(board: Board, node: Node) -> impl IntoView {
     let lab = use_lab();

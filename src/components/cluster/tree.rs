@@ -1,4 +1,5 @@
-//! Draws the cluster as a tree: the producer and the topic at the top, then the leader, then the followers.
+//! Draws the cluster as a tree: the producer and the topic at the top, then the leader, then the
+//! followers.
 
 use highwater_diagram::cluster::{TreeBox, labels, tree_levels};
 use highwater_i18n::say;

@@ -8,7 +8,8 @@ use super::board::Board;
 use super::card::{Badges, Card};
 use crate::i18n::use_text;
 
-/// Renders the zone at `index`: its dedicated controllers, the controls that fail or restore it, and its brokers.
+/// Renders the zone at `index`: its dedicated controllers, the controls that fail or restore it,
+/// and its brokers.
 #[component]
 pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
     let text = use_text();

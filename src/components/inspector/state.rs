@@ -1,4 +1,5 @@
-//! The tables of internal state and the latest messages. Both are keyed, so open details stay open during playback.
+//! The tables of internal state and the latest messages. Both are keyed, so open details stay open
+//! during playback.
 
 use std::sync::Arc;
 

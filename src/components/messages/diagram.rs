@@ -16,10 +16,11 @@ use crate::components::timelines::{RunTimelines, scroll, use_timelines};
 use crate::i18n::use_text;
 use crate::store::{Lab, shared_memo, use_lab};
 
-/// The rendered rows change only once per this many px of scrolling. At least this many px are rendered above the viewport.
+/// The rendered rows change only once per this many px of scrolling. At least this many px are
+/// rendered above the viewport.
 const RENDER_SCROLL_STEP_PX: u32 = 600;
-/// The height in px that is rendered at once, not counting margins. A taller diagram gets a scrollbar even in an expanded
-/// widget, because its rows are rendered as the user scrolls.
+/// The height in px that is rendered at once, not counting margins. A taller diagram gets a
+/// scrollbar even in an expanded widget, because its rows are rendered as the user scrolls.
 const MAX_RENDERED_HEIGHT: u32 = 4_000;
 
 /// The sequence diagram of run A or run B, as passed to the overlay that makes its rows selectable.
@@ -38,7 +39,8 @@ pub fn SequenceDiagrams(
     /// Adds SVG elements that make the rows selectable. Without it the diagram is an image.
     #[prop(optional)]
     overlay: Option<Callback<DiagramOverlayInput, AnyView>>,
-    /// Whether the rows that do not fit are cut off. A diagram with a retry then leaves out routine fetches first.
+    /// Whether the rows that do not fit are cut off. A diagram with a retry then leaves out routine
+    /// fetches first.
     #[prop(optional, into)]
     compact: Signal<bool>,
 ) -> impl IntoView {

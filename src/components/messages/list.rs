@@ -1,4 +1,5 @@
-//! The messages as a paged list. Idle polling, heartbeats and repeated failures are listed only if `show_idle` is set.
+//! The messages as a paged list. Idle polling, heartbeats and repeated failures are listed only if
+//! `show_idle` is set.
 
 use highwater_core::kafka::ids::MessageId;
 use highwater_i18n::arg::millis;

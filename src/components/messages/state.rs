@@ -13,7 +13,8 @@ use crate::store::{Lab, shared_memo, use_lab};
 
 #[derive(Clone, Copy)]
 pub struct RunMessages {
-    /// The element id of the diagram's `Arrows` overlay, which gets the focus when the details panel closes.
+    /// The element id of the diagram's `Arrows` overlay, which gets the focus when the details
+    /// panel closes.
     pub id: &'static str,
     pub result: Memo<Arc<RunResult>>,
     pub index: Memo<Arc<MessageIndex>>,
@@ -42,7 +43,8 @@ impl MessagesState {
 
         let in_b = RwSignal::new(false);
         let selected = RwSignal::new(None);
-        // Clear the selection when the script or either run changes, because message ids are valid only within one run.
+        // Clear the selection when the script or either run changes, because message ids are valid
+        // only within one run.
         Effect::new(move || {
             lab.track_content();
             in_b.set(false);

@@ -1,5 +1,5 @@
-//! The author's publishing platform and hosting URLs. The Share dialog and the gallery edit them, and they are saved in
-//! browser storage.
+//! The author's publishing platform and hosting URLs. The Share dialog and the gallery edit them,
+//! and they are saved in browser storage.
 
 use highwater_i18n::say;
 use highwater_lab::snippet::Platform;
@@ -21,8 +21,8 @@ const SELF_HOSTING_STORAGE_KEY: &str = "highwater.share.own-files";
 const FOLDER_URL_STORAGE_KEY: &str = "highwater.share.folder";
 
 thread_local! {
-    /// The author's platform and hosting options. They are kept outside the dialog, so that closing it does not lose
-    /// them when the browser blocks storage.
+    /// The author's platform and hosting options. They are kept outside the dialog, so that closing
+    /// it does not lose them when the browser blocks storage.
     static DESTINATION_SIGNALS: (ArcRwSignal<Platform>, ArcRwSignal<Hosting>) = {
         let platform = storage::read(PLATFORM_STORAGE_KEY).and_then(|name| Platform::from_name(&name));
         let hosting = Hosting {
@@ -39,7 +39,8 @@ thread_local! {
 pub struct Destination {
     /// The blog or site generator that the snippet is written for.
     pub platform: RwSignal<Platform>,
-    /// Where the lab and the widget files are hosted. The URLs are stored as typed, so they may be invalid.
+    /// Where the lab and the widget files are hosted. The URLs are stored as typed, so they may be
+    /// invalid.
     pub hosting: RwSignal<Hosting>,
 }
 
@@ -60,14 +61,14 @@ impl Destination {
         storage::write(FOLDER_URL_STORAGE_KEY, Some(&hosting.folder));
     }
 
-    /// The URL at which readers can open the lab. Readers cannot reach `localhost`, so a copy that runs there returns the
-    /// address that the author typed, or `None` while that is blank.
+    /// The URL at which readers can open the lab. Readers cannot reach `localhost`, so a copy that
+    /// runs there returns the address that the author typed, or `None` while that is blank.
     pub fn public_site_url(self) -> Result<Option<String>, AddressError> {
         self.hosting.read().public_site_url(&site_url())
     }
 
-    /// Whether the URLs that the author typed are valid or blank. The URL of the self-hosted widget files is checked only if
-    /// `can_self_host` is set.
+    /// Whether the URLs that the author typed are valid or blank. The URL of the self-hosted widget
+    /// files is checked only if `can_self_host` is set.
     pub fn has_valid_urls(self, can_self_host: bool) -> bool {
         self.public_site_url().is_ok()
             && (!can_self_host || self.hosting.read().self_hosted_url().is_ok())
@@ -93,10 +94,12 @@ pub fn PlatformField() -> impl IntoView {
     }
 }
 
-/// Asks for Highwater's public address. Renders nothing unless this copy runs on a loopback address such as `localhost`.
+/// Asks for Highwater's public address. Renders nothing unless this copy runs on a loopback address
+/// such as `localhost`.
 #[component]
 pub fn PublicAddressField(
-    /// Describes the address as optional, instead of warning when it is blank. Set it if the author hosts the widget files.
+    /// Describes the address as optional, instead of warning when it is blank. Set it if the author
+    /// hosts the widget files.
     #[prop(optional, into)]
     is_optional: Signal<bool>,
 ) -> impl IntoView {

@@ -13,7 +13,8 @@ pub fn Checkbox(
 ) -> impl IntoView {
     let change = move |event| {
         on_change.run((event_target_checked(&event),));
-        // Reset the box to `checked`, because `on_change` may reject a change, such as hiding a figure's only diagram.
+        // Reset the box to `checked`, because `on_change` may reject a change, such as hiding a
+        // figure's only diagram.
         event_target::<web_sys::HtmlInputElement>(&event).set_checked(checked.get_untracked());
     };
     view! {
@@ -23,7 +24,8 @@ pub fn Checkbox(
     }
 }
 
-/// A checkbox bound to one `bool` of the [`EmbedForm`], as in `field=|form| &mut form.figure.answer`.
+/// A checkbox bound to one `bool` of the [`EmbedForm`], as in
+/// `field=|form| &mut form.figure.answer`.
 #[component]
 pub fn EmbedFormCheckbox(label: String, field: fn(&mut EmbedForm) -> &mut bool) -> impl IntoView {
     let form = use_share().form;

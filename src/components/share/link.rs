@@ -35,7 +35,8 @@ pub fn LinkField(url: String) -> impl IntoView {
         data.set_text(&document().title());
         data.set_url(&url.read_untracked());
         let shared = JsFuture::from(window().navigator().share_with_data(&data));
-        // Ignore a rejected promise, because it usually means only that the user dismissed the browser's share sheet.
+        // Ignore a rejected promise, because it usually means only that the user dismissed the
+        // browser's share sheet.
         spawn_local(async move { drop(shared.await) });
     };
     let select = |event: web_sys::FocusEvent| event_target::<HtmlInputElement>(&event).select();

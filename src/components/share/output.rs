@@ -1,4 +1,5 @@
-//! The embed snippet for the chosen publishing platform, with its instructions and a button that saves the picture.
+//! The embed snippet for the chosen publishing platform, with its instructions and a button that
+//! saves the picture.
 
 use highwater_i18n::say;
 use highwater_lab::link::LONGEST;
@@ -11,8 +12,8 @@ use super::use_share;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
 
-/// Asks for the publishing platform and hosting URLs, and offers the snippet to copy and the picture to save. If the
-/// widget's URL is too long, an error replaces the snippet.
+/// Asks for the publishing platform and hosting URLs, and offers the snippet to copy and the
+/// picture to save. If the widget's URL is too long, an error replaces the snippet.
 #[component]
 pub fn SnippetPanel() -> impl IntoView {
     let share = use_share();
@@ -115,7 +116,8 @@ pub fn SnippetPanel() -> impl IntoView {
     }
 }
 
-/// Shows a file that the author must add to their site once before snippets work, such as Hugo's shortcode template.
+/// Shows a file that the author must add to their site once before snippets work, such as Hugo's
+/// shortcode template.
 #[component]
 pub fn SetupFileView(
     /// `None` if the publishing platform needs no such file.

@@ -18,7 +18,8 @@ pub(super) enum PictureError {
     Png(#[from] PngError),
 }
 
-/// Encodes a picture and returns its media type and bytes. The format is SVG if `name` ends in `.svg`, and otherwise PNG.
+/// Encodes a picture and returns its media type and bytes. The format is SVG if `name` ends in
+/// `.svg`, and otherwise PNG.
 pub(super) async fn encode_picture(
     name: &str,
     export: &Export,
@@ -33,7 +34,8 @@ pub(super) async fn encode_picture(
 /// A button that downloads a picture as SVG or PNG, and shows any error below itself.
 #[component]
 pub fn SavePictureButton(
-    /// Called on each click. Returns the file name, whose extension selects the format, and the picture.
+    /// Called on each click. Returns the file name, whose extension selects the format, and the
+    /// picture.
     export: Callback<(), (String, Export)>,
     label: String,
 ) -> impl IntoView {

@@ -1,4 +1,5 @@
-//! Previews the figure as the real widget or as the saved picture. The widget's preview also measures its height.
+//! Previews the figure as the real widget or as the saved picture. The widget's preview also
+//! measures its height.
 
 use gloo_file::{Blob, ObjectUrl};
 use gloo_timers::callback::Timeout;
@@ -15,7 +16,8 @@ use crate::browser::{host, root};
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
 
-/// How long the options must stay unchanged before the preview and the error list are updated, in ms.
+/// How long the options must stay unchanged before the preview and the error list are updated, in
+/// ms.
 const DEBOUNCE_MS: u32 = 200;
 /// How long the Copy button stays disabled while the preview measures the widget's heights, in ms.
 const HEIGHT_TIMEOUT_MS: u32 = 15_000;
@@ -44,7 +46,8 @@ pub fn Preview() -> impl IntoView {
     let wants_picture = RwSignal::new(false);
     let shows_picture = Memo::new(move |_| wants_picture.get() || !is_live.get());
 
-    // The widget's preview has its own width, so that a look at it does not rename the picture in the snippet.
+    // The widget's preview has its own width, so that a look at it does not rename the picture in
+    // the snippet.
     let is_widget_narrow = RwSignal::new(false);
     let is_narrow = Memo::new(move |_| {
         if shows_picture.get() {
@@ -131,7 +134,8 @@ pub fn Preview() -> impl IntoView {
     }
 }
 
-/// Lists the errors in the author's figure options. The list stays empty while `SnippetPanel` reports a URL that is too long.
+/// Lists the errors in the author's figure options. The list stays empty while `SnippetPanel`
+/// reports a URL that is too long.
 #[component]
 fn OptionErrors() -> impl IntoView {
     let share = use_share();
@@ -158,8 +162,9 @@ fn OptionErrors() -> impl IntoView {
     }
 }
 
-/// Previews the widget at the width `TEXT_COLUMN_WIDTHS[column]` and records its height in `ShareState::heights`. It loads
-/// even while hidden, because the snippet needs the height at both widths.
+/// Previews the widget at the width `TEXT_COLUMN_WIDTHS[column]` and records its height in
+/// `ShareState::heights`. It loads even while hidden, because the snippet needs the height at both
+/// widths.
 #[component]
 fn WidgetPreview(
     column: usize,
@@ -214,8 +219,9 @@ fn WidgetPreview(
         height.set(reported);
 
         let mut heights = share.heights.get_untracked();
-        // Choose the height for the snippet. A lesson changes height during playback, so it needs its maximum. Any other
-        // figure needs its initial height, so ignore resizes that the author causes by clicking in the preview.
+        // Choose the height for the snippet. A lesson changes height during playback, so it needs
+        // its maximum. Any other figure needs its initial height, so ignore resizes that the author
+        // causes by clicking in the preview.
         heights[column] = match heights[column] {
             Some(known) if share.form.read_untracked().kind.is_lesson() => {
                 Some(known.max(reported))
@@ -229,7 +235,8 @@ fn WidgetPreview(
         }
     });
 
-    // Scale a wide frame down to fit the preview area, because narrowing it would change the widget's layout.
+    // Scale a wide frame down to fit the preview area, because narrowing it would change the
+    // widget's layout.
     let width = TEXT_COLUMN_WIDTHS[column];
     let percent = move || (100 * available.get() / width).min(100);
     view! {

@@ -1,6 +1,7 @@
-//! Edits the rows of a table figure. The author's rows and title are saved in browser storage, so that a table can collect
-//! runs from several visits to the dialog. Choosing a suggested table deletes the rows from storage. A table that a link or
-//! a picture reopened is another table, so it leaves the storage alone.
+//! Edits the rows of a table figure. The author's rows and title are saved in browser storage, so
+//! that a table can collect runs from several visits to the dialog. Choosing a suggested table
+//! deletes the rows from storage. A table that a link or a picture reopened is another table, so it
+//! leaves the storage alone.
 //!
 //! Rows are in three places: `shown` in the figure, the author's `own` in memory, and a copy of
 //! those in storage. Every edit sets all three, while choosing a suggested table keeps `own`.
@@ -96,8 +97,9 @@ impl TableDraft {
         self.save_as_own_rows(rows);
     }
 
-    /// Adds a row to the author's own table. A row without a scenario, such as `acks=1`, is a variation of the figure's run,
-    /// so it extends the table on screen instead, even a suggested one. That table then becomes the author's own.
+    /// Adds a row to the author's own table. A row without a scenario, such as `acks=1`, is a
+    /// variation of the figure's run, so it extends the table on screen instead, even a suggested
+    /// one. That table then becomes the author's own.
     fn add_and_save(self, row: TableEntry) {
         let mut rows = if row.has_own_scenario() {
             self.own.get_value()
@@ -208,7 +210,8 @@ fn TableRowInput(draft: TableDraft, index: usize) -> impl IntoView {
     }
 }
 
-/// The controls that add a row. The row can come from the current run, a pasted link or typed settings.
+/// The controls that add a row. The row can come from the current run, a pasted link or typed
+/// settings.
 #[component]
 fn AddRowControls(draft: TableDraft) -> impl IntoView {
     let share = use_share();

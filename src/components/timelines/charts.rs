@@ -1,5 +1,5 @@
-//! The Charts view. The lines for the playhead and the pointer are elements behind the SVG, so moving them does not
-//! redraw it.
+//! The Charts view. The lines for the playhead and the pointer are elements behind the SVG, so
+//! moving them does not redraw it.
 
 mod input;
 
@@ -98,7 +98,8 @@ pub fn RunCharts(
     charts: Memo<Arc<Charts>>,
     size: Memo<ChartSize>,
     timelines: RunTimelines,
-    /// The simulated time at the pointer's position, shared so that the charts of both runs mark it.
+    /// The simulated time at the pointer's position, shared so that the charts of both runs mark
+    /// it.
     pointer: RwSignal<Option<Millis>>,
     /// Notified when the width changes, because labels then wrap differently.
     #[prop(default = Trigger::new())]

@@ -57,7 +57,8 @@ pub fn StepsRowView(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
 fn GapRow(table: StepsState, gap: IdleGap, to: Millis) -> impl IntoView {
     let IdleGap { from, text, open } = gap;
     let toggle = move |_| {
-        // Expanding or collapsing the idle period replaces this button, so first let `close` move the focus to the table.
+        // Expanding or collapsing the idle period replaces this button, so first let `close` move
+        // the focus to the table.
         table.close();
         table.lab.dispatch(Command::ExpandPause(from..to, !open));
     };

@@ -1,4 +1,5 @@
-//! Scrolls a diagram to one of its rows. It avoids `scrollIntoView`, which would also scroll the page that embeds a widget.
+//! Scrolls a diagram to one of its rows. It avoids `scrollIntoView`, which would also scroll the
+//! page that embeds a widget.
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -24,7 +25,8 @@ pub fn reveal(scroller: NodeRef<Div>, selector: &'static str) {
     });
 }
 
-/// Like [`reveal`], but makes the match the last row in view. That leaves the most room for the rows that lead up to it.
+/// Like [`reveal`], but makes the match the last row in view. That leaves the most room for the
+/// rows that lead up to it.
 pub fn reveal_as_last(scroller: NodeRef<Div>, selector: &'static str) {
     scroll_by(scroller, selector, |view, target| {
         let below_headings = target.top() - view.top() - HEADINGS_HEIGHT;
@@ -32,8 +34,8 @@ pub fn reveal_as_last(scroller: NodeRef<Div>, selector: &'static str) {
     });
 }
 
-/// Scrolls the page down until the first match of a selector is above the playback bar, or its top reaches the top of the
-/// window. Call it after [`reveal`].
+/// Scrolls the page down until the first match of a selector is above the playback bar, or its top
+/// reaches the top of the window. Call it after [`reveal`].
 ///
 /// Does nothing on a page without that bar, or while the focus is in the cluster view.
 pub fn reveal_above_playback_bar(scroller: NodeRef<Div>, selector: &'static str) {
@@ -56,13 +58,15 @@ pub fn reveal_above_playback_bar(scroller: NodeRef<Div>, selector: &'static str)
     });
 }
 
-/// Scrolls the first match of a selector to about 70% of the way down `scroller`, even if it is already in view.
+/// Scrolls the first match of a selector to about 70% of the way down `scroller`, even if it is
+/// already in view.
 pub fn align(scroller: NodeRef<Div>, selector: &'static str) {
     scroll_by(scroller, selector, distance_to_align);
 }
 
 fn distance_to_align(view: DomRect, target: DomRect) -> f64 {
-    // Place the row 70% of the way down the space below the headings, so that the events leading up to it stay in view.
+    // Place the row 70% of the way down the space below the headings, so that the events leading up
+    // to it stay in view.
     let above = (view.height() - HEADINGS_HEIGHT - target.height()).max(0.0) * 0.7;
     let lowest_that_fits = (view.height() - target.height()).max(0.0);
     target.top() - view.top() - (HEADINGS_HEIGHT + above).min(lowest_that_fits)

@@ -24,7 +24,8 @@ const MAX_UNSCROLLED_LANES: usize = 5;
 pub fn StepsView(
     timelines: RunTimelines,
     options: Memo<TimelineOptions>,
-    /// Whether this Steps view is inside a row of the Story view. Its legend entries then appear in the Story view's legend.
+    /// Whether this Steps view is inside a row of the Story view. Its legend entries then appear in
+    /// the Story view's legend.
     #[prop(optional)]
     is_nested: bool,
 ) -> impl IntoView {
@@ -118,8 +119,9 @@ impl RenderedRows {
     }
 }
 
-/// Renders one section of the Steps view. `sides` is 1 for a single run or for the rows that runs A and B have in common,
-/// and 2 for the rows from their first difference on, where A and B appear side by side.
+/// Renders one section of the Steps view. `sides` is 1 for a single run or for the rows that runs A
+/// and B have in common, and 2 for the rows from their first difference on, where A and B appear
+/// side by side.
 #[component]
 fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
     let text = use_text();

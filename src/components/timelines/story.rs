@@ -1,5 +1,5 @@
-//! The Story view. It divides a run into scenes (groups of related events) and gives each a row, with the producer, the
-//! brokers and the consumer side by side.
+//! The Story view. It divides a run into scenes (groups of related events) and gives each a row,
+//! with the producer, the brokers and the consumer side by side.
 
 mod cells;
 mod fit;
@@ -37,10 +37,12 @@ struct StoryState {
     options: Memo<TimelineOptions>,
     story: Memo<Arc<Story>>,
     panels: Memo<Parts>,
-    /// The names of the broker columns. On a phone, each broker's cell shows the name of its column.
+    /// The names of the broker columns. On a phone, each broker's cell shows the name of its
+    /// column.
     log_names: Memo<Vec<String>>,
-    /// The number of the scene to highlight during or partway through playback, or 0 before the first scene. `None` while
-    /// the playhead is at its default position, the end of the run or `Session::until`.
+    /// The number of the scene to highlight during or partway through playback, or 0 before the
+    /// first scene. `None` while the playhead is at its default position, the end of the run or
+    /// `Session::until`.
     current: Memo<Option<usize>>,
     /// The index of the row that the user has expanded to show its Steps view.
     opened: RwSignal<Option<usize>>,
@@ -169,7 +171,8 @@ pub fn StoryView(
                     {move || state.shows(Panel::Lag).then(|| log_headings(log_names.get(), logs_title))}
                     {move || client_heading(text, state, Panel::Visibility)}
                 </div>
-                // Rows are keyed by position, so that changing a setting updates their cells in place.
+                // Rows are keyed by position, so that changing a setting updates their cells in
+                // place.
                 <For each=move || 0..count.get() key=|index| *index let:index>
                     <SceneRow state index />
                 </For>
@@ -212,7 +215,8 @@ fn play_by_event_while_expanded(state: StoryState) {
     });
 }
 
-/// Scrolls to the row that decides the result when the run changes, unless the user is following another row.
+/// Scrolls to the row that decides the result when the run changes, unless the user is following
+/// another row.
 fn reveal_deciding_row(state: StoryState, scroller: NodeRef<Div>) {
     let is_wide = Memo::new(move |_| state.width.get() > PHONE_WIDTH);
     Effect::new(move || {
@@ -227,7 +231,8 @@ fn reveal_deciding_row(state: StoryState, scroller: NodeRef<Div>) {
     });
 }
 
-/// Keeps the current scene in view, and the last one when playback ends. Does not scroll while a row is expanded.
+/// Keeps the current scene in view, and the last one when playback ends. Does not scroll while a
+/// row is expanded.
 fn follow_playhead(state: StoryState, scroller: NodeRef<Div>) {
     Effect::new(move |was_playing: Option<bool>| {
         let playing = state.lab.playing.get();
@@ -240,7 +245,8 @@ fn follow_playhead(state: StoryState, scroller: NodeRef<Div>) {
             && state.opened.get_untracked().is_none()
         {
             scroll::reveal(scroller, row);
-            // Do not scroll the page on the effect's first run, so that a newly loaded page stays at its top.
+            // Do not scroll the page on the effect's first run, so that a newly loaded page stays
+            // at its top.
             if playing || was_playing.is_some() {
                 scroll::reveal_above_playback_bar(scroller, row);
             }

@@ -33,11 +33,13 @@ pub struct StepsState {
     pub steps: Memo<Arc<Steps>>,
     /// The time of each row in order, for finding a row's index by binary search.
     times: Memo<Vec<Millis>>,
-    /// The half-open range of row indexes to render. It applies only if [`StepsState::is_virtualized`].
+    /// The half-open range of row indexes to render. It applies only if
+    /// [`StepsState::is_virtualized`].
     pub window: RwSignal<(usize, usize)>,
     /// The number of rows that fill the viewport, estimated from the rows last rendered.
     capacity: StoredValue<usize>,
-    /// The number of scrolls to the playhead that may happen in the next animation frame. `fill_viewport` waits for them.
+    /// The number of scrolls to the playhead that may happen in the next animation frame.
+    /// `fill_viewport` waits for them.
     pending_scrolls: StoredValue<usize>,
 }
 
@@ -84,7 +86,8 @@ impl StepsState {
         scroll::reveal(self.scroller, ".tl-explanation");
     }
 
-    /// Closes any open explanation and focuses the table, so that the focus is not lost with the explanation's Close button.
+    /// Closes any open explanation and focuses the table, so that the focus is not lost with the
+    /// explanation's Close button.
     pub fn close(self) {
         self.explained.set(None);
         if let Some(scroller) = self.scroller.get_untracked() {

@@ -86,7 +86,8 @@ pub fn FailureRow(
     }
 }
 
-/// The row of a zone failure in a cluster without racks. It offers to spread the brokers over zones.
+/// The row of a zone failure in a cluster without racks. It offers to spread the brokers over
+/// zones.
 #[component]
 pub fn AddZonesRow(
     incident: Incident,

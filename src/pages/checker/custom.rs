@@ -33,7 +33,8 @@ pub fn CustomSearch(query: RwSignal<SettingOverrides>) -> impl IntoView {
         },
     );
 
-    // Cancel the search and clear its result when the query changes, because the result no longer applies.
+    // Cancel the search and clear its result when the query changes, because the result no longer
+    // applies.
     Effect::new(move || {
         query.track();
         started_at.set(None);

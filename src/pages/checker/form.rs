@@ -199,7 +199,8 @@ fn options_from_values(values: impl IntoIterator<Item = impl ToString>) -> Label
         .collect()
 }
 
-/// Appends `value` to `options` if it is missing, because the URL may set a value that the form does not offer.
+/// Appends `value` to `options` if it is missing, because the URL may set a value that the form
+/// does not offer.
 fn options_including_value(
     value: Signal<String>,
     options: Signal<LabelledOptions>,

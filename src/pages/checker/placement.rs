@@ -23,8 +23,8 @@ pub fn PlacementControls(query: RwSignal<SettingOverrides>) -> impl IntoView {
     let zones = Signal::derive(move || zone_options(text, &cluster.read()));
     let voters = Signal::derive(move || voter_options(text, &cluster.read()));
 
-    // Label the unset option with the producer defaults that then apply: the Java client's, or the lab's if the URL has
-    // `defaults=lab`.
+    // Label the unset option with the producer defaults that then apply: the Java client's, or the
+    // lab's if the URL has `defaults=lab`.
     let clients = Signal::derive(move || {
         let is_lab = query.read().has("defaults") && query.read().value("defaults") == "lab";
         let needs_java_id = is_lab || cluster.read().client() == Some(Client::Java);

@@ -145,7 +145,8 @@ fn Explanation(game: Game, section: (String, String)) -> impl IntoView {
     }
 }
 
-/// Renders the hints as nested `<details>`, so that they open in order. The innermost has the button that shows the solution.
+/// Renders the hints as nested `<details>`, so that they open in order. The innermost has the
+/// button that shows the solution.
 #[component]
 fn Hints(game: Game, hints: Vec<(String, String)>) -> impl IntoView {
     let label = say!(use_text(), ChallengeShowSolution);

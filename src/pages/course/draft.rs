@@ -10,7 +10,8 @@ pub struct StaticPageAnswer {
     pub submitted: bool,
 }
 
-/// The answers that the reader entered in the pre-rendered HTML. They must be read before the app replaces that HTML.
+/// The answers that the reader entered in the pre-rendered HTML. They must be read before the app
+/// replaces that HTML.
 #[derive(Default)]
 pub struct StaticPageAnswers(Vec<StaticPageAnswer>);
 

@@ -136,7 +136,8 @@ fn RecapLink(scope: RecapScope) -> impl IntoView {
     }
 }
 
-/// Shows a check mark once the lesson or challenge is completed, with the score if it has questions.
+/// Shows a check mark once the lesson or challenge is completed, with the score if it has
+/// questions.
 #[component]
 pub fn DoneBadge(entry: Entry) -> impl IntoView {
     let text = use_text();

@@ -28,7 +28,8 @@ struct Extras {
     text: &'static Text,
 }
 
-/// Returns the drawing of `marks` for the [`Lab`] in the context. `is_asking` says whether the step's question is open.
+/// Returns the drawing of `marks` for the [`Lab`] in the context. `is_asking` says whether the
+/// step's question is open.
 pub fn cluster_extras(
     marks: LessonMarks,
     subjects: Option<SubjectMarks>,

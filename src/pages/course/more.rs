@@ -15,7 +15,8 @@ pub fn PlaybackCaption(
     note: MaybeProp<String>,
 ) -> impl IntoView {
     let lab = use_lab();
-    // Turn announcements off during playback, because captions change faster than a screen reader can speak them.
+    // Turn announcements off during playback, because captions change faster than a screen reader
+    // can speak them.
     let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
         <p class="player-caption lesson-caption lesson-live" aria-live=live aria-atomic="true">
@@ -26,7 +27,8 @@ pub fn PlaybackCaption(
     }
 }
 
-/// A collapsible section with the playback controls and `children`. It runs the playback frame loop, even while closed.
+/// A collapsible section with the playback controls and `children`. It runs the playback frame
+/// loop, even while closed.
 #[component]
 pub fn MoreSection(#[prop(optional)] open: bool, children: Children) -> impl IntoView {
     let text = use_text();

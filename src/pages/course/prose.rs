@@ -23,7 +23,8 @@ pub fn Title(chapter: String, title: String) -> impl IntoView {
     }
 }
 
-/// The `target` attribute for a link to another page: `_blank` if this page is embedded in a frame, otherwise `None`.
+/// The `target` attribute for a link to another page: `_blank` if this page is embedded in a frame,
+/// otherwise `None`.
 pub fn link_target_attribute() -> Option<&'static str> {
     let embedded =
         cfg!(target_arch = "wasm32") && crate::browser::root::attribute("data-embed").is_some();
@@ -42,7 +43,8 @@ pub fn NextLink(link: Link, #[prop(into)] recommend: Signal<bool>) -> impl IntoV
     }
 }
 
-/// A collapsed list of sentences that explain a run, with links to Kafka's source or KIPs. Renders nothing if it is empty.
+/// A collapsed list of sentences that explain a run, with links to Kafka's source or KIPs. Renders
+/// nothing if it is empty.
 #[component]
 pub fn Trace(lines: Vec<TraceLine>) -> impl IntoView {
     let source = |link: Link| {

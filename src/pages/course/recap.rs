@@ -1,5 +1,6 @@
-//! The recap pages: one after the core lessons and one after the whole course. A recap shows the score, the missed or
-//! skipped questions, the takeaways and, if it has one, a printable settings summary.
+//! The recap pages: one after the core lessons and one after the whole course. A recap shows the
+//! score, the missed or skipped questions, the takeaways and, if it has one, a printable settings
+//! summary.
 
 use highwater_i18n::say;
 use highwater_lessons::address::{ReturnPage, query_for_step};

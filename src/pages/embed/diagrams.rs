@@ -18,8 +18,8 @@ use crate::store::use_lab;
 /// The boxes that clip their rows until "Show all". Legends are outside them.
 const CLIPPING_BOXES: &str = ".cl-boards, .timelines-scroll, .messages-scroll";
 
-/// Story and Charts shrink by themselves, and the cluster gets smaller cells. A diagram that is still too tall fades out
-/// above a button that shows the rest.
+/// Story and Charts shrink by themselves, and the cluster gets smaller cells. A diagram that is
+/// still too tall fades out above a button that shows the rest.
 #[component]
 pub fn Diagrams(parts: Parts, expanded: RwSignal<bool>) -> impl IntoView {
     let lab = use_lab();

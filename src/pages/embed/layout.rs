@@ -1,5 +1,5 @@
-//! Computes the root element's CSS classes, which select a layout in `widget.css`. Selecting it with `:has()` instead would
-//! triple the cost of restyling.
+//! Computes the root element's CSS classes, which select a layout in `widget.css`. Selecting it
+//! with `:has()` instead would triple the cost of restyling.
 
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::view::TimelineView;
@@ -73,7 +73,8 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
             ("widget-two-diagrams", has_two_diagrams),
             ("widget-pair", compared.is_some()),
             ("widget-differs", differs),
-            // Hide the playback caption where the Charts or Story view already shows the state at the playhead.
+            // Hide the playback caption where the Charts or Story view already shows the state at
+            // the playhead.
             (
                 "widget-uncaptioned",
                 (is_charts && is_collapsed) || (is_story && !is_opened && !has_cluster),

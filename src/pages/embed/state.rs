@@ -16,7 +16,8 @@ use crate::i18n::{Language, use_language};
 use crate::recordings::{self, RecordingLoadError};
 use crate::store::Lab;
 
-/// The name that `embed.js` gives a frame whose `theme` parameter is the page's theme, and not the author's choice.
+/// The name that `embed.js` gives a frame whose `theme` parameter is the page's theme, and not the
+/// author's choice.
 const AUTO_THEME_FRAME_NAME: &str = "highwater-auto-theme";
 
 /// A session with its author's options.
@@ -72,7 +73,8 @@ impl Widget {
         }
     }
 
-    /// Applies the theme, height, lab and autoplay options, and starts reacting to host messages and to the reader's answer.
+    /// Applies the theme, height, lab and autoplay options, and starts reacting to host messages
+    /// and to the reader's answer.
     pub(super) fn connect(self) {
         let lab = self.lab;
         let language = use_language();
@@ -101,7 +103,8 @@ impl Widget {
         self.outcomes.read_value().is_none() && !self.lab.with_content(is_original)
     }
 
-    /// The height in px before "Show all", for the `[wide, narrow]` layouts. With no height option, it is at least the iframe's.
+    /// The height in px before "Show all", for the `[wide, narrow]` layouts. With no height option,
+    /// it is at least the iframe's.
     pub(super) fn collapsed_heights(self) -> [u32; 2] {
         let options = self.options.read_value();
         let frame = if options.height == Height::Unspecified {
@@ -113,7 +116,8 @@ impl Widget {
         options.collapsed_heights().map(fill)
     }
 
-    /// The query and fragment that open the figure in the lab, as `session` shows it. An expanded run of a table opens alone.
+    /// The query and fragment that open the figure in the lab, as `session` shows it. An expanded
+    /// run of a table opens alone.
     pub(super) fn lab_link(self, session: &Session, language: &str) -> String {
         if self.open_run_index.get().is_some() {
             return session.link(Some(language));
@@ -133,7 +137,8 @@ impl Widget {
         session.figure_link(&figure, options.height, language)
     }
 
-    /// Expands or collapses the table's run at `index`. Expanding it replaces the widget's session with that run.
+    /// Expands or collapses the table's run at `index`. Expanding it replaces the widget's session
+    /// with that run.
     pub(super) fn toggle_open_run(self, index: usize) {
         let opens = self.open_run_index.get_untracked() != Some(index);
         if opens && let Some(outcomes) = &*self.outcomes.read_value() {
@@ -155,7 +160,8 @@ impl Widget {
                     session.reveal_outcome();
                     session.apply(Command::Play { from, to: None });
                 }
-                // The reader cleared the answer to try again, so restore the session to its state before the answer.
+                // The reader cleared the answer to try again, so restore the session to its state
+                // before the answer.
                 None if !answered => {
                     if let Some(before) = session_before_answer.write_value().take() {
                         *session = before;
@@ -165,7 +171,8 @@ impl Widget {
             });
         });
 
-        // Remove an answered question when the run changes, because its feedback describes the old run.
+        // Remove an answered question when the run changes, because its feedback describes the old
+        // run.
         Effect::new(move || {
             lab.track_content();
             if self.response.read_untracked().is_some() {

@@ -125,7 +125,8 @@ fn OutcomeRowView(
     }
 }
 
-/// Explains the result of the expanded run, unless that is only a wait and the table leaves out writes and reads.
+/// Explains the result of the expanded run, unless that is only a wait and the table leaves out
+/// writes and reads.
 #[component]
 fn OpenRunCause(widget: Widget) -> impl IntoView {
     let text = use_text();
@@ -158,7 +159,8 @@ fn OutcomeHeadingView(
     }
 }
 
-/// With a `run`, this is the button that expands the run's timelines. The enclosing cell handles the click.
+/// With a `run`, this is the button that expands the run's timelines. The enclosing cell handles
+/// the click.
 #[component]
 fn LabelOrRunButton(widget: Widget, words: String, run: Option<usize>) -> impl IntoView {
     let is_open = move || (widget.open_run_index.get() == run).to_string();

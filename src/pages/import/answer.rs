@@ -1,4 +1,5 @@
-//! The summary of an import report. If the result depends on unknown settings, it asks for their values.
+//! The summary of an import report. If the result depends on unknown settings, it asks for their
+//! values.
 
 use std::sync::Arc;
 
@@ -27,8 +28,8 @@ pub fn OverallResultLabel(answer: ImportAnswer, label: String) -> impl IntoView 
     }
 }
 
-/// Explains the overall result, suggests next steps and asks for unknown settings. It skips the report's first reason,
-/// which the page shows as its headline.
+/// Explains the overall result, suggests next steps and asks for unknown settings. It skips the
+/// report's first reason, which the page shows as its headline.
 #[component]
 pub fn ResultExplanation(
     report: Arc<ImportReport>,
@@ -44,7 +45,8 @@ pub fn ResultExplanation(
             .map(|reason| words::describe_reason_with_location(text, &report, reason)),
     );
 
-    // Ask for unknown settings only while the result is "Unknown". No value could change a result of "At risk".
+    // Ask for unknown settings only while the result is "Unknown". No value could change a result
+    // of "At risk".
     let is_undecided = report.assessment.answer() == ImportAnswer::Unknown;
     let questions = reasons.filter_map(|reason| match reason {
         Reason::UnknownSetting(name) if is_undecided => Some(name.clone()),
@@ -84,7 +86,8 @@ pub fn ResultExplanation(
     }
 }
 
-/// Lists the zones whose loss could make a partition or the controller quorum unavailable, or lose committed records.
+/// Lists the zones whose loss could make a partition or the controller quorum unavailable, or lose
+/// committed records.
 #[component]
 fn ZonesAtRisk(report: Arc<ImportReport>) -> impl IntoView {
     let text = use_text();
@@ -109,7 +112,8 @@ fn ZonesAtRisk(report: Arc<ImportReport>) -> impl IntoView {
     }
 }
 
-/// Asks for the value of a setting that the input does not give, with a button for each common value.
+/// Asks for the value of a setting that the input does not give, with a button for each common
+/// value.
 #[component]
 fn SettingQuestion(name: String, on_answer: Callback<Edit>) -> impl IntoView {
     let text = use_text();

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::import_handover;
 
-/// A paste or file that would grow the text box beyond this size becomes an attachment, because laying out a very long
-/// `<textarea>` freezes the page.
+/// A paste or file that would grow the text box beyond this size becomes an attachment, because
+/// laying out a very long `<textarea>` freezes the page.
 pub const MAX_BOX_BYTES: usize = 100_000;
 
 #[derive(Clone, Copy)]
@@ -48,7 +48,8 @@ impl Draft {
         }
     }
 
-    /// The texts to analyse: the content of the text box, unless it is blank, and then each attachment. Reactive.
+    /// The texts to analyse: the content of the text box, unless it is blank, and then each
+    /// attachment. Reactive.
     pub fn sources(self) -> Vec<Source> {
         let content = self.content.read();
         let typed = (!content.trim().is_empty()).then(|| Source {
@@ -66,7 +67,8 @@ impl Draft {
         })
     }
 
-    /// Stores the draft so that it survives a reload of this tab. Returns false if storing fails and the user has entered text.
+    /// Stores the draft so that it survives a reload of this tab. Returns false if storing fails
+    /// and the user has entered text.
     pub fn save(self) -> bool {
         let is_user_input = self.is_user_input.get_value();
         let backup = self.backup.get_untracked();
@@ -91,7 +93,8 @@ impl Draft {
         self.content.set(content);
     }
 
-    /// Adds a text to the user's input. An example is removed first, so that it cannot affect the findings.
+    /// Adds a text to the user's input. An example is removed first, so that it cannot affect the
+    /// findings.
     pub fn add(self, name: String, added: &str) {
         if added.is_empty() || !self.fits_or_set_error(added.len() as u64) {
             return;

@@ -20,8 +20,8 @@ pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl In
         .next()
         .is_some();
     let has_partitions = report.has_partitions();
-    // For an input without partitions, the report makes up example partitions. They are worth listing only if their logs
-    // come from the user's leader epoch checkpoint file.
+    // For an input without partitions, the report makes up example partitions. They are worth
+    // listing only if their logs come from the user's leader epoch checkpoint file.
     let lists_partitions = has_partitions || report.epochs.is_some();
 
     let ImportSummary { causes, examples } = ImportSummary::new(&report, None);
@@ -63,11 +63,13 @@ fn InputWarningList(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     }
 }
 
-/// Lists the groups of topics with equal settings, with links that open those settings on the "What if?" page.
+/// Lists the groups of topics with equal settings, with links that open those settings on the "What
+/// if?" page.
 #[component]
 fn WhatIfLinks(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
-    // The riskiest settings come first: unclean leader election, then the lowest effective `min.insync.replicas`.
+    // The riskiest settings come first: unclean leader election, then the lowest effective
+    // `min.insync.replicas`.
     let mut profiles = report.get_value().profiles.clone();
     profiles.sort_by_cached_key(|profile| {
         let is_clean = profile.query.value("unclean.leader.election.enable") == "false";

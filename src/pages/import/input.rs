@@ -121,7 +121,8 @@ fn Attachments(draft: Draft) -> impl IntoView {
     }
 }
 
-/// Text and files are accepted anywhere on the page. Fields keep their own behaviour for short text.
+/// Text and files are accepted anywhere on the page. Fields keep their own behaviour for short
+/// text.
 fn accept_paste_and_drop(draft: Draft) {
     let text = use_text();
     on_window(ev::paste, move |event| {

@@ -12,7 +12,8 @@ use crate::i18n::use_text;
 
 const MIN_PARTITIONS_FOR_FILTER: usize = 20;
 
-/// `indexes` point into `report.findings`, worst partition first. The list takes the colour of the worst status.
+/// `indexes` point into `report.findings`, worst partition first. The list takes the colour of the
+/// worst status.
 #[component]
 pub fn WorstPartitions(
     report: StoredValue<Arc<ImportReport>>,
@@ -71,7 +72,8 @@ pub fn PartitionGroups(report: StoredValue<Arc<ImportReport>>) -> impl IntoView 
     });
 
     let group = move |(status, indexes): (Status, Vec<usize>)| {
-        // Expand only filter results and example partitions, because the summary already shows the worst real partitions.
+        // Expand only filter results and example partitions, because the summary already shows the
+        // worst real partitions.
         let open = !filter.read_untracked().is_empty() || !report.get_value().has_partitions();
         view! { <StatusGroup report status indexes open /> }
     };
@@ -135,7 +137,8 @@ fn PartitionRow(report: Arc<ImportReport>, index: usize) -> impl IntoView {
     }
 }
 
-/// A partition's name. It opens the outage in the lab, unless the partition is beyond the model's limits.
+/// A partition's name. It opens the outage in the lab, unless the partition is beyond the model's
+/// limits.
 #[component]
 pub fn PartitionLink(
     report: Arc<ImportReport>,

@@ -39,7 +39,8 @@ pub fn SettingsPanel(
     }
 }
 
-/// One setting's row. It stays mounted when a new report arrives, so that its field keeps the focus.
+/// One setting's row. It stays mounted when a new report arrives, so that its field keeps the
+/// focus.
 #[component]
 fn Setting(
     initial: SettingRow,
@@ -84,7 +85,8 @@ fn Setting(
         }
     };
 
-    // The replica lists in the input fix the replication factor, so it is editable only for made-up example partitions.
+    // The replica lists in the input fix the replication factor, so it is editable only for made-up
+    // example partitions.
     let is_fixed = move || {
         row.read().name.ends_with("replication.factor")
             && !report.get().findings.iter().any(|it| it.is_example())

@@ -16,13 +16,16 @@ use crate::browser::root::{prefers_reduced_motion, query};
 use crate::i18n::use_language;
 use crate::route::AUTOPLAY_FRAGMENT;
 
-/// The minimum time between URL updates, because browsers limit how often a page may change its URL.
+/// The minimum time between URL updates, because browsers limit how often a page may change its
+/// URL.
 const THROTTLE_MS: u32 = 350;
 
-/// The state of a history entry that shows the front page. A reload and Back keep it, but a link does not carry it.
+/// The state of a history entry that shows the front page. A reload and Back keep it, but a link
+/// does not carry it.
 const FRONT_PAGE_STATE: &str = "front";
 
-/// Whether the current history entry is the front page's: its address is bare, or the visitor made it there.
+/// Whether the current history entry is the front page's: its address is bare, or the visitor made
+/// it there.
 pub fn is_front_page_entry() -> bool {
     // Static rendering always returns here, before it would need a window.
     if link::opens_front_page(&query()) {
@@ -75,7 +78,8 @@ impl EntryKey {
     }
 }
 
-/// Plays the run from its start if the URL ends in [`AUTOPLAY_FRAGMENT`], unless the user prefers reduced motion.
+/// Plays the run from its start if the URL ends in [`AUTOPLAY_FRAGMENT`], unless the user prefers
+/// reduced motion.
 pub fn autoplay_if_requested(page: Page) {
     Effect::new(move || {
         if location()
@@ -88,8 +92,9 @@ pub fn autoplay_if_requested(page: Page) {
     });
 }
 
-/// Keeps the session's link in the address bar, if it fits, and reloads the session from the URL on Back or Forward.
-/// Opens the figure in the URL's fragment, if there is one, and keeps it there for a reload.
+/// Keeps the session's link in the address bar, if it fits, and reloads the session from the URL on
+/// Back or Forward. Opens the figure in the URL's fragment, if there is one, and keeps it there for
+/// a reload.
 pub fn synchronize(page: Page) {
     let lab = page.lab;
     let language = use_language();

@@ -68,7 +68,8 @@ pub fn CompareDialog() -> impl IntoView {
     }
 }
 
-/// For each configurable timeout that caused a wait in run A, offers to start run B with half or double the value.
+/// For each configurable timeout that caused a wait in run A, offers to start run B with half or
+/// double the value.
 #[component]
 fn TimeoutComparisonRows() -> impl IntoView {
     let page = use_page();

@@ -1,4 +1,5 @@
-//! The Details tab, which switches between secondary views such as the records table, the events and the inspector.
+//! The Details tab, which switches between secondary views such as the records table, the events
+//! and the inspector.
 
 use highwater_i18n::{Key, say};
 use leptos::prelude::*;

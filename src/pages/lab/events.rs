@@ -1,4 +1,5 @@
-//! The run in words: the transcript, the rule behind the current event, and what a record is waiting for.
+//! The run in words: the transcript, the rule behind the current event, and what a record is
+//! waiting for.
 
 use highwater_core::kafka::ids::EventId;
 use highwater_i18n::arg::{millis, record_range};

@@ -90,8 +90,8 @@ pub fn load_recordings(page: Page) {
     });
 }
 
-/// Opens pasted or dropped Kafka tool output or config text on the "My cluster" page, and returns whether it did.
-/// An `<input>`, such as the search field, keeps its normal paste and drop.
+/// Opens pasted or dropped Kafka tool output or config text on the "My cluster" page, and returns
+/// whether it did. An `<input>`, such as the search field, keeps its normal paste and drop.
 fn redirect_if_kafka_text(
     page: Page,
     event: &web_sys::Event,

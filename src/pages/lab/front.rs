@@ -1,4 +1,5 @@
-//! The front page: a puzzle in which the reader changes four settings to prevent the loss of a record.
+//! The front page: a puzzle in which the reader changes four settings to prevent the loss of a
+//! record.
 
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::answer::Part;
@@ -29,7 +30,8 @@ pub fn FrontPage() -> impl IntoView {
     let is_finished = lab.select(|session| session.progress() == Progress::Finished);
     let revision = lab.select(Session::revision);
 
-    // Remember which revision was played, so that the cluster view stays after playback ends, until the next edit or undo.
+    // Remember which revision was played, so that the cluster view stays after playback ends, until
+    // the next edit or undo.
     let watched_revision = Memo::new(move |watched: Option<&Option<u64>>| {
         let now = Some(revision.get());
         if !is_finished.get() || watched == Some(&now) {
@@ -79,7 +81,8 @@ pub fn FrontPage() -> impl IntoView {
     }
 }
 
-/// Shows the run's outcome for data, writes and reads. The cause is left out, because it would give away the puzzle.
+/// Shows the run's outcome for data, writes and reads. The cause is left out, because it would give
+/// away the puzzle.
 #[component]
 fn FrontAnswerTiles() -> impl IntoView {
     let tiles = [Part::Data, Part::Writes, Part::Reads].map(|part| view! { <AnswerTile part /> });

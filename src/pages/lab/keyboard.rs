@@ -28,7 +28,8 @@ pub fn is_typing(event: &Event) -> bool {
 }
 
 pub fn handle_shortcuts(page: Page) {
-    // A clicked button keeps the focus, but Space should then play the run instead of pressing that button again.
+    // A clicked button keeps the focus, but Space should then play the run instead of pressing that
+    // button again.
     let clicked = StoredValue::new(false);
     on_window(ev::pointerdown, move |_| clicked.set_value(true));
 

@@ -37,7 +37,8 @@ pub fn Notices() -> impl IntoView {
     let command_error = lab.select(|session| session.error().cloned());
 
     let rejected = move || {
-        // Skip a setting error while the settings dialog is open, because the dialog's field shows that error.
+        // Skip a setting error while the settings dialog is open, because the dialog's field shows
+        // that error.
         let error = command_error.get().filter(|error| match error {
             CommandError::Setting { .. } => page.modal.get() != Some(Modal::Settings),
             _ => true,

@@ -1,4 +1,5 @@
-//! The scenario picker. It lists the featured scenarios, and searches all scenarios, lessons and recordings.
+//! The scenario picker. It lists the featured scenarios, and searches all scenarios, lessons and
+//! recordings.
 
 use std::sync::Arc;
 
@@ -163,7 +164,8 @@ fn ExampleQueries(query: RwSignal<String>) -> impl IntoView {
     view! { <div class="lab-row">{buttons.collect_view()}</div> }
 }
 
-/// Shows one list for each [`DocumentKind`]. Recordings come last, because their titles are in English only.
+/// Shows one list for each [`DocumentKind`]. Recordings come last, because their titles are in
+/// English only.
 #[component]
 fn SearchResultLists(items: Vec<PickerItem>) -> impl IntoView {
     let text = use_text();

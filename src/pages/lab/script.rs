@@ -49,7 +49,8 @@ pub fn ScriptView() -> impl IntoView {
     }
 }
 
-/// Lists the script's first [`MAX_ERRORS`] errors. Clicking one opens the editor and selects the invalid text.
+/// Lists the script's first [`MAX_ERRORS`] errors. Clicking one opens the editor and selects the
+/// invalid text.
 #[component]
 pub fn ScriptErrors() -> impl IntoView {
     let lab = use_page().lab;

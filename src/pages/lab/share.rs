@@ -1,5 +1,5 @@
-//! The lab's Share dialog, which extends [`ShareDialog`] with a button that saves the script, and the figures that links and
-//! pictures bring to it.
+//! The lab's Share dialog, which extends [`ShareDialog`] with a button that saves the script, and
+//! the figures that links and pictures bring to it.
 
 use highwater_i18n::say;
 use highwater_lab::link::CORRECTIONS;
@@ -27,7 +27,8 @@ pub fn with_shown_draft<T>(page: Page, read: impl FnOnce(&Draft, &Session) -> T)
     })
 }
 
-/// Passes the figure of each [`Page::opened_link`] to Share and to the page, once the link's run has loaded.
+/// Passes the figure of each [`Page::opened_link`] to Share and to the page, once the link's run
+/// has loaded.
 pub fn open_figures(page: Page) {
     let lab = page.lab;
     let is_loading = lab.select(|session| session.wanted_recording().is_some());
@@ -55,7 +56,8 @@ pub fn open_figures(page: Page) {
     });
 }
 
-/// Shows the caption of the figure that a link or a picture opened, and a button that opens the figure in Share.
+/// Shows the caption of the figure that a link or a picture opened, and a button that opens the
+/// figure in Share.
 #[component]
 pub fn FigureNotice() -> impl IntoView {
     let page = use_page();
@@ -69,7 +71,8 @@ pub fn FigureNotice() -> impl IntoView {
 
         Some(view! {
             <div class="lab-row share-opened">
-                // A link does not say whether its settings are still the author's, so the label is always there.
+                // A link does not say whether its settings are still the author's, so the label is
+                // always there.
                 <span>
                     <b hidden=figure.caption.is_empty()>{say!(text, CaptionOriginal)}</b>" "
                     {figure.caption.clone()}

@@ -68,18 +68,22 @@ pub struct Page {
     pub chosen_tab: RwSignal<Tab>,
     /// The tab on screen: Messages if the session says so, else `chosen_tab` or Timelines.
     pub tab: Memo<Tab>,
-    /// The view that the user chose in the Details tab. The tab falls back to its first available view.
+    /// The view that the user chose in the Details tab. The tab falls back to its first available
+    /// view.
     pub detail: RwSignal<Option<DetailView>>,
     /// Whether run B is open. The views then need the full width, so the cluster becomes a tab.
     pub comparing: Memo<bool>,
-    /// Whether the history entry asked for the front page. Cleared once the lab is shown, so that an undo does not switch back.
+    /// Whether the history entry asked for the front page. Cleared once the lab is shown, so that
+    /// an undo does not switch back.
     pub wants_front: RwSignal<bool>,
-    /// Whether the front page is shown instead of the lab. Another scenario, a script error or a run B switches to the lab.
+    /// Whether the front page is shown instead of the lab. Another scenario, a script error or a
+    /// run B switches to the lab.
     pub is_front: Memo<bool>,
     /// The name of the scenario, or the title of the open figure.
     pub name: Memo<String>,
     pub modal: RwSignal<Option<Modal>>,
-    /// A message about a file, paste or recording, and the script open at the time. A change of script hides the message.
+    /// A message about a file, paste or recording, and the script open at the time. A change of
+    /// script hides the message.
     error: RwSignal<Option<(String, Arc<str>)>>,
     /// The link that the user has just opened, until its figure has been read.
     pub opened_link: RwSignal<Option<String>>,
@@ -179,7 +183,8 @@ impl Page {
             .dispatch(Command::ShowMessages(tab == Tab::Messages));
     }
 
-    /// The current language's translations, untracked. Call it inside long-lived handlers, because the language can change.
+    /// The current language's translations, untracked. Call it inside long-lived handlers, because
+    /// the language can change.
     pub fn text(self) -> &'static Text {
         untrack(|| self.language.text())
     }

@@ -29,7 +29,8 @@ const TABS: [(Tab, Key); 5] = [
 #[component]
 pub fn Workspace() -> impl IntoView {
     let page = use_page();
-    // Scroll to the views when playback starts, because on a short screen they are below the viewport.
+    // Scroll to the views when playback starts, because on a short screen they are below the
+    // viewport.
     Effect::new(move || {
         if page.lab.playing.get() {
             scroll::reveal_unless_passed(".lab-cluster .cl-boards, .lab-views");

@@ -1,4 +1,5 @@
-//! Fuzzes the parsers of Kafka tool output and config files. Every script generated from their result must parse.
+//! Fuzzes the parsers of Kafka tool output and config files. Every script generated from their
+//! result must parse.
 #![no_main]
 
 use highwater_core::scenario::{normalize, parse};

@@ -6,11 +6,12 @@ use highwater_core::sim::{EVENT_LIMIT, run_watched};
 /// The event limit for simulating a parsed scenario. It is enough for a failover.
 pub const MOST_EVENTS: u32 = 300;
 
-/// Only one in this many parsed scenarios is simulated, because these targets test the parsers and a simulation costs
-/// about a hundred parses. `cargo xtask fuzz --runs` tests the simulator itself.
+/// Only one in this many parsed scenarios is simulated, because these targets test the parsers and
+/// a simulation costs about a hundred parses. `cargo xtask fuzz --runs` tests the simulator itself.
 const RUN_ONE_IN: u32 = 16;
 
-/// Asserts that rejected input has at least one error, and that every error points at a line of `text`.
+/// Asserts that rejected input has at least one error, and that every error points at a line of
+/// `text`.
 pub fn assert_errors_have_valid_lines(text: &str, errors: &[ScriptError]) {
     let lines = text.split('\n').count();
     assert!(!errors.is_empty(), "refused without a reason");
@@ -25,7 +26,8 @@ pub fn assert_errors_have_valid_lines(text: &str, errors: &[ScriptError]) {
     }
 }
 
-/// Asserts that a parsed scenario is valid and round-trips through text and JSON. Also simulates a sample of scenarios.
+/// Asserts that a parsed scenario is valid and round-trips through text and JSON. Also simulates a
+/// sample of scenarios.
 pub fn assert_round_trips(scenario: &Scenario) {
     assert_eq!(
         check::check(scenario),

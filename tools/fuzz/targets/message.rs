@@ -8,7 +8,8 @@ use highwater_lab::session::Session;
 use libfuzzer_sys::fuzz_target;
 
 thread_local! {
-    /// The state of an embedded widget with a short simulation. Each fuzzed request gets its own clone.
+    /// The state of an embedded widget with a short simulation. Each fuzzed request gets its own
+    /// clone.
     static SESSION: Session = Session::of_widget("?scenario=state-a&start=5ms").0;
 }
 
@@ -27,7 +28,8 @@ fuzz_target!(|bytes: &[u8]| {
             continue;
         }
         for request in requests {
-            // Skip setting changes: they start a new simulation, which the `scenario` fuzz target already covers.
+            // Skip setting changes: they start a new simulation, which the `scenario` fuzz target
+            // already covers.
             if matches!(request, HostRequest::Set(..)) {
                 continue;
             }

@@ -7,8 +7,8 @@ use highwater_core::sim::replay;
 use highwater_fuzz::{assert_errors_have_valid_lines, assert_round_trips};
 use libfuzzer_sys::fuzz_target;
 
-/// The maximum number of steps in a recording that is replayed. Replay has no event limit, so longer recordings are
-/// only parsed and checked as scenarios.
+/// The maximum number of steps in a recording that is replayed. Replay has no event limit, so
+/// longer recordings are only parsed and checked as scenarios.
 const MOST_STEPS: usize = 4;
 
 fuzz_target!(|text: &str| {

@@ -1,7 +1,8 @@
-//! Checks the write and read outages that a run's summary reports, by measuring them or by running a changed scenario.
+//! Checks the write and read outages that a run's summary reports, by measuring them or by running
+//! a changed scenario.
 //!
-//! Each experiment returns how many claims it compared with a measurement. Runs that hit the event limit, and scripts with manual
-//! fetches or manual ISR changes, are skipped.
+//! Each experiment returns how many claims it compared with a measurement. Runs that hit the event
+//! limit, and scripts with manual fetches or manual ISR changes, are skipped.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
@@ -14,14 +15,16 @@ use highwater_summary::{HypotheticalSend, LONG_WAIT, Timeout};
 use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// The delay from the end of a run to the first probe. It exceeds `metadata.max.age.ms`, so that the clients have
-/// refreshed their metadata by then.
+/// The delay from the end of a run to the first probe. It exceeds `metadata.max.age.ms`, so that
+/// the clients have refreshed their metadata by then.
 const FIRST_PROBE_DELAY: Millis = Millis(310_000);
 
-/// The number of probes: sends added after a run, a minute apart, to test whether writes and reads work.
+/// The number of probes: sends added after a run, a minute apart, to test whether writes and reads
+/// work.
 const PROBE_ATTEMPTS: usize = 3;
 
-/// The time that a retrying send needs to get its ack once an outage has ended: one back-off and the round trips.
+/// The time that a retrying send needs to get its ack once an outage has ended: one back-off and
+/// the round trips.
 const MAX_ACK_DELAY_AFTER_OUTAGE: Millis = Millis(1_200);
 
 /// The delay that the summary gives to an outage or a wait that outlasts the run.
@@ -41,7 +44,8 @@ impl SummarizedRun {
         (!run.cut_off).then(|| SummarizedRun::new(run))
     }
 
-    /// The `acks` level for which the summary reports write outages. A probe must use it to meet the same outage.
+    /// The `acks` level for which the summary reports write outages. A probe must use it to meet
+    /// the same outage.
     fn acks_setting_for_write_outage(&self) -> Acks {
         let mut calls = self.run.last().cluster().producer.calls.iter();
         if calls.any(|call| call.acks == Acks::All) {
@@ -60,8 +64,8 @@ impl SummarizedRun {
         Step { when, action }
     }
 
-    /// Whether the script itself tested writes after its last fault, by ending with a send like those of
-    /// [`Self::probe_send_step`]. Trailing checks and waits are ignored.
+    /// Whether the script itself tested writes after its last fault, by ending with a send like
+    /// those of [`Self::probe_send_step`]. Trailing checks and waits are ignored.
     fn ends_with_ordinary_send(&self) -> bool {
         let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
         let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
@@ -80,8 +84,8 @@ impl SummarizedRun {
     }
 }
 
-/// Checks the claim that a write or read outage ended, "ends by itself", lasts "until repaired" or is yet to begin, by
-/// adding sends long after the end of the run.
+/// Checks the claim that a write or read outage ended, "ends by itself", lasts "until repaired" or
+/// is yet to begin, by adding sends long after the end of the run.
 ///
 /// # Errors
 ///
@@ -92,7 +96,8 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     if settings.request_timeout.min(settings.delivery_timeout) < LONG_WAIT {
         return Ok(0);
     }
-    // Kafka refuses to start with these settings, because healthy followers would keep leaving the ISR.
+    // Kafka refuses to start with these settings, because healthy followers would keep leaving the
+    // ISR.
     if settings.replica_fetch_wait_max > settings.replica_lag_time_max {
         return Ok(0);
     }
@@ -156,15 +161,17 @@ fn check_write_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result
     Ok(u64::from(has_claim))
 }
 
-/// The half of [`check_recovery_claims`] that concerns the consumer. `after` is the run `before` with the later sends.
+/// The half of [`check_recovery_claims`] that concerns the consumer. `after` is the run `before`
+/// with the later sends.
 fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<u64, String> {
     let reads = before.summary.answer.reads;
     let probes = &after.verdict.records[before.verdict.records.len()..];
     let received: Vec<u64> = after.run.last().cluster().consumer.received().collect();
     let is_read = probes.iter().any(|probe| received.contains(&probe.record));
 
-    // Ignore probes that are unreadable because the consumer's follower has a stale HW. The summary cannot predict this,
-    // as it reports such a follower only if it delayed a record of the original run.
+    // Ignore probes that are unreadable because the consumer's follower has a stale HW. The summary
+    // cannot predict this, as it reports such a follower only if it delayed a record of the
+    // original run.
     let is_readable = probes.iter().any(|probe| {
         let wait = after
             .impact
@@ -191,8 +198,9 @@ fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<
     Ok(u64::from(has_claim && (is_read || is_readable)))
 }
 
-/// Checks that the reported write outage, such as "stopped for 31 s", is as long as the longest gap between acks. The
-/// scenario needs the sends of [`scenario_with_steady_sends`](crate::incidents::scenario_with_steady_sends).
+/// Checks that the reported write outage, such as "stopped for 31 s", is as long as the longest gap
+/// between acks. The scenario needs the sends of
+/// [`scenario_with_steady_sends`](crate::incidents::scenario_with_steady_sends).
 ///
 /// # Errors
 ///
@@ -224,7 +232,8 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
         .filter_map(|record| Some(record.acknowledged?.at))
         .collect();
     acks.sort();
-    // Ignore gaps between acks that begin after the last send, because the steady traffic has ended by then.
+    // Ignore gaps between acks that begin after the last send, because the steady traffic has ended
+    // by then.
     let waited = acks.windows(2).filter(|pair| pair[0] < last.sent.at);
     let measured = waited
         .map(|pair| pair[1].since(pair[0]))
@@ -244,12 +253,14 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
     Ok(u64::from(began_under_traffic && measured >= LONG_WAIT))
 }
 
-/// Checks a claim such as "a send would have waited up to 18.9 s" by adding a retrying send at the start of the outage.
+/// Checks a claim such as "a send would have waited up to 18.9 s" by adding a retrying send at the
+/// start of the outage.
 ///
 /// # Errors
 ///
-/// Fails if that send is acknowledged too long after the outage ends, or never. A send that runs out of retries or of
-/// `delivery.timeout.ms` before it is due proves nothing, and neither does one that meets a later fault.
+/// Fails if that send is acknowledged too long after the outage ends, or never. A send that runs
+/// out of retries or of `delivery.timeout.ms` before it is due proves nothing, and neither does one
+/// that meets a later fault.
 pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::simulate(scenario)
         .filter(|found| found.acks_setting_for_write_outage() != Acks::None)
@@ -268,7 +279,8 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
         return Ok(0);
     };
 
-    // Give each step its original start time, so that the added send does not delay the later steps.
+    // Give each step its original start time, so that the added send does not delay the later
+    // steps.
     let mut changed = scenario.clone();
     for (step, record) in changed.steps.iter_mut().zip(&before.run.steps) {
         step.when = record.began.map_or(step.when, When::At);
@@ -317,12 +329,13 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     }
 }
 
-/// Checks that each configurable timeout that the summary blames for a delay really affects it. A rerun with a value
-/// about 8 times smaller or larger must change the longest outage or wait.
+/// Checks that each configurable timeout that the summary blames for a delay really affects it. A
+/// rerun with a value about 8 times smaller or larger must change the longest outage or wait.
 ///
 /// # Errors
 ///
-/// Fails if a setting has no such effect, or if the answer reports a different value from the script's.
+/// Fails if a setting has no such effect, or if the answer reports a different value from the
+/// script's.
 pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::simulate(scenario) else {
         return Ok(0);
@@ -332,7 +345,8 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
         [answer.writes, answer.reads].map(|part| (part.longest_outage, part.longest_wait))
     };
     let answer = &before.summary.answer;
-    // Skip runs that end during an outage or a wait, because its length is unknown and so cannot be compared.
+    // Skip runs that end during an outage or a wait, because its length is unknown and so cannot be
+    // compared.
     if [answer.writes, answer.reads]
         .iter()
         .any(|part| part.delay() == UNFINISHED_DELAY)

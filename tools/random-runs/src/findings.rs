@@ -1,6 +1,8 @@
-//! Checks each sentence of an answer that says who did what to which record, and the count of copies, against the run's events.
+//! Checks each sentence of an answer that says who did what to which record, and the count of
+//! copies, against the run's events.
 //!
-//! The checks use neither the verdict nor the summary's indexes, so that they cannot repeat a mistake of those.
+//! The checks use neither the verdict nor the summary's indexes, so that they cannot repeat a
+//! mistake of those.
 
 mod elections;
 mod history;
@@ -20,7 +22,8 @@ use crate::MOST_EVENTS;
 use elections::Damage;
 use history::History;
 
-/// Checks the short answer and the full verdict of a scenario. Returns the number of statements checked.
+/// Checks the short answer and the full verdict of a scenario. Returns the number of statements
+/// checked.
 ///
 /// # Errors
 ///
@@ -114,8 +117,8 @@ fn check_finding(
     }
 }
 
-/// Whether the events support a finding, or `None` if it needs no check here. There is no wildcard, so that a new variant
-/// must get a check or a reason.
+/// Whether the events support a finding, or `None` if it needs no check here. There is no wildcard,
+/// so that a new variant must get a check or a reason.
 fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> Option<bool> {
     let each = |records: &[u64], holds: &dyn Fn(u64) -> bool| {
         !records.is_empty() && records.iter().all(|record| holds(*record))

@@ -1,6 +1,8 @@
-//! Generates scripts like those that people write: a few faults and repairs in a cluster with ordinary settings.
+//! Generates scripts like those that people write: a few faults and repairs in a cluster with
+//! ordinary settings.
 //!
-//! The core's [`highwater_core::check::random`] generator aims at coverage instead, but never sets `voters`.
+//! The core's [`highwater_core::check::random`] generator aims at coverage instead, but never sets
+//! `voters`.
 
 use std::fmt::Write;
 
@@ -11,7 +13,8 @@ use highwater_core::scenario::{Scenario, parse};
 /// The time between `produce` steps in [`scenario_with_steady_sends`].
 pub const SEND_INTERVAL: Millis = Millis(250);
 
-/// `(fault, repair)` pairs of script steps, with `#` for a broker id. `kill` is listed twice to make it more likely.
+/// `(fault, repair)` pairs of script steps, with `#` for a broker id. `kill` is listed twice to
+/// make it more likely.
 const FAULTS_AND_REPAIRS: [(&str, &str); 9] = [
     ("kill #", "start # no-wait"),
     ("kill #", "start # no-wait"),
@@ -24,7 +27,8 @@ const FAULTS_AND_REPAIRS: [(&str, &str); 9] = [
     ("cut consumer #", "heal-link consumer #"),
 ];
 
-/// Generates occasional sends, and sometimes transactions, mixed with faults. A fault may never be repaired.
+/// Generates occasional sends, and sometimes transactions, mixed with faults. A fault may never be
+/// repaired.
 pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
     let random = &mut Random::new(seed);
     let acks = pick(random, &["all", "all", "1", "0"]);
@@ -69,7 +73,8 @@ pub fn scenario_with_occasional_sends(seed: u64) -> Scenario {
     parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
 }
 
-/// A script in which a retrying `acks=all` producer sends steadily through one or two faults and their repairs.
+/// A script in which a retrying `acks=all` producer sends steadily through one or two faults and
+/// their repairs.
 pub fn scenario_with_steady_sends(seed: u64) -> Scenario {
     let random = &mut Random::new(seed);
     let mut text = random_settings_text(random, "all");
@@ -90,7 +95,8 @@ pub fn scenario_with_steady_sends(seed: u64) -> Scenario {
     parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
 }
 
-/// A script that sends every 20 ms to 3 s. Its followers may be slow, and its leader may be cut off while it is the whole ISR.
+/// A script that sends every 20 ms to 3 s. Its followers may be slow, and its leader may be cut off
+/// while it is the whole ISR.
 pub fn scenario_with_any_send_rate(seed: u64) -> Scenario {
     let random = &mut Random::new(seed);
     let acks = pick(random, &["all", "1"]);

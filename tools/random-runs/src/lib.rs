@@ -1,4 +1,5 @@
-//! Simulates random scenarios, catches panics, and shrinks each failing scenario to a small example.
+//! Simulates random scenarios, catches panics, and shrinks each failing scenario to a small
+//! example.
 
 pub mod claims;
 pub mod findings;
@@ -18,11 +19,13 @@ use highwater_summary::{Analysis, Summary};
 /// The maximum number of candidates to try when shrinking a failing scenario.
 const SHRINK_BUDGET: usize = 600;
 
-/// The event limit for one random run. Some runs repeat forever, such as a consumer that finds no leader or a broker
-/// whose session timeout is shorter than its heartbeat interval. They show nothing new after this many events.
+/// The event limit for one random run. Some runs repeat forever, such as a consumer that finds no
+/// leader or a broker whose session timeout is shorter than its heartbeat interval. They show
+/// nothing new after this many events.
 pub const MOST_EVENTS: u32 = 6_000;
 
-/// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic.
+/// Seeds that are multiples of this number are run twice, to check that the simulation is
+/// deterministic.
 const SEEDS_PER_DETERMINISM_CHECK: u64 = 8;
 
 struct SummarizedRun {
@@ -48,8 +51,8 @@ impl SummarizedRun {
     }
 }
 
-/// A check that compares a run's summary or diagrams with what happened in the run. Most experiments need extra
-/// simulations, so each runs for only some seeds.
+/// A check that compares a run's summary or diagrams with what happened in the run. Most
+/// experiments need extra simulations, so each runs for only some seeds.
 pub struct Experiment {
     pub name: &'static str,
     /// The experiment runs for the seeds that are multiples of this number.
@@ -58,8 +61,8 @@ pub struct Experiment {
     check: ClaimCheck,
 }
 
-/// Runs a scenario and verifies what its summary or diagrams claim, such as an outage's length. Returns the number of
-/// claims checked, or a description of a false one.
+/// Runs a scenario and verifies what its summary or diagrams claim, such as an outage's length.
+/// Returns the number of claims checked, or a description of a false one.
 type ClaimCheck = fn(&Scenario) -> Result<u64, String>;
 
 const fn experiment(
@@ -217,7 +220,8 @@ pub const EXPERIMENTS: &[Experiment] = &[
 #[derive(Clone, Debug)]
 pub struct FailedSeed {
     pub seed: u64,
-    /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` if a check of the simulator itself failed.
+    /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` if a check of the
+    /// simulator itself failed.
     pub experiment: Option<usize>,
     /// The failure message.
     pub why: String,
@@ -238,9 +242,11 @@ pub struct Tally {
     pub hit_limit: u64,
     /// The number of claims that each experiment checked, keyed by the experiment's name.
     pub claims: BTreeMap<&'static str, u64>,
-    /// The number of violations of each property that were expected, given the scenario's settings and faults.
+    /// The number of violations of each property that were expected, given the scenario's settings
+    /// and faults.
     pub findings: BTreeMap<Property, u64>,
-    /// The number of failed checks, counted before [`run_seeds`] reduces `failed` to one of each kind.
+    /// The number of failed checks, counted before [`run_seeds`] reduces `failed` to one of each
+    /// kind.
     pub failures: u64,
     /// The failure with the lowest seed for each kind of failure message.
     pub failed: Vec<FailedSeed>,
@@ -261,7 +267,8 @@ impl Tally {
     }
 }
 
-/// Checks the simulator's invariants on a scenario, and its determinism if `twice` is set. Adds a passing run to `tally`.
+/// Checks the simulator's invariants on a scenario, and its determinism if `twice` is set. Adds a
+/// passing run to `tally`.
 fn check_simulator(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<(), String> {
     let passed = trial(scenario, MOST_EVENTS)?;
     if twice {
@@ -276,7 +283,8 @@ fn check_simulator(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Resul
     Ok(())
 }
 
-/// Runs the experiment with this index, or [`check_simulator`] for `None`. Returns the failure or panic message, if any.
+/// Runs the experiment with this index, or [`check_simulator`] for `None`. Returns the failure or
+/// panic message, if any.
 fn find_failure(
     experiment: Option<usize>,
     scenario: &Scenario,
@@ -312,7 +320,8 @@ fn generate_scenario(experiment: Option<usize>, seed: u64) -> Scenario {
     }
 }
 
-/// Reduces a failure message to a prefix without digits, so that the same failure still matches after shrinking.
+/// Reduces a failure message to a prefix without digits, so that the same failure still matches
+/// after shrinking.
 fn failure_kind(why: &str) -> String {
     why.chars()
         .take_while(|c| *c != '{')
@@ -321,7 +330,8 @@ fn failure_kind(why: &str) -> String {
         .collect()
 }
 
-/// Checks the simulator's invariants and runs the experiments due for `seed`. Adds the results to `tally` and prints failures.
+/// Checks the simulator's invariants and runs the experiments due for `seed`. Adds the results to
+/// `tally` and prints failures.
 pub fn run_seed(seed: u64, tally: &mut Tally) {
     tally.runs += 1;
     let due = (0..EXPERIMENTS.len()).filter(|index| seed.is_multiple_of(EXPERIMENTS[*index].every));
@@ -344,7 +354,8 @@ pub fn run_seed(seed: u64, tally: &mut Tally) {
     }
 }
 
-/// Keeps the lowest-seed failure of each kind, and shrinks its scenario to a small one that fails in the same way.
+/// Keeps the lowest-seed failure of each kind, and shrinks its scenario to a small one that fails
+/// in the same way.
 fn shrink_one_per_kind(failed: Vec<FailedSeed>) -> Vec<FailedSeed> {
     let mut kinds = BTreeMap::new();
     for failure in failed {
@@ -375,8 +386,8 @@ fn shrink_failure(failure: FailedSeed) -> FailedSeed {
     }
 }
 
-/// Runs the seeds `first..first + runs` on `threads` threads. Calls `progress` periodically with the approximate number
-/// of completed runs.
+/// Runs the seeds `first..first + runs` on `threads` threads. Calls `progress` periodically with
+/// the approximate number of completed runs.
 pub fn run_seeds(first: u64, runs: u64, threads: u64, progress: &(dyn Fn(u64) + Sync)) -> Tally {
     let threads = threads.max(1);
     let run_worker = |worker: u64| {

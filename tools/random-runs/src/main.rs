@@ -1,10 +1,11 @@
 //! Runs random scenarios from the command line.
 //!
-//! - `random-runs runs RUNS SEED [THREADS]` runs the seeds SEED, SEED + 1, … and prints the results.
-//! - `random-runs only SEED` runs every check that `runs` does for that seed. It prints the shrunk scenario of each failure,
-//!   or else the seed's random scenario.
-//! - `random-runs find PROPERTY SEED` searches from that seed for a violation of the property, allowed or not, and
-//!   prints a shrunk scenario.
+//! - `random-runs runs RUNS SEED [THREADS]` runs the seeds SEED, SEED + 1, … and prints the
+//!   results.
+//! - `random-runs only SEED` runs every check that `runs` does for that seed. It prints the shrunk
+//!   scenario of each failure, or else the seed's random scenario.
+//! - `random-runs find PROPERTY SEED` searches from that seed for a violation of the property,
+//!   allowed or not, and prints a shrunk scenario.
 
 use std::process::ExitCode;
 use std::time::Instant;
@@ -13,7 +14,8 @@ use highwater_core::check::{Property, observe, random, shrink};
 use highwater_core::scenario::{Scenario, print};
 use random_runs::run_seeds;
 
-/// The maximum number of candidates to try when shrinking the scenario that the `find` command found.
+/// The maximum number of candidates to try when shrinking the scenario that the `find` command
+/// found.
 const FIND_BUDGET: usize = 1_000;
 
 fn main() -> ExitCode {
@@ -48,7 +50,8 @@ fn main() -> ExitCode {
 }
 
 fn find(property: Property, first: u64) -> ExitCode {
-    // Skip scenarios with a custom initial state: it can violate any property before the first step.
+    // Skip scenarios with a custom initial state: it can violate any property before the first
+    // step.
     let violates = |scenario: &Scenario| {
         if scenario.start.is_some() {
             return false;
@@ -70,7 +73,8 @@ fn find(property: Property, first: u64) -> ExitCode {
 }
 
 fn run_and_report_seeds(runs: u64, seed: u64, threads: u64) -> ExitCode {
-    // Silence the default panic message. Panics are caught and reported together with their scenario.
+    // Silence the default panic message. Panics are caught and reported together with their
+    // scenario.
     std::panic::set_hook(Box::new(|_| {}));
     let began = Instant::now();
     let total = run_seeds(seed, runs, threads, &|done| {

@@ -1,6 +1,8 @@
-//! Checks that each settings change in a summary's "Prevented by" list removes the run's worst problem, such as a lost record.
+//! Checks that each settings change in a summary's "Prevented by" list removes the run's worst
+//! problem, such as a lost record.
 //!
-//! Whether a problem remains is decided from the run's records and final state, not from the summary under test.
+//! Whether a problem remains is decided from the run's records and final state, not from the
+//! summary under test.
 
 mod costs;
 
@@ -17,12 +19,14 @@ use serde_json::{Value, json};
 
 use crate::{MOST_EVENTS, SummarizedRun};
 
-/// Reruns a scenario with each recommended settings change typed into its text. Returns the number of changes checked.
+/// Reruns a scenario with each recommended settings change typed into its text. Returns the number
+/// of changes checked.
 ///
 /// # Errors
 ///
-/// Fails if the advice targets the wrong problem, or if a change is invalid, leaves the problem, loses a record, weakens a
-/// safeguard or has another cost without saying so, or has a different outcome than the advice predicts.
+/// Fails if the advice targets the wrong problem, or if a change is invalid, leaves the problem,
+/// loses a record, weakens a safeguard or has another cost without saying so, or has a different
+/// outcome than the advice predicts.
 pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
     let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
     let run = sim::run_watched(script.scenario(), MOST_EVENTS, &mut |_, _| {});
@@ -246,7 +250,8 @@ impl SummarizedRun {
                 .any(|record| record.lost.is_some())
     }
 
-    /// Whether a record is lost that was acknowledged, was sent with `acks=0`, or predates the script.
+    /// Whether a record is lost that was acknowledged, was sent with `acks=0`, or predates the
+    /// script.
     fn has_silent_loss(&self) -> bool {
         let is_lost = |record: &RecordVerdict| {
             let delivery = self
@@ -262,8 +267,9 @@ impl SummarizedRun {
         self.verdict.lost_initial_count() > 0 || self.verdict.records.iter().any(is_lost)
     }
 
-    /// Whether a transaction stays open because its commit or abort marker is missing. The partition must be available and
-    /// its whole log committed, to rule out a marker that is only delayed.
+    /// Whether a transaction stays open because its commit or abort marker is missing. The
+    /// partition must be available and its whole log committed, to rule out a marker that is only
+    /// delayed.
     fn has_hanging_transaction(&self) -> bool {
         let leader = self.run.last().cluster().acting_leader();
         self.impact

@@ -1,4 +1,5 @@
-//! Checks that the pause between two sends is not taken for an outage, however often a script sends.
+//! Checks that the pause between two sends is not taken for an outage, however often a script
+//! sends.
 
 use std::collections::BTreeMap;
 
@@ -30,13 +31,14 @@ impl ObservedSend {
     }
 }
 
-/// Checks each two sends of consecutive steps, with the run's strongest `acks`, that one broker acknowledged at once. Returns
-/// the number of such pairs.
+/// Checks each two sends of consecutive steps, with the run's strongest `acks`, that one broker
+/// acknowledged at once. Returns the number of such pairs.
 ///
 /// # Errors
 ///
-/// Fails if an outage of writes lies between them, or an outage of reads although the consumer received both at once. An
-/// outage of writes is accepted only if it holds up sends throughout, as when an earlier step takes effect between the two.
+/// Fails if an outage of writes lies between them, or an outage of reads although the consumer
+/// received both at once. An outage of writes is accepted only if it holds up sends throughout, as
+/// when an earlier step takes effect between the two.
 pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
     let mut received_at = BTreeMap::new();
     let mut seen = 0;
@@ -101,8 +103,8 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
     Ok(checked)
 }
 
-/// Whether `outage` is real: it lies wholly between the two acks, and the second send, moved to its start or its middle, gets
-/// no ack until it ends.
+/// Whether `outage` is real: it lies wholly between the two acks, and the second send, moved to its
+/// start or its middle, gets no ack until it ends.
 fn holds_up_sends(
     scenario: &Scenario,
     [first, second]: [&ObservedSend; 2],

@@ -1,4 +1,5 @@
-//! Checks the Story, Steps, Charts and Messages views of a run against the simulator's state and the run's summary.
+//! Checks the Story, Steps, Charts and Messages views of a run against the simulator's state and
+//! the run's summary.
 //!
 //! The checks read what a user sees: each cell's line style and background, and its English text.
 

@@ -1,4 +1,5 @@
-//! Regression tests: runs the experiments on fault sequences that the random generators seldom produce.
+//! Regression tests: runs the experiments on fault sequences that the random generators seldom
+//! produce.
 
 use highwater_core::scenario::{Scenario, parse};
 use highwater_core::sim;

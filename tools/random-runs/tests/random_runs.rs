@@ -1,4 +1,5 @@
-//! Checks invariants and guaranteed properties on random scenarios covering every version and fault.
+//! Checks invariants and guaranteed properties on random scenarios covering every version and
+//! fault.
 
 use highwater_core::check::{Property, PropertySet};
 use random_runs::{EXPERIMENTS, Experiment, Tally, run_seeds};
@@ -21,7 +22,8 @@ fn random_runs_keep_what_any_run_must() {
         .collect();
     assert!(told.is_empty(), "{}", told.join("\n"));
     assert_eq!(total.runs, RUNS);
-    // An experiment skips runs that make no claim of its kind, so require a minimum number of checked claims.
+    // An experiment skips runs that make no claim of its kind, so require a minimum number of
+    // checked claims.
     for Experiment { name, every, .. } in EXPERIMENTS {
         assert!(
             total.claims[name] >= RUNS / every / 20,
@@ -29,7 +31,8 @@ fn random_runs_keep_what_any_run_must() {
             total.claims
         );
     }
-    // Properties that Kafka does not always guarantee must be violated in some run, or the scenarios are too weak.
+    // Properties that Kafka does not always guarantee must be violated in some run, or the
+    // scenarios are too weak.
     let found: PropertySet = total.findings.keys().copied().collect();
     let never = PropertySet::all().minus(found);
     let by_construction: PropertySet = [

@@ -15,7 +15,8 @@ use crate::recording::{DriverOutput, FailoverOutput};
 const SOURCES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/java");
 const CACHE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/recorder");
 
-/// JVM options that favour fast startup and low memory use. The Java driver passes them on to the Kafka processes.
+/// JVM options that favour fast startup and low memory use. The Java driver passes them on to the
+/// Kafka processes.
 const JVM_OPTIONS: &[&str] = &[
     "-Xmx320m",
     "-XX:+UseSerialGC",
@@ -61,7 +62,8 @@ impl Runtime {
         })
     }
 
-    /// Runs the plan's steps on a new Kafka cluster. `describe` is a folder in which to save `kafka-topics.sh --describe` output.
+    /// Runs the plan's steps on a new Kafka cluster. `describe` is a folder in which to save
+    /// `kafka-topics.sh --describe` output.
     pub fn run(&self, plan: &Plan, describe: Option<&Path>) -> Result<DriverOutput> {
         let describe = describe.map(std::path::absolute).transpose()?;
         self.run_main_class("Driver", Some(plan), describe)
@@ -72,8 +74,9 @@ impl Runtime {
         self.run_main_class("Failover", None, None)
     }
 
-    /// Runs a Java main class and parses the `observed.json` that it writes. Recordings of one Kafka release share a
-    /// directory, so they run one at a time and each deletes the previous one's logs.
+    /// Runs a Java main class and parses the `observed.json` that it writes. Recordings of one
+    /// Kafka release share a directory, so they run one at a time and each deletes the previous
+    /// one's logs.
     fn run_main_class<T: DeserializeOwned>(
         &self,
         class: &str,
@@ -137,8 +140,8 @@ impl Runtime {
         let nodes = fs::read_dir(directory)?.flatten().map(|entry| entry.path());
         for process in nodes.chain([directory.to_owned()]) {
             let list = fs::read_to_string(process.join(CLASS_LIST)).unwrap_or_default();
-            // Drop the last line, which a killed JVM may have left incomplete, and the class ids, which differ between
-            // JVMs.
+            // Drop the last line, which a killed JVM may have left incomplete, and the class ids,
+            // which differ between JVMs.
             let lines = list
                 .lines()
                 .rev()
@@ -177,7 +180,8 @@ fn resolve_jars(release: &str, cache: &Path) -> Result<String> {
         return Ok(jars);
     }
 
-    // Delete the JVM's class data sharing archive, which is valid only for the jars that it was built from.
+    // Delete the JVM's class data sharing archive, which is valid only for the jars that it was
+    // built from.
     let _ = fs::remove_file(cache.join(CLASS_ARCHIVE));
     println!("Getting Kafka {release} through Maven");
     execute(

@@ -14,7 +14,8 @@ use clap::Parser;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{self, ScriptError, names};
 
-/// Runs a scenario on real Kafka and prints where the model differs. Needs a JDK (17 or later) and Maven.
+/// Runs a scenario on real Kafka and prints where the model differs. Needs a JDK (17 or later) and
+/// Maven.
 ///
 /// Exits with 0 if the model agrees, 1 if it differs, and 2 on an error.
 #[derive(Parser)]
@@ -23,7 +24,8 @@ struct Args {
     /// The script to run
     #[arg(value_name = "FILE.hw", required_unless_present = "failover")]
     file: Option<PathBuf>,
-    /// Instead of running a script, time the failures of What if on three combined nodes (about 25 minutes)
+    /// Instead of running a script, time the failures of What if on three combined nodes (about 25
+    /// minutes)
     #[arg(long, conflicts_with_all = ["file", "describe"])]
     failover: bool,
     /// The Kafka release, 3.9 or later [default: the script's]
@@ -32,7 +34,8 @@ struct Args {
     /// Where to write the recording [default: FILE.kafka-VERSION.json in the current directory]
     #[arg(short, long)]
     out: Option<PathBuf>,
-    /// Save the output of `kafka-topics.sh --describe` at the Nth `check` step as DIR/describe-N.txt
+    /// Save the output of `kafka-topics.sh --describe` at the Nth `check` step as
+    /// DIR/describe-N.txt
     #[arg(long, value_name = "DIR")]
     describe: Option<PathBuf>,
 }
@@ -53,7 +56,8 @@ fn main() -> ExitCode {
     }
 }
 
-/// Records the script on a real cluster, and returns whether the simulator agrees with the recording.
+/// Records the script on a real cluster, and returns whether the simulator agrees with the
+/// recording.
 fn record(file: &Path, args: Args) -> Result<bool> {
     let bytes = fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
     let mut scenario = scenario::parse_bytes(&bytes)
@@ -96,7 +100,8 @@ fn choose_release(chosen: Option<String>, settings: &Settings) -> Result<String>
     support::release(&version.unwrap_or_default())
 }
 
-/// Returns `chosen` or `NAME.kafka-RELEASE.json`. A bad path is rejected up front, because recording takes minutes.
+/// Returns `chosen` or `NAME.kafka-RELEASE.json`. A bad path is rejected up front, because
+/// recording takes minutes.
 fn checked_output_path(chosen: Option<PathBuf>, name: &str, release: &str) -> Result<PathBuf> {
     let out = chosen.unwrap_or_else(|| format!("{name}.kafka-{release}.json").into());
     let writable = !out.is_dir()

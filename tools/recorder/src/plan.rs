@@ -14,12 +14,14 @@ use serde_json::Value;
 
 use crate::support::is_transactional;
 
-/// The minimum time without changes after which the cluster counts as settled. It exceeds a fetch back-off, a fetch's
-/// maximum wait and a HW checkpoint interval combined.
+/// The minimum time without changes after which the cluster counts as settled. It exceeds a fetch
+/// back-off, a fetch's maximum wait and a HW checkpoint interval combined.
 const SETTLE: Millis = Millis(2_500);
-/// The maximum HW checkpoint interval. It is short because the recorder reads the HW from the checkpoint file.
+/// The maximum HW checkpoint interval. It is short because the recorder reads the HW from the
+/// checkpoint file.
 const CHECKPOINT_INTERVAL: Millis = Millis(200);
-/// The producer's `linger.ms`, long enough for all records of one produce step to join the same batch.
+/// The producer's `linger.ms`, long enough for all records of one produce step to join the same
+/// batch.
 const LINGER: Millis = Millis(50);
 
 // The scenario's settings that are copied, under the same names, into each Kafka config.
@@ -86,7 +88,8 @@ struct PlannedStep {
     limit: u64,
     /// The minimum pause between the end of this step and the start of the next, in milliseconds.
     pause: u64,
-    /// The ids of the sends that should complete in the pause after this step. A slow machine gets extra time for them.
+    /// The ids of the sends that should complete in the pause after this step. A slow machine gets
+    /// extra time for them.
     awaited: Vec<String>,
     /// Whether the pause after this step lasts until the cluster state stops changing.
     settles: bool,
@@ -94,7 +97,8 @@ struct PlannedStep {
     observes: bool,
 }
 
-/// Prepares a scenario for recording: gives every send an id, allows time to settle, and appends a `check` step.
+/// Prepares a scenario for recording: gives every send an id, allows time to settle, and appends a
+/// `check` step.
 pub fn prepare(mut scenario: Scenario) -> Scenario {
     let settings = &mut scenario.settings;
     settings.settle = settings.settle.max(SETTLE);
@@ -133,8 +137,8 @@ fn assign_send_ids(scenario: &mut Scenario) {
 }
 
 impl Plan {
-    /// Builds the plan for a scenario returned by [`prepare`]. The simulator determines only the timing of the steps;
-    /// every recorded value comes from the real cluster.
+    /// Builds the plan for a scenario returned by [`prepare`]. The simulator determines only the
+    /// timing of the steps; every recorded value comes from the real cluster.
     pub fn new(scenario: &Scenario) -> Result<Plan> {
         let settings = &scenario.settings;
         let run = sim::run(scenario);

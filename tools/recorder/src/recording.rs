@@ -25,7 +25,8 @@ pub struct FailoverOutput {
     method: BTreeMap<String, Value>,
 }
 
-/// Formats a recording as JSON, with each script line and each step on its own line so that diffs are readable.
+/// Formats a recording as JSON, with each script line and each step on its own line so that diffs
+/// are readable.
 pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &DriverOutput) -> String {
     let script: Vec<Value> = scenario::print(scenario).lines().map(Value::from).collect();
     format_json_object([

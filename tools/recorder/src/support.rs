@@ -4,7 +4,8 @@ use anyhow::{Result, bail, ensure};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Action, Scenario, names, print_step};
 
-/// Settings that exist only in the model, or that depend on record sizes, which the recorder chooses itself.
+/// Settings that exist only in the model, or that depend on record sizes, which the recorder
+/// chooses itself.
 const MODEL_ONLY: &[&str] = &[
     "consumer.reads.from",
     "consumer.validate.position",

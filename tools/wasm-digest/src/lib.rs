@@ -1,11 +1,12 @@
-//! Digests (hashes) of simulation output, for checking that the model is deterministic across platforms.
+//! Digests (hashes) of simulation output, for checking that the model is deterministic across
+//! platforms.
 //!
-//! `cargo xtask test` evaluates every case natively and under Node, in a wasm build with the site's optimisation
-//! settings. The digests must be equal.
+//! `cargo xtask test` evaluates every case natively and under Node, in a wasm build with the site's
+//! optimisation settings. The digests must be equal.
 //!
-//! The build script makes a case of each scenario in `scenarios/` and each recording in `core/cases/cluster-traces/`.
-//! Add other cases to `LISTED_CASES`. A digest covers every event with its cause, every message, the verdict and the final
-//! state.
+//! The build script makes a case of each scenario in `scenarios/` and each recording in
+//! `core/cases/cluster-traces/`. Add other cases to `LISTED_CASES`. A digest covers every event
+//! with its cause, every message, the verdict and the final state.
 
 use std::hash::Hasher;
 
@@ -29,7 +30,8 @@ pub enum Input {
     Scenario(&'static str),
     /// A Markdown document. Each code block without a language tag is run as a scenario.
     Examples(&'static str),
-    /// A recording of a real cluster as JSON. It is both run as a scenario and replayed step by step.
+    /// A recording of a real cluster as JSON. It is both run as a scenario and replayed step by
+    /// step.
     Trace(&'static str),
 }
 
@@ -64,7 +66,8 @@ impl Case {
         hasher.finish()
     }
 
-    /// Runs the case. An invalid script returns its parse errors as text; a unit test checks that no case is invalid.
+    /// Runs the case. An invalid script returns its parse errors as text; a unit test checks that
+    /// no case is invalid.
     fn output_to_hash(&self) -> String {
         let output = match self.input {
             Input::Scenario(text) => parse(text).map(|scenario| scenario_output(&scenario)),

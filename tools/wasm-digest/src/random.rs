@@ -1,4 +1,5 @@
-//! Hashes the output of random scenarios in fixed-size chunks, for comparing the native and wasm builds.
+//! Hashes the output of random scenarios in fixed-size chunks, for comparing the native and wasm
+//! builds.
 
 use std::fmt::{self, Write};
 use std::hash::Hasher;
@@ -11,11 +12,13 @@ use highwater_core::sim::{Run, json, message_is_idle, run_watched};
 /// The number of runs in one digest.
 pub const CHUNK: u64 = 100;
 
-/// The event limit for one random run. Most events are idle polling, such as empty fetches and heartbeats.
+/// The event limit for one random run. Most events are idle polling, such as empty fetches and
+/// heartbeats.
 const MAX_EVENTS: u32 = 2_000;
 
-/// Hashes one chunk of random runs: each run's script, events, messages and final state. Idle polling contributes only
-/// its timestamps. The chunk's first run also contributes its full `--json` output.
+/// Hashes one chunk of random runs: each run's script, events, messages and final state. Idle
+/// polling contributes only its timestamps. The chunk's first run also contributes its full
+/// `--json` output.
 pub fn digest_of_chunk(chunk: u64) -> u64 {
     let mut digest = DigestWriter::default();
     let first = 1 + chunk * CHUNK;

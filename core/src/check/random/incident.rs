@@ -3,7 +3,8 @@
 use super::Draft;
 use crate::scenario::Action;
 
-/// Returns an action that starts a random incident, such as a frozen broker, or ends one in progress.
+/// Returns an action that starts a random incident, such as a frozen broker, or ends one in
+/// progress.
 pub(super) fn incident(draft: &mut Draft) -> Action {
     if draft.random.once_in(2)
         && let Some(remedy) = draft.remedies.pop()

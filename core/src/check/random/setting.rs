@@ -9,7 +9,8 @@ const ACKS: &[Acks] = &[Acks::All, Acks::Leader, Acks::None];
 
 /// Generates random settings for a randomly chosen Kafka release.
 pub(super) fn settings(random: &mut Random) -> Settings {
-    // Recent Kafka releases have the most guarantees to check, so half of the runs choose only among those.
+    // Recent Kafka releases have the most guarantees to check, so half of the runs choose only
+    // among those.
     let oldest = if random.once_in(2) {
         Version::V3_6
     } else {

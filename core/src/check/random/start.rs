@@ -1,4 +1,5 @@
-//! Generates a random `start` section for a script: the cluster's initial state, with matching or divergent logs.
+//! Generates a random `start` section for a script: the cluster's initial state, with matching or
+//! divergent logs.
 
 use super::Draft;
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch};

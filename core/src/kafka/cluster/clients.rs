@@ -1,4 +1,5 @@
-//! Routes messages and timers to the producer and the consumer, and answers their metadata requests.
+//! Routes messages and timers to the producer and the consumer, and answers their metadata
+//! requests.
 
 use super::Cluster;
 use crate::kafka::broker::{Broker, Process};
@@ -10,21 +11,22 @@ use crate::kafka::reachability::Reachability;
 use crate::kafka::settings::ProducerMetadata;
 use crate::kafka::sink::{Sink, Timer};
 
-/// Whether a client can connect to `broker`. The link must not be cut, and the broker must have registered, because
-/// only then does it open its listeners.
+/// Whether a client can connect to `broker`. The link must not be cut, and the broker must have
+/// registered, because only then does it open its listeners.
 fn accepts(broker: &Broker, reachability: &Reachability) -> bool {
     matches!(broker.process, Process::Running | Process::ShuttingDown)
         && !reachability.cut.contains(broker.id)
 }
 
 impl Cluster {
-    /// Looks up the partition's leader for a client with no network faults. `cached` is the leader that the client
-    /// currently knows.
+    /// Looks up the partition's leader for a client with no network faults. `cached` is the leader
+    /// that the client currently knows.
     pub fn lookup(&self, cached: Option<BrokerId>) -> LeaderLookup {
         self.lookup_through(&Reachability::default(), cached)
     }
 
-    /// Looks up the partition's leader as the producer would now, taking the producer's network faults into account.
+    /// Looks up the partition's leader as the producer would now, taking the producer's network
+    /// faults into account.
     pub fn producer_lookup(&self) -> LeaderLookup {
         self.lookup_through(&self.producer.reachability, self.producer.known_leader)
     }
@@ -73,7 +75,8 @@ impl Cluster {
         self.producer.refresh_metadata(self.producer_lookup());
     }
 
-    /// Answers the producer's pending metadata request once a broker can (`DefaultMetadataUpdater.maybeUpdate`).
+    /// Answers the producer's pending metadata request once a broker can
+    /// (`DefaultMetadataUpdater.maybeUpdate`).
     pub(crate) fn answer_pending_metadata(&mut self) {
         if self.producer.awaits_metadata && self.has_metadata_for_producer() {
             self.refresh_producer_metadata();

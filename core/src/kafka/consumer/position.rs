@@ -1,4 +1,5 @@
-//! Validation (KIP-320) and reset of the consumer's position (`SubscriptionState`, `OffsetFetcher`).
+//! Validation (KIP-320) and reset of the consumer's position (`SubscriptionState`,
+//! `OffsetFetcher`).
 
 use super::{Consumer, PositionState, validates};
 use crate::kafka::cause::{Cause, Quantity, Rule};
@@ -39,8 +40,8 @@ impl Consumer {
         sink.event(|| (kind, Cause::of(Rule::ConsumerCommittedOffset)));
     }
 
-    /// Returns the request that resets the position (ListOffsets) or validates it (OffsetsForLeaderEpoch) before the
-    /// next fetch. Returns `None` if neither is needed.
+    /// Returns the request that resets the position (ListOffsets) or validates it
+    /// (OffsetsForLeaderEpoch) before the next fetch. Returns `None` if neither is needed.
     pub(super) fn position_request(&self, context: &Context<'_>) -> Option<Body> {
         let current_leader_epoch = self.request_epoch(context);
         if let PositionState::Resetting { .. } = self.state {
@@ -65,8 +66,8 @@ impl Consumer {
         ))
     }
 
-    /// Records the partition's leader epoch. After a new epoch, the consumer must check its position for log truncation
-    /// (`maybeValidatePosition`).
+    /// Records the partition's leader epoch. After a new epoch, the consumer must check its
+    /// position for log truncation (`maybeValidatePosition`).
     pub(super) fn note_leader_epoch(&mut self, epoch: LeaderEpoch, context: &Context<'_>) {
         if self.leader_epoch.replace(epoch) != Some(epoch) {
             self.preferred = None;
@@ -79,8 +80,9 @@ impl Consumer {
         }
     }
 
-    /// Handles an OffsetsForLeaderEpoch response (`maybeCompleteValidation`). If the last consumed record's epoch ends
-    /// before the consumer's position, the log was truncated. Returns whether to poll again immediately.
+    /// Handles an OffsetsForLeaderEpoch response (`maybeCompleteValidation`). If the last consumed
+    /// record's epoch ends before the consumer's position, the log was truncated. Returns whether
+    /// to poll again immediately.
     pub(crate) fn validated<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -137,8 +139,8 @@ impl Consumer {
         }
     }
 
-    /// Handles a ListOffsets response by moving the position to the offset that `auto.offset.reset` selects. Returns
-    /// whether to poll again immediately.
+    /// Handles a ListOffsets response by moving the position to the offset that `auto.offset.reset`
+    /// selects. Returns whether to poll again immediately.
     pub(crate) fn offsets_listed<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -151,7 +153,8 @@ impl Consumer {
         }
 
         let to = match (context.settings.auto_offset_reset, response.error) {
-            // A new leader may refuse to report the latest offset (KIP-207), but always reports the earliest.
+            // A new leader may refuse to report the latest offset (KIP-207), but always reports the
+            // earliest.
             (OffsetReset::Earliest, None | Some(KafkaError::OffsetNotAvailable)) => {
                 response.earliest
             }

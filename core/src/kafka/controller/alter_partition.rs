@@ -12,9 +12,9 @@ use crate::kafka::settings::Settings;
 use crate::kafka::sink::Sink;
 
 impl Controller {
-    /// Validates and commits a proposed ISR (`ReplicationControlManager.alterPartition`). An error means that nothing
-    /// was committed, except for NEW_LEADER_ELECTED: the new ISR was committed and completed a reassignment, which
-    /// changed the leader.
+    /// Validates and commits a proposed ISR (`ReplicationControlManager.alterPartition`). An error
+    /// means that nothing was committed, except for NEW_LEADER_ELECTED: the new ISR was committed
+    /// and completed a reassignment, which changed the leader.
     pub(super) fn alter_partition<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -47,8 +47,8 @@ impl Controller {
         self.commit(step, built, why);
 
         if leader_changed && step.zookeeper() {
-            // With ZooKeeper, the leader's ISR write succeeds. The controller elects the new leader afterwards, and the
-            // old leader learns of that from metadata.
+            // With ZooKeeper, the leader's ISR write succeeds. The controller elects the new leader
+            // afterwards, and the old leader learns of that from metadata.
             return AlterPartitionResponse {
                 error: None,
                 leader: Some(request.broker),
@@ -176,8 +176,8 @@ impl Controller {
         }
     }
 
-    /// Proposes `isr` as if the leader had sent AlterPartition with the current epochs. Scenario scripts use this to
-    /// force an ISR change. The leader learns the result from metadata.
+    /// Proposes `isr` as if the leader had sent AlterPartition with the current epochs. Scenario
+    /// scripts use this to force an ISR change. The leader learns the result from metadata.
     ///
     /// # Errors
     ///
@@ -216,6 +216,7 @@ impl Controller {
 /// The reason for rejecting an ISR proposal.
 struct Refusal {
     error: KafkaError,
-    /// The proposed ISR member that is not eligible, and the broker epoch that the request gave for it.
+    /// The proposed ISR member that is not eligible, and the broker epoch that the request gave for
+    /// it.
     member: Option<(BrokerId, Option<BrokerEpoch>)>,
 }

@@ -1,4 +1,5 @@
-//! The controller's index of ELR members, whose stale entries cause duplicate partition change records.
+//! The controller's index of ELR members, whose stale entries cause duplicate partition change
+//! records.
 
 use super::{ChangeCause, Controller, Exclusions, Step};
 use crate::kafka::ids::{BrokerId, BrokerSet};
@@ -8,8 +9,9 @@ use crate::kafka::sink::Sink;
 /// Stale entries in Kafka's `BrokersToElrs` index.
 ///
 /// Up to Kafka 4.4, a ClearElr record empties the ELR without updating the index
-/// (`ReplicationControlManager.removeTopicElrs`), so a broker that re-enters the ELR gets a second entry. If that
-/// broker then registers after an unclean shutdown, the controller writes the same change twice. Observed on 4.4.0.
+/// (`ReplicationControlManager.removeTopicElrs`), so a broker that re-enters the ELR gets a second
+/// entry. If that broker then registers after an unclean shutdown, the controller writes the same
+/// change twice. Observed on 4.4.0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ElrIndex {
     /// The number of stale entries for each broker in Kafka's index of ELR members.
@@ -27,11 +29,11 @@ impl ElrIndex {
 }
 
 impl Controller {
-    /// Removes a broker from the ISR and ELR when it is unregistered, or registers after an unclean shutdown
-    /// (`ReplicationControlManager.handleBrokerShutdown`, `handleBrokerUnregistered`).
+    /// Removes a broker from the ISR and ELR when it is unregistered, or registers after an unclean
+    /// shutdown (`ReplicationControlManager.handleBrokerShutdown`, `handleBrokerUnregistered`).
     ///
-    /// Kafka builds one change record per entry for this broker in its ISR and ELR indexes, before applying any of
-    /// them. A stale index entry therefore produces a duplicate record.
+    /// Kafka builds one change record per entry for this broker in its ISR and ELR indexes, before
+    /// applying any of them. A stale index entry therefore produces a duplicate record.
     pub(super) fn leave_isr_and_elr<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,

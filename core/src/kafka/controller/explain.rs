@@ -1,4 +1,5 @@
-//! Builds the `Cause` of a partition change: the rule that the controller applied and the values that it read.
+//! Builds the `Cause` of a partition change: the rule that the controller applied and the values
+//! that it read.
 
 use super::Controller;
 use crate::kafka::cause::{Cause, Quantity, Rule};
@@ -53,8 +54,9 @@ impl ElectionInputs {
         }
     }
 
-    /// Builds the explanation of a partition change. It cites the election rule if a leader election took place.
-    /// Otherwise it cites the rule that updated the ELR or requested the change.
+    /// Builds the explanation of a partition change. It cites the election rule if a leader
+    /// election took place. Otherwise it cites the rule that updated the ELR or requested the
+    /// change.
     pub fn cause(
         &self,
         before: &PartitionState,

@@ -52,8 +52,8 @@ impl Controller {
             .map(|(id, _)| *id)
     }
 
-    /// Fences a broker at a scenario script's request. The broker stays fenced until [`Controller::unfence`] or a
-    /// restart.
+    /// Fences a broker at a scenario script's request. The broker stays fenced until
+    /// [`Controller::unfence`] or a restart.
     pub fn fence<S: Sink>(
         &mut self,
         rules: &Rules,
@@ -149,8 +149,8 @@ impl Controller {
             new_disk: step.new_disk,
             ..Exclusions::default()
         };
-        // If only its replaced disk keeps the broker from being elected, record its LEO of 0 in the event's cause.
-        // `Event::skips_new_disk` detects this case by the presence of that LEO.
+        // If only its replaced disk keeps the broker from being elected, record its LEO of 0 in the
+        // event's cause. `Event::skips_new_disk` detects this case by the presence of that LEO.
         let cause = if self.stays_leaderless_for_new_disk(step, exclusions) {
             cause.number(Quantity::Leo(broker), Offset(0))
         } else {
@@ -166,7 +166,8 @@ impl Controller {
         }
     }
 
-    /// Whether the partition stays leaderless only because the broker in `exclusions.new_disk` had its disk replaced.
+    /// Whether the partition stays leaderless only because the broker in `exclusions.new_disk` had
+    /// its disk replaced.
     fn stays_leaderless_for_new_disk<S>(&self, step: &Step<'_, S>, exclusions: Exclusions) -> bool {
         let elects = |exclusions| {
             self.leader_and_isr_update(step, exclusions)

@@ -1,4 +1,5 @@
-//! Heartbeat handling: the broker state machine (`BrokerHeartbeatManager.calculateNextBrokerState`) and its effects.
+//! Heartbeat handling: the broker state machine (`BrokerHeartbeatManager.calculateNextBrokerState`)
+//! and its effects.
 
 use super::{Controller, Registration, Step};
 use crate::kafka::cause::{Cause, Quantity, Rule};

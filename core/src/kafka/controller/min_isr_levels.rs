@@ -1,5 +1,6 @@
-//! Cluster-level and broker-level `min.insync.replicas` with ELR enabled (`kafka-rules.md` 5.7). Simulations use the
-//! topic-level value, which takes precedence. The other two levels are modelled because enabling ELR rewrites them.
+//! Cluster-level and broker-level `min.insync.replicas` with ELR enabled (`kafka-rules.md` 5.7).
+//! Simulations use the topic-level value, which takes precedence. The other two levels are modelled
+//! because enabling ELR rewrites them.
 
 use std::collections::BTreeMap;
 

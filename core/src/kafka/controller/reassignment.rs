@@ -1,4 +1,5 @@
-//! Starting and cancelling a reassignment (KIP-455). `PartitionChangeBuilder` handles its completion.
+//! Starting and cancelling a reassignment (KIP-455). `PartitionChangeBuilder` handles its
+//! completion.
 
 use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::Rule;
@@ -10,10 +11,12 @@ use crate::kafka::ids::{BrokerId, BrokerSet};
 use crate::kafka::sink::Sink;
 
 impl Controller {
-    /// Starts moving the partition to `target` (`ReplicationControlManager.changePartitionReassignment`).
+    /// Starts moving the partition to `target`
+    /// (`ReplicationControlManager.changePartitionReassignment`).
     ///
     /// # Errors
-    /// INVALID_REPLICA_ASSIGNMENT for an empty target or an unknown broker; REQUEST_TIMED_OUT if the controller is down.
+    /// INVALID_REPLICA_ASSIGNMENT for an empty target or an unknown broker; REQUEST_TIMED_OUT if
+    /// the controller is down.
     pub fn reassign<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -30,8 +33,8 @@ impl Controller {
     /// Returns to the original replicas (`ReplicationControlManager.cancelPartitionReassignment`).
     ///
     /// # Errors
-    /// NO_REASSIGNMENT_IN_PROGRESS; INVALID_REPLICA_ASSIGNMENT if no original replica is in the ISR and unclean
-    /// election is off; REQUEST_TIMED_OUT if the controller is down.
+    /// NO_REASSIGNMENT_IN_PROGRESS; INVALID_REPLICA_ASSIGNMENT if no original replica is in the ISR
+    /// and unclean election is off; REQUEST_TIMED_OUT if the controller is down.
     pub fn cancel_reassignment<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -65,8 +68,8 @@ impl Controller {
         let mut builder = self
             .builder(step.rules, Exclusions::default())
             .target_replicas(replicas);
-        // As in Kafka, if there are no replicas to add, the `adding` list of a reassignment in progress is kept. The
-        // same applies to `removing`.
+        // As in Kafka, if there are no replicas to add, the `adding` list of a reassignment in
+        // progress is kept. The same applies to `removing`.
         if !adding.is_empty() {
             builder = builder.target_adding(adding.iter().collect());
         }
@@ -129,7 +132,8 @@ impl Controller {
         let Some(mut built) = built else { return };
         if step.zookeeper() {
             // With ZooKeeper, a reassignment bumps the leader epoch
-            // (`KafkaController.updateLeaderEpochAndSendRequest`). Setting the leader field causes the bump.
+            // (`KafkaController.updateLeaderEpochAndSendRequest`). Setting the leader field causes
+            // the bump.
             built.change.leader.get_or_insert(self.partition.leader);
         }
         self.commit(step, built, because(reason, Rule::Reassignment, None));

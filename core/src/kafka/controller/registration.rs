@@ -12,8 +12,9 @@ use crate::kafka::sink::Sink;
 
 impl Controller {
     /// Whether the broker is unfenced and has made contact within `broker.session.timeout.ms`
-    /// (`BrokerHeartbeatManager.hasValidSession`). Unlike this model, Kafka 4.x also lets heartbeats keep a fenced
-    /// broker's session valid. The only effect is that the broker's restart takes longer.
+    /// (`BrokerHeartbeatManager.hasValidSession`). Unlike this model, Kafka 4.x also lets
+    /// heartbeats keep a fenced broker's session valid. The only effect is that the broker's
+    /// restart takes longer.
     pub fn has_valid_session(&self, settings: &Settings, now: Millis, broker: BrokerId) -> bool {
         self.brokers.get(&broker).is_some_and(|registration| {
             let since_contact = now.since(registration.last_contact);
@@ -21,9 +22,10 @@ impl Controller {
         })
     }
 
-    /// Registers a broker (`ClusterControlManager.registerBroker`). A restarted broker is rejected while its previous
-    /// session is valid, unless it was in controlled shutdown. With KRaft, a newly registered broker stays fenced until
-    /// a heartbeat shows that its metadata has caught up.
+    /// Registers a broker (`ClusterControlManager.registerBroker`). A restarted broker is rejected
+    /// while its previous session is valid, unless it was in controlled shutdown. With KRaft, a
+    /// newly registered broker stays fenced until a heartbeat shows that its metadata has caught
+    /// up.
     pub(super) fn register<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,

@@ -1,5 +1,5 @@
-//! Tests for behaviour that Kafka's cases and the recordings do not cover: sessions, registrations, causes, ZooKeeper
-//! and arbitrary input.
+//! Tests for behaviour that Kafka's cases and the recordings do not cover: sessions, registrations,
+//! causes, ZooKeeper and arbitrary input.
 
 mod any_input;
 mod broker_events;

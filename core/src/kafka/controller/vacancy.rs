@@ -1,4 +1,5 @@
-//! Models ZooKeeper while no broker is the controller, and the next controller's startup (`kafka-rules.md` 5.8).
+//! Models ZooKeeper while no broker is the controller, and the next controller's startup
+//! (`kafka-rules.md` 5.8).
 //!
 //! `Controller` also holds ZooKeeper's data, so here `running` means that ZooKeeper is up.
 
@@ -9,7 +10,8 @@ use crate::kafka::ids::BrokerId;
 use crate::kafka::sink::Sink;
 
 impl Controller {
-    /// Ends the expired ZooKeeper sessions without changing the leader or the ISR. Returns whether any session ended.
+    /// Ends the expired ZooKeeper sessions without changing the leader or the ISR. Returns whether
+    /// any session ended.
     pub(crate) fn expire_sessions_without_controller<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -68,8 +70,9 @@ impl Controller {
         );
     }
 
-    /// Handles each ISR member without a ZooKeeper session as a failed broker, as a new controller does
-    /// (`ReplicaStateMachine.startup`). Before Kafka 2.3, the partition is left unchanged if no replica can become leader.
+    /// Handles each ISR member without a ZooKeeper session as a failed broker, as a new controller
+    /// does (`ReplicaStateMachine.startup`). Before Kafka 2.3, the partition is left unchanged if
+    /// no replica can become leader.
     pub(crate) fn remove_absent_brokers_from_isr<S: Sink>(
         &mut self,
         context: &Context<'_>,

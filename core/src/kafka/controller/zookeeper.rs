@@ -1,7 +1,7 @@
 //! The ZooKeeper controller, modelled only as far as needed to match recordings of real clusters
 //! (`kafka-rules.md` 5.8). It has no ELR. Here `fenced` means that a broker is not registered in
-//! ZooKeeper. Every ISR or leader change by the controller bumps the leader epoch. An ISR change by the leader bumps
-//! only the partition epoch (znode version).
+//! ZooKeeper. Every ISR or leader change by the controller bumps the leader epoch. An ISR change by
+//! the leader bumps only the partition epoch (znode version).
 
 use super::{BrokerState, Controller, Step, because};
 use crate::kafka::cause::{Cause, Rule};
@@ -78,8 +78,8 @@ impl Controller {
         reason: ChangeReason,
         trigger: Option<EventId>,
     ) {
-        // The controller runs on a broker, so when the last broker stops, no controller is left to update the
-        // partition. That broker stays listed as leader. Observed on 0.10.2.2 to 2.0.1.
+        // The controller runs on a broker, so when the last broker stops, no controller is left to
+        // update the partition. That broker stays listed as leader. Observed on 0.10.2.2 to 2.0.1.
         let is_last = self.brokers.iter().all(|(id, r)| *id == broker || r.fenced);
         if is_last || !step.has_controller {
             return;
@@ -127,8 +127,8 @@ impl Controller {
         let OfflineElection { isr, winner, how } =
             self.choose_offline_partition_leader(step.rules, self.partition.isr.clone());
         if winner.is_none() && !step.settings.release().clears_absent_leader_at_startup() {
-            // No replica can be elected. In this release ZooKeeper keeps listing the dead leader, although clients see
-            // no leader.
+            // No replica can be elected. In this release ZooKeeper keeps listing the dead leader,
+            // although clients see no leader.
             return;
         }
         if let Some(built) = self.zookeeper_change(step.rules, isr, Some((winner, how))) {
@@ -137,7 +137,8 @@ impl Controller {
         }
     }
 
-    /// Elects a leader for an offline partition as soon as its topic enables unclean election, as Kafka does from 2.1.
+    /// Elects a leader for an offline partition as soon as its topic enables unclean election, as
+    /// Kafka does from 2.1.
     pub(super) fn zookeeper_elect_after_enabling_unclean<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -191,8 +192,8 @@ impl Controller {
         }
     }
 
-    /// Builds the change for a requested election. The preferred leader, or a leader chosen by the script, must be live
-    /// and in the ISR.
+    /// Builds the change for a requested election. The preferred leader, or a leader chosen by the
+    /// script, must be live and in the ISR.
     pub(super) fn zookeeper_election(
         &self,
         rules: &Rules,
@@ -218,8 +219,9 @@ impl Controller {
         self.zookeeper_change(rules, isr, Some((Some(winner), Election::FromIsr)))
     }
 
-    /// Returns the new ISR, leader and election type without applying them. Picks the first live ISR member in assignment order
-    /// (`OfflinePartitionLeaderElectionStrategy`). An unclean election picks the first live replica, which becomes the whole ISR.
+    /// Returns the new ISR, leader and election type without applying them. Picks the first live
+    /// ISR member in assignment order (`OfflinePartitionLeaderElectionStrategy`). An unclean
+    /// election picks the first live replica, which becomes the whole ISR.
     pub(super) fn choose_offline_partition_leader(
         &self,
         rules: &Rules,
@@ -276,7 +278,8 @@ impl Controller {
             // Set even if unchanged, because that bumps the leader epoch.
             leader: Some(leader),
             isr,
-            // Leader recovery (KIP-704) applies with ZooKeeper as well as with KRaft (`Election.leaderForOffline`).
+            // Leader recovery (KIP-704) applies with ZooKeeper as well as with KRaft
+            // (`Election.leaderForOffline`).
             recovery: (how == Election::Unclean && rules.leader_recovery)
                 .then_some(Recovery::Recovering),
             ..PartitionChange::default()

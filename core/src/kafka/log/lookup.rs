@@ -52,13 +52,14 @@ impl Log {
         self.batch_at(offset).map(|batch| batch.epoch)
     }
 
-    /// Returns the first offset that holds the record with id `number`, or `None` if the log lacks it. Ids count
-    /// produced records from 1.
+    /// Returns the first offset that holds the record with id `number`, or `None` if the log lacks
+    /// it. Ids count produced records from 1.
     pub fn contains_record(&self, number: u64) -> Option<Offset> {
         self.offsets_of_record(number).next()
     }
 
-    /// Returns every offset that holds the record with id `number`. A producer retry can write the same record twice.
+    /// Returns every offset that holds the record with id `number`. A producer retry can write the
+    /// same record twice.
     pub fn offsets_of_record(&self, number: u64) -> impl Iterator<Item = Offset> + '_ {
         self.batches.iter().filter_map(move |batch| {
             let Payload::Records { first } = batch.payload else {
@@ -72,14 +73,14 @@ impl Log {
         })
     }
 
-    /// The first offset at which two logs hold different records. Only the offset range that both logs cover is
-    /// compared.
+    /// The first offset at which two logs hold different records. Only the offset range that both
+    /// logs cover is compared.
     pub fn first_difference(&self, other: &Log) -> Option<Offset> {
         self.differences(other).next().map(|range| range.start)
     }
 
-    /// The offset ranges in which two logs hold different records, in ascending order. Only the offsets that both logs
-    /// cover are compared. Adjacent ranges are not merged.
+    /// The offset ranges in which two logs hold different records, in ascending order. Only the
+    /// offsets that both logs cover are compared. Adjacent ranges are not merged.
     pub fn differences<'a>(&'a self, other: &'a Log) -> impl Iterator<Item = Range<Offset>> + 'a {
         let at = self.log_start.max(other.log_start);
         Differences {
@@ -114,8 +115,9 @@ impl Iterator for Differences<'_> {
         while self.at < self.end {
             let at = self.at;
             let begun = |batches: &[Batch]| batches.first().copied().filter(|b| b.base <= at);
-            // Within a batch, record and sequence numbers increase with the offset. Two overlapping batches therefore
-            // agree at either all or none of their shared offsets, so comparing one offset is enough.
+            // Within a batch, record and sequence numbers increase with the offset. Two overlapping
+            // batches therefore agree at either all or none of their shared offsets, so comparing
+            // one offset is enough.
             let (differs, end) = match (begun(self.mine), begun(self.theirs)) {
                 (Some(left), Some(right)) => {
                     (!left.agrees_at(&right, at), left.end().min(right.end()))

@@ -85,7 +85,8 @@ fn a_new_leader_recognises_a_retry_that_it_replicated() {
     };
     let retry = |log: &mut Log| log.append_leader(4, LeaderEpoch(1), Some(producer), records(1));
     assert_eq!(retry(&mut follower), Ok(duplicate));
-    // Once the batch is cut away the retry is no duplicate, and from an unknown producer any sequence is taken.
+    // Once the batch is cut away the retry is no duplicate, and from an unknown producer any
+    // sequence is taken.
     assert!(follower.truncate_to(Offset(0)));
     assert!(matches!(retry(&mut follower), Ok(Appended::Batch(_))));
 }
@@ -346,7 +347,8 @@ proptest! {
             prop_assert!(log.append_follower(batch));
         }
         let whole = log.clone();
-        // At the batch boundary at or before the cut, as in Kafka: a batch that is split counts as two to its producer.
+        // At the batch boundary at or before the cut, as in Kafka: a batch that is split counts as
+        // two to its producer.
         let to = log.batch_at(Offset(cut)).map_or(log.leo(), |batch| batch.base);
         let tail = log.read(to, log.leo(), u64::MAX, 1);
         log.truncate_to(to);

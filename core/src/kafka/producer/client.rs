@@ -11,8 +11,8 @@ pub(super) const RECONNECT_BACKOFF: Millis = Millis(50);
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Connection {
     pub id: ConnectionId,
-    /// The indices of the produce calls that await a response, oldest first. An expired call still counts towards the
-    /// limit on requests in flight.
+    /// The indices of the produce calls that await a response, oldest first. An expired call still
+    /// counts towards the limit on requests in flight.
     pub in_flight: Vec<usize>,
 }
 
@@ -35,8 +35,8 @@ impl Client {
         }
     }
 
-    /// Whether to keep this client. A client created for a single produce call is dropped once it has nothing queued or
-    /// in flight.
+    /// Whether to keep this client. A client created for a single produce call is dropped once it
+    /// has nothing queued or in flight.
     pub fn is_needed(&self) -> bool {
         self.key.standalone.is_none() || !self.waiting.is_empty() || !self.is_idle()
     }
@@ -47,8 +47,9 @@ impl Client {
             .all(|connection| connection.in_flight.is_empty())
     }
 
-    /// Whether another request to `broker` fits within `limit` (`max.in.flight.requests.per.connection`). A limit of 1
-    /// allows only one request across all brokers (`guaranteeMessageOrder`).
+    /// Whether another request to `broker` fits within `limit`
+    /// (`max.in.flight.requests.per.connection`). A limit of 1 allows only one request across all
+    /// brokers (`guaranteeMessageOrder`).
     pub fn has_room(&self, broker: BrokerId, limit: usize) -> bool {
         if limit == 1 {
             return self.is_idle();

@@ -1,4 +1,5 @@
-//! Responses, disconnections and timeouts: whether a batch is retried or fails (`Sender.completeBatch`).
+//! Responses, disconnections and timeouts: whether a batch is retried or fails
+//! (`Sender.completeBatch`).
 
 use super::{Call, CallState, ConnectionId, Producer, is_raw};
 use crate::kafka::cause::{Cause, Quantity, Rule};
@@ -16,8 +17,8 @@ impl Producer {
         self.clients.iter().any(|client| client.is_open(id))
     }
 
-    /// Returns the connection on which a produce attempt is in flight, or `None` if the attempt no longer awaits a
-    /// response.
+    /// Returns the connection on which a produce attempt is in flight, or `None` if the attempt no
+    /// longer awaits a response.
     pub(crate) fn awaiting(&mut self, send: SendId, attempt: u32) -> Option<ConnectionId> {
         let index = send.0 as usize;
         let (_, id) = self
@@ -93,7 +94,8 @@ impl Producer {
         self.repair_sequences(index, Outcome::Refused(error), context);
     }
 
-    /// Fails every request on the connection that carried `request` (`NetworkClient.cancelInFlightRequests`).
+    /// Fails every request on the connection that carried `request`
+    /// (`NetworkClient.cancelInFlightRequests`).
     pub fn disconnected<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -152,7 +154,8 @@ impl Producer {
             return;
         };
 
-        // With acks=0, a disconnection does not fail any produce call, so it needs an event of its own to be visible.
+        // With acks=0, a disconnection does not fail any produce call, so it needs an event of its
+        // own to be visible.
         if self.calls[index].acks == Acks::None && !is_raw(context) {
             sink.event(|| {
                 (
@@ -263,8 +266,8 @@ impl Producer {
             sink.timer(call.expires_at, Timer::ProducerDeliveryTimeout { send });
         }
 
-        // `RecordAccumulator.reenqueue` restores the order only with idempotence. Without it each batch goes to the
-        // front, so batches that fail together are retried in reverse.
+        // `RecordAccumulator.reenqueue` restores the order only with idempotence. Without it each
+        // batch goes to the front, so batches that fail together are retried in reverse.
         let waiting = &mut self.client_of(index).waiting;
         let position = if sequenced {
             waiting.partition_point(|other| *other < index)
@@ -275,7 +278,8 @@ impl Producer {
     }
 }
 
-/// The wait after a failed attempt, without jitter. Since KIP-580 it doubles up to `retry.backoff.max.ms`.
+/// The wait after a failed attempt, without jitter. Since KIP-580 it doubles up to
+/// `retry.backoff.max.ms`.
 fn backoff(attempt: u32, context: &Context<'_>) -> Millis {
     let settings = context.settings;
     if !context.rules().exponential_backoff {

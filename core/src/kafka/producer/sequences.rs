@@ -1,5 +1,5 @@
-//! Sequence numbers of idempotent producers and their recovery after failures (`TransactionManager`; `kafka-rules.md`
-//! 4.3).
+//! Sequence numbers of idempotent producers and their recovery after failures
+//! (`TransactionManager`; `kafka-rules.md` 4.3).
 //!
 //! `index` is a position in `Producer::calls`, and `identity` one in `Producer::identities` and
 //! `Producer::sequences`. A batch's *stamp* is its producer id, epoch and first sequence number.
@@ -13,8 +13,8 @@ use crate::kafka::ids::{Offset, ProducerId};
 use crate::kafka::record::ProducerStamp;
 use crate::kafka::sink::Sink;
 
-/// The increment used to derive a fresh producer id from an old one. It exceeds the number of producers in any
-/// scenario, so ids cannot collide.
+/// The increment used to derive a fresh producer id from an old one. It exceeds the number of
+/// producers in any scenario, so ids cannot collide.
 const ID_BLOCK: u64 = 10_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -23,8 +23,8 @@ pub(super) struct SequenceState {
     acked_sequence: u32,
     /// The offset after the last acknowledged record.
     acked_offset: Offset,
-    /// Set when a batch expires during its retries, so the producer cannot tell whether it was written. Holds the
-    /// sequence number that follows that batch.
+    /// Set when a batch expires during its retries, so the producer cannot tell whether it was
+    /// written. Holds the sequence number that follows that batch.
     unresolved: Option<u32>,
     /// The error of a failed transactional send.
     failure: Option<KafkaError>,
@@ -47,9 +47,9 @@ impl Producer {
         &mut self.identities[index]
     }
 
-    /// Looks up the producer that manages the sequence numbers of produce call `index`. Returns its index in
-    /// `identities` and the batch's producer fields, or `None` if the call is not idempotent or is a standalone
-    /// request.
+    /// Looks up the producer that manages the sequence numbers of produce call `index`. Returns its
+    /// index in `identities` and the batch's producer fields, or `None` if the call is not
+    /// idempotent or is a standalone request.
     fn managed(&self, index: usize) -> Option<(usize, ProducerStamp)> {
         let call = &self.calls[index];
         if call.standalone {
@@ -75,8 +75,8 @@ impl Producer {
         }
     }
 
-    /// Assigns sequence numbers to a batch ahead of sending, after doing so for its producer's earlier incomplete
-    /// batches. A scenario can then send an exact duplicate of the batch.
+    /// Assigns sequence numbers to a batch ahead of sending, after doing so for its producer's
+    /// earlier incomplete batches. A scenario can then send an exact duplicate of the batch.
     pub(crate) fn assign_sequences_through(&mut self, index: usize) {
         for earlier in self.open_from..index {
             if self.calls[earlier].is_open()
@@ -88,8 +88,9 @@ impl Producer {
         self.assign_sequence(index);
     }
 
-    /// Whether a batch must wait for an earlier one. Retries are sent one at a time, and new batches wait while an
-    /// expired batch's outcome is unknown (`RecordAccumulator.shouldStopDrainBatchesForPartition`).
+    /// Whether a batch must wait for an earlier one. Retries are sent one at a time, and new
+    /// batches wait while an expired batch's outcome is unknown
+    /// (`RecordAccumulator.shouldStopDrainBatchesForPartition`).
     pub(super) fn awaits_earlier_batch(&self, index: usize) -> bool {
         let Some((identity, _)) = self.managed(index) else {
             return false;
@@ -106,8 +107,8 @@ impl Producer {
         first.is_some_and(|first| first.send != call.send)
     }
 
-    /// Whether the batch has no producer id, or still carries its producer's current one. A batch whose producer has
-    /// since received a new id is not retried.
+    /// Whether the batch has no producer id, or still carries its producer's current one. A batch
+    /// whose producer has since received a new id is not retried.
     pub(super) fn has_current_id(&self, call: &Call) -> bool {
         call.identity
             .zip(call.batch.producer)
@@ -144,8 +145,9 @@ impl Producer {
         self.sequences[identity].failure.get_or_insert(error);
     }
 
-    /// Returns the rule that allows retrying a batch after `error`, or `None` if the error is final (`canRetry`).
-    /// Restarts the sequence numbers or bumps the producer epoch if the retry requires it.
+    /// Returns the rule that allows retrying a batch after `error`, or `None` if the error is final
+    /// (`canRetry`). Restarts the sequence numbers or bumps the producer epoch if the retry
+    /// requires it.
     pub(super) fn recover(
         &mut self,
         index: usize,
@@ -189,8 +191,9 @@ impl Producer {
         Some(Rule::ProducerEpochBump)
     }
 
-    /// Closes the gap that a failed batch leaves in the sequence numbers (`handleFailedBatch`). Kafka does so after a
-    /// sequence error, and whenever the batch had retries left, as when its error arrives at the delivery deadline.
+    /// Closes the gap that a failed batch leaves in the sequence numbers (`handleFailedBatch`).
+    /// Kafka does so after a sequence error, and whenever the batch had retries left, as when its
+    /// error arrives at the delivery deadline.
     pub(super) fn repair_sequences(
         &mut self,
         index: usize,
@@ -205,7 +208,8 @@ impl Producer {
             return;
         };
 
-        // In Kafka, `UnknownProducerIdException` extends `OutOfOrderSequenceException`, so both are handled alike.
+        // In Kafka, `UnknownProducerIdException` extends `OutOfOrderSequenceException`, so both are
+        // handled alike.
         let is_sequence_error = matches!(
             outcome,
             Outcome::Refused(KafkaError::OutOfOrderSequenceNumber | KafkaError::UnknownProducerId)
@@ -218,8 +222,8 @@ impl Producer {
         }
     }
 
-    /// Gives a failed batch's sequence numbers to the batches behind it, as clients did before KIP-360
-    /// (`adjustSequencesDueToFailedBatch`).
+    /// Gives a failed batch's sequence numbers to the batches behind it, as clients did before
+    /// KIP-360 (`adjustSequencesDueToFailedBatch`).
     fn reuse_sequences(&mut self, failed: usize, identity: usize) {
         let count = u32::try_from(self.calls[failed].batch.count).unwrap_or(u32::MAX);
         let next = &mut self.identities[identity].next_sequence;
@@ -251,8 +255,9 @@ impl Producer {
         }
     }
 
-    /// Gives a producer a new epoch or id after one of its batches expired, unless a later acknowledgement proves that
-    /// the batch was written (`maybeResolveSequences`). Waits until all its sent batches are complete.
+    /// Gives a producer a new epoch or id after one of its batches expired, unless a later
+    /// acknowledgement proves that the batch was written (`maybeResolveSequences`). Waits until all
+    /// its sent batches are complete.
     pub(super) fn resolve_sequences(&mut self, context: &Context<'_>) {
         for identity in 0..self.sequences.len() {
             if self.sequences[identity].unresolved.is_none()
@@ -280,7 +285,8 @@ impl Producer {
         }
     }
 
-    /// Reassigns the sequence numbers of a producer's incomplete batches, starting at 0 (`startSequencesAtBeginning`).
+    /// Reassigns the sequence numbers of a producer's incomplete batches, starting at 0
+    /// (`startSequencesAtBeginning`).
     fn renumber(&mut self, identity: usize) {
         self.identities[identity].next_sequence = 0;
         self.sequences[identity].acked_sequence = 0;
@@ -298,17 +304,20 @@ impl Producer {
         }
     }
 
-    /// Reuses the producer id of transaction `previous` for transaction `next`. Both arguments are indexes into `identities`.
-    /// `is_fenced` means that the end marker of `previous` bumped the epoch.
+    /// Reuses the producer id of transaction `previous` for transaction `next`. Both arguments are
+    /// indexes into `identities`. `is_fenced` means that the end marker of `previous` bumped the
+    /// epoch.
     pub(crate) fn inherit_producer_id(&mut self, previous: usize, next: usize, is_fenced: bool) {
-        // With `producer.metadata=fresh`, `next` may already have sent a batch under its own id, and must then keep that id.
+        // With `producer.metadata=fresh`, `next` may already have sent a batch under its own id,
+        // and must then keep that id.
         if self.identities[next].next_sequence != 0 {
             return;
         }
 
         let mut identity = self.identities[previous];
         let state = &self.sequences[previous];
-        // A failed or unacknowledged batch may leave a gap in the sequence, so it also requires a new epoch (KIP-360).
+        // A failed or unacknowledged batch may leave a gap in the sequence, so it also requires a
+        // new epoch (KIP-360).
         if is_fenced || state.failure.is_some() || state.acked_sequence != identity.next_sequence {
             identity.epoch = identity.epoch.saturating_add(1);
             identity.next_sequence = 0;
@@ -324,12 +333,14 @@ impl Producer {
         self.sequences.get(identity)?.failure
     }
 
-    /// Blocks or unblocks the sending of a transactional producer's new batches. Returns whether the state changed.
+    /// Blocks or unblocks the sending of a transactional producer's new batches. Returns whether
+    /// the state changed.
     pub(crate) fn set_blocked(&mut self, identity: usize, blocked: bool) -> bool {
         std::mem::replace(&mut self.sequences[identity].blocked, blocked) != blocked
     }
 
-    /// Fails a transaction's batches that were never sent (`RecordAccumulator.abortUndrainedBatches`).
+    /// Fails a transaction's batches that were never sent
+    /// (`RecordAccumulator.abortUndrainedBatches`).
     pub(crate) fn abort_unsent<S: Sink>(
         &mut self,
         identity: usize,

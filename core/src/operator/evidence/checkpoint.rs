@@ -1,4 +1,5 @@
-//! Parses Kafka's checkpoint files (`CheckpointFile`), which hold a version, an entry count and then the entries.
+//! Parses Kafka's checkpoint files (`CheckpointFile`), which hold a version, an entry count and
+//! then the entries.
 
 use super::{ReadError, read_error};
 use crate::kafka::ids::{LeaderEpoch, Offset};

@@ -1,5 +1,5 @@
-//! Parses `kafka-topics.sh --describe` lines of any version. The `Name: value` fields are separated by tabs, or by
-//! spaces when copied from a web page.
+//! Parses `kafka-topics.sh --describe` lines of any version. The `Name: value` fields are separated
+//! by tabs, or by spaces when copied from a web page.
 
 use super::{ReadError, read_error};
 use crate::kafka::ids::{BrokerId, BrokerSet};
@@ -225,8 +225,8 @@ fn fields<'a>(
     for &name in names {
         for (start, _) in line.match_indices(name) {
             let end = start + name.len();
-            // Match a field name only as a whole word followed by a colon, so that `Topic` is not found in `TopicId`,
-            // nor `Replicas` in `Adding Replicas`.
+            // Match a field name only as a whole word followed by a colon, so that `Topic` is not
+            // found in `TopicId`, nor `Replicas` in `Adding Replicas`.
             let before = line[..start].chars().next_back();
             let whole = before.is_none_or(char::is_whitespace) && line[end..].starts_with(':');
             let inner = ["Adding ", "Removing "]

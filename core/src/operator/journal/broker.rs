@@ -1,4 +1,5 @@
-//! Generates a broker's log lines (Kafka's `Partition`, `ReplicaFetcherThread`, `UnifiedLog` and state-change loggers).
+//! Generates a broker's log lines (Kafka's `Partition`, `ReplicaFetcherThread`, `UnifiedLog` and
+//! state-change loggers).
 //!
 //! An event is logged before it is applied to the journal's state, so `self.brokers` still shows
 //! each broker as it was before the event.
@@ -99,8 +100,8 @@ impl Journal {
             self.write(Origin::Broker(broker), Level::Info, STATE, message);
         }
 
-        // Kafka logs the leader's state-change line before changing role, so "(under-min-isr)" can appear in it only if
-        // the broker was already the leader.
+        // Kafka logs the leader's state-change line before changing role, so "(under-min-isr)" can
+        // appear in it only if the broker was already the leader.
         let under = was_leader && self.is_under_min(isr);
         let note = if under { "(under-min-isr)" } else { "" };
         let message = match version {
@@ -179,7 +180,8 @@ impl Journal {
         }
     }
 
-    /// Writes the log line that Kafka's `AbstractFetcherThread.maybeTruncateToEpochEndOffsets` prints.
+    /// Writes the log line that Kafka's `AbstractFetcherThread.maybeTruncateToEpochEndOffsets`
+    /// prints.
     fn diverged(
         &mut self,
         broker: BrokerId,
@@ -187,8 +189,8 @@ impl Journal {
         end: Option<Offset>,
         cut: Offset,
     ) {
-        // Before 2.8 the fetcher's message had different wording, so it is omitted. Those releases show only the
-        // message of `Log.truncateTo`.
+        // Before 2.8 the fetcher's message had different wording, so it is omitted. Those releases
+        // show only the message of `Log.truncateTo`.
         if self.settings.rules.truncation != Truncation::InFetch {
             return;
         }
@@ -241,7 +243,8 @@ impl Journal {
         }
     }
 
-    /// Writes the warning that Kafka's `UnifiedLog.updateHighWatermarkMetadata` logs when the HW decreases.
+    /// Writes the warning that Kafka's `UnifiedLog.updateHighWatermarkMetadata` logs when the HW
+    /// decreases.
     fn hw_went_down(&mut self, broker: BrokerId, from: Offset, to: Offset) {
         if self.version() < Version::V2_8 {
             return;
@@ -264,7 +267,8 @@ impl Journal {
         self.write(Origin::Broker(broker), Level::Warn, logger, message);
     }
 
-    /// Writes the log line that Kafka's `Partition.maybeShrinkIsr` or, before 2.8, `Partition.expandIsr` prints.
+    /// Writes the log line that Kafka's `Partition.maybeShrinkIsr` or, before 2.8,
+    /// `Partition.expandIsr` prints.
     fn isr_proposed(
         &mut self,
         leader: BrokerId,

@@ -1,5 +1,5 @@
-//! The KRaft controller's log lines (`ReplicationControlManager`, `ClusterControlManager`, `BrokerHeartbeatManager`).
-//! ZooKeeper controller lines are not generated.
+//! The KRaft controller's log lines (`ReplicationControlManager`, `ClusterControlManager`,
+//! `BrokerHeartbeatManager`). ZooKeeper controller lines are not generated.
 
 use super::{Journal, Registration};
 use crate::kafka::event::{ChangeReason, Event, EventKind};
@@ -20,17 +20,19 @@ const HEARTBEATS: &str = "org.apache.kafka.controller.BrokerHeartbeatManager";
 /// The fields of a `BrokerRegistrationChangeRecord`.
 #[derive(Clone, Copy)]
 struct Change {
-    /// The change to the broker's fencing: 1 if it is fenced, -1 if it is unfenced, 0 for no change.
+    /// The change to the broker's fencing: 1 if it is fenced, -1 if it is unfenced, 0 for no
+    /// change.
     fenced: i8,
     /// Whether the record marks the broker as being in controlled shutdown.
     shutdown: bool,
-    /// Whether the record includes an empty `cordonedLogDirs` list, as it does after a broker's first heartbeat.
+    /// Whether the record includes an empty `cordonedLogDirs` list, as it does after a broker's
+    /// first heartbeat.
     cordoned: bool,
 }
 
 impl Journal {
-    /// Writes the log line for the topic's creation. `created` is false if the topic existed before the run; the line
-    /// then appears only when a restarted controller replays the metadata log.
+    /// Writes the log line for the topic's creation. `created` is false if the topic existed before
+    /// the run; the line then appears only when a restarted controller replays the metadata log.
     pub(super) fn log_creation(&mut self, created: bool) {
         if !self.kraft() {
             return;
@@ -43,8 +45,8 @@ impl Journal {
                 self.registration_changed(id, change);
             }
         }
-        // The brokers registered before the run began, so these lines appear only when a restarted controller replays
-        // its log.
+        // The brokers registered before the run began, so these lines appear only when a restarted
+        // controller replays its log.
         self.lines.truncate(before);
 
         let message = self.creation_message();
@@ -162,8 +164,8 @@ impl Journal {
                 REPLICATION,
                 "handleBrokerUnfenced: changing 1 partition(s)".to_owned(),
             ),
-            // In the metadata log, the partition change comes before the broker's registration record, so the
-            // registration's offset increases by one.
+            // In the metadata log, the partition change comes before the broker's registration
+            // record, so the registration's offset increases by one.
             ChangeReason::Registered { broker, .. } => {
                 if let Some(known) = self.registrations.get_mut(&broker) {
                     known.record = known.record.saturating_add(1);
@@ -185,8 +187,8 @@ impl Journal {
         }
     }
 
-    /// Formats the log line that Kafka's `ReplicationControlManager.replay(PartitionRecord)` prints for a new
-    /// partition.
+    /// Formats the log line that Kafka's `ReplicationControlManager.replay(PartitionRecord)` prints
+    /// for a new partition.
     fn creation_message(&self) -> String {
         let partition = &self.partition;
         let replicas = java_list(&joined(&partition.replicas));

@@ -11,8 +11,8 @@ use crate::sim::MessageRecord;
 /// The counters behind the JMX metrics, accumulated over a run.
 #[derive(Clone, Debug, Default)]
 pub struct Counts {
-    /// The number of unclean elections, including elections of the last known leader. As in Kafka's `TopicDelta`, an
-    /// election counts as unclean if it leaves the partition RECOVERING.
+    /// The number of unclean elections, including elections of the last known leader. As in Kafka's
+    /// `TopicDelta`, an election counts as unclean if it leaves the partition RECOVERING.
     pub unclean: u64,
     /// The number of elections that chose a leader from the ELR.
     pub from_elr: u64,
@@ -28,12 +28,14 @@ pub struct BrokerCounts {
     pub isr: IsrMetrics,
     /// The number of produce requests that timed out while waiting for replication.
     pub produce_expired: u64,
-    /// The number of follower fetches that waited at this broker until their maximum wait time expired.
+    /// The number of follower fetches that waited at this broker until their maximum wait time
+    /// expired.
     pub follower_fetch_expired: u64,
-    /// The number of consumer fetches that waited at this broker until their maximum wait time expired.
+    /// The number of consumer fetches that waited at this broker until their maximum wait time
+    /// expired.
     pub consumer_fetch_expired: u64,
-    /// The leader that this follower last fetched from, and how many records the follower is behind the HW in that
-    /// leader's response.
+    /// The leader that this follower last fetched from, and how many records the follower is behind
+    /// the HW in that leader's response.
     pub lag: Option<(BrokerId, u64)>,
 }
 

@@ -1,4 +1,5 @@
-//! The settings that a script names. They keep their values when a change of settings alters the defaults.
+//! The settings that a script names. They keep their values when a change of settings alters the
+//! defaults.
 //!
 //! For example, with `version=2.8 defaults=kafka`, `acks` is 1 whether or not the script says so.
 //! After a change to 3.0 it stays 1 if the script names it, and becomes `all` otherwise.
@@ -23,14 +24,16 @@ const SET_BY_CLIENT: [&str; 7] = [
     "retry.backoff.max.ms",
 ];
 
-/// The settings that only some releases have, so that any client's default for them depends on the release.
+/// The settings that only some releases have, so that any client's default for them depends on the
+/// release.
 const LACKING_IN_OLD_RELEASES: [&str; 3] = [
     "enable.idempotence",
     "delivery.timeout.ms",
     "retry.backoff.max.ms",
 ];
 
-/// The settings whose Kafka default depends on the release, the controller or idempotence (`Settings::baseline`).
+/// The settings whose Kafka default depends on the release, the controller or idempotence
+/// (`Settings::baseline`).
 const SET_BY_RELEASE: [&str; 9] = [
     "acks",
     "retries",
@@ -47,13 +50,15 @@ const SET_BY_RELEASE: [&str; 9] = [
 const OF_BROKERS: [&str; 3] = ["brokers", "broker.rack", "consumer.reads.from"];
 
 impl ScriptSetup {
-    /// Builds the setup that a script's `set` lines describe. Valid pairs are applied even if others are invalid.
+    /// Builds the setup that a script's `set` lines describe. Valid pairs are applied even if
+    /// others are invalid.
     pub fn read(pairs: &[(&str, &str)]) -> (ScriptSetup, SettingErrors) {
         let mut setup = ScriptSetup::default();
         let errors = setup.apply(pairs).err().unwrap_or_default();
         let given = canonical_names(pairs);
 
-        // Under Kafka's defaults, idempotence changes the defaults of `acks` and `retries` only in the Java client.
+        // Under Kafka's defaults, idempotence changes the defaults of `acks` and `retries` only in
+        // the Java client.
         if let Some(client) = setup.client.filter(|client| *client != Client::Java) {
             let own = client.defaults(setup.settings.release());
             if !given.contains(&"acks") {
@@ -89,7 +94,8 @@ impl ScriptSetup {
         Err(errors)
     }
 
-    /// Returns the pairs to print: the named settings, without those that equal a default that no later change can alter.
+    /// Returns the pairs to print: the named settings, without those that equal a default that no
+    /// later change can alter.
     pub fn entries(&self) -> Entries {
         let mut entries = self.named.clone();
         if !entries.iter().all(|(name, _)| self.default_can_move(name)) {
@@ -104,8 +110,8 @@ impl ScriptSetup {
         entries
     }
 
-    /// Recomputes the named settings after the values were set directly. A value counts as named if it differs from its
-    /// default, or if `is_named` accepts its name.
+    /// Recomputes the named settings after the values were set directly. A value counts as named if
+    /// it differs from its default, or if `is_named` accepts its name.
     pub(super) fn infer_named(&mut self, is_named: impl Fn(&str) -> bool) {
         let reproduces = |entries: &Entries| {
             let pairs: Vec<_> = as_pairs(entries).collect();
@@ -128,7 +134,8 @@ impl ScriptSetup {
         );
     }
 
-    /// Lists the current values of the settings that `is_wanted` accepts, in canonical order, and then `client`.
+    /// Lists the current values of the settings that `is_wanted` accepts, in canonical order, and
+    /// then `client`.
     fn entries_where(&self, is_wanted: impl Fn(&str) -> bool, client: Option<Client>) -> Entries {
         let wanted = names::ALL.iter().filter(|setting| is_wanted(setting.name));
         wanted
@@ -181,8 +188,9 @@ impl ScriptSetup {
         kept
     }
 
-    /// Returns the current settings with the replicas and brokers of `changed`, and without the racks of removed brokers.
-    /// With `keeps_brokers`, the current brokers stay too, unless that makes too many.
+    /// Returns the current settings with the replicas and brokers of `changed`, and without the
+    /// racks of removed brokers. With `keeps_brokers`, the current brokers stay too, unless that
+    /// makes too many.
     fn with_cluster_of(&self, changed: Settings, keeps_brokers: bool) -> Settings {
         let mut brokers = changed.brokers.clone();
         if keeps_brokers {

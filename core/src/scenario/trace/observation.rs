@@ -49,7 +49,8 @@ pub enum Ack {
     NoLeader,
 }
 
-/// The observed state of a cluster: either all values, or only those that changed since the previous observation.
+/// The observed state of a cluster: either all values, or only those that changed since the
+/// previous observation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Observation {
     /// The leader according to the controller. `Some(None)` means that there is none.
@@ -160,7 +161,8 @@ impl Observation {
 pub struct Known {
     /// The latest observed values. Those listed in `unknown` are stale.
     pub state: Observation,
-    /// The names of the values that are not known at this step, in the form of [`Observation::names`].
+    /// The names of the values that are not known at this step, in the form of
+    /// [`Observation::names`].
     pub unknown: BTreeSet<String>,
 }
 
@@ -174,7 +176,8 @@ impl Known {
         }
     }
 
-    /// Merges a step's observation into the state. The HWs of the brokers in `hw_not_recorded` stay unknown.
+    /// Merges a step's observation into the state. The HWs of the brokers in `hw_not_recorded` stay
+    /// unknown.
     pub fn after(&mut self, trace: &super::Trace, step: &TraceStep) {
         self.state.merge(&step.observed);
         for name in step.observed.names() {

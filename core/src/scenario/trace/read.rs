@@ -32,7 +32,8 @@ const CONFIG_KEYS: &[(&str, &str)] = &[
     ("fetch", "fetch"),
 ];
 
-/// Reads the file of a recording and converts every step. An unknown key, step or value is an error with its position.
+/// Reads the file of a recording and converts every step. An unknown key, step or value is an error
+/// with its position.
 pub fn read(text: &str) -> Result<Trace, Vec<ScriptError>> {
     document(text, MAX_BYTES, |root| {
         let trace = read_trace(root).map_err(|error| vec![error])?;
@@ -119,7 +120,8 @@ fn read_trace(root: &Item<'_>) -> Read<Trace> {
     })
 }
 
-/// Builds a recording's settings from the recorder's fixed settings, the Kafka version and the file's `config`.
+/// Builds a recording's settings from the recorder's fixed settings, the Kafka version and the
+/// file's `config`.
 fn read_settings(root: &Item<'_>, kafka: &Item<'_>, start: &Observation) -> Read<Settings> {
     let mut settings = Settings {
         heartbeat_interval: Millis(500),
@@ -166,9 +168,11 @@ fn read_settings(root: &Item<'_>, kafka: &Item<'_>, start: &Observation) -> Read
     Ok(settings)
 }
 
-/// Sets the scenario's `acks` to the weakest value that any send uses, and removes that value from those sends.
+/// Sets the scenario's `acks` to the weakest value that any send uses, and removes that value from
+/// those sends.
 ///
-/// A recording gives `acks` with every send, so changing the setting would otherwise have no effect.
+/// A recording gives `acks` with every send, so changing the setting would otherwise have no
+/// effect.
 fn acks_as_setting(settings: &mut Settings, steps: &mut [TraceStep]) {
     let acks_of = |action: &Action| match action {
         Action::Produce(produce) => produce.acks,
@@ -188,8 +192,8 @@ fn acks_as_setting(settings: &mut Settings, steps: &mut [TraceStep]) {
     settings.acks = weakest;
     for action in steps.iter_mut().flat_map(|step| &mut step.actions) {
         if let Action::Produce(produce) = action {
-            // Retries and transactional sends may need their explicit `acks`: without it a retry inherits the first
-            // attempt's value, and a transaction allows only `acks=all`.
+            // Retries and transactional sends may need their explicit `acks`: without it a retry
+            // inherits the first attempt's value, and a transaction allows only `acks=all`.
             let is_weak_retry = produce.retry_of.is_some() && weakest != Acks::All;
             let keeps = is_weak_retry || produce.transactional;
             produce.acks = produce.acks.filter(|acks| *acks != weakest || keeps);

@@ -1,4 +1,5 @@
-//! Reads a recording made by `cargo xtask record`: a script and the cluster state observed after each step.
+//! Reads a recording made by `cargo xtask record`: a script and the cluster state observed after
+//! each step.
 
 use super::values::{error_name, observation};
 use super::{StepResult, Trace, TraceStep};
@@ -27,7 +28,8 @@ pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
             .transpose()?
             .unwrap_or_default();
 
-        // In this format each observation lists the whole state, so a missing value is unknown rather than unchanged.
+        // In this format each observation lists the whole state, so a missing value is unknown
+        // rather than unchanged.
         let present: std::collections::BTreeSet<String> = observed.names().into_iter().collect();
         let mut varies = steps
             .last()

@@ -109,8 +109,8 @@ pub(super) fn read_step(item: &Item<'_>) -> Read<TraceStep> {
     })
 }
 
-/// Lists the names of the observed values that are `null`, which means unknown from this step on. For example, before
-/// Kafka 3.0 the ISR is not recorded while there is no leader.
+/// Lists the names of the observed values that are `null`, which means unknown from this step on.
+/// For example, before Kafka 3.0 the ISR is not recorded while there is no leader.
 fn not_recorded(observed: &Item<'_>) -> Read<Vec<String>> {
     let entries = observed.entries()?.into_iter();
     let names = entries.filter(|(_, item)| item.value.is_null());
@@ -178,7 +178,8 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
             broker: broker()?,
             keep: offset(&item.required_field("keep_leo")?)?,
         },
-        // A recorded `fence` step does not force fencing. It waits for the broker's session to expire.
+        // A recorded `fence` step does not force fencing. It waits for the broker's session to
+        // expire.
         "fence" => Action::AwaitFenced(broker()?),
         "start" => Action::Start {
             broker: broker()?,

@@ -1,4 +1,5 @@
-//! Parses the JSON values that all recordings of real clusters share: brokers, offsets, logs and cluster states.
+//! Parses the JSON values that all recordings of real clusters share: brokers, offsets, logs and
+//! cluster states.
 
 use std::collections::BTreeMap;
 
@@ -180,7 +181,8 @@ fn epochs(item: &Item<'_>) -> Read<Vec<(LeaderEpoch, Offset)>> {
     item.list()?.iter().map(entry).collect()
 }
 
-/// Reads a list of log entries. Each is a record name such as `m1`, or `marker`, with an optional `@epoch`.
+/// Reads a list of log entries. Each is a record name such as `m1`, or `marker`, with an optional
+/// `@epoch`.
 pub(super) fn entries(item: &Item<'_>) -> Read<Vec<LogEntry>> {
     item.list()?.iter().map(entry).collect()
 }

@@ -34,7 +34,8 @@ pub struct Outage {
     pub kind: OutageKind,
     /// The outage's start, end and causes.
     pub wait: Wait,
-    /// Whether the outage blocks this run's writes. Being below min ISR does so only if the run uses `acks=all`.
+    /// Whether the outage blocks this run's writes. Being below min ISR does so only if the run
+    /// uses `acks=all`.
     pub stops_writes: bool,
 }
 

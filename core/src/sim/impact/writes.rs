@@ -1,4 +1,5 @@
-//! Measures how long each record waits for its send to complete, and how long it stays unreadable after its append.
+//! Measures how long each record waits for its send to complete, and how long it stays unreadable
+//! after its append.
 
 use crate::kafka::event::{Event, EventKind, Outcome};
 use crate::kafka::ids::{BrokerId, Millis, SendId};
@@ -9,7 +10,8 @@ use crate::sim::run::Run;
 use crate::sim::verdict::{AppendFact, RecordVerdict, Verdict};
 use core::ops::Range;
 
-/// The result that the application receives for a send. Errors that the client retried are not results.
+/// The result that the application receives for a send. Errors that the client retried are not
+/// results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Delivery {
@@ -38,7 +40,8 @@ impl Delivery {
     }
 }
 
-/// Consecutive records of one send that waited equally long for the same reasons. This is usually the whole batch.
+/// Consecutive records of one send that waited equally long for the same reasons. This is usually
+/// the whole batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Write {
@@ -52,14 +55,16 @@ pub struct Write {
     pub attempts: u32,
     /// The wait from the produce call to its result. `None` if the records were sent with `acks=0`.
     pub ack: Option<Wait>,
-    /// The wait from the first append until the consumer may read the records. `None` if they were never appended.
+    /// The wait from the first append until the consumer may read the records. `None` if they were
+    /// never appended.
     pub hidden: Option<Wait>,
     /// Whether the records belong to an aborted transaction.
     pub aborted: bool,
 }
 
 impl Write {
-    /// When the records were aborted or dropped from the log, if that happened before they became readable.
+    /// When the records were aborted or dropped from the log, if that happened before they became
+    /// readable.
     pub fn discarded_at(&self) -> Option<Millis> {
         let last = self.hidden.as_ref()?.holds.last()?;
         (last.end.is_none() && matches!(last.by, Blocker::NotInLog | Blocker::Aborted))
@@ -67,7 +72,8 @@ impl Write {
     }
 }
 
-/// Where an unfinished send is waiting, such as in the producer's queue, on the network or at a broker.
+/// Where an unfinished send is waiting, such as in the producer's queue, on the network or at a
+/// broker.
 #[derive(Clone, Copy, PartialEq)]
 enum Stage {
     InProducer,
@@ -157,7 +163,8 @@ impl SendProgress {
     }
 }
 
-/// Extends `wait` to `end`. The reason for each added interval comes from `series`, or is `fallback` if it has none.
+/// Extends `wait` to `end`. The reason for each added interval comes from `series`, or is
+/// `fallback` if it has none.
 fn extend_from(wait: &mut Wait, series: &Series<Option<Blocker>>, end: Millis, fallback: &Blocker) {
     for (blocker, until) in series.between(wait.reached(), end) {
         wait.extend(until, blocker.as_ref().unwrap_or(fallback));
@@ -231,8 +238,9 @@ pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
     writes
 }
 
-/// Returns when the coordinator decided the abort that covers the record, if any. The abort can belong to a later
-/// transaction: if a transaction's marker is lost, the producer's next marker commits or aborts its records.
+/// Returns when the coordinator decided the abort that covers the record, if any. The abort can
+/// belong to a later transaction: if a transaction's marker is lost, the producer's next marker
+/// commits or aborts its records.
 fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     let simulation = &run.last().simulation;
     let producer = &simulation.cluster.producer;
@@ -253,7 +261,8 @@ fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     run.event_by_id(decision).map(|event| event.at)
 }
 
-/// Whether the final leader's log marks the record as aborted. `None` if the record is missing or not yet below the LSO.
+/// Whether the final leader's log marks the record as aborted. `None` if the record is missing or
+/// not yet below the LSO.
 fn is_aborted_in_log(run: &Run, record: &RecordVerdict) -> Option<bool> {
     let log = &run.last().cluster().acting_leader()?.log;
     let append = record.appended.last()?;

@@ -1,4 +1,5 @@
-//! The names and fields of all events and messages. Exhaustive patterns make an omission a compile error.
+//! The names and fields of all events and messages. Exhaustive patterns make an omission a compile
+//! error.
 
 use crate::kafka::event::EventKind;
 use crate::kafka::message::{self, Body};

@@ -87,7 +87,8 @@ pub mod latest {
     }
 }
 
-/// Serializes a unit variant as `{}`, so that every event and message has a `fields` object in the JSON.
+/// Serializes a unit variant as `{}`, so that every event and message has a `fields` object in the
+/// JSON.
 pub mod empty {
     use serde::ser::{SerializeMap, Serializer};
 

@@ -8,9 +8,11 @@ use super::report::{ComparedValue, Omission, StepReport};
 use crate::scenario::trace::{End, Known, LogEntry, Observation, Trace, TraceStep};
 use crate::sim::simulation::Simulation;
 
-/// Compares a simulation with the real cluster's `known` state after `step`, or at the start if `step` is `None`.
+/// Compares a simulation with the real cluster's `known` state after `step`, or at the start if
+/// `step` is `None`.
 ///
-/// The step's own result, such as an election's error code, is not part of the state and is not compared here.
+/// The step's own result, such as an election's error code, is not part of the state and is not
+/// compared here.
 pub fn compare_state(
     trace: &Trace,
     step: Option<&TraceStep>,
@@ -20,8 +22,9 @@ pub fn compare_state(
     let model = observe(simulation);
     let model_values = comparable_values(&model, &known.state);
 
-    // A recording with scheduled step times stores the full state, or nothing if the state was not read after a step.
-    // Other recordings store only changes, so there an empty observation means that nothing changed.
+    // A recording with scheduled step times stores the full state, or nothing if the state was not
+    // read after a step. Other recordings store only changes, so there an empty observation means
+    // that nothing changed.
     let observed = trace.schedule.is_empty()
         || step.is_none_or(|step| step.observed != Observation::default());
     let why_unknown = |name: &String| {
@@ -95,8 +98,8 @@ fn comparable_values(model: &Observation, recorded: &Observation) -> BTreeMap<St
     values
 }
 
-/// Clears the leader epoch of each `log` entry whose `recorded` counterpart has none. Recordings of ZooKeeper clusters
-/// never include these epochs.
+/// Clears the leader epoch of each `log` entry whose `recorded` counterpart has none. Recordings of
+/// ZooKeeper clusters never include these epochs.
 pub(super) fn drop_unrecorded_epochs(log: &mut [LogEntry], recorded: &[LogEntry]) {
     for (entry, recorded) in log.iter_mut().zip(recorded) {
         entry.epoch = recorded.epoch.and(entry.epoch);

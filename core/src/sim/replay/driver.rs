@@ -11,14 +11,16 @@ use crate::sim::{Recorder, Simulation};
 /// A callback that receives every simulation state of a replay, along with all events so far.
 pub(super) type Observe<'a> = dyn FnMut(&Simulation, &[Event]) + 'a;
 
-/// A callback for each state that is compared with the recording. It gets the step's index, or `None` at the start.
+/// A callback for each state that is compared with the recording. It gets the step's index, or
+/// `None` at the start.
 pub(super) type Watch<'a> = dyn FnMut(Option<u64>, &Simulation, &Recorder) + 'a;
 
 /// A simulation that passes each of its states to a callback.
 pub(super) struct Driver<'a> {
     pub simulation: Simulation,
     pub recorder: Recorder,
-    /// The order in which to fence brokers whose sessions expire together. If it is empty, the lowest id goes first.
+    /// The order in which to fence brokers whose sessions expire together. If it is empty, the
+    /// lowest id goes first.
     pub expiry_order: &'a [BrokerId],
     observe: &'a mut Observe<'a>,
 }
@@ -65,12 +67,14 @@ impl<'a> Driver<'a> {
         }
     }
 
-    /// Runs until only idle polling and heartbeats have occurred for the duration of the `settle` setting.
+    /// Runs until only idle polling and heartbeats have occurred for the duration of the `settle`
+    /// setting.
     pub fn settle(&mut self) {
         self.settle_for(self.simulation.cluster.settings.settle);
     }
 
-    /// Runs until all steps have finished and only idle polling and heartbeats have occurred for the duration `quiet`.
+    /// Runs until all steps have finished and only idle polling and heartbeats have occurred for
+    /// the duration `quiet`.
     pub fn settle_for(&mut self, quiet: Millis) {
         // Limit the wait, because some clusters never become quiet.
         let limit = self.simulation.now.plus(AWAIT_LIMIT).plus(AWAIT_LIMIT);

@@ -1,7 +1,8 @@
 //! The order in which brokers are fenced when their sessions expire at the same time.
 //!
-//! Kafka fences the broker with the oldest heartbeat first, and a recording does not show which that was. In the model,
-//! brokers send their heartbeats at the same instants, and the lowest id is fenced first.
+//! Kafka fences the broker with the oldest heartbeat first, and a recording does not show which
+//! that was. In the model, brokers send their heartbeats at the same instants, and the lowest id is
+//! fenced first.
 
 use crate::kafka::event::EventKind;
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
@@ -10,8 +11,8 @@ use crate::sim::{Run, Simulation};
 /// Enough for a replay to try every order of four brokers (4! = 24).
 const MAX_EXPIRY_ORDERS: usize = 24;
 
-/// Returns the other orders in which to fence brokers whose sessions expire together in `run`. If brokers 1 and 2 tie,
-/// the result is `[[2, 1]]`: the default order, lowest id first, is left out.
+/// Returns the other orders in which to fence brokers whose sessions expire together in `run`. If
+/// brokers 1 and 2 tie, the result is `[[2, 1]]`: the default order, lowest id first, is left out.
 pub(super) fn alternative_orders(run: &Run) -> Vec<Vec<BrokerId>> {
     let expiries: Vec<_> = run
         .events
@@ -50,8 +51,8 @@ fn permutations(brokers: &BrokerSet) -> Vec<Vec<BrokerId>> {
         .collect()
 }
 
-/// Makes tied sessions expire in `order`, by moving the last heartbeat of the broker that should go first back by 1 ms.
-/// Only overdue heartbeats are moved.
+/// Makes tied sessions expire in `order`, by moving the last heartbeat of the broker that should go
+/// first back by 1 ms. Only overdue heartbeats are moved.
 pub(super) fn backdate_heartbeats(order: &[BrokerId], simulation: &mut Simulation) {
     let overdue = simulation
         .now

@@ -1,11 +1,13 @@
-//! Formats values as they are written in recordings of real clusters, such as `m1@0` for record 1 in leader epoch 0.
+//! Formats values as they are written in recordings of real clusters, such as `m1@0` for record 1
+//! in leader epoch 0.
 
 use crate::kafka::error::KafkaError;
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch};
 use crate::kafka::partition::Recovery;
 use crate::scenario::trace::{Ack, End, LogEntry, Observation, StepResult};
 
-/// A value that recordings contain. Different values have different text, so comparing the text compares the values.
+/// A value that recordings contain. Different values have different text, so comparing the text
+/// compares the values.
 pub(super) trait Notation {
     fn notation(&self) -> String;
 }

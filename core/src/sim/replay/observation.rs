@@ -1,4 +1,5 @@
-//! Converts a simulation's state to the format of a real cluster's recording, so that the two can be compared.
+//! Converts a simulation's state to the format of a real cluster's recording, so that the two can
+//! be compared.
 
 use crate::kafka::broker::Broker;
 use crate::kafka::context::Context;
@@ -80,7 +81,8 @@ pub fn observe(simulation: &Simulation) -> Observation {
     }
 }
 
-/// Converts an error to its name in the latest Kafka release, which is the name that recordings use.
+/// Converts an error to its name in the latest Kafka release, which is the name that recordings
+/// use.
 pub(super) fn as_recorded(error: KafkaError) -> KafkaError {
     if error.is_not_leader() {
         KafkaError::NotLeaderOrFollower
@@ -115,7 +117,8 @@ pub(super) fn ack(simulation: &Simulation, id: &str) -> Option<Ack> {
     })
 }
 
-/// The maximum number of records listed for one batch. A script's initial state can declare billions of records.
+/// The maximum number of records listed for one batch. A script's initial state can declare
+/// billions of records.
 const MAX_BATCH_ENTRIES: u64 = 10_000;
 
 /// Lists batches record by record. Records that were in the log before the run are numbered from 1.

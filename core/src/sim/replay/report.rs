@@ -32,7 +32,8 @@ pub struct StepReport {
     pub model: Observation,
 }
 
-/// One value as recorded on the real cluster and as computed by the model, both formatted as in recordings.
+/// One value as recorded on the real cluster and as computed by the model, both formatted as in
+/// recordings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ComparedValue {
@@ -56,10 +57,11 @@ pub enum Omission {
     HwNotRecorded,
     /// There was no leader to ask for the `read_committed` end offset.
     NoLeaderToAsk,
-    /// The value counts the fetches that a follower made before it stopped, and such counts are never compared.
+    /// The value counts the fetches that a follower made before it stopped, and such counts are
+    /// never compared.
     FetchCount,
-    /// The value is a record in the controller's metadata log. Only the state after each step is compared, not that
-    /// log.
+    /// The value is a record in the controller's metadata log. Only the state after each step is
+    /// compared, not that log.
     PartitionRecord,
 }
 
@@ -91,8 +93,8 @@ pub struct StepComparison {
 }
 
 impl Report {
-    /// Returns the order in which the replay fenced brokers whose sessions expired together, or `None` if it used the
-    /// simulator's default (lowest id first).
+    /// Returns the order in which the replay fenced brokers whose sessions expired together, or
+    /// `None` if it used the simulator's default (lowest id first).
     pub fn expiry_order(&self) -> Option<&[BrokerId]> {
         (!self.expiry_order.is_empty()).then_some(&self.expiry_order)
     }
@@ -170,7 +172,8 @@ impl Omission {
         Omission::PartitionRecord,
     ];
 
-    /// Returns an English phrase for the values that are left out of the comparison for this reason.
+    /// Returns an English phrase for the values that are left out of the comparison for this
+    /// reason.
     pub fn description(self) -> &'static str {
         match self {
             Omission::StepNotObserved => "values after a step at which the state was not read",

@@ -1,4 +1,5 @@
-//! Replays a recording of a timed script. Each step's resulting state is compared just before the next step begins.
+//! Replays a recording of a timed script. Each step's resulting state is compared just before the
+//! next step begins.
 
 use super::compare::compare_state;
 use super::driver::{Driver, Observe, Watch};
@@ -9,15 +10,16 @@ use crate::scenario::Scenario;
 use crate::scenario::trace::{Known, Trace};
 use crate::sim::{Run, run};
 
-/// Returns the step reports, and the order of fencing tied sessions that best fits the recording (empty for the default).
+/// Returns the step reports, and the order of fencing tied sessions that best fits the recording
+/// (empty for the default).
 pub(super) fn replay(
     trace: &Trace,
     scenario: &Scenario,
     observe: &mut Observe<'_>,
     watch: &mut Watch<'_>,
 ) -> (Vec<StepReport>, Vec<BrokerId>) {
-    // Run the whole script first, to learn when each step begins and what its final outcome is. A transaction's commit
-    // can still fail after later steps have begun.
+    // Run the whole script first, to learn when each step begins and what its final outcome is. A
+    // transaction's commit can still fail after later steps have begun.
     let run = run(scenario);
     let order = best_expiry_order(trace, &run);
     (

@@ -1,4 +1,5 @@
-//! Replays a recording whose steps have no scheduled times: the real cluster was left to settle after each step.
+//! Replays a recording whose steps have no scheduled times: the real cluster was left to settle
+//! after each step.
 //!
 //! Recorded times matter only where they decide the order of two timeouts.
 
@@ -92,8 +93,8 @@ fn compare_step(
     report
 }
 
-/// Returns the time between `step` and `next` in the recording, if it may have been too short for the real cluster to
-/// reach a stable state.
+/// Returns the time between `step` and `next` in the recording, if it may have been too short for
+/// the real cluster to reach a stable state.
 pub fn short_pause(trace: &Trace, step: &TraceStep, next: &TraceStep) -> Option<Millis> {
     if may_precede_metadata(trace, step, Some(next)) {
         return Some(Millis(0));
@@ -101,7 +102,8 @@ pub fn short_pause(trace: &Trace, step: &TraceStep, next: &TraceStep) -> Option<
     Some(quiet_time(trace, step, Some(next))).filter(|quiet| *quiet < trace.settings.settle)
 }
 
-/// How long the cluster must be quiet after `step`: the `settle` time, capped by the recorded gap before `next`.
+/// How long the cluster must be quiet after `step`: the `settle` time, capped by the recorded gap
+/// before `next`.
 fn quiet_time(trace: &Trace, step: &TraceStep, next: Option<&TraceStep>) -> Millis {
     let gap = next
         .map(|next| next.at.since(step.at))
@@ -109,20 +111,22 @@ fn quiet_time(trace: &Trace, step: &TraceStep, next: Option<&TraceStep>) -> Mill
     gap.map_or(trace.settings.settle, |gap| gap.min(trace.settings.settle))
 }
 
-/// Whether the state after `step` may have been recorded before a restarted broker received its metadata.
+/// Whether the state after `step` may have been recorded before a restarted broker received its
+/// metadata.
 ///
-/// A ZooKeeper controller sends the metadata some time after the broker registers. If the next step waits for the ISR,
-/// the recording may have moved on by then.
+/// A ZooKeeper controller sends the metadata some time after the broker registers. If the next step
+/// waits for the ISR, the recording may have moved on by then.
 fn may_precede_metadata(trace: &Trace, step: &TraceStep, next: Option<&TraceStep>) -> bool {
     trace.settings.rules.controller == ControllerKind::ZooKeeper
         && matches!(step.actions[..], [Action::Start { .. }])
         && next.is_some_and(|next| matches!(next.actions[..], [Action::AwaitIsr(_)]))
 }
 
-/// Waits one heartbeat interval before killing a broker, if another dead broker is not yet fenced and the recording
-/// paused at least that long.
+/// Waits one heartbeat interval before killing a broker, if another dead broker is not yet fenced
+/// and the recording paused at least that long.
 ///
-/// Sessions expire in the order of their last heartbeats, so the broker that died first is then fenced first.
+/// Sessions expire in the order of their last heartbeats, so the broker that died first is then
+/// fenced first.
 fn preserve_fencing_order(driver: &mut Driver<'_>, step: &TraceStep, recorded_pause: Millis) {
     let kills = |action: &Action| matches!(action, Action::Kill(_) | Action::PowerLoss { .. });
     let cluster = &driver.simulation.cluster;
@@ -138,9 +142,11 @@ fn preserve_fencing_order(driver: &mut Driver<'_>, step: &TraceStep, recorded_pa
     }
 }
 
-/// Delays a step until the pending sends are as close to their timeouts as they were in the recording.
+/// Delays a step until the pending sends are as close to their timeouts as they were in the
+/// recording.
 ///
-/// Otherwise, if the step kills a broker, the session expiry and a send's timeout could occur in the wrong order.
+/// Otherwise, if the step kills a broker, the session expiry and a send's timeout could occur in
+/// the wrong order.
 fn align_with_timeouts(driver: &mut Driver<'_>, timeouts: &[Timeout<'_>], step_at: Millis) {
     let simulation = &driver.simulation;
     let starts = timeouts.iter().filter_map(|timeout| {

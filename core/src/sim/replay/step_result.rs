@@ -13,8 +13,8 @@ use crate::scenario::value::StepOutcome;
 use crate::sim::cluster_steps::NO_BROKER_RUNNING;
 use crate::sim::{Simulation, StepRecord};
 
-/// The result of a step in the simulation. `Err` describes an outcome that no recording can contain, so it always
-/// counts as a difference.
+/// The result of a step in the simulation. `Err` describes an outcome that no recording can
+/// contain, so it always counts as a difference.
 type ModelResult = Result<StepResult, &'static str>;
 
 /// Compares a recorded result with that of the model's `step`, which caused `events`.
@@ -69,7 +69,8 @@ fn of_query(answer: &QueryAnswer, recorded: &StepResult, simulation: &Simulation
             values: fetched_entries(batches, recorded, simulation),
         },
         QueryAnswer::Latest(latest) => {
-            // Since KIP-320 a successful response has the leader's epoch, which the model's response leaves out.
+            // Since KIP-320 a successful response has the leader's epoch, which the model's
+            // response leaves out.
             let cluster = &simulation.cluster;
             let has_epoch = latest.is_ok() && cluster.settings.rules.epoch_fencing;
             let leader = cluster.acting_leader().and_then(Broker::leader);
@@ -93,8 +94,9 @@ fn of_query(answer: &QueryAnswer, recorded: &StepResult, simulation: &Simulation
 
 /// Lists the fetched records.
 ///
-/// A broker sends the whole first batch, even for an offset in its middle (`LogSegment.read`). A recording has either
-/// the whole batch or, as a client delivers it, only the part from that offset on.
+/// A broker sends the whole first batch, even for an offset in its middle (`LogSegment.read`). A
+/// recording has either the whole batch or, as a client delivers it, only the part from that offset
+/// on.
 fn fetched_entries(
     batches: &[Batch],
     recorded: &StepResult,

@@ -22,7 +22,8 @@ impl Runner {
         }
     }
 
-    /// One fetch and its processing, including any truncation before it and any offset lookup after it.
+    /// One fetch and its processing, including any truncation before it and any offset lookup after
+    /// it.
     pub(super) fn round(&mut self) {
         self.truncate_phase();
         let Some(request) = self.ask() else { return };

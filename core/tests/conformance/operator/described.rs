@@ -132,7 +132,8 @@ pub fn compare(seen: &OperatorStep, said: &Said, found: &mut Findings) {
         }
     }
     found.values += values;
-    // The second line has no cluster-specific values, so it must be equal except for the order of sets.
+    // The second line has no cluster-specific values, so it must be equal except for the order of
+    // sets.
     let texts = (recorded.get(1), lines.get(1));
     if texts.0.map(|l| sorted(l)) != texts.1.map(|l| sorted(l)) {
         let (step, (recorded, model)) = (seen.step, texts);

@@ -189,7 +189,8 @@ const FILTERED: &str =
     "The model's log lines about rejected appends, which the recorder did not collect";
 const GAP: &str = "The model's log lines that the recorded excerpt lacks, although the recording confirms the change";
 
-/// Whether this is a broker's first line, which may give the partition epoch from before its registration.
+/// Whether this is a broker's first line, which may give the partition epoch from before its
+/// registration.
 fn is_first_of_started(ours: &str, recorded: &str) -> bool {
     let first = |line: &str| line.contains("] Follower ") && line.contains("Previous leader None");
     first(ours)

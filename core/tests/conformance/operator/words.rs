@@ -34,8 +34,8 @@ pub fn is_filtered(line: &str) -> bool {
     line.contains("] ERROR [ReplicaManager broker=")
 }
 
-/// Whether the trace's controller records contain the change that the line reports: its partition epoch with this ISR,
-/// or with this leader and leader epoch.
+/// Whether the trace's controller records contain the change that the line reports: its partition
+/// epoch with this ISR, or with this leader and leader epoch.
 pub fn shown_by_trace(line: &str, trace: &Trace) -> bool {
     let history = || trace.partition_history.iter();
     if let Some(epoch) = number_after(line, " version updated to ") {
@@ -76,8 +76,8 @@ pub fn without_partition_epoch(line: &str) -> String {
 
 /// Normalizes a line, so that equivalent lines are equal.
 ///
-/// Sets are sorted. The date, topic and directory ids, broker epochs, offsets of registration records and caught-up
-/// times are removed. `Comparison` checks the broker epochs separately.
+/// Sets are sorted. The date, topic and directory ids, broker epochs, offsets of registration
+/// records and caught-up times are removed. `Comparison` checks the broker epochs separately.
 pub fn comparable(line: &str) -> String {
     let without_date = line.split_once("] ").map_or(line, |(_, rest)| rest);
     let mut line = without_date.to_owned();
@@ -128,8 +128,8 @@ pub fn number_after(line: &str, before: &str) -> Option<u64> {
     rest[..number_length(rest)?].parse().ok()
 }
 
-/// Sorts every list of ids, such as `2,3,1`, because the order of the ISR and the ELR has no meaning. The assignment
-/// keeps its order.
+/// Sorts every list of ids, such as `2,3,1`, because the order of the ISR and the ELR has no
+/// meaning. The assignment keeps its order.
 pub fn sorted(line: &str) -> String {
     let mut out = String::new();
     let mut rest = line;

@@ -84,8 +84,9 @@ fn told(answer: &QueryAnswer) -> Value {
     }
 }
 
-/// The response to a follower's last fetch in the step, as a word or an object. The fetch is simulated if the step
-/// names another epoch or broker, or if the follower believes that it leads and so never fetches.
+/// The response to a follower's last fetch in the step, as a word or an object. The fetch is
+/// simulated if the step names another epoch or broker, or if the follower believes that it leads
+/// and so never fetches.
 fn served(moment: &Moment<'_>, step: &NotationStep, wanted: &Value) -> Value {
     let named = |key: &str| step.raw.get(key).map(text).unwrap_or_default();
     let epoch = step.raw.get("epoch").and_then(Value::as_u64);
@@ -192,7 +193,8 @@ pub fn first_attempt(moment: &Moment<'_>, call: &str) -> Value {
     }
 }
 
-/// `expect_isr_without_2_within_ms: 1000`, `expect_isr_without_2_between_ms: [30000, 46000]`, `expect_isr_without_2: "never"`.
+/// `expect_isr_without_2_within_ms: 1000`, `expect_isr_without_2_between_ms: [30000, 46000]`,
+/// `expect_isr_without_2: "never"`.
 pub fn left_isr(moment: &Moment<'_>, key: &str, wanted: &Value, findings: &mut Findings) {
     let words = key.strip_prefix("expect_isr_without_");
     let Some((name, how)) = words.map(|words| words.split_once('_').unwrap_or((words, ""))) else {

@@ -145,8 +145,8 @@ fn consumed(moment: &Moment<'_>, offset: Offset) -> bool {
     })
 }
 
-/// Whether a consumer had to reset its position: the run's consumer failed, or the leader also lacks an offset that a
-/// follower refused.
+/// Whether a consumer had to reset its position: the run's consumer failed, or the leader also
+/// lacks an offset that a follower refused.
 fn reset(moment: &Moment<'_>) -> bool {
     let failed = |event: &highwater_core::kafka::event::Event| {
         matches!(event.kind, EventKind::ConsumerFailed { .. })

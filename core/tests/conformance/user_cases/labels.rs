@@ -1,4 +1,5 @@
-//! Values that are given per run: `{"min1": 101, "min2": 100}`, `{"on": …, "off": …}`, `{"old": …, "new": …}`.
+//! Values that are given per run: `{"min1": 101, "min2": 100}`, `{"on": …, "off": …}`,
+//! `{"old": …, "new": …}`.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +11,8 @@ use crate::support::notation::NotationRun;
 pub struct Labels {
     own: BTreeSet<String>,
     others: BTreeSet<String>,
-    /// Broker names, which are never labels: `{"1": 10}` is a value of broker 1, even in a run with `acks=1`.
+    /// Broker names, which are never labels: `{"1": 10}` is a value of broker 1, even in a run with
+    /// `acks=1`.
     brokers: BTreeSet<String>,
 }
 
@@ -71,7 +73,8 @@ impl Labels {
             .and_then(|(_, value)| self.resolve(value))
     }
 
-    /// Returns true if the key selects this run, false if it selects another, and `None` if it is not a label.
+    /// Returns true if the key selects this run, false if it selects another, and `None` if it is
+    /// not a label.
     pub fn speaks(&self, key: &str) -> Option<bool> {
         if self.own.contains(key) {
             Some(true)

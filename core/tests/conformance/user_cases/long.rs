@@ -21,7 +21,8 @@ const OF_THE_STATE: &[&str] = &[
     "partition_epoch",
 ];
 
-/// Runs the script and compares each check. A check's ISR must also hold after every step before it.
+/// Runs the script and compares each check. A check's ISR must also hold after every step before
+/// it.
 pub fn of_run(notation: &NotationRun, labels: &Labels, findings: &mut Findings) {
     let mut recorder = Recorder::default().counting();
     let mut simulation = Simulation::new(&notation.scenario, &mut recorder);
@@ -35,7 +36,8 @@ pub fn of_run(notation: &NotationRun, labels: &Labels, findings: &mut Findings) 
             }
             kept &= simulation.cluster.controller.partition.isr == first;
         }
-        // The log grows to hundreds of thousands of batches, so check the invariants per step and not per event.
+        // The log grows to hundreds of thousands of batches, so check the invariants per step and
+        // not per event.
         broken = broken.or_else(|| broken_invariant(&simulation.cluster, false));
         findings.place = format!("after {} steps", step.steps.end);
         let keys = step.raw.as_object().into_iter().flatten();

@@ -256,7 +256,8 @@ fn cut_to(moment: &Moment<'_>, name: &str) -> Value {
     json!(cuts.min())
 }
 
-/// Where two replicas keep different records: null, one offset, or the first and the last of a range.
+/// Where two replicas keep different records: null, one offset, or the first and the last of a
+/// range.
 fn diverged(moment: &Moment<'_>, key: &str, wanted: &Value, findings: &mut Findings) {
     let brokers = &moment.state.cluster().brokers;
     let mut ranges: BTreeMap<u64, u64> = BTreeMap::new();
@@ -294,8 +295,8 @@ fn readable_at(moment: &Moment<'_>, name: &str) -> Value {
     }
 }
 
-/// The offset up to which a consumer can read. While a new leader rejects offset queries, fetches still end at its HW
-/// or LSO.
+/// The offset up to which a consumer can read. While a new leader rejects offset queries, fetches
+/// still end at its HW or LSO.
 fn consumer_end(moment: &Moment<'_>, key: &str, wanted: &Value, findings: &mut Findings) {
     let observed = moment.observed();
     let log = moment.leader().map(|leader| &leader.log);

@@ -165,7 +165,8 @@ impl<'a> Moment<'a> {
         }
     }
 
-    /// Like `answer`, but includes a response in flight, because messages take no time in the notation.
+    /// Like `answer`, but includes a response in flight, because messages take no time in the
+    /// notation.
     pub fn answer_soon(&self, call: &str) -> Value {
         let now = self.answer(call);
         if now != "pending" {
@@ -216,8 +217,8 @@ fn event_of(run: &Run, step: usize) -> Option<usize> {
     run.steps.get(step)?.event.map(|event| event.0 as usize)
 }
 
-/// The instant at which a step is checked: just before the next step if that waits for the cluster to settle, otherwise
-/// right after the step, and at the end for the last one.
+/// The instant at which a step is checked: just before the next step if that waits for the cluster
+/// to settle, otherwise right after the step, and at the end for the last one.
 fn instant_after(run: &Run, notation: &NotationRun, place: usize) -> Instant {
     let range = &notation.steps[place].steps;
     let raw = &notation.steps[place].raw;

@@ -81,8 +81,9 @@ pub(super) fn settings(
             "request_timeout_ms" => "request.timeout.ms",
             "replica_fetch_wait_max_ms" => "replica.fetch.wait.max.ms",
             "network_ms" => "link.latency",
-            // These need no setting: `version` is set above, `idempotent` selects a producer, ISR checks already run at
-            // the `isr_check_ticks_at` times, and a follower read names its replica.
+            // These need no setting: `version` is set above, `idempotent` selects a producer, ISR
+            // checks already run at the `isr_check_ticks_at` times, and a follower read names its
+            // replica.
             "version" | "idempotent" | "isr_check_ticks_at" | "replica_selector" => continue,
             // A Kafka setting, or a single rule of the release such as `broker_epoch_check`.
             own => {
@@ -96,7 +97,8 @@ pub(super) fn settings(
     if config.get("fetch").is_none() && follower_fetches_only(steps) {
         settings.fetch_mode = FetchMode::Manual;
     }
-    // In manual mode time passes only to expire sessions. It must not remove followers that no step lets fetch.
+    // In manual mode time passes only to expire sessions. It must not remove followers that no step
+    // lets fetch.
     let lag = config
         .get("lag_ms")
         .or(config.get("replica.lag.time.max.ms"));
@@ -106,7 +108,8 @@ pub(super) fn settings(
     Ok(settings)
 }
 
-/// Whether explicit fetch steps replace automatic fetching, which they do unless something else sets the pace.
+/// Whether explicit fetch steps replace automatic fetching, which they do unless something else
+/// sets the pace.
 fn follower_fetches_only(steps: &[Value]) -> bool {
     let rounds = |step: &Value| {
         step["do"] == "follower_fetch" || step["body"].to_string().contains("follower_fetch")

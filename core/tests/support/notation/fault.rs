@@ -65,7 +65,8 @@ impl Writer {
                     .map(|b| Action::Cut(Node::Broker(broker), Node::Broker(*b)))
                     .collect())
             }
-            // The broker keeps acting as leader: clients and followers reach it, but the controller does not.
+            // The broker keeps acting as leader: clients and followers reach it, but the controller
+            // does not.
             "make_zombie" => all(vec![
                 Action::CutController(id(self)?),
                 Action::AwaitFenced(id(self)?),
@@ -77,7 +78,8 @@ impl Writer {
             ]),
             "kill_controller" => all(vec![Action::KillController]),
             "start_controller" => all(vec![Action::StartController]),
-            // The leader proposes the addition on the follower's next fetch, and that request is held.
+            // The leader proposes the addition on the follower's next fetch, and that request is
+            // held.
             "delay_alter_partition" => {
                 let leader = match raw.get("broker") {
                     Some(_) => id(self)?,
@@ -118,7 +120,8 @@ impl Writer {
         }
     }
 
-    /// Cuts a broker off and waits for its session to expire, unless the script schedules the expiry.
+    /// Cuts a broker off and waits for its session to expire, unless the script schedules the
+    /// expiry.
     fn isolate(&mut self, raw: &Value) -> Result<Actions, String> {
         let brokers = self.named(raw)?;
         if brokers.is_empty() {
@@ -130,7 +133,8 @@ impl Writer {
         Ok(actions.into_iter().map(|a| (None, a)).collect())
     }
 
-    /// A reconnected broker is noticed at its next heartbeat, which may come after the cluster has otherwise settled.
+    /// A reconnected broker is noticed at its next heartbeat, which may come after the cluster has
+    /// otherwise settled.
     fn heal(&mut self, raw: &Value) -> Result<Actions, String> {
         let named = self.named(raw)?;
         let (mut actions, healed) = if named.is_empty() {

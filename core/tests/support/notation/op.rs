@@ -36,7 +36,8 @@ impl Writer {
         Ok(actions)
     }
 
-    /// A check. It waits for an expected response, and takes the expected leader as the current one if that is unknown.
+    /// A check. It waits for an expected response, and takes the expected leader as the current one
+    /// if that is unknown.
     fn check(&mut self, raw: &Value) -> Actions {
         if let Ok(leader) = broker(&raw["leader"], &self.brokers) {
             self.leader = Some(leader);
@@ -133,7 +134,8 @@ impl Writer {
                 self.leader = Some(winner);
                 let mut actions = vec![(None, Action::Elect(ElectionKind::Named(winner)))];
                 if kind != Some("clean") {
-                    // Forces the winner, with an unclean election if it is not eligible and there is no leader.
+                    // Forces the winner, with an unclean election if it is not eligible and there
+                    // is no leader.
                     let unclean = Action::Elect(ElectionKind::Unclean);
                     actions.push((Some(When::After(Millis(0))), unclean));
                 }
@@ -336,7 +338,8 @@ fn body_step(step: &Value) -> Result<Value, String> {
     Ok(raw)
 }
 
-/// Whether an untimed produce call is expected to fail with a Kafka error in some run, and to get a response in all.
+/// Whether an untimed produce call is expected to fail with a Kafka error in some run, and to get a
+/// response in all.
 fn expects_error(raw: &Value) -> bool {
     let of_runs: Vec<&Value> = match &raw["expect"] {
         Value::Object(each) => each.values().collect(),

@@ -97,8 +97,8 @@ fn epoch(number: u64) -> Result<LeaderEpoch, String> {
         .map_err(|e| e.to_string())
 }
 
-/// The log as ranges. Epochs come from the listed ones, from the start offset of the leader's epoch, or default to the
-/// leader's epoch.
+/// The log as ranges. Epochs come from the listed ones, from the start offset of the leader's
+/// epoch, or default to the leader's epoch.
 fn log(
     start: &Value,
     name: &str,

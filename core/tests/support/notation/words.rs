@@ -110,7 +110,8 @@ pub(super) fn check(word: &str, keys: impl Iterator<Item = impl AsRef<str>>) -> 
     Ok(())
 }
 
-/// The canonical name of a word. The notation has several synonyms, especially for controller outages.
+/// The canonical name of a word. The notation has several synonyms, especially for controller
+/// outages.
 pub(super) fn usual<'a>(word: &'a str, raw: &Value) -> &'a str {
     const BACK: &[&str] = &["start", "heal", "restore", "resume", "back", "up"];
     let of_controllers = |part: &str| matches!(part, "controller" | "controllers" | "quorum");

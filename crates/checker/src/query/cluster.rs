@@ -15,13 +15,15 @@ impl SettingOverrides {
         Ok(self.cluster()?.settings().clone())
     }
 
-    /// Returns the cluster that the query describes (settings, voters and client library), as a script without steps.
+    /// Returns the cluster that the query describes (settings, voters and client library), as a
+    /// script without steps.
     pub fn cluster(&self) -> Result<Script, InvalidParameter> {
         let (cluster, error) = self.resolve();
         error.map_or(Ok(cluster), Err)
     }
 
-    /// Like [`SettingOverrides::cluster`], but skips invalid settings and returns the first one's error along with the cluster.
+    /// Like [`SettingOverrides::cluster`], but skips invalid settings and returns the first one's
+    /// error along with the cluster.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
         let (cluster, error) = self.cluster_from_valid_settings();
         if error.is_some()
@@ -32,9 +34,10 @@ impl SettingOverrides {
         (cluster, error)
     }
 
-    /// Builds the cluster after adding any broker that appears only in `voters` or `broker.rack`, such as broker 3 in
-    /// `rf=2 voters=1,2,3`. An explicit `brokers` is never extended. Returns `None` if the cluster is still invalid, or if
-    /// the ids have a gap, which is probably a mistake.
+    /// Builds the cluster after adding any broker that appears only in `voters` or `broker.rack`,
+    /// such as broker 3 in `rf=2 voters=1,2,3`. An explicit `brokers` is never extended. Returns
+    /// `None` if the cluster is still invalid, or if the ids have a gap, which is probably a
+    /// mistake.
     fn cluster_with_implied_brokers(&self) -> Option<Script> {
         (2..=names::MAX_BROKERS).find_map(|count| self.cluster_with_broker_count(count))
     }

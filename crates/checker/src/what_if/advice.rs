@@ -1,4 +1,5 @@
-//! Finds the changes of settings that prevent a loss and an outage, and lists the cells that each makes worse.
+//! Finds the changes of settings that prevent a loss and an outage, and lists the cells that each
+//! makes worse.
 //!
 //! The search goes through a list of [`Stage`]s. In each, a [`Choice`] compares candidate changes,
 //! by computing each one's table in a trial.
@@ -25,7 +26,8 @@ use trial::Baseline;
 pub enum AdviceGoal {
     /// The failure can lose a record.
     Loss,
-    /// Writes do not resume after the failure, or a failed zone can hold every copy of an acknowledged record.
+    /// Writes do not resume after the failure, or a failed zone can hold every copy of an
+    /// acknowledged record.
     Outage,
 }
 
@@ -35,7 +37,8 @@ pub struct Advice {
     /// The failure that the advice protects against.
     pub incident: Incident,
     pub problem: AdviceGoal,
-    /// The failure whose outage this advice against a loss prevents too, in place of a second piece with the same change.
+    /// The failure whose outage this advice against a loss prevents too, in place of a second piece
+    /// with the same change.
     pub also_prevents_outage: Option<Incident>,
     /// The settings to change, with their new values. The advice was tested with exactly these.
     pub change: SettingOverrides,
@@ -198,8 +201,8 @@ impl AdviceSearch {
         }
     }
 
-    /// Adds the costs of following both pieces. If they are the same change, or do not work together, only the one against
-    /// the loss is kept.
+    /// Adds the costs of following both pieces. If they are the same change, or do not work
+    /// together, only the one against the loss is kept.
     fn record_combination(&mut self, choice: Choice) {
         match (choice.best, &mut self.loss, &mut self.outage) {
             (Some(_), Some(loss), Some(outage)) if is_same_change(&loss.change, &outage.change) => {

@@ -6,15 +6,17 @@ use highwater_summary::setting_names::{ACKS, ELR, MIN_ISR, REPLICATION_FACTOR, U
 
 use crate::query::{InvalidParameter, SettingOverrides};
 
-/// The settings that decide what can be lost. The What if table always lists them. Unless the user gives `defaults` or a
-/// `client`, they default to the commonly recommended values instead of the release's.
+/// The settings that decide what can be lost. The What if table always lists them. Unless the user
+/// gives `defaults` or a `client`, they default to the commonly recommended values instead of the
+/// release's.
 pub(super) const PRESET_DURABILITY_SETTINGS: [&str; 5] =
     [ACKS, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, ELR];
 
 /// Returns the cluster that the What if table describes, as a script without steps.
 ///
-/// Settings in `query` always apply. With a `defaults` parameter, the result equals [`SettingOverrides::cluster`]. Otherwise unset
-/// settings take the defaults of the Kafka release and the client, except the [`PRESET_DURABILITY_SETTINGS`].
+/// Settings in `query` always apply. With a `defaults` parameter, the result equals
+/// [`SettingOverrides::cluster`]. Otherwise unset settings take the defaults of the Kafka release
+/// and the client, except the [`PRESET_DURABILITY_SETTINGS`].
 pub fn cluster(query: &SettingOverrides) -> Result<Script, InvalidParameter> {
     // The presets are the lab's defaults, which this cluster has wherever `query` chooses none.
     let given = query.cluster()?;
@@ -25,7 +27,8 @@ pub fn cluster(query: &SettingOverrides) -> Result<Script, InvalidParameter> {
     let mut defaults = SettingOverrides::from_iter([("defaults", "kafka")]);
     let of_release = defaults.with(query).cluster()?;
     for name in PRESET_DURABILITY_SETTINGS {
-        // A preset that is also the release's default stays unnamed, as it would in the user's configuration.
+        // A preset that is also the release's default stays unnamed, as it would in the user's
+        // configuration.
         if given.get(name) != of_release.get(name) {
             defaults.set(name, &given.get(name).unwrap_or_default());
         }
@@ -33,8 +36,9 @@ pub fn cluster(query: &SettingOverrides) -> Result<Script, InvalidParameter> {
     defaults.with(query).cluster()
 }
 
-/// Returns the Kafka defaults that the table replaced with [`PRESET_DURABILITY_SETTINGS`], so that the user can be told. For
-/// example, it includes `min.insync.replicas=1` if the user left that unset and the table assumes 2.
+/// Returns the Kafka defaults that the table replaced with [`PRESET_DURABILITY_SETTINGS`], so that
+/// the user can be told. For example, it includes `min.insync.replicas=1` if the user left that
+/// unset and the table assumes 2.
 pub(super) fn overridden_defaults(query: &SettingOverrides, cluster: &Script) -> SettingOverrides {
     let settings = cluster.settings();
     let release_defaults = Settings::kafka_defaults(settings.release());
@@ -44,7 +48,8 @@ pub(super) fn overridden_defaults(query: &SettingOverrides, cluster: &Script) ->
         _ => query.has(name),
     };
     let mut names = Vec::from(PRESET_DURABILITY_SETTINGS);
-    // Topics usually state their replication factor, so the release's default is not worth mentioning.
+    // Topics usually state their replication factor, so the release's default is not worth
+    // mentioning.
     names.retain(|name| *name != REPLICATION_FACTOR && !is_chosen(name));
 
     let differing = names.into_iter().filter_map(|name| {

@@ -8,7 +8,8 @@ use super::{
 };
 use crate::search::Outcome;
 
-/// One way in which a change of settings alters a row of the What if table. Durations within 10 % count as equal.
+/// One way in which a change of settings alters a row of the What if table. Durations within 10 %
+/// count as equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RowChange {
@@ -86,7 +87,8 @@ impl LossRisk {
     }
 }
 
-/// Lists how each row differs between `before` and `after`, sorted by [`RowChange`]. Skips rows that only one table has.
+/// Lists how each row differs between `before` and `after`, sorted by [`RowChange`]. Skips rows
+/// that only one table has.
 pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, Incident)> {
     let mut effects = Vec::new();
     for new in &after.rows {

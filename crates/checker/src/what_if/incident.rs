@@ -66,11 +66,12 @@ impl Incident {
         matches!(self, Incident::Zone | Incident::Split)
     }
 
-    /// Picks the search that tells whether this row can lose a record, such as [`Failure::OneCrash`] for [`Incident::Crash`].
-    /// If several searches apply, picks the one with the worst result.
+    /// Picks the search that tells whether this row can lose a record, such as
+    /// [`Failure::OneCrash`] for [`Incident::Crash`]. If several searches apply, picks the one with
+    /// the worst result.
     ///
-    /// Zones have no search of their own. If one broker's failure can lose a record, so can a zone's, but a safe result for
-    /// one broker proves nothing about a zone and gives `None`.
+    /// Zones have no search of their own. If one broker's failure can lose a record, so can a
+    /// zone's, but a safe result for one broker proves nothing about a zone and gives `None`.
     pub fn failure_deciding_loss(self, loss_report: &LossReport) -> Option<Failure> {
         let failures: &[Failure] = match self {
             Incident::Crash | Incident::Zone => &[Failure::OneCrash],

@@ -11,22 +11,26 @@ use super::simulated::SimulatedRun;
 use crate::ids::format_ids;
 use crate::zones::{brokers_without_rack, replicas_by_zone};
 
-/// What a zone's failure does to a record that was acknowledged while the followers in other zones lagged. Each `String` is
-/// a script that shows the outcome.
+/// What a zone's failure does to a record that was acknowledged while the followers in other zones
+/// lagged. Each `String` is a script that shows the outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LaggingOutcome {
-    /// No zone has enough replicas to acknowledge a record alone, so every acknowledged record is in at least two zones.
+    /// No zone has enough replicas to acknowledge a record alone, so every acknowledged record is
+    /// in at least two zones.
     Spread,
-    /// One zone can hold every copy of an acknowledged record, which is then offline until the zone returns.
+    /// One zone can hold every copy of an acknowledged record, which is then offline until the zone
+    /// returns.
     Offline(String),
-    /// One zone can hold every copy of an acknowledged record, which is then lost because the next leader lacks it.
+    /// One zone can hold every copy of an acknowledged record, which is then lost because the next
+    /// leader lacks it.
     Lost(String),
 }
 
 impl LaggingOutcome {
-    /// Simulates the failure of each zone that can acknowledge a record alone, and returns the worst outcome. `None` if there
-    /// is nothing to report, as when `incident` is not a zone failure or a cut-off zone keeps serving.
+    /// Simulates the failure of each zone that can acknowledge a record alone, and returns the
+    /// worst outcome. `None` if there is nothing to report, as when `incident` is not a zone
+    /// failure or a cut-off zone keeps serving.
     pub(super) fn new(incident: Incident, cluster: &Script) -> Option<LaggingOutcome> {
         let verb = match incident {
             Incident::Zone => "kill",
@@ -36,7 +40,8 @@ impl LaggingOutcome {
 
         let zones = zones_that_can_ack_alone(cluster);
         if zones.is_empty() {
-            // Claim `Spread` only if every broker has a rack, because a broker without one may be in any zone.
+            // Claim `Spread` only if every broker has a rack, because a broker without one may be
+            // in any zone.
             return brokers_without_rack(cluster)
                 .is_empty()
                 .then_some(LaggingOutcome::Spread);
@@ -48,7 +53,8 @@ impl LaggingOutcome {
             if !run.answer.data.lost_records().is_empty() {
                 return Some(LaggingOutcome::Lost(run.script));
             }
-            // A split does not always take the record offline: a zone that holds a majority of the voters keeps serving.
+            // A split does not always take the record offline: a zone that holds a majority of the
+            // voters keeps serving.
             if incident == Incident::Zone || run.unavailable.is_some() {
                 offline.get_or_insert(LaggingOutcome::Offline(run.script));
             }
@@ -56,7 +62,8 @@ impl LaggingOutcome {
         offline
     }
 
-    /// The untitled script in which the failed zone holds every copy of a record. `None` for [`LaggingOutcome::Spread`].
+    /// The untitled script in which the failed zone holds every copy of a record. `None` for
+    /// [`LaggingOutcome::Spread`].
     pub fn script(&self) -> Option<&str> {
         match self {
             LaggingOutcome::Spread => None,
@@ -65,7 +72,8 @@ impl LaggingOutcome {
     }
 }
 
-/// The zones with enough replicas to acknowledge a record without any other zone, each with its replicas.
+/// The zones with enough replicas to acknowledge a record without any other zone, each with its
+/// replicas.
 pub(super) fn zones_that_can_ack_alone(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
     let settings = cluster.settings();
     let copies = match settings.acks {
@@ -77,8 +85,9 @@ pub(super) fn zones_that_can_ack_alone(cluster: &Script) -> Vec<(&str, Vec<Broke
     zones
 }
 
-/// Returns a script that moves the leader into `zone`, pauses the other zones' fetches until those followers leave the ISR,
-/// writes a record, and fails the zone with the action `verb`. `inside` lists the zone's replicas and must not be empty.
+/// Returns a script that moves the leader into `zone`, pauses the other zones' fetches until those
+/// followers leave the ISR, writes a record, and fails the zone with the action `verb`. `inside`
+/// lists the zone's replicas and must not be empty.
 fn lagging_zone_failure_script(
     cluster: &Script,
     verb: &str,

@@ -9,30 +9,35 @@ use super::{
     DataProblem, Incident, Interruption, LaggingOutcome, RowProblems, SimulatedRun, scripts,
 };
 
-/// The table's row for one failure. It holds scripts instead of their runs, to keep the worker's message to the page small.
+/// The table's row for one failure. It holds scripts instead of their runs, to keep the worker's
+/// message to the page small.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIfRow {
     pub incident: Incident,
     /// The untitled script of the failure's worst run, ranked by its effect on data, then on
     /// writes, then on reads.
     pub script: String,
-    /// The script that is worst for writes. `None` if it is at most 10 % worse for writes than `script`.
+    /// The script that is worst for writes. `None` if it is at most 10 % worse for writes than
+    /// `script`.
     pub worst_writes: Option<String>,
-    /// The script that is worst for reads. `None` if it is at most 10 % worse for reads than `script`.
+    /// The script that is worst for reads. `None` if it is at most 10 % worse for reads than
+    /// `script`.
     pub worst_reads: Option<String>,
     /// The worst outcomes of those scripts.
     pub problems: RowProblems,
     /// For [`Incident::Zone`], the zones whose loss stops writes until it is repaired.
     pub critical_zones: Vec<String>,
-    /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding instead of crashing.
+    /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding
+    /// instead of crashing.
     pub unreachable: Option<String>,
-    /// For [`Incident::Zone`] and [`Incident::Split`], what happens if the other zones' followers have already left the ISR.
+    /// For [`Incident::Zone`] and [`Incident::Split`], what happens if the other zones' followers
+    /// have already left the ISR.
     pub lagging: Option<LaggingOutcome>,
 }
 
 impl WhatIfRow {
-    /// Runs the variants of a failure and keeps the worst. Returns `None` if the failure has no valid script for this
-    /// cluster.
+    /// Runs the variants of a failure and keeps the worst. Returns `None` if the failure has no
+    /// valid script for this cluster.
     pub fn new(incident: Incident, cluster: &Script) -> Option<WhatIfRow> {
         let variants = simulate(scripts::variant_scripts(incident, cluster));
         // These stop after the failure's first stage, such as one broker of a zone. They can be the
@@ -98,7 +103,8 @@ struct Variant {
 }
 
 impl Variant {
-    /// What the Reads cell shows for this run. If reads never stop, that is any record that stays hidden, even a rejected one.
+    /// What the Reads cell shows for this run. If reads never stop, that is any record that stays
+    /// hidden, even a rejected one.
     fn shown_reads(&self) -> Interruption {
         match self.problems.reads {
             Interruption::For(0) if self.has_unreadable_record => Interruption::Hidden,

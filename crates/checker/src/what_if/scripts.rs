@@ -1,8 +1,9 @@
 //! Writes the scripts that simulate each failure.
 //!
-//! Except in a rolling restart, a script sends three records and never restarts a broker. Three sends are enough to measure
-//! an interruption, and too few for their retries to reach the event limit. With the default timings, the fault comes soon
-//! after a heartbeat, which is the slowest case to detect.
+//! Except in a rolling restart, a script sends three records and never restarts a broker. Three
+//! sends are enough to measure an interruption, and too few for their retries to reach the event
+//! limit. With the default timings, the fault comes soon after a heartbeat, which is the slowest
+//! case to detect.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::rules::ControllerKind;
@@ -17,19 +18,20 @@ use crate::ids::format_ids;
 
 /// How long each broker is down in a rolling restart.
 pub const RESTART_DOWNTIME: Millis = Millis(10_000);
-/// A final step that runs the script past the default `metadata.max.age.ms`. Until their metadata expires, clients keep
-/// using an isolated leader, which does not know that it was replaced.
+/// A final step that runs the script past the default `metadata.max.age.ms`. Until their metadata
+/// expires, clients keep using an isolated leader, which does not know that it was replaced.
 const METADATA_REFRESH_STEP: &str = "at 310s check\n";
 /// The send that follows the faults.
 const SEND_AFTER_FAULTS: &str = "after 10ms produce\n";
 
-/// One script for each way the failure can happen, such as a crash of the leader or of a follower. The table shows the worst.
+/// One script for each way the failure can happen, such as a crash of the leader or of a follower.
+/// The table shows the worst.
 pub fn variant_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     with_worst_active_controller(fault_scripts(incident, cluster))
 }
 
-/// The scripts of the failure's first stage alone, such as the crash of one broker in a zone. A row is never better than
-/// these, but they do not show the failure that it names.
+/// The scripts of the failure's first stage alone, such as the crash of one broker in a zone. A row
+/// is never better than these, but they do not show the failure that it names.
 pub fn partial_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     with_worst_active_controller(match incident {
         Incident::Zone => zone_member_scripts(cluster, "kill"),
@@ -133,14 +135,16 @@ fn crashes_and_blackhole_script(cluster: &Script) -> String {
     script_with_sends(cluster, "", &faults)
 }
 
-/// Cuts the power of a `broker` that `script` blackholes. The step follows the next send, because `power-loss` closes the
-/// producer's connection at once, while a real machine without power leaves that send waiting for its timeout.
+/// Cuts the power of a `broker` that `script` blackholes. The step follows the next send, because
+/// `power-loss` closes the producer's connection at once, while a real machine without power leaves
+/// that send waiting for its timeout.
 fn with_power_loss(script: &str, broker: BrokerId) -> String {
     let steps = format!("{SEND_AFTER_FAULTS}after 0ms power-loss {broker} keep=0\n");
     script.replace(SEND_AFTER_FAULTS, &steps)
 }
 
-/// Returns scripts that fail each zone with the action `verb`, such as `kill`, with the leader inside the zone and outside it.
+/// Returns scripts that fail each zone with the action `verb`, such as `kill`, with the leader
+/// inside the zone and outside it.
 fn zone_failure_scripts(cluster: &Script, verb: &str) -> Vec<String> {
     let mut scripts = Vec::new();
     for zone in cluster.placement().zones() {
@@ -176,8 +180,8 @@ pub fn with_preferred_leader(cluster: &Script, leader: BrokerId) -> Script {
     moved.unwrap_or_else(|_| cluster.clone())
 }
 
-/// A wait that is long enough for a lagging follower to leave the ISR, a session to expire and the clients' requests to
-/// time out. At most one hour.
+/// A wait that is long enough for a lagging follower to leave the ISR, a session to expire and the
+/// clients' requests to time out. At most one hour.
 pub fn recovery_wait(settings: &Settings) -> Millis {
     let shrink = settings.replica_lag_time_max.0 + settings.lag_check_period().0;
     let clients = settings
@@ -191,11 +195,12 @@ pub fn recovery_wait(settings: &Settings) -> Millis {
     Millis((longest.div_ceil(5_000) + 1) * 5_000).min(Millis(3_600_000))
 }
 
-/// Returns a script that sends a record before `faults`, one just after them, and one when the cluster should have
-/// recovered. `prelude` has steps to run first.
+/// Returns a script that sends a record before `faults`, one just after them, and one when the
+/// cluster should have recovered. `prelude` has steps to run first.
 pub fn script_with_sends(cluster: &Script, prelude: &str, faults: &[String]) -> String {
-    // The faults wait until the followers have learned the HW. Otherwise a consumer could be ahead of the new leader's
-    // HW, get empty responses at once, and poll until the run reaches its event limit.
+    // The faults wait until the followers have learned the HW. Otherwise a consumer could be ahead
+    // of the new leader's HW, get empty responses at once, and poll until the run reaches its event
+    // limit.
     let at = time::print(cluster.settings().replica_fetch_wait_max.plus(Millis(100)));
     let faults = faults.join("\nafter 0ms ");
     let pause = time::print(recovery_wait(cluster.settings()));
@@ -204,8 +209,9 @@ pub fn script_with_sends(cluster: &Script, prelude: &str, faults: &[String]) -> 
     )
 }
 
-/// Returns a script for `fault`, which fails `brokers`. Kafka expires sessions in no fixed order, so if several brokers fail,
-/// a second script delays the heartbeats of the lowest id, whose session would otherwise expire first.
+/// Returns a script for `fault`, which fails `brokers`. Kafka expires sessions in no fixed order,
+/// so if several brokers fail, a second script delays the heartbeats of the lowest id, whose
+/// session would otherwise expire first.
 fn scripts_for_both_expiry_orders(
     cluster: &Script,
     brokers: &[BrokerId],
@@ -226,7 +232,8 @@ fn scripts_for_both_expiry_orders(
 fn extend_past_metadata_refresh(scripts: Vec<String>) -> Vec<String> {
     let extended = |script: String| {
         let longer = format!("{script}{METADATA_REFRESH_STEP}");
-        // Skip the step if it is invalid, which happens when long timeouts already take the script past the step's time.
+        // Skip the step if it is invalid, which happens when long timeouts already take the script
+        // past the step's time.
         if Script::parse(&longer).is_ok() {
             longer
         } else {
@@ -274,7 +281,8 @@ impl Roles {
     }
 }
 
-/// The brokers whose failure matters: the replicas first, then any other broker that is a voter or serves the consumer.
+/// The brokers whose failure matters: the replicas first, then any other broker that is a voter or
+/// serves the consumer.
 fn brokers_with_roles(cluster: &Script) -> Vec<BrokerId> {
     let settings = cluster.settings();
     let spare = settings

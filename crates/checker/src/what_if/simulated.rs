@@ -21,8 +21,8 @@ pub struct SimulatedRun {
 }
 
 impl SimulatedRun {
-    /// Simulates one fault, such as `kill 1`, with a send before it, one just after it, and one after the time needed to
-    /// recover. Returns `None` if `step` is invalid.
+    /// Simulates one fault, such as `kill 1`, with a send before it, one just after it, and one
+    /// after the time needed to recover. Returns `None` if `step` is invalid.
     pub fn of_fault(cluster: &Script, step: &str) -> Option<SimulatedRun> {
         let script = super::scripts::script_with_sends(cluster, "", &[step.to_owned()]);
         SimulatedRun::of(&script)
@@ -82,14 +82,15 @@ impl SimulatedRun {
         }
     }
 
-    /// Whether the consumer never receives some appended record. A record that the leader rejected for too small an ISR does
-    /// not count.
+    /// Whether the consumer never receives some appended record. A record that the leader rejected
+    /// for too small an ISR does not count.
     fn leaves_records_hidden(&self) -> bool {
         let is_rejecting = self.has_ongoing_write_outage() && self.is_below_min_isr();
         !is_rejecting && self.has_unreadable_record()
     }
 
-    /// Whether an appended record has not reached the consumer when the run ends, although reads go on.
+    /// Whether an appended record has not reached the consumer when the run ends, although reads go
+    /// on.
     pub(super) fn has_unreadable_record(&self) -> bool {
         let late = self.answer.reads.wait_longer_than_outage();
         !self.answer.hit_limit && late.is_some_and(|wait| wait.end.is_none())
@@ -103,7 +104,8 @@ impl SimulatedRun {
         self.answer.writes.has_ongoing_outage()
     }
 
-    /// Whether the controller quorum has no majority at the end. The What if scripts model this by stopping the controller.
+    /// Whether the controller quorum has no majority at the end. The What if scripts model this by
+    /// stopping the controller.
     pub fn lacks_voter_majority(&self) -> bool {
         !self.run.last().cluster().controller.running
     }

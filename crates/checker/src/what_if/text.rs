@@ -55,8 +55,9 @@ pub fn incident_help(text: &Text, cluster: &Script, incident: Incident) -> Strin
     }
 }
 
-/// Describes an edit to the settings in `names` and its `effects` on the table: "You changed to acks=all. That prevents the loss
-/// after ...". `effects` must be sorted by [`RowChange`]. Returns `None` if no setting differs.
+/// Describes an edit to the settings in `names` and its `effects` on the table: "You changed to
+/// acks=all. That prevents the loss after ...". `effects` must be sorted by [`RowChange`]. Returns
+/// `None` if no setting differs.
 pub fn describe_settings_change<'a>(
     text: &Text,
     names: impl Iterator<Item = &'a str>,
@@ -84,7 +85,8 @@ pub fn describe_settings_change<'a>(
     Some(text.sentences(sentences))
 }
 
-/// Formats a setting as Kafka spells it. ELR's feature flag is also explained: "ELR on (eligible.leader.replicas.version=1)".
+/// Formats a setting as Kafka spells it. ELR's feature flag is also explained: "ELR on
+/// (eligible.leader.replicas.version=1)".
 fn format_setting(text: &Text, name: &str, value: &str) -> String {
     let words = kafka_names::setting(text, name, value);
     match (name, value) {
@@ -94,7 +96,8 @@ fn format_setting(text: &Text, name: &str, value: &str) -> String {
     }
 }
 
-/// One sentence for each kind of [`RowChange`], listing the affected rows. `effects` must be sorted by kind.
+/// One sentence for each kind of [`RowChange`], listing the affected rows. `effects` must be sorted
+/// by kind.
 fn describe_row_changes(text: &Text, effects: &[(RowChange, Incident)]) -> Vec<String> {
     let mut sentences = Vec::new();
     for rows in effects.chunk_by(|(a, _), (b, _)| a == b) {

@@ -11,7 +11,8 @@ use highwater_i18n::answer::Severity;
 
 use crate::{SITES, TWO_AND_TWO, query, table};
 
-/// The table for `query` as far as its last search. A search of four or more replicas ends after its first slice.
+/// The table for `query` as far as its last search. A search of four or more replicas ends after
+/// its first slice.
 fn table_without_advice(query: &SettingOverrides) -> WhatIfReport {
     let mut reports = WhatIf::new(query.clone(), 1).expect("valid settings");
     reports
@@ -27,7 +28,8 @@ fn cells(query: &SettingOverrides, table: &WhatIfReport, incident: Incident) -> 
     [words.data(&english, table), words.writes, words.reads]
 }
 
-/// The seconds that a cell states. `None` if it leaves the time open. Panics on a cell that it cannot read.
+/// The seconds that a cell states. `None` if it leaves the time open. Panics on a cell that it
+/// cannot read.
 fn seconds(cell: &CellText) -> Option<f64> {
     if cell.depends_on_client || cell.severity == Some(Severity::Loss) {
         return None;
@@ -92,8 +94,8 @@ fn words(given: &SettingOverrides, advice: &Advice) -> AdviceText {
     text::describe_advice(&Text::english(), given, advice).expect("valid advice")
 }
 
-/// Follows `pieces` by appending their changes to the user's settings, and checks that the new table keeps their promises and
-/// has no worse cell that they do not mention.
+/// Follows `pieces` by appending their changes to the user's settings, and checks that the new
+/// table keeps their promises and has no worse cell that they do not mention.
 fn assert_honest(given: &SettingOverrides, before: &WhatIfReport, pieces: &[Advice]) {
     let changes = pieces.iter().flat_map(|advice| advice.change.pairs());
     let applied: SettingOverrides = given.pairs().chain(changes).collect();

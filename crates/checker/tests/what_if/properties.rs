@@ -1,4 +1,5 @@
-//! Properties of the table over random clusters. `PROPTEST_CASES` and `PROPTEST_RNG_SEED` try more of them.
+//! Properties of the table over random clusters. `PROPTEST_CASES` and `PROPTEST_RNG_SEED` try more
+//! of them.
 
 use highwater_checker::what_if::text::{self, RowText};
 use highwater_checker::what_if::{self, Advice, Incident, WhatIf, WhatIfRow};

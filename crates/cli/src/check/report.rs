@@ -51,7 +51,8 @@ impl ReportedViolation {
 }
 
 impl CheckReport {
-    /// Formats the report as plain text. `with_script` adds the script that replays each counterexample.
+    /// Formats the report as plain text. `with_script` adds the script that replays each
+    /// counterexample.
     pub fn text(&self, with_script: bool) -> String {
         let question = self.checker.question();
         let mut out = format!(
@@ -116,7 +117,8 @@ impl CheckReport {
         self.checker.progress().peak_bytes as f64 / (self.checker.progress().states.max(1)) as f64
     }
 
-    /// Formats the report as JSON. `overrides` are the `--set` pairs, which the output lists under `set`.
+    /// Formats the report as JSON. `overrides` are the `--set` pairs, which the output lists under
+    /// `set`.
     pub fn json(&self, overrides: &[(String, String)]) -> Value {
         let question = self.checker.question();
         let budget = |fault: Fault| match question.faults.budget(fault) {

@@ -11,16 +11,18 @@ use highwater_import::Profile;
 
 use crate::terminal::ProgressLine;
 
-/// Keeps the import fast by limiting each search with four or more replicas. Searches with fewer replicas are unlimited.
+/// Keeps the import fast by limiting each search with four or more replicas. Searches with fewer
+/// replicas are unlimited.
 const MAX_STATES: u64 = 80_000;
-/// The address space to allow per thread when `ulimit -v` is set. glibc reserves up to 128 MB for a thread's heap, and the rest
-/// leaves room for the import report.
+/// The address space to allow per thread when `ulimit -v` is set. glibc reserves up to 128 MB for a
+/// thread's heap, and the rest leaves room for the import report.
 const BYTES_PER_THREAD: usize = 400_000_000;
 
 /// Returns one report per profile, or `None` where it cannot be checked.
 pub fn run(profiles: &[Profile]) -> Vec<Option<LossReport>> {
     let reports = vec![OnceLock::new(); profiles.len()];
-    // The profiles with the most replicas take longest, so starting with them lets the threads finish together.
+    // The profiles with the most replicas take longest, so starting with them lets the threads
+    // finish together.
     let mut jobs: Vec<_> = profiles.iter().zip(&reports).collect();
     jobs.sort_by_key(|(profile, _)| Reverse(profile.replicas));
 

@@ -1,4 +1,5 @@
-//! Combines an import's report with the result of `--stop` and with the model checker's searches for lost records.
+//! Combines an import's report with the result of `--stop` and with the model checker's searches
+//! for lost records.
 //!
 //! A *profile* is a combination of settings that some topics share. `Failure` is declared mildest
 //! first, so `failure as usize` ranks it.
@@ -11,7 +12,8 @@ use super::loss_checks;
 pub struct ImportResults {
     pub report: ImportReport,
     pub stop: Option<ShutdownReport>,
-    /// The results of the searches for lost records, indexed like `report.profiles`. Empty with `--no-ladders`.
+    /// The results of the searches for lost records, indexed like `report.profiles`. Empty with
+    /// `--no-ladders`.
     loss_reports: Vec<Option<LossReport>>,
 }
 
@@ -27,7 +29,8 @@ impl ImportResults {
             Vec::new()
         };
 
-        // The search tries every order of events, so it can find a loss that the simulated crashes miss.
+        // The search tries every order of events, so it can find a loss that the simulated crashes
+        // miss.
         for loss_report in loss_reports.iter().flatten() {
             for failure in [Failure::OneCrash, Failure::NetworkPartition] {
                 match &loss_report.search_report(failure).outcome {
@@ -49,7 +52,8 @@ impl ImportResults {
         }
     }
 
-    /// The risk assessment for stopping the brokers in `--stop` or, without that option, for any single failure.
+    /// The risk assessment for stopping the brokers in `--stop` or, without that option, for any
+    /// single failure.
     pub fn assessment(&self) -> &Assessment {
         self.stop
             .as_ref()
@@ -68,7 +72,8 @@ impl ImportResults {
         Some(stopped.copied().collect())
     }
 
-    /// The profile that loses a record most easily: to the mildest failure, and then with the fewest followers out of the ISR.
+    /// The profile that loses a record most easily: to the mildest failure, and then with the
+    /// fewest followers out of the ISR.
     pub fn mildest_loss(&self) -> Option<(&Profile, &LossReport, Failure)> {
         let all = self.report.profiles.iter().zip(&self.loss_reports);
         let losses = all.filter_map(|(profile, loss_report)| {
@@ -85,8 +90,9 @@ impl ImportResults {
         })
     }
 
-    /// Pairs each profile of topic settings with its search results. The milder the failure that loses a record, the earlier the
-    /// profile comes, and those without a known loss come last. Empty with `--no-ladders`.
+    /// Pairs each profile of topic settings with its search results. The milder the failure that
+    /// loses a record, the earlier the profile comes, and those without a known loss come last.
+    /// Empty with `--no-ladders`.
     pub fn profiles_most_fragile_first(&self) -> Vec<(&Profile, Option<&LossReport>)> {
         let loss_reports = self.loss_reports.iter().map(Option::as_ref);
         let mut all: Vec<_> = self.report.profiles.iter().zip(loss_reports).collect();

@@ -1,4 +1,5 @@
-//! Parses the values of `--stop`, checks them against the input, and simulates stopping those brokers.
+//! Parses the values of `--stop`, checks them against the input, and simulates stopping those
+//! brokers.
 
 use std::str::FromStr;
 
@@ -28,7 +29,8 @@ impl FromStr for StopTarget {
     }
 }
 
-/// Simulates `--stop`, if it was given. An unknown id or zone is an error, so that a typo cannot pass as safe to stop.
+/// Simulates `--stop`, if it was given. An unknown id or zone is an error, so that a typo cannot
+/// pass as safe to stop.
 pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<ShutdownReport>> {
     let mut brokers = Vec::new();
     let mut zones = Vec::new();

@@ -1,4 +1,5 @@
-//! The default output of `highwater import`. Each section is shortened, so that the output has at most 30 lines.
+//! The default output of `highwater import`. Each section is shortened, so that the output has at
+//! most 30 lines.
 
 use highwater_checker::{Failure, LossReport, Outcome, text as loss_words};
 use highwater_i18n::{Text, say};
@@ -21,7 +22,8 @@ pub enum Length {
     Full,
 }
 
-/// Explains why the result is "at risk" or "unknown", and adds any advice, such as "Use --ignore-topic to leave it out."
+/// Explains why the result is "at risk" or "unknown", and adds any advice, such as "Use
+/// --ignore-topic to leave it out."
 pub fn describe_reason(report: &ImportReport, reason: &Reason) -> String {
     let text = &Text::english();
     let sentence = words::describe_reason(text, report, reason);
@@ -202,9 +204,9 @@ pub fn describe_stopped_voters(results: &ImportResults) -> Option<String> {
     })
 }
 
-/// Prints the effect of losing a zone, for up to `limit` zones whose loss may cause an outage, then which zones are safe to lose
-/// or that zones were not fully checked. If `--stop` names exactly one zone, that zone is skipped, because the `--stop` section
-/// already covers it.
+/// Prints the effect of losing a zone, for up to `limit` zones whose loss may cause an outage, then
+/// which zones are safe to lose or that zones were not fully checked. If `--stop` names exactly one
+/// zone, that zone is skipped, because the `--stop` section already covers it.
 pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
     let (report, text) = (writer.report, writer.text);
     let stopped = results.stop.as_ref().map_or(&[][..], |stop| &stop.zones);
@@ -222,7 +224,8 @@ pub fn print_zone_outages(writer: &mut ReportWriter, results: &ImportResults, li
     writer.print_line(0, more + &words::describe_zone_tolerance(text, report));
 }
 
-/// Returns "Can these settings lose a record?" or, after a "safe" result, "Can a worse failure lose a record?"
+/// Returns "Can these settings lose a record?" or, after a "safe" result, "Can a worse failure lose
+/// a record?"
 pub fn record_loss_question(text: &Text, results: &ImportResults) -> String {
     match results.assessment().answer() {
         ImportAnswer::Safe => say!(text, ImportWorseFailures),
@@ -248,8 +251,8 @@ fn describe_undecided_failures(text: &Text, loss_report: &LossReport, loss: Fail
     undecided.join("; ")
 }
 
-/// Prints the mildest failure that loses a record under any topic's settings, and its fix if one was found. Skipped if
-/// [`print_assessment`] already reports a loss as [`Reason::LosesRecord`].
+/// Prints the mildest failure that loses a record under any topic's settings, and its fix if one
+/// was found. Skipped if [`print_assessment`] already reports a loss as [`Reason::LosesRecord`].
 fn print_mildest_loss(writer: &mut ReportWriter, results: &ImportResults) {
     let text = writer.text;
     let Some((profile, loss_report, failure)) = results.mildest_loss() else {

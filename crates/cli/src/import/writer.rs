@@ -12,7 +12,8 @@ pub struct ReportWriter<'a> {
     pub text: &'a Text,
     /// The base URL of links to the lab. `None` without `--links`.
     site: Option<String>,
-    /// The first write error, if any. Lines are printed one by one to save memory, so a write can fail mid-report.
+    /// The first write error, if any. Lines are printed one by one to save memory, so a write can
+    /// fail mid-report.
     written: Result,
 }
 
@@ -35,14 +36,16 @@ impl<'a> ReportWriter<'a> {
         self.print_line(0, format!("\n{heading}"));
     }
 
-    /// Prints `line`, indented by two spaces per `level`. Does nothing if it is empty or an earlier write failed.
+    /// Prints `line`, indented by two spaces per `level`. Does nothing if it is empty or an earlier
+    /// write failed.
     pub fn print_line(&mut self, level: usize, line: String) {
         if !line.is_empty() && self.written.is_ok() {
             self.written = terminal::print(&("  ".repeat(level) + line.trim_end() + "\n"));
         }
     }
 
-    /// With `--links`, prints a link that opens the script in the lab. Otherwise `script` is not called.
+    /// With `--links`, prints a link that opens the script in the lab. Otherwise `script` is not
+    /// called.
     pub fn print_link(&mut self, script: impl FnOnce() -> Option<String>) {
         if let Some(site) = &self.site
             && let Some(script) = script()
@@ -66,8 +69,9 @@ impl<'a> ReportWriter<'a> {
         self.print_line(1, format!("{name}  {state}  {place}"));
     }
 
-    /// With `--links`, prints a link that crashes the ISR member whose crash harms the partition most. If `finding.weakest` names
-    /// no such broker, the link shows the partition without a crash.
+    /// With `--links`, prints a link that crashes the ISR member whose crash harms the partition
+    /// most. If `finding.weakest` names no such broker, the link shows the partition without a
+    /// crash.
     pub fn print_worst_crash_link(&mut self, finding: &PartitionHealth) {
         let report = self.report;
         let broker = finding.weakest.map(|(broker, _)| broker);

@@ -10,7 +10,8 @@ use highwater_i18n::Text;
 use highwater_summary::Summary;
 use highwater_summary::scenes::Scenes;
 
-/// Formats the run's key moments (the scenes of the lab's Story view) as titles with their details indented below.
+/// Formats the run's key moments (the scenes of the lab's Story view) as titles with their details
+/// indented below.
 pub fn format_scenes(
     text: &Text,
     script: &Script,

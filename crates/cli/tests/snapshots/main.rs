@@ -1,7 +1,9 @@
-//! Snapshots of what visitors read: every built-in scenario with each flip of a toggle, and What if's default table.
+//! Snapshots of what visitors read: every built-in scenario with each flip of a toggle, and What
+//! if's default table.
 //!
-//! `UPDATE_EXPECT=1 cargo test --test snapshots` rewrites the files. Check each difference against the events, which
-//! `highwater run scenarios/NAME.hw --set NAME=VALUE` prints, before you commit it.
+//! `UPDATE_EXPECT=1 cargo test --test snapshots` rewrites the files. Check each difference against
+//! the events, which `highwater run scenarios/NAME.hw --set NAME=VALUE` prints, before you commit
+//! it.
 
 use std::path::Path;
 use std::process::Command;
@@ -66,7 +68,8 @@ fn describe_scenario(id: &str) -> String {
     snapshot
 }
 
-/// Every way to flip from one to `most_flips` of the toggles that the lab shows, the fewest flips first.
+/// Every way to flip from one to `most_flips` of the toggles that the lab shows, the fewest flips
+/// first.
 fn combinations(settings: &Settings, most_flips: usize) -> Vec<Flips> {
     let mut combinations = vec![Flips::new()];
     for toggle in Toggle::ALL {

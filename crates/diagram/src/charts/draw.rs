@@ -181,7 +181,8 @@ fn time_tick(ms: u64) -> String {
     }
 }
 
-/// Formats a count for the y axis. From a million on, it keeps two digits and an exponent: 1,250,000 becomes "12e5".
+/// Formats a count for the y axis. From a million on, it keeps two digits and an exponent:
+/// 1,250,000 becomes "12e5".
 fn count_tick(count: u64) -> String {
     match count.checked_ilog10() {
         Some(digits @ 6..) => format!("{}e{}", count / 10_u64.pow(digits - 1), digits - 1),
@@ -260,7 +261,8 @@ impl ChartWriter<'_> {
         self.drawing.plots.push(plot);
     }
 
-    /// Draws a chart's title and legend, and returns the top of its plot. Compared runs get the same top.
+    /// Draws a chart's title and legend, and returns the top of its plot. Compared runs get the
+    /// same top.
     fn draw_heading(&mut self, chart: &Chart, peers: &[&Chart], is_plot: bool, top: i32) -> i32 {
         self.write_text(TextKind::Title, 0, top + 13, &chart.title);
         for item in self.layout_legend(chart, is_plot) {
@@ -300,8 +302,8 @@ impl ChartWriter<'_> {
         }
     }
 
-    /// Draws a chart as a plot and returns its bottom edge. `peers` holds the same chart of each compared run, so that
-    /// they share a layout.
+    /// Draws a chart as a plot and returns its bottom edge. `peers` holds the same chart of each
+    /// compared run, so that they share a layout.
     fn draw_as_plot(&mut self, chart: &Chart, peers: &[&Chart], top: i32) -> i32 {
         let top = self.draw_heading(chart, peers, true, top);
         let strips = peers
@@ -469,8 +471,8 @@ impl ChartWriter<'_> {
         }
     }
 
-    /// Labels the highest peaks, highest first. Skips a peak that is at most a tenth of the highest, or whose label
-    /// would repeat or touch an earlier label.
+    /// Labels the highest peaks, highest first. Skips a peak that is at most a tenth of the
+    /// highest, or whose label would repeat or touch an earlier label.
     fn label_peaks(&mut self, chart: &Chart, y: &dyn Fn(u64) -> i32) {
         let extent = |point: &Point, label: &str| {
             let half = bold_width(label) / 2;

@@ -1,4 +1,5 @@
-//! A finished drawing of one run's charts, and the room that it leaves for the playhead. All lengths are in px.
+//! A finished drawing of one run's charts, and the room that it leaves for the playhead. All
+//! lengths are in px.
 
 use std::ops::Range;
 
@@ -64,7 +65,8 @@ impl ChartDrawing {
         self.plots.last().map_or(0, |plot| plot.end)
     }
 
-    /// The top and bottom of each piece of a vertical line at `x`. The line crosses every plot, and breaks at every text.
+    /// The top and bottom of each piece of a vertical line at `x`. The line crosses every plot, and
+    /// breaks at every text.
     pub fn line_at(&self, x: i32) -> Vec<Range<i32>> {
         let mut gaps: Vec<_> = self
             .texts
@@ -86,7 +88,8 @@ impl ChartDrawing {
         pieces
     }
 
-    /// The left and right edge of the playhead's handle at `x`, with the text `label`. It stays inside the drawing.
+    /// The left and right edge of the playhead's handle at `x`, with the text `label`. It stays
+    /// inside the drawing.
     pub fn handle_at(&self, x: i32, label: &str) -> Range<i32> {
         let width = HANDLE_FONT.width(label) as i32 + HANDLE_PADDING;
         let left = (x - width / 2).min(self.width as i32 - width).max(0);

@@ -1,4 +1,5 @@
-//! The incidents that are labelled above the charts: faults, partition outages, shutdowns, ISR changes and duplicated records.
+//! The incidents that are labelled above the charts: faults, partition outages, shutdowns, ISR
+//! changes and duplicated records.
 
 use std::cmp::Ordering;
 
@@ -52,8 +53,8 @@ impl IncidentKind {
     }
 }
 
-/// A horizontal bar on the time axis, with a label such as "no leader for 9 s". The bar has one piece for each of
-/// `intervals`, which are in time order.
+/// A horizontal bar on the time axis, with a label such as "no leader for 9 s". The bar has one
+/// piece for each of `intervals`, which are in time order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LabelledBar {
     pub label: String,
@@ -65,7 +66,8 @@ pub struct LabelledBar {
     pub is_open: bool,
 }
 
-/// A period on the time axis, and its duration if it has one. The duration does not depend on the range shown.
+/// A period on the time axis, and its duration if it has one. The duration does not depend on the
+/// range shown.
 #[derive(Clone, Copy)]
 pub struct Occurrence {
     pub interval: (Millis, Millis),
@@ -98,8 +100,9 @@ impl LabelledBar {
         }
     }
 
-    /// Joins occurrences into up to two bars: those with a duration, and those without. `label` gets the index of a bar's
-    /// longest occurrence. A total would change with the range shown, so there is none.
+    /// Joins occurrences into up to two bars: those with a duration, and those without. `label`
+    /// gets the index of a bar's longest occurrence. A total would change with the range shown, so
+    /// there is none.
     pub fn merged(
         text: &Text,
         occurrences: &[Occurrence],
@@ -133,7 +136,8 @@ impl LabelledBar {
         [true, false].into_iter().filter_map(bar).collect()
     }
 
-    /// Gives each occurrence its own bar, or merges them if there are more than [`MAX_SEPARATE_LABELS`].
+    /// Gives each occurrence its own bar, or merges them if there are more than
+    /// [`MAX_SEPARATE_LABELS`].
     pub fn separate_or_merged(
         text: &Text,
         occurrences: &[Occurrence],
@@ -181,7 +185,8 @@ impl IncidentGroup {
         let class = match self.kind {
             _ if self.occurrences.iter().all(Occurrence::is_instant) => "chart-instant",
             IncidentKind::Hold => WARNING_CLASS,
-            // The state of the partition is only a cause. Each chart shows its own outages, which can last longer.
+            // The state of the partition is only a cause. Each chart shows its own outages, which
+            // can last longer.
             _ => "chart-quiet",
         };
 
@@ -226,7 +231,8 @@ impl IncidentGroups {
     }
 }
 
-/// Returns the labelled bars of the faults, outages, shutdowns, ISR changes and duplicates between `from` and `to`.
+/// Returns the labelled bars of the faults, outages, shutdowns, ISR changes and duplicates between
+/// `from` and `to`.
 pub(super) fn incident_bars(
     source: &Source<'_>,
     form: Form,
@@ -287,7 +293,8 @@ pub(super) fn incident_bars(
     groups.incidents(text)
 }
 
-/// "leader down" or "leader silent", for an outage in which the controller has listed a leader at all times up to `now`.
+/// "leader down" or "leader silent", for an outage in which the controller has listed a leader at
+/// all times up to `now`.
 fn failed_leader_label(
     text: &Text,
     index: &RunIndex,
@@ -313,8 +320,8 @@ fn failed_leader_label(
     }
 }
 
-/// Labels a duplicated record or an ISR change, such as "ISR shrinks to …". Only ISR changes that the leader requested
-/// (AlterPartition) get a label.
+/// Labels a duplicated record or an ISR change, such as "ISR shrinks to …". Only ISR changes that
+/// the leader requested (AlterPartition) get a label.
 fn point_event_label(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
     if mark.kind == MarkKind::Duplicated {
         return Some(say!(text, ChartDuplicate));

@@ -1,4 +1,5 @@
-//! Lanes: the form of Charts under a lesson's cluster. Its bars grow with playback, and it has only the chosen incidents.
+//! Lanes: the form of Charts under a lesson's cluster. Its bars grow with playback, and it has only
+//! the chosen incidents.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
@@ -74,7 +75,8 @@ impl Charts {
         self
     }
 
-    /// The times at which a bar of a lane begins or ends, in any run. Empty for the full Charts view.
+    /// The times at which a bar of a lane begins or ends, in any run. Empty for the full Charts
+    /// view.
     pub fn bar_edges(&self) -> Vec<Millis> {
         if self.form == Form::Full {
             return Vec::new();

@@ -1,4 +1,5 @@
-//! The data of one chart: its series, its peaks, and symbols for records that were lost or whose wait did not end well.
+//! The data of one chart: its series, its peaks, and symbols for records that were lost or whose
+//! wait did not end well.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::{Arg, Text, say};
@@ -12,10 +13,11 @@ use crate::view::{Panel, Source};
 
 /// The number of line colours for brokers, which are the CSS classes `chart-broker-N`.
 const BROKER_COLOUR_COUNT: usize = 6;
-/// The lag chart's y axis extends to at least this many records, so that a normal lag of one record looks small.
+/// The lag chart's y axis extends to at least this many records, so that a normal lag of one record
+/// looks small.
 const MIN_LAG_AXIS: u64 = 4;
-/// Up to this many sends, a chart gives each send a labelled bar; with more, it is a plot. In a comparison, the run with
-/// more sends decides.
+/// Up to this many sends, a chart gives each send a labelled bar; with more, it is a plot. In a
+/// comparison, the run with more sends decides.
 pub const MAX_SENDS_DRAWN_AS_BARS: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +36,8 @@ pub struct Chart {
     /// The chart's highest peak, failure counts and outages as text, for screen readers.
     pub summary: String,
     pub send_count: usize,
-    /// The chart's data as labelled bars. Empty if there are more than [`MAX_SENDS_DRAWN_AS_BARS`] sends.
+    /// The chart's data as labelled bars. Empty if there are more than [`MAX_SENDS_DRAWN_AS_BARS`]
+    /// sends.
     pub rows: Vec<LabelledBar>,
 }
 
@@ -321,8 +324,8 @@ impl Chart {
     }
 }
 
-/// Returns the highest point of each spike, or the earliest on a tie. A spike is a sequence of consecutive points above
-/// a tenth of the overall maximum.
+/// Returns the highest point of each spike, or the earliest on a tie. A spike is a sequence of
+/// consecutive points above a tenth of the overall maximum.
 fn peaks(points: &[Point]) -> impl Iterator<Item = Point> {
     let floor = points.iter().map(|point| point.value).max().unwrap_or(0) / 10;
     let stretches = points.split(move |point| point.value <= floor);

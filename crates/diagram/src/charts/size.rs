@@ -38,8 +38,8 @@ impl From<PlotSize> for ChartSize {
 }
 
 impl ChartSize {
-    /// Returns the bars of the incidents in the order in which they take the top rows. When rows are folded, the latest fault
-    /// that caused the result comes first.
+    /// Returns the bars of the incidents in the order in which they take the top rows. When rows
+    /// are folded, the latest fault that caused the result comes first.
     pub(super) fn order_incidents(self, incidents: &[Incident]) -> Vec<&LabelledBar> {
         let mut ordered: Vec<_> = incidents.iter().collect();
         if self.folded_rows > 0 {
@@ -60,7 +60,8 @@ impl ChartSize {
 }
 
 impl Charts {
-    /// Notes which incidents caused each run's result, given its `scenes`, so that those are the last to be folded.
+    /// Notes which incidents caused each run's result, given its `scenes`, so that those are the
+    /// last to be folded.
     pub fn with_causes<'a>(mut self, scenes: impl Iterator<Item = &'a Scenes>) -> Charts {
         for (side, scenes) in self.sides.iter_mut().zip(scenes) {
             let causes = || {
@@ -78,8 +79,8 @@ impl Charts {
         self
     }
 
-    /// The next size to try if the charts are `excess` px too tall at `size`, or `None` after the smallest. Incidents are
-    /// folded, but a timeline never is.
+    /// The next size to try if the charts are `excess` px too tall at `size`, or `None` after the
+    /// smallest. Incidents are folded, but a timeline never is.
     pub fn smaller_size(&self, size: ChartSize, excess: u32) -> Option<ChartSize> {
         let counts = self.sides.iter().map(|side| side.incidents.len());
         let can_fold = size.folded_rows + 1 < counts.max().unwrap_or(0);

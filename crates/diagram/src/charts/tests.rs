@@ -7,7 +7,8 @@ use highwater_summary::scenes::Scenes;
 use super::*;
 use crate::part::Parts;
 
-/// m2 waits for two paused followers, the leader crashes, and the producer gives up two minutes later.
+/// m2 waits for two paused followers, the leader crashes, and the producer gives up two minutes
+/// later.
 const LONG_WAIT: &str = "set acks=all client=java\nat 0 produce\nat 1.4s pause-fetch 2\n\
     at 2.3s pause-fetch 3\nat 3.2s produce\nat 4.1s kill 1";
 

@@ -15,19 +15,22 @@ use highwater_summary::SendFailure;
 
 use super::history;
 
-/// The number of recent sends that the cluster view lists, besides earlier ones that still have no result.
+/// The number of recent sends that the cluster view lists, besides earlier ones that still have no
+/// result.
 const LATEST_SENDS: usize = 6;
 
 /// A range of consecutively numbered records, such as m3–m5.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Records {
-    /// The first record's number (1 for m1), or `None` for records that were in the log before the run began.
+    /// The first record's number (1 for m1), or `None` for records that were in the log before the
+    /// run began.
     pub first: Option<u64>,
     pub count: u64,
 }
 
 impl Records {
-    /// Returns the records in `batches`, with consecutive ranges merged and transaction markers left out.
+    /// Returns the records in `batches`, with consecutive ranges merged and transaction markers
+    /// left out.
     pub(super) fn of(batches: impl IntoIterator<Item = Batch>) -> Vec<Records> {
         let mut ranges: Vec<Records> = Vec::new();
         for Batch { payload, count, .. } in batches {
@@ -159,8 +162,9 @@ fn is_missing_on_leader(cluster: &Cluster, sent: &Sent) -> bool {
     leader.is_up() && offset >= leader.log.log_start() && leader.log.contains_record(last).is_none()
 }
 
-/// The broker that the producer is using: that of its last request, while the request travels or awaits its response, or
-/// while that broker still acts as the leader. Otherwise its next write ends up at the controller's leader.
+/// The broker that the producer is using: that of its last request, while the request travels or
+/// awaits its response, or while that broker still acts as the leader. Otherwise its next write
+/// ends up at the controller's leader.
 pub(super) fn producer_target(run: &Run, cluster: &Cluster, events: &[Event]) -> Option<BrokerId> {
     let last_request = history::messages(run, events)
         .iter()
@@ -210,10 +214,11 @@ pub struct Consumer {
     pub rack: String,
     /// The records delivered to the application, in order.
     pub read: Vec<Records>,
-    /// The records that the `source` broker holds but does not yet let the consumer read, except copies of those in `read`.
+    /// The records that the `source` broker holds but does not yet let the consumer read, except
+    /// copies of those in `read`.
     pub hidden: Vec<Records>,
-    /// `source`'s log as `[readable, not yet readable]`, split at the HW (the LSO with `read_committed`). Both ranges are
-    /// empty while that broker is down.
+    /// `source`'s log as `[readable, not yet readable]`, split at the HW (the LSO with
+    /// `read_committed`). Both ranges are empty while that broker is down.
     pub offsets: [Range<Offset>; 2],
 }
 
@@ -310,7 +315,8 @@ fn unread_part(batch: Batch, read: &[Records]) -> Option<Batch> {
     batch.starting_at(batch.base.plus(first_unread - first))
 }
 
-/// The broker of the consumer's last request. Before the first, and while that broker is down, the leader.
+/// The broker of the consumer's last request. Before the first, and while that broker is down, the
+/// leader.
 fn consumer_source(run: &Run, cluster: &Cluster, events: &[Event]) -> Option<BrokerId> {
     let mut sent = history::messages(run, events).iter().rev();
     let last_request = sent.find(|record| record.message.from == Node::Consumer);

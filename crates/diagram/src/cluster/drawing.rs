@@ -1,4 +1,5 @@
-//! Serializes a [`ClusterSnapshot`] to SVG. Lengths are whole pixels; the classes are in `style/cluster-svg.css`.
+//! Serializes a [`ClusterSnapshot`] to SVG. Lengths are whole pixels; the classes are in
+//! `style/cluster-svg.css`.
 //!
 //! Each node is a box (a *card*) with labels in rounded *pills*. Connections are *wires* in the
 //! *gutter* left of the cards, and attach to a card at its *port*. A *pitch* is the distance from
@@ -45,8 +46,9 @@ const BAND_FONT: Font = Font {
 /// The fill of an unresponsive broker's box.
 const HATCH_PATTERN: &str = r#"<defs><pattern id="hw-hatch-silent" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="cl-hatch" d="M0 0h3v9h-3z"/></pattern></defs>"#;
 
-/// Draws the cluster at `instant`, and returns the figure and its description for screen readers. If `shows_messages` is
-/// false, messages in transit are hidden, but messages that a fault holds back are still drawn.
+/// Draws the cluster at `instant`, and returns the figure and its description for screen readers.
+/// If `shows_messages` is false, messages in transit are hidden, but messages that a fault holds
+/// back are still drawn.
 pub fn draw_cluster(
     text: &Text,
     script: &Script,
@@ -132,7 +134,8 @@ struct Canvas<'a> {
 }
 
 impl Canvas<'_> {
-    /// Draws a row for each node, grouped by zone, and the connections if messages are shown. Returns the bottom edge.
+    /// Draws a row for each node, grouped by zone, and the connections if messages are shown.
+    /// Returns the bottom edge.
     fn draw_rows(&mut self, mut y: i32) -> i32 {
         let snapshot = self.snapshot;
         let mut ports = Vec::new();
@@ -216,8 +219,8 @@ impl Canvas<'_> {
         bottom
     }
 
-    /// Draws a box behind everything written to `self.out` since byte `start`. The box cannot be written first, because its
-    /// height depends on that content.
+    /// Draws a box behind everything written to `self.out` since byte `start`. The box cannot be
+    /// written first, because its height depends on that content.
     fn insert_background(&mut self, start: usize, class: &str, top: i32, bottom: i32) {
         let content = self.out.split_off(start);
         self.rect(
@@ -228,7 +231,8 @@ impl Canvas<'_> {
         self.out.push_str(&content);
     }
 
-    /// Draws a replica's log cells and its LSO, HW and LEO lines, with their values beside the log. Returns the bottom edge.
+    /// Draws a replica's log cells and its LSO, HW and LEO lines, with their values beside the log.
+    /// Returns the bottom edge.
     fn draw_log(&mut self, replica: &Replica, top: i32) -> i32 {
         let left = self.left + PADDING;
         let marks = labels::offset_marks(replica, self.parts);
@@ -293,7 +297,8 @@ impl Canvas<'_> {
         y
     }
 
-    /// Draws the connections. `ports` holds the y at which the first wire attaches to each of `rows`.
+    /// Draws the connections. `ports` holds the y at which the first wire attaches to each of
+    /// `rows`.
     fn draw_wires(&mut self, rows: &[Row], ports: &[i32]) {
         let left = self.left;
         for wire in wires(&self.snapshot.links, rows) {
@@ -315,7 +320,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// Draws each message in a row of its own from `y` on, and one that travels also as a dot on its wire. Returns the bottom edge.
+    /// Draws each message in a row of its own from `y` on, and one that travels also as a dot on
+    /// its wire. Returns the bottom edge.
     fn draw_messages(&mut self, rows: &[Row], ports: &[i32], mut y: i32) -> i32 {
         let Canvas { text, snapshot, .. } = *self;
         let wires = wires(&snapshot.links, rows);

@@ -1,4 +1,5 @@
-//! Reconstructs past state that the simulator no longer holds, such as truncated batches, from a run's events.
+//! Reconstructs past state that the simulator no longer holds, such as truncated batches, from a
+//! run's events.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, Stop};
@@ -6,8 +7,9 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::record::Batch;
 use highwater_core::sim::{Instant, MessageRecord, Run};
 
-/// The events reflected in the state `run.at(instant)`. One state transition can emit several events. If `instant`
-/// falls among them, the rest are included too, because `run.at` never stops partway through a transition.
+/// The events reflected in the state `run.at(instant)`. One state transition can emit several
+/// events. If `instant` falls among them, the rest are included too, because `run.at` never stops
+/// partway through a transition.
 pub fn events(run: &Run, instant: Instant) -> &[Event] {
     // An arrival or a script step starts a new transition, as does an event without a trigger in
     // the same millisecond.
@@ -35,7 +37,8 @@ pub fn messages<'a>(run: &'a Run, events: &[Event]) -> &'a [MessageRecord] {
     &run.messages[..run.messages.partition_point(is_sent)]
 }
 
-/// For each of `brokers`, every batch that it has held so far, oldest first, including those it has since dropped.
+/// For each of `brokers`, every batch that it has held so far, oldest first, including those it has
+/// since dropped.
 pub fn batches(run: &Run, events: &[Event], brokers: &[BrokerId]) -> Vec<Vec<Batch>> {
     let initial = |id: &BrokerId| {
         let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
@@ -54,7 +57,8 @@ pub fn batches(run: &Run, events: &[Event], brokers: &[BrokerId]) -> Vec<Vec<Bat
     logs
 }
 
-/// How the broker last stopped. `None` if it has not stopped in `events`, or if it exited because it failed to start.
+/// How the broker last stopped. `None` if it has not stopped in `events`, or if it exited because
+/// it failed to start.
 pub fn last_stop(events: &[Event], id: BrokerId) -> Option<Stop> {
     let (how, rule) = events.iter().rev().find_map(|event| match event.kind {
         EventKind::BrokerStopped { broker, how, .. } if broker == id => {

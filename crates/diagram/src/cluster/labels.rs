@@ -37,11 +37,13 @@ pub enum Tone {
     Outline,
     /// Green, for acknowledged writes.
     Good,
-    /// Grey, for a fault inside the cluster, such as a broker that is down, and for a timeout's countdown.
+    /// Grey, for a fault inside the cluster, such as a broker that is down, and for a timeout's
+    /// countdown.
     Offline,
     /// Amber, for a delay, failure or risk that affects the producer or the consumer.
     Warning,
-    /// Red, for a lost write. A message that reports a failure also has this tone, but the views recolour it amber or grey.
+    /// Red, for a lost write. A message that reports a failure also has this tone, but the views
+    /// recolour it amber or grey.
     Bad,
 }
 
@@ -105,7 +107,8 @@ pub fn zone_name(text: &Text, snapshot: &ClusterSnapshot, index: usize) -> Strin
     }
 }
 
-/// The classes of a node's box. Only a leader that is both elected and heard from has the leader's border.
+/// The classes of a node's box. Only a leader that is both elected and heard from has the leader's
+/// border.
 pub fn card_class(snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> &'static str {
     let is_controller_down = !snapshot.controller_up && !parts.masks(Mask::Controller);
     let is_elected = snapshot.partition.leader.map(Node::Broker) == Some(node);
@@ -143,9 +146,11 @@ pub fn link_label(text: &Text, link: &Link) -> String {
     }
 }
 
-/// The countdown drawn on `node`, such as "session expires in 4.5 s". On the controller, the label also names the broker.
+/// The countdown drawn on `node`, such as "session expires in 4.5 s". On the controller, the label
+/// also names the broker.
 pub fn timer_label(text: &Text, timer: Timer, node: Node, now: Millis) -> Label {
-    // Always show one decimal, so that the label's width does not change on every tick of the countdown.
+    // Always show one decimal, so that the label's width does not change on every tick of the
+    // countdown.
     let tenths = timer.deadline.since(now).0.div_ceil(100);
     let time = format!("{}.{}\u{a0}s", tenths / 10, tenths % 10);
 

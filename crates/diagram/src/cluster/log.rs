@@ -1,7 +1,9 @@
-//! Lays out the replicas' logs as a table, with one row of cells for each log and the same columns for all.
+//! Lays out the replicas' logs as a table, with one row of cells for each log and the same columns
+//! for all.
 //!
-//! A column covers one offset, or a range of offsets when the logs are long. Every HW, LEO, LSO and log start falls on
-//! a column boundary, so each is drawn at its exact position however far apart the replicas are.
+//! A column covers one offset, or a range of offsets when the logs are long. Every HW, LEO, LSO and
+//! log start falls on a column boundary, so each is drawn at its exact position however far apart
+//! the replicas are.
 
 use std::ops::Range;
 
@@ -14,14 +16,16 @@ use crate::marks::{LogMarks, RecordMark, is_in_pending_transaction, merge_ranges
 
 /// If all logs together span at most this many offsets, each offset gets its own column.
 const MAX_UNCONDENSED_OFFSETS: u64 = 8;
-/// The limit on the total number of columns when the logs are split at leader epoch changes, newest change first.
+/// The limit on the total number of columns when the logs are split at leader epoch changes, newest
+/// change first.
 const MAX_COLUMNS_FOR_EPOCHS: u64 = 10;
 
 /// One box in the drawing of a log. It represents one offset or a range of offsets.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
     pub offsets: Range<Offset>,
-    /// The state of the cell's records in the broker's log, or `None` if the log has never held the cell's first offset.
+    /// The state of the cell's records in the broker's log, or `None` if the log has never held the
+    /// cell's first offset.
     pub mark: Option<RecordMark>,
     /// The content of the log at the cell's first offset: records or a transaction marker.
     pub payload: Option<Payload>,
@@ -95,7 +99,8 @@ impl Cell {
         self.offsets.end.since(self.offsets.start)
     }
 
-    /// The record's number (1 for m1), if the cell holds exactly one record and it was sent during the run.
+    /// The record's number (1 for m1), if the cell holds exactly one record and it was sent during
+    /// the run.
     pub fn record(&self) -> Option<u64> {
         match self.payload {
             Some(Payload::Records { first }) if self.count() == 1 => Some(first),
@@ -133,11 +138,12 @@ pub(super) fn duplicates(log: &Log) -> Vec<Range<Offset>> {
     found
 }
 
-/// Splits the offsets that the logs hold, or once held, into columns, and adds one empty column at the end.
+/// Splits the offsets that the logs hold, or once held, into columns, and adds one empty column at
+/// the end.
 ///
-/// Long logs are condensed into `wanted` columns. More are used if needed to put every HW, LEO, LSO and log start,
-/// every change of a record's state and the start of each recent epoch on a column boundary.
-/// Each of `logs` comes with every batch that its broker has held.
+/// Long logs are condensed into `wanted` columns. More are used if needed to put every HW, LEO, LSO
+/// and log start, every change of a record's state and the start of each recent epoch on a column
+/// boundary. Each of `logs` comes with every batch that its broker has held.
 pub(super) fn column_ranges(
     logs: &[(LogMarks<'_>, Vec<Batch>)],
     wanted: u64,

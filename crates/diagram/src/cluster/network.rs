@@ -12,8 +12,9 @@ use highwater_core::sim::{MessageRecord, Run, Simulation};
 
 use super::{clients, history};
 
-/// The position of a message that is drawn without animation, as a fraction of the distance that it travels in 1 ms. It
-/// is not 0.5, so that a request and a response on one connection do not cover each other.
+/// The position of a message that is drawn without animation, as a fraction of the distance that it
+/// travels in 1 ms. It is not 0.5, so that a request and a response on one connection do not cover
+/// each other.
 const UNANIMATED_MESSAGE_POSITION: f64 = 0.7;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -22,9 +23,11 @@ pub enum LinkState {
     Open,
     /// The script has raised the link's latency, or delays the follower's fetches.
     Slow,
-    /// The script holds the link's messages, or has paused the follower's fetches. With `fetch=manual`, waiting is normal, so the link stays `Open`.
+    /// The script holds the link's messages, or has paused the follower's fetches. With
+    /// `fetch=manual`, waiting is normal, so the link stays `Open`.
     Paused,
-    /// The connection stays open, but no response comes: one end is blackholed, or the receiver is frozen.
+    /// The connection stays open, but no response comes: one end is blackholed, or the receiver is
+    /// frozen.
     Unresponsive,
     /// The link is cut, or the other end is down.
     Broken,
@@ -112,7 +115,8 @@ pub struct Motion {
 }
 
 impl Motion {
-    /// The simulated ms that the animation has advanced past `now`: 5 if it is halfway from 100 ms to 110 ms.
+    /// The simulated ms that the animation has advanced past `now`: 5 if it is halfway from 100 ms
+    /// to 110 ms.
     pub fn ms_ahead_of(self, now: Millis) -> f64 {
         self.until.since(now).0 as f64 * self.fraction
     }
@@ -122,13 +126,15 @@ impl Motion {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FlightState {
     Travelling {
-        /// The time at which the message was sent. If a fault held it back, the time at which it was released.
+        /// The time at which the message was sent. If a fault held it back, the time at which it
+        /// was released.
         departure: Millis,
         arrival: Millis,
     },
     /// An injected fault, such as paused fetching, is delaying the message.
     Held,
-    /// The message was lost at the time that the view shows, or is on its way to a node that is down.
+    /// The message was lost at the time that the view shows, or is on its way to a node that is
+    /// down.
     Lost,
 }
 
@@ -153,10 +159,12 @@ impl Flight {
         )
     }
 
-    /// The message's position on its link: 0 at the sender, 1 at the receiver, and above 1 once `motion` has carried the
-    /// animation past the arrival time. A held or lost message does not move.
+    /// The message's position on its link: 0 at the sender, 1 at the receiver, and above 1 once
+    /// `motion` has carried the animation past the arrival time. A held or lost message does not
+    /// move.
     pub fn progress(&self, now: Millis, motion: Option<Motion>) -> f64 {
-        // Draw stationary fetch requests near their senders. Near the leader they would cover each other.
+        // Draw stationary fetch requests near their senders. Near the leader they would cover each
+        // other.
         let resting = match self.message.body {
             Body::FetchRequest(_) => 1.0 - UNANIMATED_MESSAGE_POSITION,
             _ => UNANIMATED_MESSAGE_POSITION,
@@ -281,7 +289,8 @@ fn is_abandoned(record: &MessageRecord, events: &[Event]) -> bool {
         .is_some_and(|outcome| outcome != Outcome::NoAnswerExpected)
 }
 
-/// A held-back message is drawn until its sender goes down or, as a follower does on a leader change, abandons the request.
+/// A held-back message is drawn until its sender goes down or, as a follower does on a leader
+/// change, abandons the request.
 fn should_draw_held_message(simulation: &Simulation, record: &MessageRecord) -> bool {
     let message = &record.message;
     match (message.from, message.to, message.reply_to) {
@@ -296,8 +305,8 @@ fn should_draw_held_message(simulation: &Simulation, record: &MessageRecord) -> 
     }
 }
 
-/// Whether the message is a metadata update that tells no running broker of a leader change. The view omits these
-/// updates, because every broker gets one after every change.
+/// Whether the message is a metadata update that tells no running broker of a leader change. The
+/// view omits these updates, because every broker gets one after every change.
 fn is_routine_metadata(simulation: &Simulation, message: &Message) -> bool {
     let (Body::Metadata(image), Node::Broker(id)) = (&message.body, message.to) else {
         return false;

@@ -33,7 +33,8 @@ pub struct Replica {
     pub process: Process,
     /// How the broker last stopped. See [`history::last_stop`].
     pub last_stop: Option<Stop>,
-    /// The leader epoch, if the broker believes that it is the leader. The controller may since have elected another.
+    /// The leader epoch, if the broker believes that it is the leader. The controller may since
+    /// have elected another.
     pub leading: Option<LeaderEpoch>,
     /// Whether the broker is running and follows a leader.
     pub follows: bool,
@@ -55,7 +56,8 @@ pub struct Replica {
     pub log_start: Offset,
     /// The broker's last stable offset.
     pub lso: Offset,
-    /// Whether the LSO is drawn even where it equals the HW, as it is on the leader of a run with transactions.
+    /// Whether the LSO is drawn even where it equals the HW, as it is on the leader of a run with
+    /// transactions.
     pub always_shows_lso: bool,
     /// The broker's own high watermark.
     pub hw: Offset,
@@ -63,8 +65,8 @@ pub struct Replica {
     pub leo: Offset,
     /// The broker's LEO according to the leader: the offset of its last fetch.
     pub reported_leo: Option<Offset>,
-    /// The broker's log, split into cells. The cells cover the same offset ranges in every replica. Empty if the broker
-    /// never holds a replica.
+    /// The broker's log, split into cells. The cells cover the same offset ranges in every replica.
+    /// Empty if the broker never holds a replica.
     pub cells: Vec<Cell>,
 }
 
@@ -115,7 +117,8 @@ impl Replica {
                 _ => *to == node,
             }),
             log_start: broker.log.log_start(),
-            // After a power loss the checkpointed HW can exceed the LEO. Kafka caps it when it loads the log.
+            // After a power loss the checkpointed HW can exceed the LEO. Kafka caps it when it
+            // loads the log.
             lso: broker.log.lso().min(broker.leo()),
             always_shows_lso: broker.leader().is_some() && has_transactions(run),
             hw: broker.hw().min(broker.leo()),
@@ -173,14 +176,15 @@ pub struct ClusterSnapshot {
     pub controller_kind: ControllerKind,
     /// The topic's `min.insync.replicas`, according to the controller.
     pub min_isr: u32,
-    /// The ISR size that an `acks=all` write needs: `min.insync.replicas`, which Kafka 3.7 and later cap at the
-    /// replication factor.
+    /// The ISR size that an `acks=all` write needs: `min.insync.replicas`, which Kafka 3.7 and
+    /// later cap at the replication factor.
     pub needed_isr: u32,
     pub acks: Acks,
     /// The in-sync followers that the leader's oldest pending write is waiting for.
     pub awaited_followers: BrokerSet,
     pub reads_committed: bool,
-    /// The replicas, then the other brokers that [`ClusterSnapshot::with_zones`] adds. Their order never changes during a run.
+    /// The replicas, then the other brokers that [`ClusterSnapshot::with_zones`] adds. Their order
+    /// never changes during a run.
     pub brokers: Vec<Replica>,
     /// The brokers that hold no replica.
     pub spare_brokers: Vec<BrokerId>,
@@ -188,7 +192,8 @@ pub struct ClusterSnapshot {
     pub manual_fetch: bool,
     /// The session and replica lag countdowns to show, earliest deadline first.
     pub timers: Vec<Timer>,
-    /// The kind of election at the last leader change. `None` while the run's first leader is in place.
+    /// The kind of election at the last leader change. `None` while the run's first leader is in
+    /// place.
     pub election: Option<Election>,
     /// Whether the release stores leader epochs in its logs.
     pub has_epochs: bool,
@@ -204,7 +209,8 @@ pub struct ClusterSnapshot {
     pub links: Vec<Link>,
     /// The messages in flight: the oldest for each sender and receiver.
     pub flights: Vec<Flight>,
-    /// The zones and controller quorum voters. Empty unless the snapshot comes from [`ClusterSnapshot::with_zones`].
+    /// The zones and controller quorum voters. Empty unless the snapshot comes from
+    /// [`ClusterSnapshot::with_zones`].
     pub zones: Zones,
 }
 
@@ -259,7 +265,8 @@ fn last_election(events: &[Event]) -> Option<Election> {
 pub enum Row {
     /// A client, a broker or the controller.
     Node(Node),
-    /// The heading of the zone with this index in [`Zones::all`]. The rows of the zone's brokers come after it.
+    /// The heading of the zone with this index in [`Zones::all`]. The rows of the zone's brokers
+    /// come after it.
     Zone(usize),
 }
 
@@ -314,8 +321,8 @@ impl ClusterSnapshot {
             others.map(|broker| Replica::new(run, simulation, events, &slow, broker, Vec::new())),
         );
 
-        // Show no timers after the end of the run, where heartbeats stop and every session would seem to expire. The
-        // playhead gets there when this run is compared with a longer one.
+        // Show no timers after the end of the run, where heartbeats stop and every session would
+        // seem to expire. The playhead gets there when this run is compared with a longer one.
         let mut timers = Vec::new();
         if instant.at <= run.end {
             for replica in &brokers {
@@ -376,7 +383,8 @@ impl ClusterSnapshot {
         }
     }
 
-    /// Like [`ClusterSnapshot::new`], but also fills in the zones and controller quorum voters that `script` declares.
+    /// Like [`ClusterSnapshot::new`], but also fills in the zones and controller quorum voters that
+    /// `script` declares.
     pub fn with_zones(
         script: &Script,
         run: &Run,
@@ -397,7 +405,8 @@ impl ClusterSnapshot {
             .retain(|flight| flight.state == FlightState::Held);
     }
 
-    /// The messages whose sender and receiver are both drawn. The controller's are left out while they could answer a question.
+    /// The messages whose sender and receiver are both drawn. The controller's are left out while
+    /// they could answer a question.
     pub fn shown_flights(&self, parts: Parts) -> Vec<Flight> {
         if !parts.has(FigurePart::Messages) {
             return Vec::new();
@@ -413,7 +422,8 @@ impl ClusterSnapshot {
         self.flights.iter().filter(is_shown).cloned().collect()
     }
 
-    /// Whether the controller has elected a running broker that has not yet taken up the leader role.
+    /// Whether the controller has elected a running broker that has not yet taken up the leader
+    /// role.
     pub fn is_leader_takeover_pending(&self) -> bool {
         let leader = self
             .partition
@@ -425,8 +435,8 @@ impl ClusterSnapshot {
             })
     }
 
-    /// The countdown to draw on `node`, which has room for only the most urgent one. Session timers go on the controller,
-    /// or on their broker if `parts` hides the controller.
+    /// The countdown to draw on `node`, which has room for only the most urgent one. Session timers
+    /// go on the controller, or on their broker if `parts` hides the controller.
     pub fn timer_shown_on(&self, node: Node, parts: Parts) -> Option<Timer> {
         let shows_lag = parts.has(FigurePart::Isr) && !parts.masks(Mask::Isr) && !parts.tree;
         let all = self
@@ -456,7 +466,8 @@ impl ClusterSnapshot {
 
     /// The nodes to draw, from top to bottom.
     pub fn rows(&self, parts: Parts) -> Vec<Node> {
-        // A broker with neither a replica nor a zone is there only as a voter, which belongs to the controller's part.
+        // A broker with neither a replica nor a zone is there only as a voter, which belongs to the
+        // controller's part.
         let has_purpose = |broker: &&Replica| {
             let has_zone = self.zones.index_of(Node::Broker(broker.id)).is_some();
             broker.has_log() || parts.has(FigurePart::Controller) || (has_zone && !parts.tree)
@@ -481,7 +492,8 @@ impl ClusterSnapshot {
         rows
     }
 
-    /// Like [`ClusterSnapshot::rows`], with the brokers grouped under zone headings. Brokers without a zone precede them.
+    /// Like [`ClusterSnapshot::rows`], with the brokers grouped under zone headings. Brokers
+    /// without a zone precede them.
     pub fn rows_grouped_by_zone(&self, parts: Parts) -> Vec<Row> {
         let mut rows = Vec::new();
         if self.zones.has_racks() || parts.has(FigurePart::Controller) {
@@ -504,8 +516,8 @@ impl ClusterSnapshot {
         cells.any(|cell| cell.is_duplicate)
     }
 
-    /// Whether leader epochs help to explain the logs: the logs hold several epochs, and there is also a divergence, a
-    /// truncation or a record from before the run.
+    /// Whether leader epochs help to explain the logs: the logs hold several epochs, and there is
+    /// also a divergence, a truncation or a record from before the run.
     pub fn are_epochs_relevant(&self) -> bool {
         let cells = || self.brokers.iter().flat_map(|replica| &replica.cells);
         let differ = |a: &Cell, b: &Cell| a.epoch.zip(b.epoch).is_some_and(|(a, b)| a != b);

@@ -17,8 +17,9 @@ pub enum TimerKind {
     Lag,
 }
 
-/// A running countdown of a broker's session timeout or replica lag timeout. Kafka checks both periodically, so the
-/// broker is fenced or removed from the ISR only at the first check after the deadline.
+/// A running countdown of a broker's session timeout or replica lag timeout. Kafka checks both
+/// periodically, so the broker is fenced or removed from the ISR only at the first check after the
+/// deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
     pub kind: TimerKind,
@@ -26,7 +27,8 @@ pub struct Timer {
     pub broker: BrokerId,
     pub deadline: Millis,
     limit: Millis,
-    /// Whether the follower has rejoined the ISR since the deadline. Rejoining needs only the HW and does not reset the timer.
+    /// Whether the follower has rejoined the ISR since the deadline. Rejoining needs only the HW
+    /// and does not reset the timer.
     pub(super) is_outdated: bool,
 }
 
@@ -37,8 +39,8 @@ impl Timer {
     }
 }
 
-/// The broker's session and replica lag countdowns that are worth showing. A healthy broker keeps resetting both timers,
-/// so a timer appears only once it is half over or the broker has a fault.
+/// The broker's session and replica lag countdowns that are worth showing. A healthy broker keeps
+/// resetting both timers, so a timer appears only once it is half over or the broker has a fault.
 pub(super) fn timers_to_show(
     simulation: &Simulation,
     replica: &Replica,
@@ -102,7 +104,8 @@ fn lag_timeout(simulation: &Simulation, replica: &Replica) -> Option<RunningTime
     let follower = leader.followers.get(&replica.id)?;
 
     let is_exempt = settings.rules.idle_follower_stays && follower.leo == Some(broker.leo());
-    // Show no countdown with `replica.lag.max.messages`, because that limit can remove the follower before the deadline.
+    // Show no countdown with `replica.lag.max.messages`, because that limit can remove the follower
+    // before the deadline.
     let is_running = leader.committed_isr.contains(replica.id)
         && !is_exempt
         && settings.rules.replica_lag_max_messages.is_none();

@@ -1,4 +1,5 @@
-//! The cluster as a tree: the producer and the topic's settings above the leader, and the followers below it.
+//! The cluster as a tree: the producer and the topic's settings above the leader, and the followers
+//! below it.
 
 use highwater_core::kafka::message::Node;
 use highwater_i18n::{Text, say};
@@ -11,12 +12,13 @@ use crate::part::{FigurePart, Parts};
 pub struct TreeBox {
     /// The node in the box, or `None` for the box of the topic's settings.
     pub node: Option<Node>,
-    /// The state and label of the arrow from this box to the leader. `None` if there is no such connection.
+    /// The state and label of the arrow from this box to the leader. `None` if there is no such
+    /// connection.
     pub arrow: Option<(LinkState, String)>,
 }
 
-/// Returns the tree's three levels: the boxes above the leader, the leader, and the followers. Without a leader, the
-/// first replica takes the middle level and there are no arrows.
+/// Returns the tree's three levels: the boxes above the leader, the leader, and the followers.
+/// Without a leader, the first replica takes the middle level and there are no arrows.
 pub fn tree_levels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> [Vec<TreeBox>; 3] {
     let leader = snapshot.partition.leader.map(Node::Broker);
     let branch = |node: Node| {

@@ -1,4 +1,5 @@
-//! Lays out the connections in the gutter beside the nodes, so that no two of them share a line or an arrowhead.
+//! Lays out the connections in the gutter beside the nodes, so that no two of them share a line or
+//! an arrowhead.
 
 use std::cmp::Reverse;
 
@@ -58,7 +59,8 @@ impl Wire {
         (from.min(to), from.max(to))
     }
 
-    /// Whether the two wires would overlap on one track. Wires that reach a node from opposite sides do not.
+    /// Whether the two wires would overlap on one track. Wires that reach a node from opposite
+    /// sides do not.
     fn overlaps(&self, other: &Wire) -> bool {
         let (top, bottom) = self.top_and_bottom();
         let (other_top, other_bottom) = other.top_and_bottom();
@@ -67,7 +69,8 @@ impl Wire {
     }
 }
 
-/// Returns a wire for each of `links` that joins two of `rows`. Shorter wires run nearer to the nodes.
+/// Returns a wire for each of `links` that joins two of `rows`. Shorter wires run nearer to the
+/// nodes.
 pub fn wires(links: &[Link], rows: &[Row]) -> Vec<Wire> {
     let row = |node: Node| rows.iter().position(|row| *row == Row::Node(node));
     let mut wires: Vec<_> = links

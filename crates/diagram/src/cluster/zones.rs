@@ -17,27 +17,30 @@ pub struct Zone {
     pub brokers: Vec<BrokerId>,
     /// For each dedicated controller in the zone, whether it is available (see [`Zones::voters`]).
     pub controllers: Vec<bool>,
-    /// The index in [`Zone::controllers`] of the active controller, if it is known to be in this zone.
+    /// The index in [`Zone::controllers`] of the active controller, if it is known to be in this
+    /// zone.
     pub active: Option<usize>,
 }
 
-/// The availability zones and controller quorum voters at one instant. Empty if the script declares none.
+/// The availability zones and controller quorum voters at one instant. Empty if the script declares
+/// none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Zones {
     /// The zones in display order.
     pub all: Vec<Zone>,
-    /// Each controller quorum voter, and whether it is available. A voter is unavailable if it is down, frozen or
-    /// blackholed, or is cut off from a majority that the other voters still form.
+    /// Each controller quorum voter, and whether it is available. A voter is unavailable if it is
+    /// down, frozen or blackholed, or is cut off from a majority that the other voters still form.
     pub voters: Vec<(Voter, bool)>,
-    /// The voter that is the active KRaft controller. `None` if the controller is down or is not a voter
-    /// that the script declares.
+    /// The voter that is the active KRaft controller. `None` if the controller is down or is not a
+    /// voter that the script declares.
     pub active: Option<Voter>,
     /// Whether a majority of the voters is choosing a new active controller.
     pub is_electing: bool,
 }
 
 impl Zones {
-    /// Returns the state of the zones and voters after the last script statement that has begun by `instant`.
+    /// Returns the state of the zones and voters after the last script statement that has begun by
+    /// `instant`.
     pub fn new(script: &Script, run: &Run, instant: Instant, controller_up: bool) -> Zones {
         let placement = script.placement();
         let has_run = |step: usize| {
@@ -57,7 +60,8 @@ impl Zones {
             .zip((0..).map(is_available))
             .collect();
 
-        // The failover is among a statement's last steps, so the successor is not active before those have run.
+        // The failover is among a statement's last steps, so the successor is not active before
+        // those have run.
         let finished = begun
             .iter()
             .rfind(|statement| has_run(statement.steps.end - 1));
@@ -86,7 +90,8 @@ impl Zones {
         }
     }
 
-    /// The index in [`Zones::all`] of a broker's zone. `None` for a broker without a zone, and for any other kind of node.
+    /// The index in [`Zones::all`] of a broker's zone. `None` for a broker without a zone, and for
+    /// any other kind of node.
     pub fn index_of(&self, node: Node) -> Option<usize> {
         let Node::Broker(broker) = node else {
             return None;
@@ -96,7 +101,8 @@ impl Zones {
             .position(|zone| zone.brokers.contains(&broker))
     }
 
-    /// Whether any broker has a zone. If none has, the zones only stand for the machines of separate voters.
+    /// Whether any broker has a zone. If none has, the zones only stand for the machines of
+    /// separate voters.
     pub fn has_racks(&self) -> bool {
         self.all.iter().any(|zone| !zone.brokers.is_empty())
     }
@@ -109,7 +115,8 @@ impl Zones {
     }
 }
 
-/// The brokers that are drawn although they never hold a replica: voters, and those of a zone that would be empty.
+/// The brokers that are drawn although they never hold a replica: voters, and those of a zone that
+/// would be empty.
 pub(super) fn brokers_without_replica(script: &Script, replicas: &[BrokerId]) -> Vec<BrokerId> {
     let placement = script.placement();
     let has_replica = |zone| {

@@ -1,5 +1,5 @@
-//! Remembers which log entries have been committed. The brokers' state cannot tell, because a restart or a truncation can
-//! lower every HW that had passed an entry.
+//! Remembers which log entries have been committed. The brokers' state cannot tell, because a
+//! restart or a truncation can lower every HW that had passed an entry.
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Offset};

@@ -66,7 +66,8 @@ impl<'a> LogMarks<'a> {
 
     /// The offsets of the entries that were committed, but that the `elected` leader lacks.
     fn committed_past_end_of(&self, elected: &Broker) -> Option<Range<Offset>> {
-        // A crashed leader's log may have lost its end. That loses nothing if a follower is elected next.
+        // A crashed leader's log may have lost its end. That loses nothing if a follower is elected
+        // next.
         if elected.leader().is_none() && self.broker.leader().is_none() {
             return None;
         }
@@ -104,9 +105,9 @@ impl<'a> LogMarks<'a> {
     }
 }
 
-/// Whether `other` has the first entry of `own` at the same offset. Without epochs, a resent record equals its first copy.
-/// Entries from before the run (`Payload::Before`) have no numbers, so equal payloads prove
-/// nothing.
+/// Whether `other` has the first entry of `own` at the same offset. Without epochs, a resent record
+/// equals its first copy. Entries from before the run (`Payload::Before`) have no numbers, so equal
+/// payloads prove nothing.
 fn is_same_entry(own: &Batch, other: &Batch, has_epochs: bool) -> bool {
     let payload = other.starting_at(own.base).map(|other| other.payload);
     own.agrees_at(other, own.base)

@@ -13,7 +13,8 @@ use crate::checkpoint::has_older_hw;
 /// The state that decides how the sequence diagram draws each broker's vertical line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BrokerRoles {
-    /// The brokers that act as leader, including one that has not yet learned of its replacement. Their line is thick.
+    /// The brokers that act as leader, including one that has not yet learned of its replacement.
+    /// Their line is thick.
     pub leaders: BrokerSet,
     /// The brokers that are down. Their line is dotted.
     pub down: BrokerSet,
@@ -28,14 +29,15 @@ impl From<&ClusterStatus> for BrokerRoles {
     }
 }
 
-/// Turns events into notes on the brokers' lines in the sequence diagram, such as "HW 1 → 2". A follower's reported LEO
-/// gets a note only when it changes.
+/// Turns events into notes on the brokers' lines in the sequence diagram, such as "HW 1 → 2". A
+/// follower's reported LEO gets a note only when it changes.
 pub struct NoteWriter<'a> {
     run: &'a Run,
     retries: &'a Retries,
     /// The follower's LEO as its leader last saw it, by `(leader, follower)`.
     follower_leos: Map<(BrokerId, BrokerId), Offset>,
-    /// The old LEO in a pending "LEO 3 → 5" note, saved while a broker appends several batches that share the note.
+    /// The old LEO in a pending "LEO 3 → 5" note, saved while a broker appends several batches that
+    /// share the note.
     append_start: Option<Offset>,
 }
 
@@ -49,8 +51,9 @@ impl<'a> NoteWriter<'a> {
         }
     }
 
-    /// Whether the message that just arrived acts as a follower's ack: a fetch that reports a higher LEO than the follower
-    /// last reported to this leader. `later` holds the events after the arrival, not yet passed to `note_for_event`.
+    /// Whether the message that just arrived acts as a follower's ack: a fetch that reports a
+    /// higher LEO than the follower last reported to this leader. `later` holds the events after
+    /// the arrival, not yet passed to `note_for_event`.
     pub fn is_follower_ack(&self, later: &[Event]) -> bool {
         later.first().is_some_and(|event| match event.kind {
             EventKind::FollowerStateUpdated {
@@ -66,8 +69,9 @@ impl<'a> NoteWriter<'a> {
         })
     }
 
-    /// Returns the broker that `event` is about and its note, or `None` if the event gets no note. Call it for every event,
-    /// in order, because a note can depend on earlier events. `later` holds the events after `event`.
+    /// Returns the broker that `event` is about and its note, or `None` if the event gets no note.
+    /// Call it for every event, in order, because a note can depend on earlier events. `later`
+    /// holds the events after `event`.
     pub fn note_for_event(
         &mut self,
         text: &Text,
@@ -79,7 +83,8 @@ impl<'a> NoteWriter<'a> {
             EventKind::Appended {
                 broker, batch, leo, ..
             } => {
-                // A broker's consecutive appends in the same millisecond, such as the batches of one fetch, share a note.
+                // A broker's consecutive appends in the same millisecond, such as the batches of
+                // one fetch, share a note.
                 let from = self.append_start.take().unwrap_or(batch.base);
                 let note = format!("LEO {from} → {leo}");
                 if self.retries.duplicates.contains(&event.id) {
@@ -120,7 +125,8 @@ impl<'a> NoteWriter<'a> {
                 Some((leader, note))
             }
             EventKind::BecameLeader { broker, epoch, .. } => {
-                // The initial leader needs no note, because it is already labelled above the first row.
+                // The initial leader needs no note, because it is already labelled above the first
+                // row.
                 if event.at == Millis(0)
                     && index
                         .status_after_events(event.id.0)

@@ -1,8 +1,8 @@
 //! Separates significant messages from idle polling and heartbeats.
 //!
-//! A message is significant if its arrival had an effect, or if its kind is never sent routinely. A request and its
-//! delivered response are both significant if either is. If a request is lost or rejected repeatedly, only the first
-//! time counts.
+//! A message is significant if its arrival had an effect, or if its kind is never sent routinely. A
+//! request and its delivered response are both significant if either is. If a request is lost or
+//! rejected repeatedly, only the first time counts.
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{Event, EventKind, Loss};
@@ -14,7 +14,8 @@ use highwater_core::sim::{MessageRecord, Run};
 
 use highwater_summary::Prominence;
 
-/// An index of a run's messages: which are idle (polling, heartbeats or repeated failures), and which records each carries.
+/// An index of a run's messages: which are idle (polling, heartbeats or repeated failures), and
+/// which records each carries.
 #[derive(Clone, Debug, Default)]
 pub struct MessageIndex {
     /// Whether each message is more than idle polling, indexed by message id.
@@ -57,7 +58,8 @@ impl MessageIndex {
             .count()
     }
 
-    /// Whether the message carries record number `record`, or is the response to a produce request that did.
+    /// Whether the message carries record number `record`, or is the response to a produce request
+    /// that did.
     pub fn carries(&self, id: MessageId, record: u64) -> bool {
         let batches = self.carried_records.get(id.0 as usize);
         let holds =
@@ -65,8 +67,9 @@ impl MessageIndex {
         batches.is_some_and(|list| list.iter().any(holds))
     }
 
-    /// Marks a message as significant if its arrival led to a significant event. An event's trigger always precedes the
-    /// event, so one forward pass can trace every event back to the arrival that caused it.
+    /// Marks a message as significant if its arrival led to a significant event. An event's trigger
+    /// always precedes the event, so one forward pass can trace every event back to the arrival
+    /// that caused it.
     fn classify_by_effects(&mut self, run: &Run) {
         // For each event so far, the message whose arrival led to it.
         let mut causing_messages: Vec<Option<MessageId>> = Vec::with_capacity(run.events.len());
@@ -84,7 +87,8 @@ impl MessageIndex {
                 reported_leos.retain(|(leader, _), _| *leader != broker);
             }
             let has_effect = match &event.kind {
-                // This update is significant only if the follower's fetch reported a different LEO than before.
+                // This update is significant only if the follower's fetch reported a different LEO
+                // than before.
                 EventKind::FollowerStateUpdated {
                     leader,
                     follower,
@@ -101,8 +105,8 @@ impl MessageIndex {
         }
     }
 
-    /// Hides the repeated losses on a broken link by marking only the first as significant, and no lost heartbeat. A message
-    /// that the script drops is always significant.
+    /// Hides the repeated losses on a broken link by marking only the first as significant, and no
+    /// lost heartbeat. A message that the script drops is always significant.
     fn classify_lost_messages(&mut self, run: &Run) {
         let mut last: Map<(Node, Node, Category), Option<Loss>> = Map::default();
         for message in &run.messages {
@@ -116,8 +120,9 @@ impl MessageIndex {
         }
     }
 
-    /// Makes a request and its delivered response both significant if either is, so that the diagram shows the pair. A parked
-    /// fetch's response must be significant by itself, because it may only report that the wait timed out.
+    /// Makes a request and its delivered response both significant if either is, so that the
+    /// diagram shows the pair. A parked fetch's response must be significant by itself, because it
+    /// may only report that the wait timed out.
     fn share_significance_with_responses(&mut self, run: &Run) {
         for message in &run.messages {
             let Some(request) = message.message.reply_to.map(|id| id.0 as usize) else {
@@ -135,8 +140,9 @@ impl MessageIndex {
         }
     }
 
-    /// Marks a retry and its response as idle if the retry is rejected with the same error as the previous attempt, so that
-    /// the diagram shows a retry loop once. Separate produce calls do not count as retries of each other.
+    /// Marks a retry and its response as idle if the retry is rejected with the same error as the
+    /// previous attempt, so that the diagram shows a retry loop once. Separate produce calls do not
+    /// count as retries of each other.
     fn mark_repeated_errors_idle(&mut self, run: &Run) {
         let mut last = Map::default();
         for record in &run.messages {
@@ -159,8 +165,8 @@ impl MessageIndex {
     }
 }
 
-/// The error with which a response rejects its request. Ignores heartbeats, and produce errors after which the records may
-/// still be in the log, such as a timeout.
+/// The error with which a response rejects its request. Ignores heartbeats, and produce errors
+/// after which the records may still be in the log, such as a timeout.
 fn rejection_error(body: &Body) -> Option<KafkaError> {
     match body {
         Body::ProduceResponse(response) => response
@@ -176,12 +182,14 @@ fn rejection_error(body: &Body) -> Option<KafkaError> {
     }
 }
 
-/// Fetch errors and diverging epochs rank below [`Prominence::Activity`], so they need this separate check to be significant.
+/// Fetch errors and diverging epochs rank below [`Prominence::Activity`], so they need this
+/// separate check to be significant.
 fn is_failed_or_diverging_fetch(event: &Event) -> bool {
     matches!(event.kind, EventKind::FetchServed { error, diverging, .. } if error.is_some() || diverging)
 }
 
-/// Whether this kind of message is always significant, because it is never part of idle polling or heartbeats.
+/// Whether this kind of message is always significant, because it is never part of idle polling or
+/// heartbeats.
 fn is_always_significant(body: &Body) -> bool {
     !matches!(
         body,

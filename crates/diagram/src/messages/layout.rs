@@ -14,7 +14,8 @@ use crate::part::Parts;
 use crate::picture::{Font, wrap};
 use crate::view::Source;
 
-/// The font of `Note` and `Pause` rows, role labels and times. At 12 px, it is legible when a phone shrinks the picture.
+/// The font of `Note` and `Pause` rows, role labels and times. At 12 px, it is legible when a phone
+/// shrinks the picture.
 pub(super) const FONT: Font = Font {
     size: 12,
     bold: false,
@@ -32,9 +33,11 @@ const MAX_DESCRIBED_MESSAGES: usize = 20;
 pub struct Layout {
     /// The diagram's width in px, which is clamped to the range from 240 to 10,000.
     pub width: u32,
-    /// Whether to draw all polling, heartbeats and repeated failures, not just those in periods that the user has expanded.
+    /// Whether to draw all polling, heartbeats and repeated failures, not just those in periods
+    /// that the user has expanded.
     pub idle: bool,
-    /// Whether to save height: fetches that neither carry nor confirm records count as idle, and no note repeats a fetch.
+    /// Whether to save height: fetches that neither carry nor confirm records count as idle, and no
+    /// note repeats a fetch.
     pub brief: bool,
     /// The selected record. Messages that carry it are emphasized.
     pub record: Option<u64>,
@@ -42,7 +45,8 @@ pub struct Layout {
     pub range: Option<(Millis, Millis)>,
     /// Messages that arrive or are lost after this instant are not drawn.
     pub until: Option<Instant>,
-    /// The figure parts to draw. Hiding the producer, consumer or controller also hides its messages.
+    /// The figure parts to draw. Hiding the producer, consumer or controller also hides its
+    /// messages.
     pub parts: Parts,
 }
 
@@ -77,7 +81,8 @@ impl Diagram {
     /// The height of the strip above the first row, which shows the replicas' initial roles.
     pub(super) const ROLE_STRIP_HEIGHT: u32 = 26;
 
-    /// Lays out a run's messages. `clock` tells which periods the user has expanded to see their idle messages.
+    /// Lays out a run's messages. `clock` tells which periods the user has expanded to see their
+    /// idle messages.
     pub fn new(
         text: &Text,
         source: &Source<'_>,
@@ -152,7 +157,8 @@ impl Diagram {
         &rest[..rest.partition_point(|row| row.top < bottom)]
     }
 
-    /// The playhead's y after the run's first `events` events: the top of the first row that is still in the future.
+    /// The playhead's y after the run's first `events` events: the top of the first row that is
+    /// still in the future.
     pub fn y_after_events(&self, events: usize) -> u32 {
         let past = self
             .rows
@@ -250,8 +256,8 @@ fn role_labels(
     labels
 }
 
-/// Returns the nodes that get a vertical line, from left to right: every replica, and any other node that appears in a
-/// row.
+/// Returns the nodes that get a vertical line, from left to right: every replica, and any other
+/// node that appears in a row.
 fn lifeline_nodes(replicas: &[BrokerId], rows: &[MessageRow]) -> Vec<Node> {
     let mut nodes: Vec<Node> = replicas.iter().copied().map(Node::Broker).collect();
     for row in rows {

@@ -9,7 +9,8 @@ use highwater_core::sim::Run;
 
 #[derive(Clone, Debug, Default)]
 pub struct Retries {
-    /// The produce requests whose records were sent before, by the producer's own retry or by a script step.
+    /// The produce requests whose records were sent before, by the producer's own retry or by a
+    /// script step.
     pub(super) requests: Set<MessageId>,
     /// The acks of retries that the leader recognized and did not append.
     pub(super) acks_of_skipped: Set<MessageId>,

@@ -1,6 +1,7 @@
 //! Chooses the rows of the sequence diagram and writes their labels.
 //!
-//! Rows are in event order. A delivered message's row is at its arrival, so its effects are directly below it.
+//! Rows are in event order. A delivered message's row is at its arrival, so its effects are
+//! directly below it.
 //!
 //! *Idle* messages are polling, heartbeats and repeated failures. They are collected until the next
 //! row is added. A pause row then counts them, and they get rows of their own if the user has
@@ -25,10 +26,11 @@ use crate::steps::labels::{Labeller, duration};
 use crate::timeline::Lane;
 use crate::view::Source;
 
-/// The longest delay that the diagram treats as ordinary latency. A slower message is labelled with its send time, and a
-/// longer stretch of idle messages gets a [`RowKind::Pause`] row.
+/// The longest delay that the diagram treats as ordinary latency. A slower message is labelled with
+/// its send time, and a longer stretch of idle messages gets a [`RowKind::Pause`] row.
 const MAX_UNLABELLED_DELAY: Millis = Millis(20);
-/// A gap between two rows that is longer than this gets a [`RowKind::Pause`] row even if it contains no idle messages.
+/// A gap between two rows that is longer than this gets a [`RowKind::Pause`] row even if it
+/// contains no idle messages.
 const LONG_PAUSE: Millis = Millis(300);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,7 +42,8 @@ pub struct MessageRow {
     pub top: u32,
     /// The row's bottom, which is also the top of the next row.
     pub bottom: u32,
-    /// The first event that the row shows. A [`RowKind::Pause`] has none, so it uses the event at which the pause ends.
+    /// The first event that the row shows. A [`RowKind::Pause`] has none, so it uses the event at
+    /// which the pause ends.
     pub event: EventId,
     /// The brokers' roles at this row, which decide how their vertical lines are drawn.
     pub roles: BrokerRoles,
@@ -51,12 +54,14 @@ pub struct MessageRow {
 pub enum RowKind {
     /// A request or a response.
     Message(Arrow),
-    /// A note on a broker's line: a change to its log, HW or role, a follower's reported LEO, or a fetch that waits there.
+    /// A note on a broker's line: a change to its log, HW or role, a follower's reported LEO, or a
+    /// fetch that waits there.
     Note(BrokerId),
-    /// A full-width banner for a script step or a cluster-wide event, such as an election, an ISR change or a broker's exit.
+    /// A full-width banner for a script step or a cluster-wide event, such as an election, an ISR
+    /// change or a broker's exit.
     Step,
-    /// A gap in time between rows. Holds the period of [idle messages](MessageIndex::is_idle) that a click on the row expands
-    /// or collapses, if there is one.
+    /// A gap in time between rows. Holds the period of [idle messages](MessageIndex::is_idle) that
+    /// a click on the row expands or collapses, if there is one.
     Pause(Option<Segment>),
 }
 
@@ -82,7 +87,8 @@ pub struct Arrow {
     pub(super) is_response: bool,
     pub(super) is_retry: bool,
     pub(super) idle: bool,
-    /// Whether the message carries [`Layout::record`], or is the response to a produce request that did.
+    /// Whether the message carries [`Layout::record`], or is the response to a produce request that
+    /// did.
     pub(super) carries: bool,
 }
 
@@ -151,7 +157,8 @@ pub fn build_rows(
         omits_idle: false,
     };
 
-    // Remember whether the last message was idle or hidden, because an idle or hidden fetch gets no note when it is parked.
+    // Remember whether the last message was idle or hidden, because an idle or hidden fetch gets no
+    // note when it is parked.
     let mut is_idle_or_hidden = false;
     let events =
         &run.events[..visible_events.min(run.events.partition_point(|event| event.at <= to))];
@@ -210,7 +217,8 @@ pub fn build_rows(
         }
     }
 
-    // Add a final pause row if the range ends with a long stretch of only idle messages, such as minutes of retries.
+    // Add a final pause row if the range ends with a long stretch of only idle messages, such as
+    // minutes of retries.
     if !layout.brief
         && !collector.idle.is_empty()
         && let Some(last) = events.last()
@@ -231,7 +239,8 @@ pub fn build_rows(
     }
 }
 
-/// Whether the event's note only repeats the fields of a fetch or its response, or says that the fetch waits.
+/// Whether the event's note only repeats the fields of a fetch or its response, or says that the
+/// fetch waits.
 fn is_detail_of_fetch(event: &Event) -> bool {
     matches!(
         event.kind,
@@ -241,8 +250,8 @@ fn is_detail_of_fetch(event: &Event) -> bool {
     )
 }
 
-/// Returns the message to draw at this event. A message is drawn when it arrives or is lost, or when it is sent if
-/// neither happens.
+/// Returns the message to draw at this event. A message is drawn when it arrives or is lost, or
+/// when it is sent if neither happens.
 fn message_drawn_at<'a>(run: &'a Run, event: &Event) -> Option<(&'a MessageRecord, ArrowEnd)> {
     let (id, end) = match event.kind {
         EventKind::MessageArrived { message } => (message, ArrowEnd::Arrived),
@@ -304,7 +313,8 @@ fn arrow_and_label(
     (arrow, label.text)
 }
 
-/// Collects the diagram's rows. It merges a broker's adjacent notes with the same time, and inserts the pause rows.
+/// Collects the diagram's rows. It merges a broker's adjacent notes with the same time, and inserts
+/// the pause rows.
 struct RowCollector<'a> {
     text: &'a Text,
     run: &'a Run,
@@ -312,7 +322,8 @@ struct RowCollector<'a> {
     rows: Vec<MessageRow>,
     /// The time of the last row, or the start of the layout's range if there is no row yet.
     last_row_at: Millis,
-    /// The idle messages since the last row. Those outside an expanded period are only counted, so they are `None`.
+    /// The idle messages since the last row. Those outside an expanded period are only counted, so
+    /// they are `None`.
     idle: Vec<Option<MessageRow>>,
     omits_idle: bool,
 }
@@ -325,8 +336,9 @@ impl RowCollector<'_> {
         (fold.from <= at).then_some(fold)
     }
 
-    /// Whether `at` is in or near an idle period that the user has expanded. A period stops a few ms short of the events on
-    /// either side, so an exact test would leave the idle messages in those few ms hidden.
+    /// Whether `at` is in or near an idle period that the user has expanded. A period stops a few
+    /// ms short of the events on either side, so an exact test would leave the idle messages in
+    /// those few ms hidden.
     fn is_near_expanded_period(&self, at: Millis) -> bool {
         let near = [
             at.since(MAX_UNLABELLED_DELAY),
@@ -337,7 +349,8 @@ impl RowCollector<'_> {
         folds.any(|fold| fold.kind == SegmentKind::Opened)
     }
 
-    /// Adds a pause row before `next` if the gap is long enough, and the gap's idle messages if the user has expanded them.
+    /// Adds a pause row before `next` if the gap is long enough, and the gap's idle messages if the
+    /// user has expanded them.
     fn fill_gap_before(&mut self, next: &MessageRow) {
         let wait = next.at.since(self.last_row_at);
         let n = self.idle.len();

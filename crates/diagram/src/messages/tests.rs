@@ -198,7 +198,8 @@ fn a_record_is_followed_from_message_to_message() {
     let kinds: Vec<bool> = carried
         .map(|m| matches!(m.message.body, Body::FetchResponse(_)))
         .collect();
-    // The produce request and its response, and the fetch responses to two followers and the consumer.
+    // The produce request and its response, and the fetch responses to two followers and the
+    // consumer.
     assert_eq!(
         kinds.iter().filter(|fetched| **fetched).count(),
         3,

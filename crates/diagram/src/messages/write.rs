@@ -26,7 +26,8 @@ struct PlacedName<'a> {
 }
 
 impl Diagram {
-    /// Draws each node's name above its lifeline. Names that would overlap are stacked, with the brokers' names lowest.
+    /// Draws each node's name above its lifeline. Names that would overlap are stacked, with the
+    /// brokers' names lowest.
     pub fn draw_heading(&self) -> Figure {
         let names = self.place_names();
         let highest = names.iter().map(|name| name.line).max().unwrap_or(0);
@@ -71,8 +72,8 @@ impl Diagram {
         names
     }
 
-    /// Returns the SVG of the rows that overlap the y range from `top` to `bottom`, with their lifelines. The strip that
-    /// shows the brokers' initial roles is always included.
+    /// Returns the SVG of the rows that overlap the y range from `top` to `bottom`, with their
+    /// lifelines. The strip that shows the brokers' initial roles is always included.
     pub fn markup(&self, top: u32, bottom: u32) -> String {
         let mut out = String::new();
         let rows = self.rows_between(top, bottom);
@@ -134,7 +135,8 @@ impl Diagram {
         }
     }
 
-    /// Writes a row's arrow or box and its label. Returns the label's top y, so that the caller can align the row's time.
+    /// Writes a row's arrow or box and its label. Returns the label's top y, so that the caller can
+    /// align the row's time.
     fn write_row(&self, out: &mut String, row: &MessageRow) -> u32 {
         let lines = self.label_lines(row);
         let (class, x, y) = match row.kind {
@@ -228,8 +230,8 @@ impl Diagram {
         );
     }
 
-    /// Writes `lines` in a box centred on `x`, starting at `y`. Shifts the box sideways if it would cover the time column
-    /// or cross the right edge.
+    /// Writes `lines` in a box centred on `x`, starting at `y`. Shifts the box sideways if it would
+    /// cover the time column or cross the right edge.
     fn write_label(
         &self,
         out: &mut String,

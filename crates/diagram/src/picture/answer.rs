@@ -8,7 +8,8 @@ const GAP: u32 = 6;
 const PADDING: u32 = 8;
 const MIN_WIDTH_FOR_ONE_ROW: u32 = 560;
 
-/// Draws a tile for each part, such as "Writes: stopped for 10.1 s". A row has four tiles, or two if `width` is small.
+/// Draws a tile for each part, such as "Writes: stopped for 10.1 s". A row has four tiles, or two
+/// if `width` is small.
 pub fn draw_result_tiles(parts: &[PartText], width: u32) -> Figure {
     let columns = if width >= MIN_WIDTH_FOR_ONE_ROW { 4 } else { 2 };
     let tile_width = (width - (columns - 1) * GAP) / columns;

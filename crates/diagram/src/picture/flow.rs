@@ -67,7 +67,8 @@ impl TextFlow {
         }
     }
 
-    /// Appends text after a space. Text in a rounded box (a chip) wraps only if it is wider than a whole line.
+    /// Appends text after a space. Text in a rounded box (a chip) wraps only if it is wider than a
+    /// whole line.
     pub fn push(&mut self, style: TextStyle, text: &str) {
         let padding = if style.chip { CHIP_PADDING } else { 0 };
         let width = self.figure.width.saturating_sub(padding);
@@ -116,8 +117,8 @@ impl TextFlow {
         let (x, y) = (self.x, self.figure.height - LINE_HEIGHT + BASELINE);
         let out = &mut self.figure.markup;
 
-        // Extend the previous `<text>` element if possible. A separate element would leave a gap when the font is
-        // narrower than estimated.
+        // Extend the previous `<text>` element if possible. A separate element would leave a gap
+        // when the font is narrower than estimated.
         if x > 0 && out.ends_with("</text>") {
             out.truncate(out.len() - "</text>".len());
             out.push(' ');

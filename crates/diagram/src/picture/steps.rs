@@ -17,8 +17,8 @@ use crate::view::Panel;
 const TIME_COLUMN_WIDTH: u32 = 72;
 /// If the columns do not fit at this width, the picture is widened.
 const MIN_BROKER_COLUMN_WIDTH: u32 = 64;
-/// The width needed by each broker's column before the table gets a separate "What happens" column or shows runs A and
-/// B side by side.
+/// The width needed by each broker's column before the table gets a separate "What happens" column
+/// or shows runs A and B side by side.
 const PREFERRED_BROKER_COLUMN_WIDTH: u32 = 96;
 /// Columns divide the table's width in proportion to their weights.
 const BROKER_COLUMN_WEIGHT: u32 = 4;
@@ -34,7 +34,8 @@ pub(super) const HATCH_PATTERN: &str = r#"<defs><pattern id="hw-hatch" width="6"
 /// The row and the record that a picture of the Steps view emphasizes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Highlight {
-    /// The playhead's time. The picture highlights the timestamp of the last row at or before this time.
+    /// The playhead's time. The picture highlights the timestamp of the last row at or before this
+    /// time.
     pub playhead: Option<Millis>,
     /// The number of the record (1 for m1) whose labels get a coloured background.
     pub record: Option<u64>,
@@ -58,7 +59,8 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
             .map(|heading| column_weights(heading).sum::<u32>())
             .max();
 
-        // If the picture is too narrow for a column of times, each time goes on a line above its row.
+        // If the picture is too narrow for a column of times, each time goes on a line above its
+        // row.
         let has_times = TIME_COLUMN_WIDTH
             + widest.unwrap_or(0) * MIN_BROKER_COLUMN_WIDTH / BROKER_COLUMN_WEIGHT
             <= width;
@@ -237,7 +239,8 @@ impl<'a> TableLayout<'a> {
         Figure::column(GAP, [names, table])
     }
 
-    /// Draws the label of the long idle period before `row`. Returns an empty figure if there is none.
+    /// Draws the label of the long idle period before `row`. Returns an empty figure if there is
+    /// none.
     fn draw_idle_gap(&self, row: &StepsRow) -> Figure {
         let mut figure = Figure::default();
         if let Some(gap) = &row.gap {

@@ -26,7 +26,8 @@ const MIN_WIDTH_FOR_SIDE_TITLES: u32 = 480;
 
 const LEO_AND_HW_TEXT_STYLE: TextStyle = TextStyle::new("x-hw", 12, false);
 
-/// A column of the story: the producer, a broker (by its index in `Story::brokers`) or the consumer.
+/// A column of the story: the producer, a broker (by its index in `Story::brokers`) or the
+/// consumer.
 #[derive(Clone, Copy)]
 enum Column {
     Producer,
@@ -35,7 +36,8 @@ enum Column {
 }
 
 impl Column {
-    /// The column's relative width. The producer's and the consumer's are wider, because their labels are longer.
+    /// The column's relative width. The producer's and the consumer's are wider, because their
+    /// labels are longer.
     fn weight(self) -> u32 {
         match self {
             Column::Replica(_) => BROKER_COLUMN_WEIGHT,
@@ -48,14 +50,16 @@ fn total_weight(columns: &[Column]) -> u32 {
     columns.iter().map(|column| column.weight()).sum()
 }
 
-/// The arrangement of a story's columns. In a narrow picture, the cells of one row wrap onto several lines.
+/// The arrangement of a story's columns. In a narrow picture, the cells of one row wrap onto
+/// several lines.
 struct Grid {
     width: u32,
     /// The width of the title column in px, or zero if titles go above the cells.
     title_width: u32,
     /// The columns on each line of a row. If cells wrap, the brokers come first, then the clients.
     lines: Vec<Vec<Column>>,
-    /// Whether each cell starts with a name such as "Producer". A narrow picture wraps its cells, so it has no column headings.
+    /// Whether each cell starts with a name such as "Producer". A narrow picture wraps its cells,
+    /// so it has no column headings.
     has_cell_names: bool,
 }
 
@@ -102,7 +106,8 @@ impl Grid {
         }
     }
 
-    /// Lays out one row. `title` and `content` draw the title and a cell at a given width; `paint` draws a cell's background.
+    /// Lays out one row. `title` and `content` draw the title and a cell at a given width; `paint`
+    /// draws a cell's background.
     fn layout_row(
         &self,
         title: impl Fn(u32) -> Figure,
@@ -156,8 +161,8 @@ impl Grid {
     }
 }
 
-/// Draws a story with its headings and legend. `panels` selects the columns: the producer's ([`Panel::Acks`]), the
-/// brokers' ([`Panel::Lag`]) and the consumer's ([`Panel::Visibility`]).
+/// Draws a story with its headings and legend. `panels` selects the columns: the producer's
+/// ([`Panel::Acks`]), the brokers' ([`Panel::Lag`]) and the consumer's ([`Panel::Visibility`]).
 pub fn draw_story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
     let grid = Grid::new(story.brokers.len(), panels, width);
     let heading = |column, width| draw_column_heading(text, story, column, width);
@@ -299,7 +304,8 @@ fn draw_client_cell(name: &str, cell: &ClientCell, width: u32) -> Figure {
     Figure::column(PADDING, cell.labels.iter().enumerate().map(line))
 }
 
-/// Draws a broker's log, offsets, role and lag. `name` is empty if a column heading already names the broker.
+/// Draws a broker's log, offsets, role and lag. `name` is empty if a column heading already names
+/// the broker.
 fn draw_replica_cell(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     let mut log = TextFlow::new(width);
     for block in &cell.blocks {

@@ -2,7 +2,8 @@
 
 use crate::steps::labels::is_space_in_duration;
 
-/// Chinese has no spaces, so line breaking treats up to this many characters between non-Chinese ones as a word: 已确认.
+/// Chinese has no spaces, so line breaking treats up to this many characters between non-Chinese
+/// ones as a word: 已确认.
 const MAX_CHINESE_WORD_LENGTH: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,7 +15,8 @@ pub struct Font {
 }
 
 impl Font {
-    /// The width of `text` in pixels. The viewer picks the font, so this assumes the widest common one, DejaVu Sans.
+    /// The width of `text` in pixels. The viewer picks the font, so this assumes the widest common
+    /// one, DejaVu Sans.
     pub fn width(self, text: &str) -> u32 {
         let hundredths: u32 = text
             .chars()
@@ -41,8 +43,9 @@ fn glyph_widths(c: char) -> [u32; 2] {
     }
 }
 
-/// Breaks `text` into lines of at most `width` px, splitting any word that is wider than a line. The first line starts
-/// at `indent` px. If `indent` is not zero and the first word does not fit after it, the first line is empty.
+/// Breaks `text` into lines of at most `width` px, splitting any word that is wider than a line.
+/// The first line starts at `indent` px. If `indent` is not zero and the first word does not fit
+/// after it, the first line is empty.
 pub fn wrap(mut text: &str, font: Font, mut indent: u32, width: u32) -> Vec<&str> {
     let mut lines = Vec::new();
     while !text.is_empty() {
@@ -54,8 +57,9 @@ pub fn wrap(mut text: &str, font: Font, mut indent: u32, width: u32) -> Vec<&str
     lines
 }
 
-/// The length in bytes of the first line. A first word wider than `width` is split, preferably after punctuation
-/// (`NOT_ENOUGH_|REPLICAS`). Without `may_split_word`, the result is 0, which moves the whole word to the next line.
+/// The length in bytes of the first line. A first word wider than `width` is split, preferably
+/// after punctuation (`NOT_ENOUGH_|REPLICAS`). Without `may_split_word`, the result is 0, which
+/// moves the whole word to the next line.
 fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     // The last places so far at which the line can break: between words, and inside a word.
     let (mut between_words, mut inside_word) = (None, None);
@@ -85,7 +89,8 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     text.len()
 }
 
-/// Whether a line may break between two characters without a space, as Chinese text can. Punctuation stays with its text.
+/// Whether a line may break between two characters without a space, as Chinese text can.
+/// Punctuation stays with its text.
 fn can_break_chinese_line(before: char, after: char) -> bool {
     let chinese = |c| matches!(c, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
     let attached = "（“".contains(before) || "，。：？！、；）”".contains(after);

@@ -172,14 +172,16 @@ fn cells_with_marks(marks: &[Mark], labeller: &Labeller<'_>, lanes: &[Lane]) -> 
     RunCells { story, cells }
 }
 
-/// Sets the lines, backgrounds and labels of one column's cells from `spans`, the states that last over an interval.
+/// Sets the lines, backgrounds and labels of one column's cells from `spans`, the states that last
+/// over an interval.
 fn apply_spans_to_column<'a>(
     cells: &mut [&mut StepsCell],
     times: &[Millis],
     spans: impl Iterator<Item = &'a Span>,
     labeller: &Labeller<'_>,
 ) {
-    // Thousands of waits can overlap. Instead of drawing each, record the change in the number of waits at each row.
+    // Thousands of waits can overlap. Instead of drawing each, record the change in the number of
+    // waits at each row.
     let mut wait_changes = vec![0_i64; times.len() + 1];
     for span in spans {
         let row_of = |at| times.partition_point(|time| *time < at);
@@ -228,7 +230,8 @@ fn build_section(headings: Vec<StepsHeading>, mut rows: Vec<StepsRow>) -> StepsS
         let [row, next] = &mut rows[index - 1..=index] else {
             continue;
         };
-        // A long label may extend into the cell below, unless the next row has its own text above its cells.
+        // A long label may extend into the cell below, unless the next row has its own text above
+        // its cells.
         if next.gap.is_some() || next.sides.iter().any(|side| !side.story.is_empty()) {
             continue;
         }
@@ -246,7 +249,8 @@ fn build_section(headings: Vec<StepsHeading>, mut rows: Vec<StepsRow>) -> StepsS
     }
 }
 
-/// Builds the column headings for rows that all runs in `sources` share, omitting the settings in which they differ.
+/// Builds the column headings for rows that all runs in `sources` share, omitting the settings in
+/// which they differ.
 fn build_heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> StepsHeading {
     let subtitle = |lane: &Lane| {
         let each = sources

@@ -9,9 +9,11 @@ use super::labels::{duration, with_non_breaking_durations};
 use crate::pause;
 use crate::view::{Source, TimelineOptions};
 
-/// An idle period between rows that is shorter than this gets no label, unless the user has expanded it.
+/// An idle period between rows that is shorter than this gets no label, unless the user has
+/// expanded it.
 const MIN_LABELLED_GAP: Millis = Millis(300);
-/// An idle period shorter than this gets a label only if a timer (not a script step) ended it, or it is expanded.
+/// An idle period shorter than this gets a label only if a timer (not a script step) ended it, or
+/// it is expanded.
 const MIN_GAP_WITHOUT_TIMER: Millis = Millis(2_000);
 
 /// The idle period between the rows at `from` and `to`, or `None` if it gets no label.

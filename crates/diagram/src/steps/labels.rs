@@ -32,7 +32,8 @@ pub fn duration(time: Millis) -> String {
     highwater_i18n::impact::duration(time).replace(' ', "\u{a0}")
 }
 
-/// Makes the space in each duration, such as "500 ms", non-breaking, so that the number and unit wrap together.
+/// Makes the space in each duration, such as "500 ms", non-breaking, so that the number and unit
+/// wrap together.
 pub fn with_non_breaking_durations(sentence: &str) -> String {
     let keep = |(index, c): (usize, char)| match c {
         ' ' if is_space_in_duration(sentence, index) => '\u{a0}',
@@ -50,7 +51,8 @@ pub fn is_space_in_duration(text: &str, index: usize) -> bool {
         && matches!(unit, Some("ms" | "s" | "min" | "h"))
 }
 
-/// Formats a range of latencies, such as "4 ms–6 ms", or one value if both ends are equal after rounding.
+/// Formats a range of latencies, such as "4 ms–6 ms", or one value if both ends are equal after
+/// rounding.
 pub fn format_latency_range((shortest, longest): LatencyRange) -> String {
     match (duration(shortest), duration(longest)) {
         (a, b) if a == b => a,
@@ -76,7 +78,8 @@ pub fn with_duration(text: &Text, state: String, length: Option<Millis>) -> Stri
     }
 }
 
-/// Labels a HW lag: "HW 5 ms late" if the follower learned the HW after `length`, and otherwise "HW behind".
+/// Labels a HW lag: "HW 5 ms late" if the follower learned the HW after `length`, and otherwise "HW
+/// behind".
 pub fn hw_lag_label(text: &Text, length: Option<Millis>) -> String {
     match length {
         Some(length) => say!(text, StoryHwLate, time = duration(length)),
@@ -84,7 +87,8 @@ pub fn hw_lag_label(text: &Text, length: Option<Millis>) -> String {
     }
 }
 
-/// Returns the label for a period of degraded service, such as "down" or "no leader". Other kinds of span give `None`.
+/// Returns the label for a period of degraded service, such as "down" or "no leader". Other kinds
+/// of span give `None`.
 pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     Some(match kind {
         SpanKind::NoLeader => say!(text, TimelineNoLeader),
@@ -100,8 +104,9 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     })
 }
 
-/// Explains why consumers cannot read a record at time `at`. A transaction blocks reads even after it ends, because the
-/// LSO waits for its marker. The text is then like "transaction 1 is committed, but waits for its COMMIT marker".
+/// Explains why consumers cannot read a record at time `at`. A transaction blocks reads even after
+/// it ends, because the LSO waits for its marker. The text is then like "transaction 1 is
+/// committed, but waits for its COMMIT marker".
 pub fn explain_unreadable_record(
     text: &Text,
     index: &RunIndex,
@@ -118,7 +123,8 @@ pub fn explain_unreadable_record(
     }
 }
 
-/// Labels the loss of log entries that have no record name, such as "✕ #5–7 lost" or "✕ COMMIT lost".
+/// Labels the loss of log entries that have no record name, such as "✕ #5–7 lost" or "✕ COMMIT
+/// lost".
 pub fn unnamed_loss_label(text: &Text, loss: UnnamedLoss) -> Label {
     let name = match loss {
         UnnamedLoss::Offsets(from, end) => format!("#{}", Arg::Offsets { from, end }.write(text)),
@@ -294,7 +300,8 @@ impl<'a> Labeller<'a> {
         plain_label(say!(text, TimelineDetail, a = hidden, b = reason))
     }
 
-    /// Names the transaction marker (commit or abort) appended by the event behind `mark`, or `None` if there is none.
+    /// Names the transaction marker (commit or abort) appended by the event behind `mark`, or
+    /// `None` if there is none.
     fn marker(&self, mark: &Mark) -> Option<String> {
         let EventKind::Appended { batch, .. } = self.event_of(mark)?.kind else {
             return None;
@@ -305,7 +312,8 @@ impl<'a> Labeller<'a> {
         Some(marker_name(commit))
     }
 
-    /// Labels why a write failed or was retried: a Kafka error, a missing response, a delivery timeout and so on.
+    /// Labels why a write failed or was retried: a Kafka error, a missing response, a delivery
+    /// timeout and so on.
     pub fn error(&self, mark: &Mark) -> Option<Label> {
         let text = self.text;
         let outcome = match mark.kind {
@@ -343,7 +351,8 @@ impl<'a> Labeller<'a> {
         })
     }
 
-    /// Formats the ISR and `min.insync.replicas` that the leader compared before it sent this produce response.
+    /// Formats the ISR and `min.insync.replicas` that the leader compared before it sent this
+    /// produce response.
     fn min_isr_check(&self, response: &Event) -> Option<String> {
         let EventKind::ProduceAnswered { send: answered, .. } = response.kind else {
             return None;

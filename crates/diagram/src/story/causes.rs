@@ -9,7 +9,8 @@ use highwater_summary::scenes::{Opening, Role, Scene};
 
 use crate::timeline::{Lane, Span};
 
-/// Whether the scene opens with a fault, such as a crash or a timeout, and contributed to the run's loss or delay.
+/// Whether the scene opens with a fault, such as a crash or a timeout, and contributed to the run's
+/// loss or delay.
 pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
     let is_fault = match scene.opening {
         Opening::Start | Opening::Recovery(_) => false,

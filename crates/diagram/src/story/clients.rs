@@ -1,4 +1,5 @@
-//! Builds the producer and consumer cells of a Story row, with labels such as "✓ m1 acked" and "reads m1".
+//! Builds the producer and consumer cells of a Story row, with labels such as "✓ m1 acked" and
+//! "reads m1".
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
@@ -22,8 +23,9 @@ use crate::timeline::{Lane, LatencyRange, MarkKind, NoLatency};
 /// The shortest latency that is worth showing for a failed write or a newly readable record.
 const MIN_NOTABLE_LATENCY: Millis = Millis(200);
 
-/// Returns `[producer cell, consumer cell]`. `was_offline` means that the previous row already ended with no leader serving
-/// clients, so the "no leader" label need not be repeated until the last row.
+/// Returns `[producer cell, consumer cell]`. `was_offline` means that the previous row already
+/// ended with no leader serving clients, so the "no leader" label need not be repeated until the
+/// last row.
 pub fn client_cells(context: &SceneContext<'_>, was_offline: bool) -> [ClientCell; 2] {
     let is_offline = context.is_offline();
     [Service::Writes, Service::Reads]
@@ -84,7 +86,8 @@ struct RecordGroup {
 }
 
 impl RecordGroup {
-    /// Collects the records of the scene's timeline events in column `lane` whose kind satisfies `wanted`.
+    /// Collects the records of the scene's timeline events in column `lane` whose kind satisfies
+    /// `wanted`.
     fn of(
         context: &SceneContext<'_>,
         lane: Lane,
@@ -111,8 +114,8 @@ impl RecordGroup {
         group
     }
 
-    /// Fills the locale message `key` with the group's records and appends `suffix`, as in "✓ m1 acked" and "in 4 ms".
-    /// Returns `None` for an empty group.
+    /// Fills the locale message `key` with the group's records and appends `suffix`, as in "✓ m1
+    /// acked" and "in 4 ms". Returns `None` for an empty group.
     fn to_label(&self, text: &Text, tone: Tone, key: Key, suffix: &str) -> Option<Label> {
         let names = [(slot::records, Arg::RecordList(&self.records))];
         (!self.records.is_empty()).then(|| label(tone, text.fill(key, &names), suffix.to_owned()))
@@ -185,7 +188,8 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let delay = readable
         .format_notable_latency()
         .map_or(String::new(), |wait| say!(text, TimelineHiddenFor, wait));
-    // The delay belongs to the records that became readable, so they get their own label unless they are the ones read.
+    // The delay belongs to the records that became readable, so they get their own label unless
+    // they are the ones read.
     let is_read = read.records == readable.records;
     let has_own_label = read.records.is_empty() || (!is_read && !delay.is_empty());
 
@@ -212,8 +216,9 @@ fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     labels
 }
 
-/// Describes the scene's last reset of the consumer's position, or its return to the offset at which the log was truncated.
-/// The return is left out if the scene `has_loss`, whose label already says that the consumer's records are gone.
+/// Describes the scene's last reset of the consumer's position, or its return to the offset at
+/// which the log was truncated. The return is left out if the scene `has_loss`, whose label already
+/// says that the consumer's records are gone.
 fn describe_forced_move(context: &SceneContext<'_>, has_loss: bool) -> Option<String> {
     let text = context.text;
     context
@@ -228,7 +233,8 @@ fn describe_forced_move(context: &SceneContext<'_>, has_loss: bool) -> Option<St
         })
 }
 
-/// Names the records in the log that consumers cannot read yet at the scene's end, and says what blocks the earliest one.
+/// Names the records in the log that consumers cannot read yet at the scene's end, and says what
+/// blocks the earliest one.
 fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     let text = context.text;
     let (hidden, by) = waiting_records(context, |record, write| {
@@ -265,7 +271,8 @@ fn waiting_records<'a>(
     wait_of: impl Fn(&RecordVerdict, &'a Write) -> Option<&'a Wait>,
 ) -> (Vec<u64>, Option<&'a Blocker>) {
     let now = context.end.at;
-    // Look up the reason just before the next scene, because at this scene's end it may only be a request still in flight.
+    // Look up the reason just before the next scene, because at this scene's end it may only be a
+    // request still in flight.
     let reason_at = context
         .next
         .map_or(now, |next| next.since(Millis(1)).max(now));

@@ -1,4 +1,5 @@
-//! The line under a scene's title, which lists the scene's effects, such as an election or a truncation.
+//! The line under a scene's title, which lists the scene's effects, such as an election or a
+//! truncation.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
@@ -21,7 +22,8 @@ use crate::steps::labels::{duration, with_non_breaking_durations};
 
 const MAX_LISTED_EFFECTS: usize = 3;
 
-/// Describes up to three of a scene's effects, such as an election or a truncation, in one line. Empty if it has none.
+/// Describes up to three of a scene's effects, such as an election or a truncation, in one line.
+/// Empty if it has none.
 pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
     join_first_phrases(
@@ -30,7 +32,8 @@ pub fn describe_consequences(text: &Text, run: &Run, index: &RunIndex, scene: &S
     )
 }
 
-/// Builds the line under a row's title: what delayed the scene, if known, then effects such as "broker 2 leads".
+/// Builds the line under a row's title: what delayed the scene, if known, then effects such as
+/// "broker 2 leads".
 pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scene) -> String {
     // A row that shows offsets has a separate line for the ISR.
     let with_isr = !context.shows_offsets();
@@ -60,7 +63,8 @@ pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scen
     with_non_breaking_durations(&join_first_phrases(context.text, all))
 }
 
-/// Explains why a row shows a lower HW for brokers that restarted in it. A truncation has its own phrase.
+/// Explains why a row shows a lower HW for brokers that restarted in it. A truncation has its own
+/// phrase.
 fn describe_older_hws(context: &SceneContext<'_>) -> Option<String> {
     let mut restarted = BrokerSet::new();
     let last = context.events().last()?;
@@ -136,7 +140,8 @@ fn consequence_phrases(
 
 /// Explains the last append that was refused since the partition last changed.
 fn describe_last_refused_append(text: &Text, events: &[Event]) -> Option<String> {
-    // A "not leader" error is worth mentioning only if a send fails for good, because a retry usually reaches the new leader.
+    // A "not leader" error is worth mentioning only if a send fails for good, because a retry
+    // usually reaches the new leader.
     let has_failed_send = events.iter().any(|e| {
         matches!(
             e.kind,
@@ -191,14 +196,16 @@ fn describe_script_wait(context: &SceneContext<'_>, scene: &Scene) -> Option<Str
 
 fn describe_failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     let records = scene.steps.iter().map(|step| &run.steps[*step as usize]);
-    // Report only a step that fails at once. A later failure is still in the future when the scene opens.
+    // Report only a step that fails at once. A later failure is still in the future when the scene
+    // opens.
     let mut immediate = records.filter(|record| record.began == record.done);
     immediate
         .find_map(|record| step::outcome(text, &record.outcome))
         .map(without_full_stop)
 }
 
-/// Describes the effect on the controller, such as a failover, of a script step that acts on a quorum voter or a zone.
+/// Describes the effect on the controller, such as a failover, of a script step that acts on a
+/// quorum voter or a zone.
 fn describe_quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     let steps = scene.quorum_steps.iter();
     let actions: Vec<_> = steps
@@ -216,8 +223,8 @@ fn describe_quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<Strin
     })
 }
 
-/// Explains the first append that could surprise a reader: by a follower that was just removed from the ISR, or by a paused
-/// follower whose last fetch was still pending.
+/// Explains the first append that could surprise a reader: by a follower that was just removed from
+/// the ISR, or by a paused follower whose last fetch was still pending.
 fn describe_unexpected_replication(
     text: &Text,
     run: &Run,
@@ -354,7 +361,8 @@ fn appended_before(run: &Run, election: &Event, records: &[u64]) -> Vec<u64> {
     appended
 }
 
-/// Returns phrases such as "broker 2 truncates to its HW" and "broker 3 truncates to match". Skips brokers with a wiped disk.
+/// Returns phrases such as "broker 2 truncates to its HW" and "broker 3 truncates to match". Skips
+/// brokers with a wiped disk.
 fn describe_truncations(text: &Text, run: &Run, events: &[Event]) -> Vec<String> {
     let is_wiped = |broker| {
         let what = Incident::DiskWiped;
@@ -389,7 +397,8 @@ fn describe_truncations(text: &Text, run: &Run, events: &[Event]) -> Vec<String>
     keys.into_iter().filter_map(describe).collect()
 }
 
-/// Explains a refused append, as in "1 in sync, 2 required". Skips a "not leader" error unless a send failed for good.
+/// Explains a refused append, as in "1 in sync, 2 required". Skips a "not leader" error unless a
+/// send failed for good.
 fn describe_refused_append(text: &Text, event: &Event, has_failed_send: bool) -> Option<String> {
     let EventKind::AppendRefused { broker, error, .. } = event.kind else {
         return None;
@@ -410,7 +419,8 @@ fn describe_refused_append(text: &Text, event: &Event, has_failed_send: bool) ->
     }
 }
 
-/// Describes an uncommon event, such as a refused registration or a broker's exit. Returns `None` for other events.
+/// Describes an uncommon event, such as a refused registration or a broker's exit. Returns `None`
+/// for other events.
 fn describe_uncommon_event(text: &Text, run: &Run, event: &Event) -> Option<String> {
     match event.kind {
         EventKind::RegistrationRefused { broker, .. } => {

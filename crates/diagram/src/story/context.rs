@@ -14,7 +14,8 @@ use crate::marks::Commits;
 use crate::part::{FigurePart, Parts};
 use crate::timeline::{Lane, Mark, SpanKind, Timeline};
 
-/// The inputs for building one row of a story: the scene's events and times, and the cluster's status at its end.
+/// The inputs for building one row of a story: the scene's events and times, and the cluster's
+/// status at its end.
 pub struct SceneContext<'a> {
     pub text: &'a Text,
     pub input: &'a StorySource<'a>,
@@ -26,15 +27,15 @@ pub struct SceneContext<'a> {
     pub end: Instant,
     /// The time at which the next scene opens, or `None` if the story shows no later scene.
     pub next: Option<Millis>,
-    /// The period that the row covers, from the start of its scene to the start of the next. The last row extends
-    /// through [`SceneContext::limit`].
+    /// The period that the row covers, from the start of its scene to the start of the next. The
+    /// last row extends through [`SceneContext::limit`].
     pub times: Range<Millis>,
     /// The simulated time at which the story ends.
     pub limit: Millis,
     /// Whether the rest of the run is hidden until the user answers a question about it.
     pub hides_future: bool,
-    /// When each follower dropped records by truncating to its own HW, used to highlight the HW lag behind a loss. Empty if
-    /// the run loses nothing or `hides_future` is set.
+    /// When each follower dropped records by truncating to its own HW, used to highlight the HW lag
+    /// behind a loss. Empty if the run loses nothing or `hides_future` is set.
     pub stale_hw_truncations: &'a [StaleHwTruncation],
     pub is_last: bool,
     /// The faults, roles and ISR at the end of the scene.
@@ -66,8 +67,8 @@ impl<'a> SceneContext<'a> {
         &self.run().events[self.events.start as usize..self.events.end as usize]
     }
 
-    /// Whether the row shows each broker's LEO and HW, and a line for any ISR change. Showing the HW lag bars
-    /// ([`FigurePart::Lateness`]) turns these off.
+    /// Whether the row shows each broker's LEO and HW, and a line for any ISR change. Showing the
+    /// HW lag bars ([`FigurePart::Lateness`]) turns these off.
     pub fn shows_offsets(&self) -> bool {
         self.parts.has(FigurePart::Offsets) && !self.parts.has(FigurePart::Lateness)
     }

@@ -28,10 +28,12 @@ struct Importance {
 }
 
 impl Story {
-    /// Describes the scenes between the row at `index` and the previous row that is not folded, such as "5 scenes over 30 s:
-    /// Broker 2 crashes · Broker 1 crashes · …". It names the most important scene, and others while the line fits `width` px.
+    /// Describes the scenes between the row at `index` and the previous row that is not folded,
+    /// such as "5 scenes over 30 s: Broker 2 crashes · Broker 1 crashes · …". It names the most
+    /// important scene, and others while the line fits `width` px.
     ///
-    /// `index` may be the number of rows, for the scenes after the last visible one. Returns `None` if no scene is hidden.
+    /// `index` may be the number of rows, for the scenes after the last visible one. Returns `None`
+    /// if no scene is hidden.
     pub fn describe_fold(
         &self,
         text: &Text,
@@ -59,7 +61,8 @@ impl Story {
         };
 
         let mut order: Vec<usize> = (0..titles.len()).collect();
-        // Among equally important scenes, short titles come first, so that the line names more of them.
+        // Among equally important scenes, short titles come first, so that the line names more of
+        // them.
         order.sort_by_key(|&position| {
             let title = &titles[position];
             (std::cmp::Reverse(title.importance), title.text.len())
@@ -104,7 +107,8 @@ impl Story {
         (count, titles)
     }
 
-    /// The role of the broker in `column`, if the row at `index` leaves it out because a folded row just above has named it.
+    /// The role of the broker in `column`, if the row at `index` leaves it out because a folded row
+    /// just above has named it.
     pub fn role_named_in_fold(
         &self,
         index: usize,
@@ -131,8 +135,9 @@ impl Story {
             .find(|role| !role.is_empty())
     }
 
-    /// The time that passes in the rows from `first` up to `end`, and in the scenes omitted around them. Compared runs get
-    /// a time each if they differ. Returns `None` if no long pause would fit in that time.
+    /// The time that passes in the rows from `first` up to `end`, and in the scenes omitted around
+    /// them. Compared runs get a time each if they differ. Returns `None` if no long pause would
+    /// fit in that time.
     fn describe_folded_time(&self, first: usize, end: usize) -> Option<String> {
         let times = ["A", "B"].map(|run| {
             let rows = self.rows.iter().enumerate().take(end + 1).skip(first);

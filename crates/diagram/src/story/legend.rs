@@ -8,8 +8,8 @@ use crate::part::Parts;
 use crate::view::Panel;
 
 impl Story {
-    /// Returns an entry for each symbol and notation that is drawn: in the columns of `panels`, and in the rows whose index
-    /// `is_folded` does not accept.
+    /// Returns an entry for each symbol and notation that is drawn: in the columns of `panels`, and
+    /// in the rows whose index `is_folded` does not accept.
     pub fn legend(
         &self,
         text: &Text,
@@ -47,7 +47,8 @@ impl Story {
         let mut entries = LegendEntry::for_cells(text, &mut broker_styles.chain(client_styles));
 
         let blocks = || cells().flat_map(|cell| &cell.blocks);
-        // A stopped broker's records have the colour of their cell, which the legend already explains.
+        // A stopped broker's records have the colour of their cell, which the legend already
+        // explains.
         let marks = blocks()
             .filter_map(|block| block.mark)
             .filter(|mark| *mark != RecordMark::Offline);

@@ -12,13 +12,15 @@ use super::context::SceneContext;
 use crate::marks::{LogMarks, RecordMark, logs_have_epochs};
 use crate::steps::labels::marker_name;
 
-/// An [`EntryGroup`] with at least this many entries is drawn as one block, such as "m1–3". Two are enough if the block's
-/// name includes the leader epoch.
+/// An [`EntryGroup`] with at least this many entries is drawn as one block, such as "m1–3". Two are
+/// enough if the block's name includes the leader epoch.
 const MIN_ENTRIES_PER_RANGE: u64 = 3;
-/// The most blocks drawn for one log. In a longer log, the first block is a "…" that replaces the earliest entries.
+/// The most blocks drawn for one log. In a longer log, the first block is a "…" that replaces the
+/// earliest entries.
 const MAX_BLOCKS: usize = 6;
 
-/// Consecutive log entries in the same state, such as committed or dropped, which can be drawn as one block.
+/// Consecutive log entries in the same state, such as committed or dropped, which can be drawn as
+/// one block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct EntryGroup {
     batch: Batch,
@@ -34,8 +36,8 @@ impl EntryGroup {
     }
 }
 
-/// Whether the story shows leader epochs: two replicas start the run with different records at the same offset, and the
-/// release's logs have epochs to tell them apart.
+/// Whether the story shows leader epochs: two replicas start the run with different records at the
+/// same offset, and the release's logs have epochs to tell them apart.
 pub fn shows_epochs(run: &Run) -> bool {
     if !logs_have_epochs(&run.scenario.settings) {
         return false;
@@ -75,8 +77,9 @@ pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker
     blocks
 }
 
-/// Splits a broker's log into groups of entries in the same state, such as committed. It also splits where the replicas' logs
-/// begin to differ, so that the difference is visible. `with_epochs` splits the initial state's entries by leader epoch.
+/// Splits a broker's log into groups of entries in the same state, such as committed. It also
+/// splits where the replicas' logs begin to differ, so that the difference is visible.
+/// `with_epochs` splits the initial state's entries by leader epoch.
 fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> Vec<EntryGroup> {
     let broker = marks.broker;
     let replicas = &cluster.controller.partition.replicas;
@@ -118,7 +121,8 @@ fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> V
     groups
 }
 
-/// Extends the last group with `next` if one block can show both, or else starts a new group. Never merges across `border`.
+/// Extends the last group with `next` if one block can show both, or else starts a new group. Never
+/// merges across `border`.
 fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<Offset>) {
     let continues = |last: &EntryGroup| {
         let is_consecutive = match (last.batch.payload, next.batch.payload) {
@@ -138,8 +142,8 @@ fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<
     }
 }
 
-/// Returns the batches that the broker dropped in this scene and did not fetch again. If it lost batches more than once
-/// (by truncating or stopping), returns only the first loss.
+/// Returns the batches that the broker dropped in this scene and did not fetch again. If it lost
+/// batches more than once (by truncating or stopping), returns only the first loss.
 fn dropped_batches(context: &SceneContext<'_>, broker: &Broker) -> Vec<Batch> {
     for event in context.events() {
         let end = match event.kind {

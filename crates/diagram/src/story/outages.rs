@@ -1,5 +1,5 @@
-//! Labels the rows in which writes or reads stop and resume, so that a reader can find the outages that the run's
-//! summary reports.
+//! Labels the rows in which writes or reads stop and resume, so that a reader can find the outages
+//! that the run's summary reports.
 
 use highwater_core::sim::impact::Blocker;
 use highwater_i18n::answer::describe_outage_cause;
@@ -12,8 +12,8 @@ use super::context::SceneContext;
 use crate::steps::labels::{duration, plain_label, strong_label};
 use crate::steps::{Label, Tone};
 
-/// Iterates over the outages of `service` that last at least a second and overlap a row. While the user has a question to
-/// answer, it skips unfinished outages, which could reveal the answer.
+/// Iterates over the outages of `service` that last at least a second and overlap a row. While the
+/// user has a question to answer, it skips unfinished outages, which could reveal the answer.
 pub fn outages_overlapping_row<'a>(
     context: &'a SceneContext<'_>,
     service: Service,
@@ -34,9 +34,10 @@ pub fn outages_overlapping_row<'a>(
         })
 }
 
-/// Returns a row's outage labels, such as "writes stop" or "reads resume after 9 s". An outage that spans the whole row gets
-/// "still stopped" in the last row or with `repeats`. The text in `offline`, such as "no leader", is moved into the first
-/// label of an unfinished outage as its reason, so that the caller does not show it twice.
+/// Returns a row's outage labels, such as "writes stop" or "reads resume after 9 s". An outage that
+/// spans the whole row gets "still stopped" in the last row or with `repeats`. The text in
+/// `offline`, such as "no leader", is moved into the first label of an unfinished outage as its
+/// reason, so that the caller does not show it twice.
 pub fn outage_labels(
     context: &SceneContext<'_>,
     service: Service,
@@ -81,7 +82,8 @@ fn outage_label(
         (false, None) => return None,
     };
 
-    // Give the reason if the consumer fetches from a wrong or unreachable broker, because no other cell shows that.
+    // Give the reason if the consumer fetches from a wrong or unreachable broker, because no other
+    // cell shows that.
     let stuck = outage.blocker.as_ref().filter(|by| {
         service == Service::Reads && matches!(by, Blocker::WrongLeader(_) | Blocker::Unreachable(_))
     });

@@ -23,7 +23,8 @@ pub fn opens_with_isr_shrink(run: &Run, scene: &Scene) -> bool {
     )
 }
 
-/// Whether a leader is elected from the ELR by `limit`. A story marks the ELR only then, because it explains nothing else.
+/// Whether a leader is elected from the ELR by `limit`. A story marks the ELR only then, because it
+/// explains nothing else.
 pub fn elects_from_elr(run: &Run, limit: Instant) -> bool {
     run.events[..run.events_before(limit)].iter().any(|event| {
         matches!(
@@ -36,8 +37,8 @@ pub fn elects_from_elr(run: &Run, limit: Instant) -> bool {
     })
 }
 
-/// Returns a row's ISR line, such as "ISR {1, 2, 3} → {1, 2}", and stores the row's ISR in `last`. The line is empty if
-/// the ISR is unchanged or LEO and HW are not shown.
+/// Returns a row's ISR line, such as "ISR {1, 2, 3} → {1, 2}", and stores the row's ISR in `last`.
+/// The line is empty if the ISR is unchanged or LEO and HW are not shown.
 pub fn isr_change_line(context: &SceneContext<'_>, last: &mut Option<BrokerSet>) -> String {
     let isr = &context.status.partition.isr;
     let before = last.replace(isr.clone());
@@ -47,7 +48,8 @@ pub fn isr_change_line(context: &SceneContext<'_>, last: &mut Option<BrokerSet>)
     format_isr_history(before.iter().chain([isr]))
 }
 
-/// Returns the abbreviations (ISR, ELR) in a row, for the legend to explain. `isr` is the row's [`isr_change_line`].
+/// Returns the abbreviations (ISR, ELR) in a row, for the legend to explain. `isr` is the row's
+/// [`isr_change_line`].
 pub fn heading_abbreviations(
     context: &SceneContext<'_>,
     scene: &Scene,
@@ -92,8 +94,9 @@ pub fn heading_abbreviations(
     terms
 }
 
-/// Names the followers that rejoined the ISR before event id `until`, as in "broker 3 catches up and joins the ISR". Applies
-/// only to a scene opened by a script step, because its title names the step and not the ISR change.
+/// Names the followers that rejoined the ISR before event id `until`, as in "broker 3 catches up
+/// and joins the ISR". Applies only to a scene opened by a script step, because its title names the
+/// step and not the ISR change.
 pub fn describe_isr_rejoins(text: &Text, run: &Run, scene: &Scene, until: u32) -> Option<String> {
     let Opening::Step(_) = scene.opening else {
         return None;

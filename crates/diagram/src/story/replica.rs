@@ -13,8 +13,8 @@ use crate::part::FigurePart;
 use crate::steps::labels::{hw_lag_label, incident};
 use crate::timeline::{Span, SpanKind};
 
-/// Each broker's role or fault in the previous row, so that the next row can omit unchanged ones. `None` before the
-/// first row.
+/// Each broker's role or fault in the previous row, so that the next row can omit unchanged ones.
+/// `None` before the first row.
 pub type PreviousRoles = Option<Vec<String>>;
 
 pub fn replica_cells(
@@ -41,7 +41,8 @@ pub fn replica_cells(
         let is_unchanged = before
             .as_ref()
             .map_or(is_healthy_follower, |before| before[index] == cell.role);
-        // Repeat an unchanged role where the reader needs it: to interpret LEO and HW, and to see who leads in the end.
+        // Repeat an unchanged role where the reader needs it: to interpret LEO and HW, and to see
+        // who leads in the end.
         let is_needed = (context.shows_offsets() && !is_healthy_follower)
             || (context.is_last && cell.line == Some(Line::Leader));
         if is_unchanged && !is_needed {
@@ -71,7 +72,8 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
         .fault_of(broker.id)
         .filter(|fault| *fault != BrokerFault::Down);
     let role = match fault.and_then(|fault| incident(text, SpanKind::Fault(fault))) {
-        // Omit the role of a broker that does not respond, because no client or broker can observe it.
+        // Omit the role of a broker that does not respond, because no client or broker can observe
+        // it.
         Some(_) if status.blackholed.contains(broker.id) => say!(text, StoryUnreachable),
         Some(fault) if line == Some(Line::InSync) => fault,
         Some(fault) => say!(text, StoryRoleAndFault, a = role, b = fault),
@@ -100,7 +102,8 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
     }
 }
 
-/// Shows the follower's longest wait for one HW. Only waits that began in this scene count, so that none is drawn twice.
+/// Shows the follower's longest wait for one HW. Only waits that began in this scene count, so that
+/// none is drawn twice.
 fn hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> {
     let lags = context.timeline().hw_waits(broker);
     // A wait that begins in the millisecond in which the next scene opens belongs to that scene.
@@ -116,12 +119,14 @@ fn hw_lag_bar(context: &SceneContext<'_>, broker: BrokerId) -> Option<HwLagBar> 
         stale.find(|lag| lag.end == last.end).filter(began_here)
     });
 
-    // A lag that is cut short has no duration to print, but its bar still shows how long the follower was behind.
+    // A lag that is cut short has no duration to print, but its bar still shows how long the
+    // follower was behind.
     let length = |lag: &&Span| lag.end.map_or(Millis(u64::MAX), |end| end.since(lag.start));
     let shown = harmful.or_else(|| lags.filter(began_here).max_by_key(length))?;
     Some(HwLagBar {
         text: hw_lag_label(context.text, shown.duration()),
-        // The scale is logarithmic: a lag of 1 ms fills an eighth of the cell, and about 30 s fills all of it.
+        // The scale is logarithmic: a lag of 1 ms fills an eighth of the cell, and about 30 s fills
+        // all of it.
         percent: (12 + length(&shown).0.max(1).ilog2() * 6).min(100),
         contributes_to_loss: harmful.is_some(),
     })

@@ -1,4 +1,5 @@
-//! Explains records that reach a new leader by a retry. A row would otherwise suggest that they were fetched from the old one.
+//! Explains records that reach a new leader by a retry. A row would otherwise suggest that they
+//! were fetched from the old one.
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, SendId};
@@ -7,7 +8,8 @@ use highwater_core::kafka::record::Payload;
 use highwater_core::sim::Run;
 use highwater_i18n::{Arg, Text, say};
 
-/// Names the records that a leader appends in `events` after the producer had sent them to another broker.
+/// Names the records that a leader appends in `events` after the producer had sent them to another
+/// broker.
 pub fn describe_redirected_retry(text: &Text, run: &Run, events: &[Event]) -> Option<String> {
     let (last_retry, leader) = events.iter().rev().find_map(|event| match event.kind {
         EventKind::ProduceSent {

@@ -19,14 +19,14 @@ use crate::part::{FigurePart, Parts};
 use crate::steps::labels::{duration, with_non_breaking_durations};
 use crate::view::Panel;
 
-/// The most scenes of one run that get a row. Each row is costly, because it replays the run up to its scene.
-/// [`shown_scene_indexes`] chooses among the scenes of a longer run.
+/// The most scenes of one run that get a row. Each row is costly, because it replays the run up to
+/// its scene. [`shown_scene_indexes`] chooses among the scenes of a longer run.
 const MAX_SCENES: usize = 60;
 const SCENES_KEPT_AT_EACH_END: usize = 3;
 
 impl Story {
-    /// Builds the story of one run, or of two compared runs. It shows up to 60 scenes per run that overlap `range`, and
-    /// omits events after `until` or the end of `range`.
+    /// Builds the story of one run, or of two compared runs. It shows up to 60 scenes per run that
+    /// overlap `range`, and omits events after `until` or the end of `range`.
     pub fn new(
         sources: &[StorySource<'_>],
         range: Option<(Millis, Millis)>,
@@ -42,7 +42,8 @@ impl Story {
             let count = input.scenes.index_at(limit) + 1;
             input.scenes.script_positions().take(count).collect()
         };
-        // Number the scenes by their position in the script, so that matching scenes of two compared runs get the same number.
+        // Number the scenes by their position in the script, so that matching scenes of two
+        // compared runs get the same number.
         let mut all: Vec<_> = sources.iter().flat_map(positions).collect();
         all.sort();
         all.dedup();
@@ -134,7 +135,8 @@ fn build_rows(
         Vec::new()
     };
 
-    // The time at which the pause before a scene begins. No pause precedes the first scene or follows the last.
+    // The time at which the pause before a scene begins. No pause precedes the first scene or
+    // follows the last.
     let pause_start = |index: usize| match scenes[..count].get(index) {
         Some(scene) if index > 0 => scene.start.at.since(scene.pause),
         _ => scenes[index.min(count - 1)].start.at,
@@ -249,8 +251,9 @@ fn scene_heading(
     }
 }
 
-/// Returns the sorted indexes of up to [`MAX_SCENES`] scenes from index `first` on. The first three and last three are always
-/// included, and the remaining places go to the scenes with the most important [`Role`].
+/// Returns the sorted indexes of up to [`MAX_SCENES`] scenes from index `first` on. The first three
+/// and last three are always included, and the remaining places go to the scenes with the most
+/// important [`Role`].
 fn shown_scene_indexes(scenes: &[Scene], first: usize) -> Vec<usize> {
     let mut indexes: Vec<usize> = (first..scenes.len()).collect();
     if indexes.len() > MAX_SCENES {
@@ -285,7 +288,8 @@ fn pause_label(text: &Text, scene: &Scene, index: usize) -> String {
     say!(text, TimelineLater, wait = duration(scene.pause))
 }
 
-/// Merges the rows of runs A and B by scene number. A scene that looks the same in both appears once.
+/// Merges the rows of runs A and B by scene number. A scene that looks the same in both appears
+/// once.
 fn merge_compared_rows(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
     let (mut a, mut b) = (a.into_iter().peekable(), b.into_iter().peekable());
     let mut rows = Vec::new();

@@ -316,7 +316,8 @@ fn hw_lag_matters_only_before_a_truncation_to_the_hw() {
     };
     assert_eq!(mattering(TRUNCATION), ["3"]);
     assert!(mattering("four-toggles").is_empty());
-    // Broker 3 catches up at 504 ms, ten seconds before it truncates. Broker 1 lags only once it has restarted.
+    // Broker 3 catches up at 504 ms, ten seconds before it truncates. Broker 1 lags only once it
+    // has restarted.
     let caught_up = "set version=0.10 acks=1 / at 0 produce 4 / at 600ms pause-fetch 2 / at 1.2s produce / \
         at 1.3s pause-fetch 3 / at 1.9s produce / at 1.95s kill 1 / at 2s resume-fetch 2,3 / at 13s produce / at 15s start 1";
     assert!(mattering(caught_up).is_empty());

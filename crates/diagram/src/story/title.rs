@@ -53,8 +53,8 @@ pub fn scene_title(
 /// The steps that the title names, for a scene that opens with the step `first`.
 fn steps_in_title(run: &Run, scene: &Scene, first: u32, until: Instant) -> Vec<u32> {
     let action = |step: u32| &run.scenario.steps[step as usize].action;
-    // Stopping a quorum voter can add a generated step that stops the controller. Take the title from the step
-    // that the script's author wrote.
+    // Stopping a quorum voter can add a generated step that stops the controller. Take the title
+    // from the step that the script's author wrote.
     let is_written = |step: &u32| !scene.quorum_steps.contains(step);
     let first = scene
         .steps
@@ -70,7 +70,8 @@ fn steps_in_title(run: &Run, scene: &Scene, first: u32, until: Instant) -> Vec<u
             .is_some_and(|event| run.after(event) <= until)
     };
 
-    // Do not mix sends with other steps in a title, because background traffic also sends during a fault's scene.
+    // Do not mix sends with other steps in a title, because background traffic also sends during a
+    // fault's scene.
     let mut steps = scene.steps.clone();
     steps.retain(|&step| {
         let is_alike = is_send(step) == is_send(first) && is_written(&step);
@@ -79,8 +80,9 @@ fn steps_in_title(run: &Run, scene: &Scene, first: u32, until: Instant) -> Vec<u
     steps
 }
 
-/// Returns a title such as "Send m4–m40" if the steps are sends. Leaves one or two sends to [`fallback_title`] if the first
-/// sets `acks` or a target broker, because the short title would hide those options.
+/// Returns a title such as "Send m4–m40" if the steps are sends. Leaves one or two sends to
+/// [`fallback_title`] if the first sets `acks` or a target broker, because the short title would
+/// hide those options.
 fn title_of_sends(
     text: &Text,
     run: &Run,
@@ -120,8 +122,8 @@ fn title_of_sends(
     })
 }
 
-/// Returns a title such as "Broker 3 is cut off from brokers 1 and 2". Every step must cut a link between brokers, and
-/// one broker must be on all of those links.
+/// Returns a title such as "Broker 3 is cut off from brokers 1 and 2". Every step must cut a link
+/// between brokers, and one broker must be on all of those links.
 fn title_of_link_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     let link = |step: &u32| match run.scenario.steps[*step as usize].action {
         Action::Cut(Node::Broker(a), Node::Broker(b)) => Some([a, b]),
@@ -139,8 +141,9 @@ fn title_of_link_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     Some(say!(text, SceneCutFrom, broker, brokers = others))
 }
 
-/// Returns one title for steps that act on brokers, such as "Brokers 2 and 3 restart", using the last step's verb. Also covers
-/// "The controller goes down", "The controller is back" and "The network recovers". An impossible step gives `None`.
+/// Returns one title for steps that act on brokers, such as "Brokers 2 and 3 restart", using the
+/// last step's verb. Also covers "The controller goes down", "The controller is back" and "The
+/// network recovers". An impossible step gives `None`.
 fn title_of_broker_steps(
     text: &Text,
     run: &Run,
@@ -207,7 +210,8 @@ fn broker_and_title_key(action: &Action) -> Option<(BrokerId, Key)> {
     })
 }
 
-/// Returns a title that describes one or two steps in full. With more, it describes the first and counts the others.
+/// Returns a title that describes one or two steps in full. With more, it describes the first and
+/// counts the others.
 fn fallback_title(text: &Text, run: &Run, steps: &[u32]) -> String {
     let named = if steps.len() > 2 { 1 } else { 2 };
     let phrases = steps

@@ -1,4 +1,5 @@
-//! Builds the consumer's timeline, which shows whether each record is not yet readable, readable, discarded or lost.
+//! Builds the consumer's timeline, which shows whether each record is not yet readable, readable,
+//! discarded or lost.
 //!
 //! A write's `hidden` wait lasts from its append until consumers can read it. It consists of
 //! `holds`, each a period with one reason for the wait. Independently of that, a question can
@@ -125,8 +126,9 @@ fn duplicate_append<'a>(
     visible_run.event(record.appended.last()?.since.event)
 }
 
-/// Adds the period in which `records` are appended but not yet readable to the consumer's timeline. Returns when they
-/// become readable, or why there is no such time. Returns `None` if they have not been appended.
+/// Adds the period in which `records` are appended but not yet readable to the consumer's timeline.
+/// Returns when they become readable, or why there is no such time. Returns `None` if they have not
+/// been appended.
 fn add_visibility(
     timeline: &mut Timeline,
     visible_run: &VisibleRun<'_>,
@@ -146,8 +148,8 @@ fn add_visibility(
         .end
         .filter(|end| readable_event.is_some() || visible_run.covers(*end));
 
-    // A dropped record may reappear later. Show it as discarded only if no later events are hidden, or if its
-    // transaction was aborted.
+    // A dropped record may reappear later. Show it as discarded only if no later events are hidden,
+    // or if its transaction was aborted.
     let is_final = visible_run.hidden_from.is_none() || hidden.held_by() == Some(&Blocker::Aborted);
     let discarded = write
         .discarded_at()
@@ -167,8 +169,8 @@ fn add_visibility(
     {
         let kind = match &hold.by {
             by if Some(hold.start) == discarded => MarkKind::Discarded(by.clone()),
-            // Skip brief changes in the reason for the wait. Otherwise, followers that fetch one after the other would
-            // each add a label.
+            // Skip brief changes in the reason for the wait. Otherwise, followers that fetch one
+            // after the other would each add a label.
             Blocker::Followers(_) | Blocker::LeaderChange(_) | Blocker::NotInLog
                 if hold.start > hidden.start && timeline.is_brief(hold) =>
             {

@@ -1,4 +1,5 @@
-//! Adds a timeline's [`MarkKind::Event`] marks for script steps, controller decisions, errors and a few other events.
+//! Adds a timeline's [`MarkKind::Event`] marks for script steps, controller decisions, errors and a
+//! few other events.
 
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Incident};
 use highwater_core::kafka::settings::Isolation;
@@ -8,8 +9,8 @@ use highwater_core::scenario::value::StepOutcome;
 use super::{Lane, Mark, MarkKind, Timeline, VisibleRun};
 
 pub(super) fn add_event_marks(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
-    // Recent errors and their indexes in `timeline.marks`, so that a repeated error is merged into its first entry.
-    // Adding any other kind of event clears the list.
+    // Recent errors and their indexes in `timeline.marks`, so that a repeated error is merged into
+    // its first entry. Adding any other kind of event clears the list.
     let mut errors: Vec<(&EventKind, usize)> = Vec::new();
     for event in visible_run.events.iter().filter(|event| !event.idle) {
         let Some(lane) = lane_of(event, visible_run) else {
@@ -40,8 +41,8 @@ fn lane_of(event: &Event, visible_run: &VisibleRun<'_>) -> Option<Lane> {
     match &event.kind {
         EventKind::Step { step } => {
             let shown = match &scenario.steps.get(*step as usize)?.action {
-                // The producer's column already shows ordinary sends, so show a send step only if it is unusual or
-                // failed.
+                // The producer's column already shows ordinary sends, so show a send step only if
+                // it is unusual or failed.
                 Action::Produce(produce) => {
                     produce.acks.is_some()
                         || produce.to.is_some()

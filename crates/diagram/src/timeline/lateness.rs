@@ -1,6 +1,7 @@
 //! Measures how long a follower takes to learn each of the leader's HWs.
 //!
-//! Under steady traffic a follower may never be level with the leader, although it learns every HW quickly.
+//! Under steady traffic a follower may never be level with the leader, although it learns every HW
+//! quickly.
 
 use std::collections::VecDeque;
 
@@ -8,12 +9,14 @@ use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
 
 use super::{Lane, Span, SpanKind};
 
-/// The leader's HWs that one follower has not learned, in ascending order, each with the index of its wait.
+/// The leader's HWs that one follower has not learned, in ascending order, each with the index of
+/// its wait.
 #[derive(Clone, Default)]
 pub(super) struct UnlearnedHws(VecDeque<(Offset, usize)>);
 
 impl UnlearnedHws {
-    /// Ends and begins the follower's `waits` after the events at `at`. `hws` has its HW and the leader's, if both run.
+    /// Ends and begins the follower's `waits` after the events at `at`. `hws` has its HW and the
+    /// leader's, if both run.
     pub fn update(
         &mut self,
         waits: &mut Vec<Span>,
@@ -21,7 +24,8 @@ impl UnlearnedHws {
         at: Millis,
         hws: Option<(Offset, Offset)>,
     ) {
-        // A new leader can have a lower HW, and then the follower no longer waits for the higher ones.
+        // A new leader can have a lower HW, and then the follower no longer waits for the higher
+        // ones.
         while let Some((_, index)) = self
             .0
             .pop_back_if(|(hw, _)| hws.is_none_or(|(own, leader)| own.max(leader) < *hw))

@@ -20,7 +20,8 @@ pub(super) struct ProduceCall {
     retried: Vec<(Outcome, usize)>,
 }
 
-/// Adds the producer's sends, waits and results to the timeline. Returns the produce calls, indexed by `SendId`.
+/// Adds the producer's sends, waits and results to the timeline. Returns the produce calls, indexed
+/// by `SendId`.
 pub(super) fn add_sends(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ProduceCall> {
     let failures = SendFailure::of_sends(visible_run.events);
     let mut calls = Vec::new();
@@ -133,8 +134,8 @@ impl ProduceCall {
 /// Adds a timeline entry whenever the reason that writes are waiting changes.
 /// A `Hold` is a part of a write's wait with a single reason, `by`.
 fn add_wait_reasons(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
-    // The last wait that was added to the timeline. Another write that starts waiting for the same reason before this
-    // wait ends is not added again.
+    // The last wait that was added to the timeline. Another write that starts waiting for the same
+    // reason before this wait ends is not added again.
     let mut last_added: Option<&Hold> = None;
     for write in &visible_run.impact.writes {
         let mut previous_reason = None;
@@ -142,8 +143,8 @@ fn add_wait_reasons(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
             let is_worth_showing = match hold.by {
                 Blocker::Network | Blocker::ProducerQueue => false,
                 Blocker::Followers(_) => true,
-                // Skip other waits if they are brief. A brief wait is just the round trip of a failing request, and the
-                // request's error label already gives the reason.
+                // Skip other waits if they are brief. A brief wait is just the round trip of a
+                // failing request, and the request's error label already gives the reason.
                 _ => !timeline.is_brief(hold),
             };
             if !is_worth_showing

@@ -10,7 +10,8 @@ use highwater_summary::{BrokerFault, ClusterStatus, ReplicaRole};
 use super::lateness::UnlearnedHws;
 use super::{Lane, Mark, MarkKind, RecordRange, Span, SpanKind, Timeline, VisibleRun};
 
-/// A replica has at most one unfinished [`Span`] of each kind: role, controlled shutdown, fault, HW lag and LEO lag.
+/// A replica has at most one unfinished [`Span`] of each kind: role, controlled shutdown, fault, HW
+/// lag and LEO lag.
 const MAX_OPEN_SPANS_PER_REPLICA: usize = 5;
 
 /// A replica's offsets and batches, updated as the run's events are applied in order.
@@ -21,7 +22,8 @@ struct ReplicaLog {
     hw: Offset,
     /// The batches that were appended during the run and are still in the log.
     log: Vec<Batch>,
-    /// The batches in the last response to the consumer, saved because the log may be truncated before it is delivered.
+    /// The batches in the last response to the consumer, saved because the log may be truncated
+    /// before it is delivered.
     served: Vec<RecordRange>,
 }
 
@@ -77,7 +79,8 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
     }
 }
 
-/// Returns each replica's state before the first event, and marks its LEO and HW if the script has a `start` section.
+/// Returns each replica's state before the first event, and marks its LEO and HW if the script has
+/// a `start` section.
 fn init_replica_logs(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ReplicaLog> {
     let state = visible_run.run.at(Instant::default());
     let brokers = timeline.brokers.iter();
@@ -127,8 +130,9 @@ fn affected_broker(kind: &EventKind) -> Option<BrokerId> {
     }
 }
 
-/// Brings `spans` up to date after one millisecond's `events`. For example, if a follower has left the ISR, its in-sync span
-/// ends and an out-of-sync span starts. `last_leader_hw` is the leader's HW at the previous call.
+/// Brings `spans` up to date after one millisecond's `events`. For example, if a follower has left
+/// the ISR, its in-sync span ends and an out-of-sync span starts. `last_leader_hw` is the leader's
+/// HW at the previous call.
 fn update_spans(
     replicas: &[ReplicaLog],
     status: &ClusterStatus,
@@ -162,7 +166,8 @@ fn update_spans(
                 let span = &mut spans[index];
                 span.end = Some(at);
                 let has_own_ending = match span.kind {
-                    // The lag also drops to zero if a new leader has a lower HW, but then the follower has learned nothing.
+                    // The lag also drops to zero if a new leader has a lower HW, but then the
+                    // follower has learned nothing.
                     SpanKind::HwLag(_) => {
                         kind == Some(SpanKind::HwLag(0)) && replica.hw >= *last_leader_hw
                     }
@@ -182,8 +187,8 @@ fn update_spans(
     *last_leader_hw = leader.map_or(*last_leader_hw, |leader| leader.hw);
 }
 
-/// Whether a fault that the broker no longer shows has ended. It may instead be hidden by a worse one, or have stopped
-/// mattering because the leader changed.
+/// Whether a fault that the broker no longer shows has ended. It may instead be hidden by a worse
+/// one, or have stopped mattering because the leader changed.
 fn is_repaired(
     status: &ClusterStatus,
     events: &[Event],
@@ -310,7 +315,8 @@ impl ReplicaLog {
                 from, to, skipped, ..
             } if to.since(from) > skipped => {
                 let mut batches = std::mem::take(&mut self.served);
-                // Leave out aborted records: the broker returns them in a fetch, but they never become readable.
+                // Leave out aborted records: the broker returns them in a fetch, but they never
+                // become readable.
                 batches.retain(|records| {
                     let write = visible_run.impact.record(records.first);
                     !write.is_some_and(|write| write.aborted && write.discarded_at().is_some())
@@ -338,7 +344,8 @@ impl ReplicaLog {
 
     fn truncate(&mut self, to: Offset, mark: &mut impl FnMut(MarkKind, Option<RecordRange>)) {
         if to > self.leo {
-            // A follower that fell behind the leader's log start offset discards its log and resumes at that offset.
+            // A follower that fell behind the leader's log start offset discards its log and
+            // resumes at that offset.
             self.log.clear();
             mark(MarkKind::Loaded(to), None);
         } else if to < self.leo {
@@ -358,7 +365,8 @@ impl ReplicaLog {
         self.leo = to;
     }
 
-    /// Returns the record numbers of each batch between two offsets. Only records sent during the run are included.
+    /// Returns the record numbers of each batch between two offsets. Only records sent during the
+    /// run are included.
     fn records_between(&self, from: Offset, to: Offset) -> Vec<RecordRange> {
         let later = &self.log[self.log.partition_point(|batch| batch.end() <= from)..];
         let inside = later

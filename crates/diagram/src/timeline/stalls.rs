@@ -8,7 +8,8 @@ use highwater_core::sim::impact::{Blocker, Hold};
 
 use super::{Lane, Span, SpanKind, Timeline, VisibleRun};
 
-/// The minimum time that a follower must hold back the HW to be shown as stalling it. Shorter waits are normal.
+/// The minimum time that a follower must hold back the HW to be shown as stalling it. Shorter waits
+/// are normal.
 const MIN_HW_STALL: Millis = Millis(1_000);
 
 pub(super) fn add_hw_stalls(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
@@ -47,7 +48,8 @@ pub(super) fn add_hw_stalls(timeline: &mut Timeline, visible_run: &VisibleRun<'_
     }
 }
 
-/// Whether a record waits because its leader is gone. A follower that held the HW back until then has not caught up.
+/// Whether a record waits because its leader is gone. A follower that held the HW back until then
+/// has not caught up.
 fn is_leader_failure(by: &Blocker) -> bool {
     matches!(
         by,
@@ -60,7 +62,8 @@ fn is_leader_failure(by: &Blocker) -> bool {
     )
 }
 
-/// Joins a stall with the previous one if they overlap, because several records can wait for the same follower at once.
+/// Joins a stall with the previous one if they overlap, because several records can wait for the
+/// same follower at once.
 fn push_or_merge(stalls: &mut Vec<Span>, mut stall: Span) {
     if let Some(earlier) = stalls.pop_if(|last| last.end.is_none_or(|end| stall.start <= end)) {
         let start = earlier.start.min(stall.start);

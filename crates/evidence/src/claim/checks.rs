@@ -65,8 +65,9 @@ pub const CLAIMS: &[Claim] = &[
     },
 ];
 
-/// Splits the recordings into `(old, new)` at the Kafka release that removed a behaviour, such as losing records.
-/// Fails if there is no such release: both groups must be non-empty, and all of `old` must predate `new`.
+/// Splits the recordings into `(old, new)` at the Kafka release that removed a behaviour, such as
+/// losing records. Fails if there is no such release: both groups must be non-empty, and all of
+/// `old` must predate `new`.
 fn split_into_old_and_new_releases<'r, 'a>(
     recordings: &'r [SupportingRecording<'a>],
     has_old_behaviour: impl Fn(&RecordingFacts) -> bool,
@@ -110,8 +111,8 @@ fn broker_names<'b>(brokers: impl IntoIterator<Item = &'b BrokerId>) -> String {
     names.join(", ")
 }
 
-/// Confirms that old releases lose `acks=all` records because a follower truncates to its HW and later becomes leader.
-/// Newer releases must lose no record.
+/// Confirms that old releases lose `acks=all` records because a follower truncates to its HW and
+/// later becomes leader. Newer releases must lose no record.
 fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let (old, new) = split_into_old_and_new_releases(recordings, |facts| !facts.lost.is_empty())?;
 
@@ -160,7 +161,8 @@ fn confirm_truncate_to_hw(recordings: &[SupportingRecording<'_>]) -> Result<Plac
     Ok(slots)
 }
 
-/// Confirms that only old releases leave ISR members with different records after a power loss and an unclean election.
+/// Confirms that only old releases leave ISR members with different records after a power loss and
+/// an unclean election.
 fn confirm_divergence(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let (old, new) =
         split_into_old_and_new_releases(recordings, |facts| facts.divergence.is_some())?;
@@ -176,8 +178,9 @@ fn confirm_divergence(recordings: &[SupportingRecording<'_>]) -> Result<Placehol
     }
 
     for SupportingRecording { replay, facts } in &new {
-        // Lost records show that the unclean election took place (the ZooKeeper controller and KRaft since 4.0 honour
-        // the setting). The returning replica must then have replaced its divergent records with the leader's.
+        // Lost records show that the unclean election took place (the ZooKeeper controller and
+        // KRaft since 4.0 honour the setting). The returning replica must then have replaced its
+        // divergent records with the leader's.
         let elected = !facts.lost.is_empty();
         ensure!(
             !elected || !facts.replaced.is_empty(),
@@ -219,7 +222,8 @@ fn final_leader(replay: &Replay) -> Option<BrokerId> {
     last.and_then(|moment| moment.state.leader.flatten())
 }
 
-/// Confirms that `acks=all` records are lost, even with ELR, when two replicas crash and the third loses power.
+/// Confirms that `acks=all` records are lost, even with ELR, when two replicas crash and the third
+/// loses power.
 fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let with_elr: Vec<_> = recordings.iter().filter(has_elr).collect();
     ensure!(!with_elr.is_empty(), "no recording with ELR");
@@ -275,8 +279,8 @@ fn confirm_last_replica_loss(recordings: &[SupportingRecording<'_>]) -> Result<P
     ])
 }
 
-/// Confirms that ELR keeps every acknowledged record when the last ISR member loses power, provided that another replica
-/// left the ISR through a clean stop or isolation instead of a crash.
+/// Confirms that ELR keeps every acknowledged record when the last ISR member loses power, provided
+/// that another replica left the ISR through a clean stop or isolation instead of a crash.
 fn confirm_elr_prevents_last_replica_loss(
     recordings: &[SupportingRecording<'_>],
 ) -> Result<PlaceholderValues> {
@@ -316,8 +320,9 @@ fn confirm_elr_prevents_last_replica_loss(
     ])
 }
 
-/// Confirms that an `acks=all` send can fail yet leave its record in the log, if the ISR falls below `min.insync.replicas`
-/// while the send waits. Only old releases report `NOT_ENOUGH_REPLICAS_AFTER_APPEND`; newer ones time out.
+/// Confirms that an `acks=all` send can fail yet leave its record in the log, if the ISR falls
+/// below `min.insync.replicas` while the send waits. Only old releases report
+/// `NOT_ENOUGH_REPLICAS_AFTER_APPEND`; newer ones time out.
 fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<PlaceholderValues> {
     let mut first = 0;
     for SupportingRecording { replay, facts } in recordings {
@@ -350,7 +355,8 @@ fn confirm_error_after_append(recordings: &[SupportingRecording<'_>]) -> Result<
     ])
 }
 
-/// Confirms that changing `min.insync.replicas` empties a leaderless partition's ELR, forcing an unclean election.
+/// Confirms that changing `min.insync.replicas` empties a leaderless partition's ELR, forcing an
+/// unclean election.
 fn confirm_min_isr_change_empties_elr(
     recordings: &[SupportingRecording<'_>],
 ) -> Result<PlaceholderValues> {
@@ -389,7 +395,8 @@ fn count_actions(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
         .count()
 }
 
-/// Whether restarting a killed ELR member always removed it from the ELR at once. Requires at least one such restart.
+/// Whether restarting a killed ELR member always removed it from the ELR at once. Requires at least
+/// one such restart.
 fn unclean_restarts_leave_elr(replay: &Replay) -> bool {
     let killed = killed_brokers(replay);
     let mut left = Vec::new();

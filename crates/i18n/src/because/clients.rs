@@ -7,7 +7,8 @@ use highwater_core::kafka::message::Node;
 use super::Narrator;
 use crate::say;
 
-/// Whether the producer itself failed the send, because the request timed out or the transaction can no longer be used.
+/// Whether the producer itself failed the send, because the request timed out or the transaction
+/// can no longer be used.
 pub(super) fn is_failed_by_producer(event: &Event) -> bool {
     matches!(
         event.cause.rule,

@@ -1,4 +1,5 @@
-//! Captions for role changes, follower events, controller events, consumer events, queries and transactions.
+//! Captions for role changes, follower events, controller events, consumer events, queries and
+//! transactions.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{
@@ -107,7 +108,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// Describes a change to the partition's state. Omits the final period, because the caller appends the reason.
+    /// Describes a change to the partition's state. Omits the final period, because the caller
+    /// appends the reason.
     fn describe_partition_change(
         &self,
         before: &PartitionState,

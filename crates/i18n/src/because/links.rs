@@ -1,4 +1,5 @@
-//! Links from a simulated replication rule to its origin: Kafka's source at a pinned commit, its docs or a KIP.
+//! Links from a simulated replication rule to its origin: Kafka's source at a pinned commit, its
+//! docs or a KIP.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, Stop};
@@ -11,10 +12,12 @@ pub struct SourceLink {
     pub url: String,
 }
 
-/// The apache/kafka commit (2026-08-23, Kafka 4.4) that the rules follow. Pinning it keeps the links valid.
+/// The apache/kafka commit (2026-08-23, Kafka 4.4) that the rules follow. Pinning it keeps the
+/// links valid.
 const COMMIT: &str = "d79bd502ec7fa49335afa422f442af80ed0ab8f6";
 
-/// Folders of the apache/kafka repository, each with the source files in it that explanations link to.
+/// Folders of the apache/kafka repository, each with the source files in it that explanations link
+/// to.
 const FOLDERS: [(&str, &[&str]); 12] = [
     ("core/src/main/scala/kafka/cluster/", &["Partition.scala"]),
     (
@@ -91,8 +94,8 @@ const FOLDERS: [(&str, &[&str]); 12] = [
     ),
 ];
 
-/// Links to the Kafka source behind an event. For a send, a lost message or a scripted broker stop, the links point to
-/// the code that handles it.
+/// Links to the Kafka source behind an event. For a send, a lost message or a scripted broker stop,
+/// the links point to the code that handles it.
 pub fn for_event(event: &Event) -> Vec<SourceLink> {
     match (&event.kind, event.cause.rule) {
         (EventKind::ProduceCalled { .. }, _) => links_for_source("KafkaProducer.send", None),

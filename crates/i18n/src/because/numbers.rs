@@ -1,4 +1,5 @@
-//! Looks up and formats the values, such as the HW or the ISR, that a rule read when it caused an event.
+//! Looks up and formats the values, such as the HW or the ISR, that a rule read when it caused an
+//! event.
 
 use highwater_core::kafka::cause::{Cause, Quantity, Value};
 use highwater_core::kafka::ids::EventId;
@@ -51,7 +52,8 @@ impl Narrator<'_> {
     }
 }
 
-/// Formats a value that a replication rule read, such as an offset or the ISR, in the language of `text`.
+/// Formats a value that a replication rule read, such as an offset or the ISR, in the language of
+/// `text`.
 pub fn value(text: &Text, value: &Value) -> String {
     match value {
         Value::Offset(Some(offset)) => offset.to_string(),

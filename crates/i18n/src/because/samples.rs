@@ -1,4 +1,5 @@
-//! Test fixtures: an event for every kind and caption variant, and a run with every kind of message.
+//! Test fixtures: an event for every kind and caption variant, and a run with every kind of
+//! message.
 
 mod bodies;
 mod cluster;
@@ -64,7 +65,8 @@ pub(super) fn event(kind: EventKind, rule: Rule) -> Event {
     }
 }
 
-/// Builds a `Cause` with sample input values, so that explanations use the wording that quotes them.
+/// Builds a `Cause` with sample input values, so that explanations use the wording that quotes
+/// them.
 pub(super) fn cause_with_inputs(rule: Rule) -> Cause {
     let follower = |follower| Quantity::FollowerLeo {
         leader: B1,
@@ -94,7 +96,8 @@ pub(super) fn cause_with_inputs(rule: Rule) -> Cause {
     cause
 }
 
-/// One sample of each outcome of a produce attempt. All broker errors share a caption, so one error is enough.
+/// One sample of each outcome of a produce attempt. All broker errors share a caption, so one error
+/// is enough.
 fn outcomes() -> [Outcome; 8] {
     [
         Outcome::Ok(Offset(2)),
@@ -380,7 +383,8 @@ fn leader() -> Vec<EventKind> {
     ]
 }
 
-/// A sample run with one message for each of [`bodies`], and two produce calls that send records m3 and m4–m8.
+/// A sample run with one message for each of [`bodies`], and two produce calls that send records m3
+/// and m4–m8.
 pub(super) fn run() -> Run {
     let step = |action| Step {
         when: When::Settled,

@@ -37,7 +37,8 @@ impl Narrator<'_> {
             .unwrap_or_default()
     }
 
-    /// Like [`Narrator::caption`], but describes the usual events of a write or an election without their offsets and epochs.
+    /// Like [`Narrator::caption`], but describes the usual events of a write or an election without
+    /// their offsets and epochs.
     pub fn short_caption(&self, event: &Event) -> String {
         self.zookeeper_caption(event)
             .or_else(|| self.incident_or_override_caption(event))
@@ -89,8 +90,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// Describes an [`EventKind::Incident`], such as a frozen broker, or an event whose usual caption would mislead, such as a
-    /// truncation that removes no records.
+    /// Describes an [`EventKind::Incident`], such as a frozen broker, or an event whose usual
+    /// caption would mislead, such as a truncation that removes no records.
     fn incident_or_override_caption(&self, event: &Event) -> Option<String> {
         let text = self.text;
         let rule = event.cause.rule;
@@ -303,7 +304,8 @@ impl Narrator<'_> {
     }
 }
 
-/// Whether `min.insync.replicas` was lowered before `event`, while the leader still applied the older value `used`.
+/// Whether `min.insync.replicas` was lowered before `event`, while the leader still applied the
+/// older value `used`.
 fn min_isr_was_lowered(events: &[Event], event: &Event, used: u32) -> bool {
     let latest = events
         .iter()

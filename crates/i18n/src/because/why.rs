@@ -1,4 +1,5 @@
-//! Explains in one sentence why an event happened: the replication rule that applied and the values that it read.
+//! Explains in one sentence why an event happened: the replication rule that applied and the values
+//! that it read.
 
 use highwater_core::kafka::cause::{Cause, Quantity, Rule, Value};
 use highwater_core::kafka::event::{
@@ -15,8 +16,9 @@ use crate::headline::rejected_marker;
 use crate::say;
 
 impl Narrator<'_> {
-    /// Whether the event is the error with which the controller reports that it committed an ISR change and moved the
-    /// leadership. The code does not tell, because early KRaft releases lack `NEW_LEADER_ELECTED`.
+    /// Whether the event is the error with which the controller reports that it committed an ISR
+    /// change and moved the leadership. The code does not tell, because early KRaft releases lack
+    /// `NEW_LEADER_ELECTED`.
     pub(super) fn is_error_for_committed_isr(&self, event: &Event) -> bool {
         let EventKind::IsrAnswered {
             leader,
@@ -126,7 +128,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// Explains a produce response by finding the earlier event in which the broker completed or rejected the request.
+    /// Explains a produce response by finding the earlier event in which the broker completed or
+    /// rejected the request.
     fn explain_produce_response(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| match event.kind {
@@ -138,7 +141,8 @@ impl Narrator<'_> {
 
         let settings = self.settings();
         let call = self.run.last().cluster().producer.calls.get(of.0 as usize);
-        // Blame the producer's stale metadata if it ran out of retries while still sending to a non-leader.
+        // Blame the producer's stale metadata if it ran out of retries while still sending to a
+        // non-leader.
         if decided.cause.rule == Rule::NotLeader
             && settings.producer_metadata == ProducerMetadata::Cached
             && call.is_some_and(|call| call.to.is_none() && call.retries_left == 0)
@@ -195,7 +199,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// Explains why the leader's HW advanced. Names the ISR, and the follower that was the last to fetch the records.
+    /// Explains why the leader's HW advanced. Names the ISR, and the follower that was the last to
+    /// fetch the records.
     fn explain_leader_hw_advance(&self, event: &Event) -> String {
         let text = self.text;
         let cause = &event.cause;
@@ -436,7 +441,8 @@ impl Narrator<'_> {
     }
 }
 
-/// Whether the sentence that describes the event already says why it happened, so no explanation needs to follow.
+/// Whether the sentence that describes the event already says why it happened, so no explanation
+/// needs to follow.
 fn caption_gives_reason(event: &Event) -> bool {
     match (&event.kind, event.cause.rule) {
         (
@@ -496,7 +502,8 @@ fn followers_with_recorded_leo(cause: &Cause) -> impl Iterator<Item = BrokerId> 
     })
 }
 
-/// The ISR member whose fetch let the HW advance: its LEO is the most recently changed input of the rule.
+/// The ISR member whose fetch let the HW advance: its LEO is the most recently changed input of the
+/// rule.
 fn last_follower_to_fetch(cause: &Cause, isr: &BrokerSet) -> Option<BrokerId> {
     let newest = cause
         .numbers

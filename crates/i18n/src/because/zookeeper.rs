@@ -44,7 +44,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// Explains a replication rule for a ZooKeeper cluster. Returns `None` if the KRaft explanation applies.
+    /// Explains a replication rule for a ZooKeeper cluster. Returns `None` if the KRaft explanation
+    /// applies.
     pub(super) fn explain_zookeeper_rule(&self, rule: Rule) -> Option<String> {
         if !self.uses_zookeeper() {
             return None;

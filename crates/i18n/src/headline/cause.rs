@@ -9,7 +9,8 @@ use crate::arg::{broker_list, either};
 use crate::impact::duration;
 use crate::{Text, kafka_names, say};
 
-/// Describes a cause without a capital or a full stop, so that the text can be part of a longer sentence.
+/// Describes a cause without a capital or a full stop, so that the text can be part of a longer
+/// sentence.
 pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
     with_timeout(
         text,
@@ -18,7 +19,8 @@ pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
     )
 }
 
-/// Like [`cause_clause`], for a record that the consumer waits for. The leader may have acknowledged it without waiting.
+/// Like [`cause_clause`], for a record that the consumer waits for. The leader may have
+/// acknowledged it without waiting.
 pub fn read_delay_clause(text: &Text, found: &WaitCause) -> String {
     let cause = match &found.cause {
         WaitReason::Followers {
@@ -43,8 +45,8 @@ fn with_timeout(text: &Text, cause: String, timeout: Option<Timeout>) -> String 
     }
 }
 
-/// Formats a timeout, such as "broker.session.timeout.ms = 9 s from the last heartbeat". A suffix such as "from the last
-/// heartbeat" tells the user why the actual wait can differ from the value.
+/// Formats a timeout, such as "broker.session.timeout.ms = 9 s from the last heartbeat". A suffix
+/// such as "from the last heartbeat" tells the user why the actual wait can differ from the value.
 pub fn describe_timeout(text: &Text, timeout: &Timeout) -> String {
     let setting = kafka_names::name(text, timeout.setting);
     let value = duration(timeout.value);

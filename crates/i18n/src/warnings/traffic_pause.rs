@@ -1,6 +1,7 @@
 //! Warns about a script that pauses its own traffic.
 //!
-//! `stop`, `start` and `restart` hold back the next step until they finish, so a restart under load can look harmless.
+//! `stop`, `start` and `restart` hold back the next step until they finish, so a restart under load
+//! can look harmless.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::value::{Action, Step, When};
@@ -18,7 +19,8 @@ struct Pause<'a> {
     length: Millis,
 }
 
-/// Describes the first statement that delays repeated sends by a second or more, and how to avoid that.
+/// Describes the first statement that delays repeated sends by a second or more, and how to avoid
+/// that.
 pub fn traffic_pause(text: &Text, script: &Script, run: &Run) -> Option<String> {
     let Pause { statement, length } = first_pause(script, run)?;
     let step = statement.action.to_string();
@@ -71,7 +73,8 @@ fn is_send(step: &Step) -> bool {
     matches!(step.action, Action::Produce(_))
 }
 
-/// Looks at the steps, because a link or an edit may have written out a `repeat`. A `then` send waits on purpose.
+/// Looks at the steps, because a link or an edit may have written out a `repeat`. A `then` send
+/// waits on purpose.
 fn starts_with_repeated_sends(steps: &[Step]) -> bool {
     let is_timed_send = |step: &Step| is_send(step) && step.when != When::Settled;
     steps

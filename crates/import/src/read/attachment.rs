@@ -1,4 +1,5 @@
-//! Matches Amazon MSK configuration resources with the clusters that use them, which may be in other files.
+//! Matches Amazon MSK configuration resources with the clusters that use them, which may be in
+//! other files.
 
 use std::collections::BTreeSet;
 use std::mem::{replace, take};
@@ -7,8 +8,9 @@ use crate::entry::Scope;
 use crate::parsed_input::ParsedInput;
 use crate::problem::UncertainConfig;
 
-/// Warns about MSK configurations that no cluster uses, and clusters whose configuration is not in the input. Marks their
-/// settings as unverified and drops their MSK defaults. If the input has no cluster, every configuration counts as used.
+/// Warns about MSK configurations that no cluster uses, and clusters whose configuration is not in
+/// the input. Marks their settings as unverified and drops their MSK defaults. If the input has no
+/// cluster, every configuration counts as used.
 pub fn mark_unmatched_msk_resources(parsed: &mut ParsedInput) {
     let clusters = take(&mut parsed.msk_clusters);
     let configurations = take(&mut parsed.msk_configurations);
@@ -37,8 +39,8 @@ pub fn mark_unmatched_msk_resources(parsed: &mut ParsedInput) {
         unmatched_sections.insert(resource.section);
     }
 
-    // Warn if cluster A has a configuration and cluster B has none. The import merges the settings of all clusters, so A's
-    // values would hide the MSK defaults that B runs with.
+    // Warn if cluster A has a configuration and cluster B has none. The import merges the settings
+    // of all clusters, so A's values would hide the MSK defaults that B runs with.
     if used.iter().flatten().any(|name| defined.contains(name))
         && let Some(unconfigured) = clusters.iter().find(|it| it.configuration.is_none())
     {
@@ -51,7 +53,8 @@ pub fn mark_unmatched_msk_resources(parsed: &mut ParsedInput) {
             return true;
         }
         layer.is_unverified = true;
-        // Drop the resource's defaults. Demote its explicit values, so that they cannot override another cluster's defaults.
+        // Drop the resource's defaults. Demote its explicit values, so that they cannot override
+        // another cluster's defaults.
         replace(&mut layer.scope, Scope::Inferred) == Scope::Static
     });
 }

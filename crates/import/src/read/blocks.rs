@@ -1,4 +1,5 @@
-//! Settings below a heading: `kafka-configs.sh` output, and logged blocks such as `ProducerConfig values:`.
+//! Settings below a heading: `kafka-configs.sh` output, and logged blocks such as
+//! `ProducerConfig values:`.
 
 use super::fields::{id, topic_name};
 use super::line::Line;
@@ -9,14 +10,17 @@ use crate::keys::{self, Owner, RACK};
 use crate::location::Location;
 use crate::parsed_input::{Format, ParsedInput};
 
-/// How many words of a line are searched for a config heading. The limit leaves room for a logger's prefix.
+/// How many words of a line are searched for a config heading. The limit leaves room for a logger's
+/// prefix.
 const MAX_HEADING_WORDS: usize = 200;
 
-/// The settings below a heading such as `ProducerConfig values:` in a log, or `All configs for` in `kafka-configs.sh`.
+/// The settings below a heading such as `ProducerConfig values:` in a log, or `All configs for` in
+/// `kafka-configs.sh`.
 struct ConfigBlock {
     format: Format,
     scope: Scope,
-    /// The component that the block configures. `None` if its settings do not matter, as for an admin client.
+    /// The component that the block configures. `None` if its settings do not matter, as for an
+    /// admin client.
     owner: Option<Owner>,
 }
 
@@ -46,7 +50,8 @@ impl ConfigBlock {
                     || text.trim_end().ends_with('}')
                     || (line.indent() > 0 && text.contains('='))
             }
-            // A logged block continues with `key = value` lines, and with the wrapped lines of a list.
+            // A logged block continues with `key = value` lines, and with the wrapped lines of a
+            // list.
             _ => {
                 text.contains(" =") || text.contains("\t=") || text.trim_end().ends_with([',', ']'])
             }
@@ -94,8 +99,9 @@ impl ConfigBlock {
             return;
         };
 
-        // Accept broker settings even in a client's block, because a `server.properties` may be pasted right below
-        // it. Exclude `replication.factor`, which is also a Kafka Streams setting.
+        // Accept broker settings even in a client's block, because a `server.properties` may be
+        // pasted right below it. Exclude `replication.factor`, which is also a Kafka Streams
+        // setting.
         let is_only_for_brokers = owner == Owner::Broker && name != keys::REPLICATION_FACTOR;
         if self.owner == Some(owner) || is_only_for_brokers {
             parsed.has_client |= owner != Owner::Broker;

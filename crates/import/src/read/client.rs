@@ -12,7 +12,8 @@ use crate::location::Location;
 use crate::parsed_input::{Format, ParsedInput};
 use crate::software::{self, MIRROR_MAKER, QUARKUS};
 
-/// The start of a kafka-go `WriterConfig` literal. Its `acks` defaults to `all`, and `RequiredAcks: 0` selects that default.
+/// The start of a kafka-go `WriterConfig` literal. Its `acks` defaults to `all`, and
+/// `RequiredAcks: 0` selects that default.
 pub const KAFKA_GO_WRITER_CONFIG_MARKER: &str = "kafka.WriterConfig{";
 
 /// Substrings of source code or dependency lists, and the client library that each indicates.
@@ -42,7 +43,8 @@ const SPRING_KEY_PREFIXES: [&str; 6] = [
     "spring.cloud.stream.kafka.binder.producer.properties.",
 ];
 
-/// The key suffixes that follow the name of a Quarkus channel, as in `mp.messaging.outgoing.NAME.topic`.
+/// The key suffixes that follow the name of a Quarkus channel, as in
+/// `mp.messaging.outgoing.NAME.topic`.
 const QUARKUS_CHANNEL_KEY_SUFFIXES: [&str; 6] = [
     ".connector",
     ".topic",
@@ -52,7 +54,8 @@ const QUARKUS_CHANNEL_KEY_SUFFIXES: [&str; 6] = [
     ".bootstrap.servers",
 ];
 
-/// Adds MirrorMaker's defaults if `source` configures mirroring. Does nothing if it sets `replication.factor` itself.
+/// Adds MirrorMaker's defaults if `source` configures mirroring. Does nothing if it sets
+/// `replication.factor` itself.
 pub fn add_mirror_maker_defaults(source: &str, lines: &[Line], parsed: &mut ParsedInput) {
     let copies_topics = |text: &str| {
         text.contains("MirrorSourceConnector")
@@ -89,7 +92,8 @@ pub fn read_libraries(lines: &mut [Line], parsed: &mut ParsedInput) {
         let library = LIBRARY_MARKERS
             .iter()
             .find(|(mark, _)| mentions_library(line.text, mark));
-        // Skip lines with "rdkafka#", because they are kcat's log output and say nothing about the user's producers.
+        // Skip lines with "rdkafka#", because they are kcat's log output and say nothing about the
+        // user's producers.
         if let Some(&(mark, client)) = library
             && !line.text.contains("rdkafka#")
         {
@@ -104,7 +108,8 @@ pub fn read_libraries(lines: &mut [Line], parsed: &mut ParsedInput) {
                 add_library_defaults(client, mark, line, parsed);
             }
         } else if line.text.contains("KafkaProducer(") {
-            // Without `new`, this is kafka-python. Its default `acks` is ambiguous, because versions 2 and 3 differ.
+            // Without `new`, this is kafka-python. Its default `acks` is ambiguous, because
+            // versions 2 and 3 differ.
             parsed.formats.insert(Format::Properties);
             parsed.has_client = true;
             parsed.has_ambiguous_client = true;
@@ -125,13 +130,16 @@ fn add_library_defaults(client: Client, mark: &str, line: &Line, parsed: &mut Pa
     }
 }
 
-/// Whether `text` contains the library name `mark`. A match followed by `_`, as in `confluent_kafka_topic`, does not count.
+/// Whether `text` contains the library name `mark`. A match followed by `_`, as in
+/// `confluent_kafka_topic`, does not count.
 fn mentions_library(text: &str, mark: &str) -> bool {
-    // Check `contains` first, because most lines do not match and it rejects them several times faster than `split`.
+    // Check `contains` first, because most lines do not match and it rejects them several times
+    // faster than `split`.
     text.contains(mark) && text.split(mark).skip(1).any(|rest| !rest.starts_with('_'))
 }
 
-/// Blanks each line that sets `RequiredAcks` to zero inside a `kafka.WriterConfig`, where zero means "use the default".
+/// Blanks each line that sets `RequiredAcks` to zero inside a `kafka.WriterConfig`, where zero
+/// means "use the default".
 fn erase_kafka_go_zero_acks(lines: &mut [Line]) {
     let mut depth = 0_usize;
     for line in lines {
@@ -155,8 +163,8 @@ fn erase_kafka_go_zero_acks(lines: &mut [Line]) {
     }
 }
 
-/// Records the literal value after each `acks` in `code`, as in `put(ACKS_CONFIG, "1")` or `{'acks': 1}`. Stops and
-/// returns false at the first `acks` that has no valid literal.
+/// Records the literal value after each `acks` in `code`, as in `put(ACKS_CONFIG, "1")` or
+/// `{'acks': 1}`. Stops and returns false at the first `acks` that has no valid literal.
 pub fn read_literal_acks(
     code: &str,
     at: Location,
@@ -195,8 +203,9 @@ pub fn profile_of_file(path: &str) -> Option<Rc<str>> {
     Some(profile.into())
 }
 
-/// Whether Spring Boot ignores a producer setting because it is at the wrong `path`. For example, it ignores
-/// `spring.kafka.producer.enable.idempotence`, which belongs below `spring.kafka.producer.properties`.
+/// Whether Spring Boot ignores a producer setting because it is at the wrong `path`. For example,
+/// it ignores `spring.kafka.producer.enable.idempotence`, which belongs below
+/// `spring.kafka.producer.properties`.
 pub fn is_ignored_by_spring(path: &str) -> bool {
     match path.strip_prefix("spring.kafka.producer.") {
         Some(rest) => !["acks", "retries"].contains(&rest) && !rest.starts_with("properties."),
@@ -213,8 +222,8 @@ enum ImpliedDefault {
     Uncertain,
 }
 
-/// Reads a Spring or Quarkus key. Stores its profile, channel and Spring precedence in `layer`, and records any profiles
-/// and defaults that it implies.
+/// Reads a Spring or Quarkus key. Stores its profile, channel and Spring precedence in `layer`, and
+/// records any profiles and defaults that it implies.
 pub fn read_framework(
     path: &str,
     key: &str,
@@ -241,7 +250,8 @@ pub fn read_framework(
         && !software::is_env_variable(key)
         && context.applications.contains(&&QUARKUS)
     {
-        // Add the Kafka connector's defaults without seeing a channel, because Quarkus channels may be declared only in code.
+        // Add the Kafka connector's defaults without seeing a channel, because Quarkus channels may
+        // be declared only in code.
         ImpliedDefault::Uncertain
     } else {
         return;
@@ -250,7 +260,8 @@ pub fn read_framework(
     parsed.has_client = true;
     parsed.formats.insert(format);
     if implied != ImpliedDefault::Absent {
-        // Record the defaults under `prod` for a Quarkus `%dev` or `%test` key, because production ignores that key.
+        // Record the defaults under `prod` for a Quarkus `%dev` or `%test` key, because production
+        // ignores that key.
         let profile = match layer.profile.as_deref() {
             Some("dev" | "test") if layer.spring_rank.is_none() => Some("prod".into()),
             _ => layer.profile.clone(),
@@ -262,7 +273,8 @@ pub fn read_framework(
             key: None,
             ..layer.clone()
         };
-        // Use Quarkus's defaults for Spring Cloud Stream too, because they are the same up to its version 5.0.1.
+        // Use Quarkus's defaults for Spring Cloud Stream too, because they are the same up to its
+        // version 5.0.1.
         for (name, value) in QUARKUS.defaults {
             parsed.add_setting(format, at, layer.clone(), name, value);
         }
@@ -315,7 +327,8 @@ fn read_spring_key(path: &str, layer: &mut Layer) -> ImpliedDefault {
     }
 }
 
-/// Records a key that activates or declares profiles. Returns whether it is `spring.profiles.active` or `quarkus.profile`.
+/// Records a key that activates or declares profiles. Returns whether it is
+/// `spring.profiles.active` or `quarkus.profile`.
 fn read_profiles(path: &str, value: &str, layer: &Layer, parsed: &mut ParsedInput) -> bool {
     /// A longer list of profiles is not evaluated.
     const MAX_BYTES: usize = 200;

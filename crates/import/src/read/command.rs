@@ -43,14 +43,14 @@ fn replication_factor(command: &str) -> Option<String> {
     counts.min().map(|count| count.to_string())
 }
 
-/// Reads a shell command's container image and options, and sets the scope for its `key=value` pairs in `context`.
-/// Returns whether it read a replication factor.
+/// Reads a shell command's container image and options, and sets the scope for its `key=value`
+/// pairs in `context`. Returns whether it read a replication factor.
 pub fn read(command: &str, at: Location, context: &mut Context, parsed: &mut ParsedInput) -> bool {
     let has = |wanted| words(command).any(|word| word == wanted);
     let option = |name| option_value(command, name);
 
-    // A `docker run` without `KAFKA_` variables probably runs a command-line tool. Its image is ignored, because the
-    // brokers may use a different one.
+    // A `docker run` without `KAFKA_` variables probably runs a command-line tool. Its image is
+    // ignored, because the brokers may use a different one.
     if let Some((image, tag)) = words(command).find_map(Image::parse)
         && (command.contains("KAFKA_") || !has("run"))
     {
@@ -105,8 +105,8 @@ pub fn read(command: &str, at: Location, context: &mut Context, parsed: &mut Par
     factor.is_some()
 }
 
-/// Makes `context` treat the `key=value` pairs of a `docker run` as a broker's environment. Also adds the image's defaults,
-/// unless an `--env-file` or a `server.properties` may override them.
+/// Makes `context` treat the `key=value` pairs of a `docker run` as a broker's environment. Also
+/// adds the image's defaults, unless an `--env-file` or a `server.properties` may override them.
 fn apply_docker_run_image(
     command: &str,
     software: Option<&'static Software>,

@@ -1,7 +1,7 @@
 //! Block comments and multi-line strings.
 //!
-//! Without a parser for the language, such text may be a comment or a config that the program uses. A setting in it is
-//! therefore neither read nor ignored: it gets a warning.
+//! Without a parser for the language, such text may be a comment or a config that the program uses.
+//! A setting in it is therefore neither read nor ignored: it gets a warning.
 
 use super::line::Line;
 use super::mention;
@@ -16,7 +16,8 @@ const DELIMITERS: [(&str, &str); 4] = [
 ];
 
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
-    // The closing delimiter of the current block comment or multi-line string, or `None` outside one.
+    // The closing delimiter of the current block comment or multi-line string, or `None` outside
+    // one.
     let mut end: Option<&str> = None;
     for line in lines {
         if end.is_none() && line.is_comment() {

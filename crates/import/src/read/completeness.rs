@@ -6,7 +6,8 @@ use super::line::Line;
 use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
 
-/// Line prefixes that show that a command failed or was interrupted, as printed by Kafka's tools, the shell, ssh and others.
+/// Line prefixes that show that a command failed or was interrupted, as printed by Kafka's tools,
+/// the shell, ssh and others.
 const ERROR_STARTS: [&str; 13] = [
     "^C",
     "Error ",
@@ -55,7 +56,8 @@ fn is_error(line: &Line) -> bool {
     let is_exception = text.starts_with(|c: char| c.is_ascii_lowercase())
         && text.ends_with("Exception")
         && !text.contains([' ', '=']);
-    // Source code and configs mention errors too, so skip comments, JSON, strings and lines indented by two or more.
+    // Source code and configs mention errors too, so skip comments, JSON, strings and lines
+    // indented by two or more.
     let is_output = line.indent() <= 1 && !line.is_comment() && !text.starts_with(['{', '"']);
     text.starts_with("Error while executing")
         || (is_output
@@ -75,7 +77,8 @@ fn has_isr_column(text: &str) -> bool {
     text.contains("Isr:") || text.contains("isrs:")
 }
 
-/// Warns if `kafka-topics.sh --describe` output is cut off in its last line, even if the fields before the cut parse.
+/// Warns if `kafka-topics.sh --describe` output is cut off in its last line, even if the fields
+/// before the cut parse.
 pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, parsed: &mut ParsedInput) {
     let [earlier @ .., previous, last] = lines else {
         return;
@@ -97,8 +100,8 @@ pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, parsed: &
     }
 }
 
-/// Warns if a topic has fewer partitions than its header states, or if partitions have no header. Also warns if
-/// `kafka-configs.sh` lists a topic that the partition listings omit.
+/// Warns if a topic has fewer partitions than its header states, or if partitions have no header.
+/// Also warns if `kafka-configs.sh` lists a topic that the partition listings omit.
 pub fn warn_incomplete_topics(parsed: &mut ParsedInput) {
     let mut numbers: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
     for (_, partition) in parsed

@@ -22,7 +22,8 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
     Some(replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
 }
 
-/// Finds a Compose service's tmpfs mount that may hold the broker's log directories. A path with a `$` variable may be anywhere.
+/// Finds a Compose service's tmpfs mount that may hold the broker's log directories. A path with a
+/// `$` variable may be anywhere.
 pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option<&'a Node> {
     let directories = match kafka_env_value(service, "LOG_DIRS") {
         Some(list) => list.split(',').map(str::trim).collect(),
@@ -65,8 +66,9 @@ pub fn mount_source(mount: &Node) -> Option<&str> {
     short.or(mount.text("source"))
 }
 
-/// The names of the Compose volumes that start empty, and so cannot hold a config file. A volume is excluded if something
-/// could fill it: an option such as `external`, or a service other than a broker running its image's default command.
+/// The names of the Compose volumes that start empty, and so cannot hold a config file. A volume is
+/// excluded if something could fill it: an option such as `external`, or a service other than a
+/// broker running its image's default command.
 pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
     let declared = file.get("volumes").map(Node::entries).unwrap_or_default();
     let plain = declared.iter().filter(|(_, it)| it.entries().is_empty());

@@ -12,7 +12,8 @@ const NON_BROKER_COMMAND_MARKERS: [&str; 6] = [
     "tail ",
 ];
 
-/// The startup scripts of known broker images and of Bitnami's Helm chart. They turn environment variables into settings.
+/// The startup scripts of known broker images and of Bitnami's Helm chart. They turn environment
+/// variables into settings.
 const START_SCRIPTS: [&str; 6] = [
     "/docker/run",
     "/docker/configure",
@@ -46,8 +47,8 @@ pub fn image_name(node: &Node) -> Option<&str> {
         .filter(|name| !name.is_empty())
 }
 
-/// Returns the broker image of a container or Helm chart, its tag, and the node that states the tag. `None` if the image is
-/// unknown or only runs a command-line tool.
+/// Returns the broker image of a container or Helm chart, its tag, and the node that states the
+/// tag. `None` if the image is unknown or only runs a command-line tool.
 pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
     let name = image_name_node(node)?;
     let (image, inline_tag) = Image::parse(name.scalar()?)?;
@@ -67,7 +68,8 @@ pub fn seems_to_run_broker(node: &Node) -> bool {
     (image_name(node).is_some_and(is_kafka) || mounts_file) && !runs_only_tool(node)
 }
 
-/// Whether a container only runs a command-line tool, for example to create topics, or idles with `sleep` or `tail`.
+/// Whether a container only runs a command-line tool, for example to create topics, or idles with
+/// `sleep` or `tail`.
 pub fn runs_only_tool(node: &Node) -> bool {
     let is_broker = calls_kafka_server_start(node)
         || strings_under(node, &["environment", "env"]).any(|variable| {
@@ -83,12 +85,14 @@ pub fn runs_only_tool(node: &Node) -> bool {
         })
 }
 
-/// Whether a container calls `kafka-server-start`, bypassing the image's script that turns variables into settings.
+/// Whether a container calls `kafka-server-start`, bypassing the image's script that turns
+/// variables into settings.
 pub fn calls_kafka_server_start(node: &Node) -> bool {
     command_strings(node).any(|command| command.contains("kafka-server-start"))
 }
 
-/// Whether a container's custom command may bypass the image's script that turns environment variables into settings.
+/// Whether a container's custom command may bypass the image's script that turns environment
+/// variables into settings.
 pub fn may_ignore_environment(node: &Node) -> bool {
     let is_known = |command: &str| START_SCRIPTS.iter().any(|script| command.contains(script));
     node.has_any(&["environment", "env"])
@@ -136,7 +140,8 @@ fn command_strings(node: &Node) -> impl Iterator<Item = &str> {
     strings_under(node, &["command", "entrypoint", "args"])
 }
 
-/// The strings directly under any of `keys`: a scalar value, a list's items (or their `name`), or a map's keys.
+/// The strings directly under any of `keys`: a scalar value, a list's items (or their `name`), or a
+/// map's keys.
 fn strings_under<'a>(node: &'a Node, keys: &'static [&str]) -> impl Iterator<Item = &'a str> {
     keys.iter().flat_map(move |key| {
         let items = node.items(key).iter();

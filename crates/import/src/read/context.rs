@@ -15,17 +15,20 @@ use crate::software::{
 pub struct Context {
     pub format: Format,
     pub layer: Layer,
-    /// The software that the current text configures, or `None` if it is unknown. Each file starts as Kafka's own config.
+    /// The software that the current text configures, or `None` if it is unknown. Each file starts
+    /// as Kafka's own config.
     pub software: Option<&'static Software>,
-    /// The number of leading bytes of a key's dotted path that lie outside the config of `software`, such as
-    /// `services.kafka` in a Compose file's `services.kafka.environment`.
+    /// The number of leading bytes of a key's dotted path that lie outside the config of
+    /// `software`, such as `services.kafka` in a Compose file's `services.kafka.environment`.
     pub root: usize,
-    /// The path at which the current text is embedded in the config of `software`: `extra.config` for a chart's `extraConfig`
-    /// string, or `env` for the variables of a `docker run`. `None` if the text is read as a config file of its own.
+    /// The path at which the current text is embedded in the config of `software`: `extra.config`
+    /// for a chart's `extraConfig` string, or `env` for the variables of a `docker run`. `None` if
+    /// the text is read as a config file of its own.
     pub prefix: Option<Rc<str>>,
     /// Whether this text is a string inside a document.
     pub embedded: bool,
-    /// The applications and frameworks, such as Quarkus, that the source file may configure. See [`Software::matches_markers`].
+    /// The applications and frameworks, such as Quarkus, that the source file may configure. See
+    /// [`Software::matches_markers`].
     pub applications: Rc<[&'static Software]>,
 }
 
@@ -63,8 +66,9 @@ impl Context {
         self.key_path_from_root(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
     }
 
-    /// A key's parent path as an application such as Spring sees it, or `None` if the key never reaches an application.
-    /// For example, a variable under a Compose service's `environment` reaches it as a top-level key, so the path is empty.
+    /// A key's parent path as an application such as Spring sees it, or `None` if the key never
+    /// reaches an application. For example, a variable under a Compose service's `environment`
+    /// reaches it as a top-level key, so the path is empty.
     pub fn application_parent_path<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
         let is_passed = is_env_variable(key) && ["environment", "env", "data"].contains(&parent);
         if self.is_software(&PASS_THROUGH_RESOURCE) {
@@ -74,7 +78,8 @@ impl Context {
         }
     }
 
-    /// Whether a key is read or ignored, and by which software. Tries `software` first, then each of `applications`.
+    /// Whether a key is read or ignored, and by which software. Tries `software` first, then each
+    /// of `applications`.
     pub fn key_usage(&self, key: &InputKey) -> (KeyUsage, Option<&'static Software>) {
         let own = self
             .software

@@ -1,6 +1,8 @@
-//! Parts of a document that deploy brokers: containers, operators' resources, Helm values and managed clusters.
+//! Parts of a document that deploy brokers: containers, operators' resources, Helm values and
+//! managed clusters.
 //!
-//! Risks such as ephemeral storage are reported for any software. Defaults are applied only for identified software.
+//! Risks such as ephemeral storage are reported for any software. Defaults are applied only for
+//! identified software.
 
 mod chart;
 mod msk;
@@ -31,14 +33,17 @@ pub struct Deployment<'a> {
     pub locate: &'a dyn Fn(&Node) -> Location,
     pub context: &'a mut Context,
     pub parsed: &'a mut ParsedInput,
-    /// The recognized software, set only if this map is the root of its config, such as a whole Strimzi `Kafka` resource.
+    /// The recognized software, set only if this map is the root of its config, such as a whole
+    /// Strimzi `Kafka` resource.
     pub identified: Option<&'static Software>,
-    /// The map's Terraform or CloudFormation name: `main` in `resource "aws_msk_configuration" "main"`.
+    /// The map's Terraform or CloudFormation name: `main` in
+    /// `resource "aws_msk_configuration" "main"`.
     pub resource_name: &'a str,
 }
 
 impl Deployment<'_> {
-    /// Reads a map's broker count, storage, release and defaults, and updates the context for its children.
+    /// Reads a map's broker count, storage, release and defaults, and updates the context for its
+    /// children.
     pub fn read(&mut self, node: &Node) {
         if node.has_any(&["image", "environment", "env", "kind"]) {
             self.context.layer.section = self.parsed.new_section();
@@ -52,8 +57,8 @@ impl Deployment<'_> {
             image.read_tag(tag, (self.locate)(source), self.parsed);
         }
 
-        // A known Kubernetes resource or Helm chart manages its own images and sidecars, so they are not read as
-        // separate deployments.
+        // A known Kubernetes resource or Helm chart manages its own images and sidecars, so they
+        // are not read as separate deployments.
         let has_enclosing_software =
             !self.context.is_software(&KAFKA) && !self.context.is_software(&PASS_THROUGH_RESOURCE);
         if self.identified.is_none() && self.context.software.is_some() && has_enclosing_software {
@@ -76,7 +81,8 @@ impl Deployment<'_> {
         self.read_msk(node);
     }
 
-    /// Records the input format and the software of a map that configures Kafka nodes. Returns the software if it is known.
+    /// Records the input format and the software of a map that configures Kafka nodes. Returns the
+    /// software if it is known.
     fn record_software(&mut self, node: &Node) -> Option<&'static Software> {
         self.parsed.formats.insert(self.context.format);
         let software = if self.context.is_software(&PASS_THROUGH_RESOURCE) {
@@ -91,7 +97,8 @@ impl Deployment<'_> {
         software
     }
 
-    /// Makes the current section fall back to the software's defaults, and to Kafka's own if the software keeps them.
+    /// Makes the current section fall back to the software's defaults, and to Kafka's own if the
+    /// software keeps them.
     fn add_defaults(&mut self, node: &Node, software: &Software) {
         let section = self.context.layer.section;
         if software.has_kafka_defaults {
@@ -134,7 +141,8 @@ impl Deployment<'_> {
         }
     }
 
-    /// Warns about a config file that is not in the input. The warning names min ISR as one setting that the file may set.
+    /// Warns about a config file that is not in the input. The warning names min ISR as one setting
+    /// that the file may set.
     fn warn_external_config_file(&mut self, node: &Node) {
         self.warn(node, Problem::Unresolved(MIN_ISR.to_owned()));
     }
@@ -327,7 +335,8 @@ impl Deployment<'_> {
         DeploymentId::Single((self.locate)(node))
     }
 
-    /// A Kubernetes resource's name. An unnamed resource uses its section number, so that the name is unique.
+    /// A Kubernetes resource's name. An unnamed resource uses its section number, so that the name
+    /// is unique.
     fn name(&self, node: &Node) -> String {
         node.text("metadata/name")
             .map_or_else(|| self.context.layer.section.to_string(), str::to_owned)

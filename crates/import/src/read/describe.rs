@@ -1,7 +1,7 @@
 //! `kafka-topics.sh --describe`.
 //!
-//! Whitespace is unreliable: terminals wrap lines in the middle of a word, and chat tools join them. Wrapped lines are
-//! therefore concatenated, and the result is split at its labels.
+//! Whitespace is unreliable: terminals wrap lines in the middle of a word, and chat tools join
+//! them. Wrapped lines are therefore concatenated, and the result is split at its labels.
 //!
 //! A record, or entry, is one topic header or one partition row.
 
@@ -63,7 +63,8 @@ impl Listing {
             valid.clone_into(&mut self.topic);
         } else if record.get(Field::PartitionCount).is_some() || record.get(Field::Leader).is_some()
         {
-            // Text that is not a valid topic name may be a pasted secret, so report the topic as `invalid-name1` and so on.
+            // Text that is not a valid topic name may be a pasted secret, so report the topic as
+            // `invalid-name1` and so on.
             let count = self.placeholders.len();
             let number = self.placeholders.entry(name.to_owned()).or_insert_with(|| {
                 parsed.warn(at, Problem::InvalidTopicName);
@@ -112,8 +113,9 @@ fn labels(text: &str) -> impl Iterator<Item = (Field, Range<usize>)> {
         let before = part.strip_suffix(':')?.trim_end();
         let word = before.rsplit(|c: char| !c.is_ascii_alphabetic()).next()?;
 
-        // Unwrapping can glue a label to the previous value, as in `Topic: ordersPartition: 0`, so match labels as suffixes.
-        // A capitalized word after a value and a space, such as `PreferredLeader`, is a separate column, not `Leader`.
+        // Unwrapping can glue a label to the previous value, as in `Topic: ordersPartition: 0`, so
+        // match labels as suffixes. A capitalized word after a value and a space, such as
+        // `PreferredLeader`, is a separate column, not `Leader`.
         let is_column = word.starts_with(char::is_uppercase)
             && before[..before.len() - word.len()].ends_with([' ', '\t']);
         let follows_value = before.trim_start().len() > word.len();
@@ -185,8 +187,8 @@ fn continues_describe_entry(record: &str, rest: &[Line]) -> bool {
     adds_column || is_value || (!is_complete && is_word(&rest[0]) && !next.contains(['=', ':']))
 }
 
-/// Splits `kafka-topics.sh --describe` output into the fields of each topic header or partition. A new entry starts
-/// when a `Topic`, `Partition` or `Leader` label repeats.
+/// Splits `kafka-topics.sh --describe` output into the fields of each topic header or partition. A
+/// new entry starts when a `Topic`, `Partition` or `Leader` label repeats.
 fn records(text: &str) -> impl Iterator<Item = Fields<'_>> {
     let mut labels = labels(text).peekable();
     std::iter::from_fn(move || {
@@ -217,8 +219,8 @@ fn unlabelled_number(line: &str) -> Option<&str> {
 }
 
 fn read_partition(record: &Fields, topic: &str, at: Location, parsed: &mut ParsedInput) {
-    // An entry without a partition number counts as partition 0, so it must not replace a partition 0 that was already
-    // read.
+    // An entry without a partition number counts as partition 0, so it must not replace a partition
+    // 0 that was already read.
     if record.get(Field::Partition).is_none()
         && !topic.is_empty()
         && parsed.index.contains_key(&(topic.to_owned(), 0))
@@ -230,8 +232,9 @@ fn read_partition(record: &Fields, topic: &str, at: Location, parsed: &mut Parse
     parsed.expect_header(at, topic);
     infer_release(record, at, parsed);
 
-    // With `--bootstrap-server`, the `Configs` column includes values inherited from the brokers. An ELR column implies
-    // that option, because its alternative, `--zookeeper`, was removed before ELR was added.
+    // With `--bootstrap-server`, the `Configs` column includes values inherited from the brokers.
+    // An ELR column implies that option, because its alternative, `--zookeeper`, was removed before
+    // ELR was added.
     if let Some(topic) = parsed.topics.get_mut(topic)
         && topic.configs == ConfigVisibility::Overrides
         && (record.get(Field::Elr).is_some()
@@ -241,7 +244,8 @@ fn read_partition(record: &Fields, topic: &str, at: Location, parsed: &mut Parse
     }
 }
 
-/// A KRaft quorum, in any source, also implies `--bootstrap-server`, and so that `Configs` includes inherited values.
+/// A KRaft quorum, in any source, also implies `--bootstrap-server`, and so that `Configs` includes
+/// inherited values.
 pub fn infer_effective_configs(parsed: &mut ParsedInput) {
     for topic in parsed.topics.values_mut() {
         if topic.has_configs_column && parsed.quorum.is_described {

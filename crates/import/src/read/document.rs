@@ -1,4 +1,5 @@
-//! Walks a YAML, JSON or HCL document, and gives each setting the topic, container or profile that encloses it.
+//! Walks a YAML, JSON or HCL document, and gives each setting the topic, container or profile that
+//! encloses it.
 
 use super::context::Context;
 use super::deployment::Deployment;
@@ -15,7 +16,8 @@ use crate::parsed_input::{ConfigVisibility, Format, ParsedInput};
 use crate::problem::Problem;
 use crate::software::{KAFKA, PASS_THROUGH_RESOURCE, Software, join_dotted};
 
-/// The maximum nesting depth that is visited. The YAML parser has its own limit, but aliases can nest deeper than that.
+/// The maximum nesting depth that is visited. The YAML parser has its own limit, but aliases can
+/// nest deeper than that.
 const MAX_DEPTH: usize = 60;
 /// Longer keys are truncated to this length. No setting has a key this long.
 const MAX_KEY_BYTES: usize = 250;
@@ -84,8 +86,9 @@ pub fn read(
     .visit(root, &context);
 }
 
-/// Whether a document may be a Helm `values.yaml`, so that the report can suggest rendering the chart. Values have no
-/// fixed schema, so nested YAML counts unless it looks like another format, such as Compose or Spring.
+/// Whether a document may be a Helm `values.yaml`, so that the report can suggest rendering the
+/// chart. Values have no fixed schema, so nested YAML counts unless it looks like another format,
+/// such as Compose or Spring.
 fn may_be_helm_values(root: &Node) -> bool {
     let others = [
         "services",
@@ -112,7 +115,8 @@ struct Visitor<'a> {
     parsed: &'a mut ParsedInput,
     /// The keys from the root to the current node. A list's items repeat its key.
     keys: Vec<&'a str>,
-    /// The dotted path from the document's root to the current node. Unlike `keys`, it does not repeat a list's key.
+    /// The dotted path from the document's root to the current node. Unlike `keys`, it does not
+    /// repeat a list's key.
     path: String,
 }
 
@@ -133,7 +137,8 @@ impl<'a> Visitor<'a> {
 
         match &node.value {
             Value::Scalar(value) => self.visit_scalar(value, node.line, context),
-            // A list of replicas is a partition's assignment, as in a reassignment plan, which is not read.
+            // A list of replicas is a partition's assignment, as in a reassignment plan, which is
+            // not read.
             Value::List(_) if key == "replicas" => self.parsed.warn(at, Problem::UnreadPartition),
             Value::List(items) => self.visit_list(items, node.line, context),
             Value::Map(_) => self.visit_map(node, context.clone()),
@@ -160,7 +165,8 @@ impl<'a> Visitor<'a> {
         self.keys.pop();
     }
 
-    /// `key(0)` is the current node's key, `key(1)` is its parent's, and so on. Empty above the root.
+    /// `key(0)` is the current node's key, `key(1)` is its parent's, and so on. Empty above the
+    /// root.
     fn key(&self, up: usize) -> &'a str {
         self.keys.iter().rev().nth(up).copied().unwrap_or_default()
     }
@@ -213,7 +219,8 @@ impl<'a> Visitor<'a> {
         }
 
         if self.is_topic(node, &context) {
-            // A topic resource of a managed service, such as Confluent Cloud, implies that service's defaults.
+            // A topic resource of a managed service, such as Confluent Cloud, implies that
+            // service's defaults.
             for (name, value) in identified.iter().flat_map(|software| software.defaults) {
                 self.parsed
                     .add_implied_setting(at, Scope::ServiceDefault, name, value);
@@ -278,7 +285,8 @@ impl<'a> Visitor<'a> {
         let is_compose = node.has_any(&["services"]);
         for (key, child) in node.entries() {
             match &**key {
-                // Skip a Kubernetes resource's metadata and status, because they can hold outdated copies of its settings.
+                // Skip a Kubernetes resource's metadata and status, because they can hold outdated
+                // copies of its settings.
                 "metadata" | "status" if is_resource => {}
                 // Compose ignores extensions, except through their aliases.
                 key if is_compose && key.starts_with("x-") => {}

@@ -28,8 +28,8 @@ pub enum Field {
     Other,
 }
 
-/// The field labels in topic and partition listings. The first match wins, so a label such as `Offline Replicas` must
-/// precede its suffix, `Replicas`.
+/// The field labels in topic and partition listings. The first match wins, so a label such as
+/// `Offline Replicas` must precede its suffix, `Replicas`.
 pub const LABELS: [(&str, Field); 25] = [
     ("Topic", Field::Topic),
     ("Partition", Field::Partition),
@@ -70,7 +70,8 @@ impl<'a> Fields<'a> {
             .map(|(_, value)| value.trim_matches(is_separator))
     }
 
-    /// Adds the partition, or a problem that names the invalid field. `topic` applies if the fields name none.
+    /// Adds the partition, or a problem that names the invalid field. `topic` applies if the fields
+    /// name none.
     pub fn add_to(&self, parsed: &mut ParsedInput, format: Format, at: Location, topic: &str) {
         match self.partition(topic) {
             Ok(partition) => parsed.add_partition(format, at, partition),
@@ -115,7 +116,8 @@ fn is_separator(c: char) -> bool {
     c.is_whitespace() || matches!(c, ',' | ';' | '|' | '[' | ']' | '"' | '\'' | '`' | '*')
 }
 
-/// The topic name without surrounding punctuation: `"orders",` gives `orders`. `None` if the name is invalid.
+/// The topic name without surrounding punctuation: `"orders",` gives `orders`. `None` if the name
+/// is invalid.
 pub fn topic_name(text: &str) -> Option<&str> {
     let name = text.trim_matches(|c| is_separator(c) || c == '<' || c == '>');
     let is_legal = name

@@ -29,7 +29,8 @@ const TERRAFORM_BLOCK_STARTS: [&str; 7] = [
     "terraform {",
 ];
 
-/// The value of each `var.NAME` and `local.NAME`, and how much each reference to it counts toward [`InputLimit::Values`].
+/// The value of each `var.NAME` and `local.NAME`, and how much each reference to it counts toward
+/// [`InputLimit::Values`].
 type Variables = BTreeMap<String, (Node, usize)>;
 
 /// The sources that are Terraform files, which share their variables and locals.
@@ -162,7 +163,8 @@ impl<'a> Converter<'a> {
         }
     }
 
-    /// The value of a reference on `line`. A value from another file takes that line as its position.
+    /// The value of a reference on `line`. A value from another file takes that line as its
+    /// position.
     fn resolve(&mut self, name: &str, line: usize) -> Option<Node> {
         let own = self.variables.get(name);
         let (node, size) = own.or(self.module.variables.get(name))?;
@@ -220,7 +222,8 @@ impl<'a> Converter<'a> {
                 attribute.key.as_str().into(),
                 self.expression(&attribute.value),
             )),
-            // Skip these blocks: variables and locals are substituted where they are used, and outputs configure nothing.
+            // Skip these blocks: variables and locals are substituted where they are used, and
+            // outputs configure nothing.
             Structure::Block(block)
                 if ["variable", "locals", "output"].contains(&block.ident.as_str()) =>
             {
@@ -272,7 +275,8 @@ impl<'a> Converter<'a> {
                 });
                 Value::Map(entries.collect())
             }
-            // A reference to an MSK configuration is kept as text, because it shows which configuration a cluster uses.
+            // A reference to an MSK configuration is kept as text, because it shows which
+            // configuration a cluster uses.
             _ if source.contains(MSK_CONFIGURATION_PREFIX) && source.contains(".arn") => {
                 Value::Scalar(format!("${{{source}}}").into())
             }

@@ -1,7 +1,8 @@
 //! Decides which known software a map in a YAML, JSON or Terraform document configures.
 //!
-//! Software is recognized only at the top of a file, or where Compose, Kubernetes, Terraform or CloudFormation define
-//! it. The same keys anywhere else are treated as the config of unknown software.
+//! Software is recognized only at the top of a file, or where Compose, Kubernetes, Terraform or
+//! CloudFormation define it. The same keys anywhere else are treated as the config of unknown
+//! software.
 
 use highwater_core::kafka::release::Version;
 
@@ -25,7 +26,8 @@ pub enum SoftwareMatch {
     Inherited,
     /// The map is the top of this software's config.
     Known(&'static Software),
-    /// The map configures software whose behavior is unknown, such as an unrecognized Helm chart or a customized container.
+    /// The map configures software whose behavior is unknown, such as an unrecognized Helm chart or
+    /// a customized container.
     Unknown,
 }
 
@@ -35,10 +37,11 @@ impl From<Option<&'static Software>> for SoftwareMatch {
     }
 }
 
-/// Identifies the software that a map belongs to. `keys` is the path from the top of the file, in which a list's items
-/// repeat the list's key.
+/// Identifies the software that a map belongs to. `keys` is the path from the top of the file, in
+/// which a list's items repeat the list's key.
 pub fn identify_software(keys: &[&str], node: &Node) -> SoftwareMatch {
-    // kubectl wraps several resources in the `items` of a `kind: List`, so that prefix of the path is ignored.
+    // kubectl wraps several resources in the `items` of a `kind: List`, so that prefix of the path
+    // is ignored.
     match keys.strip_prefix(&["items", "items"]).unwrap_or(keys) {
         [] if node.has_any(&["kind"]) => identify_kubernetes_resource(node),
         [] if is_kafka_helm_values(node) => identify_helm_chart(node).into(),
@@ -103,7 +106,8 @@ fn identify_kubernetes_resource(node: &Node) -> SoftwareMatch {
                     .is_none_or(|spec| has_no_image_other_than(spec, Image::Confluent));
             is_known.then_some(&known::CONFLUENT_OPERATOR).into()
         }
-        // Any other API group with a dot, such as `kafka.banzaicloud.io`, is assumed to be an unknown operator's.
+        // Any other API group with a dot, such as `kafka.banzaicloud.io`, is assumed to be an
+        // unknown operator's.
         Some(group) if group.contains('.') => SoftwareMatch::Unknown,
         _ => SoftwareMatch::Inherited,
     }
@@ -170,8 +174,8 @@ pub fn is_kafka_helm_values(node: &Node) -> bool {
     match container::broker_image(node) {
         Some((Image::Bitnami, ..)) if node.get("image/repository").is_some() => true,
         Some(_) if node.has_any(&["imageTag", "brokers"]) => true,
-        // Confluent's charts for Connect and other components share these keys. They name their `image` in a string, so
-        // in that case require `brokers`, which only the Kafka chart has.
+        // Confluent's charts for Connect and other components share these keys. They name their
+        // `image` in a string, so in that case require `brokers`, which only the Kafka chart has.
         _ => {
             (has_groups || has_listeners || node.has_any(&KAFKA_HELM_KEYS))
                 && (node.text("image").is_none() || node.has_any(&["brokers"]))
@@ -180,7 +184,8 @@ pub fn is_kafka_helm_values(node: &Node) -> bool {
 }
 
 fn identify_helm_chart(node: &Node) -> Option<&'static Software> {
-    // Bitnami's and Confluent's charts count brokers with `replicaCount` or `brokers`, so `replicas` means another chart.
+    // Bitnami's and Confluent's charts count brokers with `replicaCount` or `brokers`, so
+    // `replicas` means another chart.
     if node.has_any(&["replicas"]) {
         None
     } else if node.has_any(&["configurationOverrides", "imageTag", "brokers"]) {
@@ -200,8 +205,9 @@ fn identify_cp_helm(node: &Node) -> Option<&'static Software> {
     has_no_image_other_than(node, Image::Confluent).then_some(&known::CP_HELM)
 }
 
-/// Identifies the generation of Bitnami's Helm chart, or returns `None` if the values may be for another chart. The newest
-/// generation with a matching key wins, because a newer chart ignores leftover keys of an older one.
+/// Identifies the generation of Bitnami's Helm chart, or returns `None` if the values may be for
+/// another chart. The newest generation with a matching key wins, because a newer chart ignores
+/// leftover keys of an older one.
 fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
     let tag = node.text("image/tag").map(leading_version);
     let release = tag.and_then(Version::of_release);
@@ -223,15 +229,16 @@ fn identify_bitnami_chart(node: &Node) -> Option<&'static Software> {
         &known::BITNAMI_CHART_23
     };
 
-    // Bitnami's chart 24 dropped the top-level `replicaCount`, so finding it next to a later key such as `extraConfig`
-    // suggests another vendor's chart.
+    // Bitnami's chart 24 dropped the top-level `replicaCount`, so finding it next to a later key
+    // such as `extraConfig` suggests another vendor's chart.
     let may_be_other_chart = node.has_any(&["replicaCount"])
         && !node.has_any(&["controller", "broker", "image"])
         && node.has_any(&["overrideConfiguration", "extraConfig", "extraConfigYaml"]);
     (has_no_image_other_than(node, Image::Bitnami) && !may_be_other_chart).then_some(software)
 }
 
-/// The maps in Bitnami's Helm values that configure nodes: the top level, then `controller` and `broker` if present.
+/// The maps in Bitnami's Helm values that configure nodes: the top level, then `controller` and
+/// `broker` if present.
 pub fn bitnami_root_and_groups(node: &Node) -> impl Iterator<Item = &Node> {
     let groups = [Some(node), node.get("controller"), node.get("broker")];
     groups.into_iter().flatten()

@@ -1,4 +1,5 @@
-//! Container images of brokers: their names, the Kafka release in their tags, and their log directories.
+//! Container images of brokers: their names, the Kafka release in their tags, and their log
+//! directories.
 
 use super::release::{leading_version, strip_scala_version};
 use crate::entry::Scope;
@@ -45,7 +46,8 @@ impl Image {
         Some((image, tag))
     }
 
-    /// The image's defaults and the keys that it reads. `None` for Strimzi's image, which works only with its operator.
+    /// The image's defaults and the keys that it reads. `None` for Strimzi's image, which works
+    /// only with its operator.
     pub fn software(self, tag: &str) -> Option<&'static Software> {
         Some(match self {
             Image::Apache => &known::APACHE_IMAGE,
@@ -74,8 +76,8 @@ impl Image {
         }
     }
 
-    /// Records the Kafka release that an image's tag implies. Marks the config as uncertain if a Debezium image may
-    /// ignore the configured voters.
+    /// Records the Kafka release that an image's tag implies. Marks the config as uncertain if a
+    /// Debezium image may ignore the configured voters.
     pub fn read_tag(self, tag: &str, at: Location, parsed: &mut ParsedInput) {
         // A variable such as `${TAG:-7.6.1}` is read as its default value.
         let tag = tag.split_once(":-").map_or(tag, |(_, default)| default);
@@ -107,8 +109,8 @@ impl Image {
     }
 }
 
-/// Whether the tag shows a Debezium release before 3.4, whose image uses the configured voters. From 3.4 the image ignores
-/// them and formats every node with `--standalone`.
+/// Whether the tag shows a Debezium release before 3.4, whose image uses the configured voters.
+/// From 3.4 the image ignores them and formats every node with `--standalone`.
 fn debezium_uses_configured_voters(debezium_tag: &str) -> bool {
     let mut numbers = leading_version(debezium_tag).split('.');
     let mut next = || numbers.next()?.parse::<u32>().ok();

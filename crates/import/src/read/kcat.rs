@@ -65,7 +65,8 @@ impl<'a> Listing<'a> {
             Err(problem) => return parsed.warn(at, problem),
         };
 
-        // kcat lists only live brokers, so if that list is complete, a replica on any other broker is offline.
+        // kcat lists only live brokers, so if that list is complete, a replica on any other broker
+        // is offline.
         if self.has_every_broker() {
             partition.offline.extend(
                 partition

@@ -1,10 +1,12 @@
-//! Detects mentions of replication settings by keyword, in any language or format, without parsing the text.
+//! Detects mentions of replication settings by keyword, in any language or format, without parsing
+//! the text.
 
 use crate::keys::{
     self, ACKS, CONTROLLED_SHUTDOWN, IDEMPOTENCE, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VOTERS,
 };
 
-/// Phrases that suggest a setting. They are matched against [`keys::dotted`] text, so a dot marks a word boundary.
+/// Phrases that suggest a setting. They are matched against [`keys::dotted`] text, so a dot marks a
+/// word boundary.
 const SETTING_PHRASES: [(&str, &str); 24] = [
     (".acks.", ACKS),
     (".requiredacks.", ACKS),
@@ -32,8 +34,8 @@ const SETTING_PHRASES: [(&str, &str); 24] = [
     (".enable.idempot", IDEMPOTENCE),
 ];
 
-/// Substrings of source code that defines or creates a topic. The replication factor in such code is an argument or a
-/// default, which the import cannot read.
+/// Substrings of source code that defines or creates a topic. The replication factor in such code
+/// is an argument or a default, which the import cannot read.
 const TOPIC_BUILDER_MARKERS: [&str; 12] = [
     "TopicBuilder",
     "NewTopic(",
@@ -49,8 +51,8 @@ const TOPIC_BUILDER_MARKERS: [&str; 12] = [
     ".CreateTopicsAsync(",
 ];
 
-/// Words that mark a key as a setting of something other than a broker or producer, such as `storage` in Kafka
-/// Connect's `config.storage.replication.factor`.
+/// Words that mark a key as a setting of something other than a broker or producer, such as
+/// `storage` in Kafka Connect's `config.storage.replication.factor`.
 const OTHER_COMPONENT_WORDS: [&str; 18] = [
     "reporter",
     "confluent",
@@ -72,8 +74,8 @@ const OTHER_COMPONENT_WORDS: [&str; 18] = [
     "dfs",
 ];
 
-/// Identifies the internal topics of tiered storage, Connect, MirrorMaker and Schema Registry, and the topics that Connect
-/// creates. Each entry is the part of a key before `.replication.factor`.
+/// Identifies the internal topics of tiered storage, Connect, MirrorMaker and Schema Registry, and
+/// the topics that Connect creates. Each entry is the part of a key before `.replication.factor`.
 const COMPONENT_TOPIC_KEY_PREFIXES: [&str; 10] = [
     "remote.log.metadata.topic",
     "topic.creation.default",
@@ -87,7 +89,8 @@ const COMPONENT_TOPIC_KEY_PREFIXES: [&str; 10] = [
     "kafkastore.topic",
 ];
 
-/// The component's topic that a dotted key configures: `connect.offset.storage.replication.factor` gives `offset.storage`.
+/// The component's topic that a dotted key configures: `connect.offset.storage.replication.factor`
+/// gives `offset.storage`.
 pub fn component_topic(key: &str) -> Option<&'static str> {
     let prefix = key.strip_suffix(".replication.factor")?;
     COMPONENT_TOPIC_KEY_PREFIXES

@@ -59,7 +59,8 @@ fn shows_outage(text: &str) -> bool {
         || pairs.any(|(ready, status)| is_pod_in_trouble(ready, status))
 }
 
-/// Whether two words are the READY and STATUS columns of a pod that is not ready or is being deleted.
+/// Whether two words are the READY and STATUS columns of a pod that is not ready or is being
+/// deleted.
 fn is_pod_in_trouble(ready: &str, status: &str) -> bool {
     let counts = ready.split_once('/');
     match counts.map(|(ready, all)| (ready.parse::<u8>(), all.parse::<u8>())) {
@@ -70,7 +71,8 @@ fn is_pod_in_trouble(ready: &str, status: &str) -> bool {
     }
 }
 
-/// The id in Java's `Connection to node 3` or librdkafka's `[thrd:host:9092/3]`. A bootstrap address has a negative id.
+/// The id in Java's `Connection to node 3` or librdkafka's `[thrd:host:9092/3]`. A bootstrap
+/// address has a negative id.
 fn unreachable_node(text: &str) -> Option<i32> {
     if text.contains("|FAIL|") {
         let (thread, _) = text.split_once("]:")?;

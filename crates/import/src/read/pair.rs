@@ -49,7 +49,8 @@ impl Pair<'_> {
         self.context.parent_path(self.path, self.key)
     }
 
-    /// The key without a Quarkus profile or a Go or C# receiver: `%prod.acks` gives `acks`, and `config.Acks` gives `Acks`.
+    /// The key without a Quarkus profile or a Go or C# receiver: `%prod.acks` gives `acks`, and
+    /// `config.Acks` gives `Acks`.
     fn bare_key(&self) -> &str {
         let profile = self
             .key
@@ -62,8 +63,9 @@ impl Pair<'_> {
         profile.or(field).map_or(self.key, |(_, key)| key)
     }
 
-    /// Looks up whether the software in `context` reads or ignores this key, and records in `parsed` which software
-    /// decided that, if any. `setting` is the setting that the key names or resembles.
+    /// Looks up whether the software in `context` reads or ignores this key, and records in
+    /// `parsed` which software decided that, if any. `setting` is the setting that the key names or
+    /// resembles.
     fn resolve_and_record_usage(
         &self,
         setting: &str,
@@ -102,7 +104,8 @@ impl Pair<'_> {
     }
 }
 
-/// Reads a pair, and returns the setting that it sets. `path` is the dotted key with its parents; `key` is as written.
+/// Reads a pair, and returns the setting that it sets. `path` is the dotted key with its parents;
+/// `key` is as written.
 pub fn read(
     path: &str,
     key: &str,
@@ -192,8 +195,9 @@ fn read_setting(
         || key.contains("in.sync")
         || (key.starts_with("KAFKA_") && key.contains("IN_SYNC"));
     if is_misspelt || client::is_ignored_by_spring(path) || usage == KeyUsage::Ignored {
-        // Do not warn if the software ignores a client setting such as `retry.backoff.ms`, because brokers have settings of
-        // the same name and the key may be meant for them. `acks` is never a broker setting, so it does get a warning.
+        // Do not warn if the software ignores a client setting such as `retry.backoff.ms`, because
+        // brokers have settings of the same name and the key may be meant for them. `acks` is never
+        // a broker setting, so it does get a warning.
         if usage != KeyUsage::Ignored || owner == Owner::Broker || name == keys::ACKS {
             parsed.formats.insert(context.format);
             parsed.warn(at, Problem::IgnoredKey(name.to_owned()));
@@ -221,8 +225,9 @@ fn read_setting(
     Some(name)
 }
 
-/// Warns about a key that only resembles the setting `name`. If the warning depends on whether the file turns out to be a
-/// broker's config, the key is queued in [`ParsedInput::lookalike_keys`] instead.
+/// Warns about a key that only resembles the setting `name`. If the warning depends on whether the
+/// file turns out to be a broker's config, the key is queued in [`ParsedInput::lookalike_keys`]
+/// instead.
 fn warn_lookalike_key(name: &'static str, own_key: &str, pair: &Pair, parsed: &mut ParsedInput) {
     let Pair { context, at, .. } = *pair;
     let prefix = INTENDED_SETTING_BY_PREFIX
@@ -267,8 +272,9 @@ fn find_setting(path: &str, own_key: &str, layer: &Layer) -> Option<(&'static st
     keys::find(path).or_else(by_own_key)
 }
 
-/// Reads a key that shows whose config this is, such as `broker.id`, `broker.rack` or `bootstrap.servers`. A second
-/// `broker.id` in one section, for example, means that several files were pasted together.
+/// Reads a key that shows whose config this is, such as `broker.id`, `broker.rack` or
+/// `bootstrap.servers`. A second `broker.id` in one section, for example, means that several files
+/// were pasted together.
 fn read_identifying_key(key: &str, pair: &Pair, parsed: &mut ParsedInput) {
     let Pair {
         value, context, at, ..
@@ -298,11 +304,13 @@ fn read_identifying_key(key: &str, pair: &Pair, parsed: &mut ParsedInput) {
                 parsed.has_broker_file = true;
                 parsed.broker_sections.insert(section);
             }
-            // Tools and old clients have `zookeeper.connect` too, so it does not imply an unknown broker.
+            // Tools and old clients have `zookeeper.connect` too, so it does not imply an unknown
+            // broker.
             KeyUsage::Unknown if signature == "zookeeper.connect" => {}
             // An empty or computed value suggests a startup script rather than a config.
             KeyUsage::Unknown if value.is_empty() || value.contains('$') => {}
-            // Count `KAFKA_NODE_ID` or `node.id` as a broker, but not `NODE_ID` or `brokerId`, which other programs use.
+            // Count `KAFKA_NODE_ID` or `node.id` as a broker, but not `NODE_ID` or `brokerId`,
+            // which other programs use.
             KeyUsage::Unknown if bare != key || pair.key == signature => {
                 parsed.add_unknown_software(at);
             }
@@ -343,7 +351,8 @@ fn read_rack(pair: &Pair, parsed: &mut ParsedInput) {
         .add_configured(pair.context.layer.section, pair.value);
 }
 
-/// Reads `name:partitions:replicas,…`, the list of topics that wurstmeister's and Debezium's images create at startup.
+/// Reads `name:partitions:replicas,…`, the list of topics that wurstmeister's and Debezium's images
+/// create at startup.
 fn read_create_topics_variable(pair: &Pair, parsed: &mut ParsedInput) {
     let Pair {
         value: list,

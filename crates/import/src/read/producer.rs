@@ -1,4 +1,5 @@
-//! Finds producers in source code that do not set `acks`, so that another producer's value is not assumed for them.
+//! Finds producers in source code that do not set `acks`, so that another producer's value is not
+//! assumed for them.
 
 use super::client::KAFKA_GO_WRITER_CONFIG_MARKER;
 use super::line::{Line, trailing_comment};
@@ -8,9 +9,11 @@ use crate::keys::ACKS;
 use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
 
-/// The producer constructor of kafka-python and aiokafka. In kafka-python, the default `acks` depends on the version.
+/// The producer constructor of kafka-python and aiokafka. In kafka-python, the default `acks`
+/// depends on the version.
 const PYTHON_CONSTRUCTOR: &str = "KafkaProducer(";
-/// Substrings of code that creates a producer or its config with kafka-python, aiokafka, kafka-go or Sarama.
+/// Substrings of code that creates a producer or its config with kafka-python, aiokafka, kafka-go
+/// or Sarama.
 const CONSTRUCTOR_MARKERS: [&str; 4] = [
     PYTHON_CONSTRUCTOR,
     "kafka.Writer{",
@@ -37,7 +40,8 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
         let mut has_acks = false;
         for line in code {
             let text = &line.text[..trailing_comment(line.text).unwrap_or(line.text.len())];
-            // Cap the count, because two producers on one line already leave one without `acks`: only the last is marked below.
+            // Cap the count, because two producers on one line already leave one without `acks`:
+            // only the last is marked below.
             for _ in 0..count_producers(text).min(2) {
                 producers.push(Producer {
                     line,
@@ -52,8 +56,9 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
             }
         }
 
-        // Find a producer whose `acks` is unknown. A sole producer is assumed to use the section's `acks`, even one set above
-        // its constructor. With no `acks` at all, only Python producers are in doubt: their default varies by library version.
+        // Find a producer whose `acks` is unknown. A sole producer is assumed to use the section's
+        // `acks`, even one set above its constructor. With no `acks` at all, only Python producers
+        // are in doubt: their default varies by library version.
         let without_acks = producers.iter().find(|producer| {
             if has_acks {
                 !producer.has_acks && producers.len() > 1
@@ -80,7 +85,8 @@ fn count_producers(code: &str) -> usize {
     counts.sum::<usize>() + usize::from(has_no_config)
 }
 
-/// Whether a line mentions `acks` and looks like source code, rather than a config file pasted next to it.
+/// Whether a line mentions `acks` and looks like source code, rather than a config file pasted next
+/// to it.
 fn sets_acks(text: &str) -> bool {
     let is_code = text.contains(['"', '\'', '(', ','])
         || text.contains("RequiredAcks")

@@ -57,8 +57,8 @@ fn ends_inside_pattern(command: &str) -> bool {
     (FILTER_PROGRAMS.contains(&program) || program == "jq") && (is_open('\'') || is_open('"'))
 }
 
-/// A command's program and arguments, without wrappers such as `sudo` or `ssh HOST`. A wrapper that is given no command
-/// opens a shell, and so remains the program.
+/// A command's program and arguments, without wrappers such as `sudo` or `ssh HOST`. A wrapper that
+/// is given no command opens a shell, and so remains the program.
 fn unwrapped_words(command: &str) -> Vec<&str> {
     let words: Vec<_> = words(command).take(MAX_WORDS).collect();
     without_wrappers(&words).to_vec()

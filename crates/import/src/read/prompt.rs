@@ -5,7 +5,8 @@
 use std::collections::BTreeSet;
 
 const MAX_PROMPT_CHARACTERS: usize = 120;
-/// The characters that end a prompt. Normalizing has turned `»` into `"`, and the last is Powerline's arrow.
+/// The characters that end a prompt. Normalizing has turned `»` into `"`, and the last is
+/// Powerline's arrow.
 const PROMPT_MARKS: [char; 8] = ['$', '#', '%', '>', '❯', '"', 'λ', '\u{e0b0}'];
 
 /// The prompts that precede the Kafka commands of one paste.
@@ -13,7 +14,8 @@ const PROMPT_MARKS: [char; 8] = ['$', '#', '%', '>', '❯', '"', 'λ', '\u{e0b0}
 pub struct OwnPrompts {
     /// Their texts without digits, because a prompt may show a time, a counter or a numbered host.
     texts: BTreeSet<String>,
-    /// The last marks, with the number of spaces before them. They identify a prompt whose host or directory has changed.
+    /// The last marks, with the number of spaces before them. They identify a prompt whose host or
+    /// directory has changed.
     endings: BTreeSet<(usize, char)>,
     /// The last marks alone, including those that are common in output.
     marks: BTreeSet<char>,
@@ -49,8 +51,8 @@ impl OwnPrompts {
         command
     }
 
-    /// The command after a prompt that shares only its last mark with these, as `kafka1 [1]>` does with `kafka1>`. Output has
-    /// such marks too, so the command must be one that needs no prompt.
+    /// The command after a prompt that shares only its last mark with these, as `kafka1 [1]>` does
+    /// with `kafka1>`. Output has such marks too, so the command must be one that needs no prompt.
     pub fn strip_similar<'a>(&self, line: &'a str) -> Option<&'a str> {
         if self.marks.is_empty() {
             return None;
@@ -65,7 +67,8 @@ impl OwnPrompts {
 
 /// The number of spaces in a prompt, and its last mark.
 ///
-/// `None` for a mark such as `:` or `]`, which is common in output too, and for a setting or an XML tag.
+/// `None` for a mark such as `:` or `]`, which is common in output too, and for a setting or an XML
+/// tag.
 fn distinctive_ending(prompt: &str) -> Option<(usize, char)> {
     let mark = prompt.chars().next_back()?;
     let is_distinctive = (mark == '>' || !mark.is_ascii()) && !prompt.contains(['=', '<']);
@@ -87,8 +90,8 @@ fn head(line: &str) -> (&str, bool) {
     }
 }
 
-/// The starts of a Kafka command's line that end in a mark, such as `[prod] ` and `[prod] kafka1>`. The prompt may end at any
-/// of them, because a wrapper such as `ssh HOST` can follow it.
+/// The starts of a Kafka command's line that end in a mark, such as `[prod] ` and `[prod] kafka1>`.
+/// The prompt may end at any of them, because a wrapper such as `ssh HOST` can follow it.
 pub fn marked_starts(line: &str) -> Vec<&str> {
     let (head, has_other_command) = head(line);
     let mut starts = Vec::new();
@@ -110,7 +113,8 @@ pub fn marked_starts(line: &str) -> Vec<&str> {
     starts
 }
 
-/// The possible prompts on a Kafka command's line: its [`marked_starts`], or else all the text before the tool's path.
+/// The possible prompts on a Kafka command's line: its [`marked_starts`], or else all the text
+/// before the tool's path.
 pub fn before_kafka_command(line: &str) -> Vec<&str> {
     let starts = marked_starts(line);
     let (head, has_other_command) = head(line);
@@ -137,7 +141,8 @@ pub fn starts_with_script(line: &str) -> bool {
     is_path && (word.ends_with(".sh") || word.contains("bin/"))
 }
 
-/// The command after a common prompt such as `$`, `[ops@host ~]#` or `PS C:\>`. A bare `#` does not count, as it may start a comment.
+/// The command after a common prompt such as `$`, `[ops@host ~]#` or `PS C:\>`. A bare `#` does not
+/// count, as it may start a comment.
 pub fn strip_common(line: &str) -> Option<&str> {
     let line = line.trim_start();
     if let Some(rest) = line.strip_prefix("➜  ") {
@@ -152,7 +157,8 @@ pub fn strip_common(line: &str) -> Option<&str> {
     marked.starts_with_prompt().then_some(marked.after)
 }
 
-/// Removes the directory and any Git status, such as `kafka git:(main) ✗`, which Oh My Zsh prints after its arrow.
+/// Removes the directory and any Git status, such as `kafka git:(main) ✗`, which Oh My Zsh prints
+/// after its arrow.
 fn strip_oh_my_zsh_status(text: &str) -> &str {
     let (_directory, rest) = text.split_once(' ').unwrap_or_default();
     match rest
@@ -230,7 +236,8 @@ fn is_name(text: &str) -> bool {
     text.starts_with(|c: char| c.is_ascii_lowercase() || c == '[') && !text.contains(' ')
 }
 
-/// Whether `text` starts with a directory, which may follow a host as in SUSE's `host:~`. A URL does not count.
+/// Whether `text` starts with a directory, which may follow a host as in SUSE's `host:~`. A URL
+/// does not count.
 fn is_directory(text: &str) -> bool {
     let path = match text.split_once(':') {
         Some((host, path)) if is_name(host) && !path.starts_with("//") => path,
@@ -239,8 +246,9 @@ fn is_directory(text: &str) -> bool {
     path.starts_with(['/', '~'])
 }
 
-/// The command on a line without a known prompt, if its program is one that no tool prints at the start of a line.
-/// A leading `#` counts as root's prompt here: mistaking a comment for a command can only rule out "safe".
+/// The command on a line without a known prompt, if its program is one that no tool prints at the
+/// start of a line. A leading `#` counts as root's prompt here: mistaking a comment for a command
+/// can only rule out "safe".
 pub fn obvious_command(line: &str) -> Option<&str> {
     let command = line.strip_prefix("# ").unwrap_or(line);
     let (program, _) = command.split_once(' ')?;

@@ -1,4 +1,5 @@
-//! The lines that no other reader has used: `.properties`, environment variables, shell commands and code.
+//! The lines that no other reader has used: `.properties`, environment variables, shell commands
+//! and code.
 
 use super::context::Context;
 use super::line::{Line, trailing_comment};
@@ -26,8 +27,8 @@ pub fn read(lines: &[Line], outer: &Context, parsed: &mut ParsedInput) {
             text += next.text.trim();
         }
 
-        // A closing bracket or a TOML or INI heading suggests several configs in one section. Record that, so that a key in one
-        // config does not override the same key in another.
+        // A closing bracket or a TOML or INI heading suggests several configs in one section.
+        // Record that, so that a key in one config does not override the same key in another.
         if text.starts_with(['}', ')']) || (text.starts_with('[') && text.ends_with(']')) {
             parsed.concatenated_sections.insert(line.section);
         }
@@ -50,7 +51,8 @@ pub fn read(lines: &[Line], outer: &Context, parsed: &mut ParsedInput) {
         if !creates_topic && let Some((key, value)) = pair {
             context.layer.key = Some(key.into());
             let name = pair::read(&keys::dotted(key), key, value, line.at, &context, parsed);
-            // A properties file makes a trailing comment part of the value. Shells and most languages do not.
+            // A properties file makes a trailing comment part of the value. Shells and most
+            // languages do not.
             let is_property = !key.contains('_')
                 && !value.contains(['"', '\''])
                 && (key.contains('.') || line.indent() == 0);
@@ -68,7 +70,8 @@ pub fn read(lines: &[Line], outer: &Context, parsed: &mut ParsedInput) {
     }
 }
 
-/// Tracks the headings of INI and TOML files, and the blocks of formats such as HOCON. Kafka's files have neither.
+/// Tracks the headings of INI and TOML files, and the blocks of formats such as HOCON. Kafka's
+/// files have neither.
 #[derive(Default)]
 struct NestingTracker {
     section: Section,
@@ -77,8 +80,8 @@ struct NestingTracker {
 }
 
 impl NestingTracker {
-    /// Advances past a line, and returns whether it seems to configure a program other than Kafka, as a line under `[server]`
-    /// or a replication factor inside `topic { … }` does.
+    /// Advances past a line, and returns whether it seems to configure a program other than Kafka,
+    /// as a line under `[server]` or a replication factor inside `topic { … }` does.
     fn advance(&mut self, line: &str, section: Section) -> bool {
         if self.section != section {
             *self = NestingTracker {
@@ -94,8 +97,8 @@ impl NestingTracker {
         let depth = self.depth + line.matches('{').count();
         self.depth = depth.saturating_sub(line.matches('}').count());
 
-        // Client code sets `acks` and idempotence inside braces too, so only a broker's setting there indicates another
-        // program's config.
+        // Client code sets `acks` and idempotence inside braces too, so only a broker's setting
+        // there indicates another program's config.
         let is_for_broker = || {
             let names = mention::settings(line);
             names.iter().any(|name| ![ACKS, IDEMPOTENCE].contains(name))
@@ -105,12 +108,14 @@ impl NestingTracker {
     }
 }
 
-/// Reads the recognizable settings in a command or a line of code, and warns about others that it mentions.
+/// Reads the recognizable settings in a command or a line of code, and warns about others that it
+/// mentions.
 fn read_statement(text: &str, at: Location, mut context: Context, parsed: &mut ParsedInput) {
     let mut unread = mention::settings(text);
     let is_partition = unread.is_empty() && mention::is_partition(text);
 
-    // Once any partition is read, a "Replication factor" row needs no warning: the replica lists show the factor.
+    // Once any partition is read, a "Replication factor" row needs no warning: the replica lists
+    // show the factor.
     let repeats_factor = !unread.is_empty()
         && !parsed.partitions.is_empty()
         && keys::dotted(text).starts_with(keys::REPLICATION_FACTOR);

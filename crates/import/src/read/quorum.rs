@@ -1,5 +1,5 @@
-//! Reads the KRaft voters from `kafka-metadata-quorum.sh describe`, or infers them from the configs of a dynamic
-//! quorum.
+//! Reads the KRaft voters from `kafka-metadata-quorum.sh describe`, or infers them from the configs
+//! of a dynamic quorum.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -42,14 +42,14 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     }
 }
 
-/// Whether a KRaft follower was last caught up longer ago than the default fetch timeout. Without that `delay` (in ms),
-/// only a `lag` of 0 records counts as caught up.
+/// Whether a KRaft follower was last caught up longer ago than the default fetch timeout. Without
+/// that `delay` (in ms), only a `lag` of 0 records counts as caught up.
 fn is_follower_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
     delay.map_or(lag != Some("0"), |delay| delay > QUORUM_FETCH_TIMEOUT_MS)
 }
 
-/// Reads `MaxFollowerLag` from `kafka-metadata-quorum.sh describe --status`. The output does not say which follower lags,
-/// so this records the leader, the one voter that can be ruled out.
+/// Reads `MaxFollowerLag` from `kafka-metadata-quorum.sh describe --status`. The output does not
+/// say which follower lags, so this records the leader, the one voter that can be ruled out.
 fn read_status_lag(lines: &[Line], parsed: &mut ParsedInput) {
     let value = |index: usize, label: &str| {
         let text = lines.get(index)?.text.trim_start();
@@ -112,7 +112,8 @@ fn read_status(lines: &mut [Line], parsed: &mut ParsedInput) {
     }
 }
 
-/// Older releases print `[1,2,3]`, newer ones `[{"id": 1, …}, …]`. `None` if the list is cut off or invalid.
+/// Older releases print `[1,2,3]`, newer ones `[{"id": 1, …}, …]`. `None` if the list is cut off or
+/// invalid.
 fn parse_node_list(list: &str) -> Option<Vec<u32>> {
     let is_closed = list.matches('[').count() == list.matches(']').count();
     if !is_closed {
@@ -149,7 +150,8 @@ fn is_table_row(line: &Line) -> bool {
         && line.text.split_whitespace().count() >= MIN_COLUMNS
 }
 
-/// Reads the voters, and the nodes that lag, from the table of `kafka-metadata-quorum.sh describe --replication`.
+/// Reads the voters, and the nodes that lag, from the table of
+/// `kafka-metadata-quorum.sh describe --replication`.
 fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
     let mut titles = header.text.split_whitespace().take(MAX_COLUMNS);
     let lag_column = titles.position(|title| title == "Lag");
@@ -177,7 +179,8 @@ fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
         if role != "Observer" {
             voters.push(id);
         } else if times.last_fetch < last_fetches[&Some(id)] {
-            // After a disk is replaced, Kafka lists the observer's old directory for five more minutes.
+            // After a disk is replaced, Kafka lists the observer's old directory for five more
+            // minutes.
             continue;
         }
 
@@ -189,7 +192,8 @@ fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
             }
             _ if role != "Leader" && is_follower_behind(lag, delay) => NodeTrouble::Lagging,
             _ => {
-                // A voter's row is not replaced by that of the same node as an observer, which has no vote.
+                // A voter's row is not replaced by that of the same node as an observer, which has
+                // no vote.
                 let is_also_voter = role == "Observer" && voters.contains(&id);
                 parsed.transcript.shows_recovery |= parsed.nodes.has_lagged(id) && !is_also_voter;
                 continue;
@@ -210,8 +214,8 @@ fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
     }
 }
 
-/// When a node last fetched and when it was last caught up, in milliseconds since 1970. For `--human-readable` output,
-/// `5 ms ago` gives -5.
+/// When a node last fetched and when it was last caught up, in milliseconds since 1970. For
+/// `--human-readable` output, `5 ms ago` gives -5.
 struct Timestamps {
     last_fetch: Option<i64>,
     last_caught_up: Option<i64>,
@@ -245,7 +249,8 @@ fn add_voters(at: Location, voters: &str, parsed: &mut ParsedInput) {
     );
 }
 
-/// Reads `controller.quorum.bootstrap.servers`, whose length hints at the number of voters. Returns false for any other key.
+/// Reads `controller.quorum.bootstrap.servers`, whose length hints at the number of voters. Returns
+/// false for any other key.
 pub fn read_bootstrap_controllers(
     key: &str,
     value: &str,
@@ -260,7 +265,8 @@ pub fn read_bootstrap_controllers(
     let addresses: BTreeSet<_> = addresses.filter(|it| !["", "null"].contains(it)).collect();
     let count = match addresses.len() {
         0 => return true,
-        // Use 0 for an unknown count, because a variable such as `${CONTROLLERS}` may hold any number of addresses.
+        // Use 0 for an unknown count, because a variable such as `${CONTROLLERS}` may hold any
+        // number of addresses.
         1 if value.starts_with(['$', '{']) && value.ends_with('}') => 0,
         count => count,
     };
@@ -276,8 +282,8 @@ pub fn read_bootstrap_controllers(
     true
 }
 
-/// Assumes that the controllers of a dynamic quorum are its voters, if the input seems to include all of them. Otherwise
-/// records whether the quorum may have fewer than [`MIN_VOTERS`] voters.
+/// Assumes that the controllers of a dynamic quorum are its voters, if the input seems to include
+/// all of them. Otherwise records whether the quorum may have fewer than [`MIN_VOTERS`] voters.
 pub fn infer_dynamic_voters(parsed: &mut ParsedInput) {
     let Some((at, addresses)) = parsed.quorum.bootstrap else {
         return;
@@ -293,7 +299,8 @@ pub fn infer_dynamic_voters(parsed: &mut ParsedInput) {
 
     if let Some(at) = controller_without_voters(parsed) {
         parsed.add_uncertain_config(at, UncertainConfig::NoInitialControllers);
-        // The warning does not count against a running cluster, whose voters are then unknown instead.
+        // The warning does not count against a running cluster, whose voters are then unknown
+        // instead.
         parsed.quorum.may_be_small = !parsed.partitions.is_empty();
         if controllers.len() >= MIN_VOTERS {
             return;
@@ -308,7 +315,8 @@ pub fn infer_dynamic_voters(parsed: &mut ParsedInput) {
     }
 }
 
-/// Reads the variables that decide the voters in Bitnami's image. `key` is normalized by `keys::dotted`.
+/// Reads the variables that decide the voters in Bitnami's image. `key` is normalized by
+/// `keys::dotted`.
 pub fn read_bitnami_variable(
     key: &str,
     value: &str,
@@ -333,7 +341,8 @@ pub fn read_bitnami_variable(
     }
 }
 
-/// A controller that Bitnami's image formats as a quorum of its own, or without voters. A running quorum settles the doubt.
+/// A controller that Bitnami's image formats as a quorum of its own, or without voters. A running
+/// quorum settles the doubt.
 fn controller_without_voters(parsed: &ParsedInput) -> Option<Location> {
     if parsed.quorum.is_described {
         return None;

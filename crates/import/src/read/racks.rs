@@ -1,4 +1,5 @@
-//! Reads each node's rack and state from `kafka-cluster.sh list-endpoints` and `kafka-broker-api-versions.sh`.
+//! Reads each node's rack and state from `kafka-cluster.sh list-endpoints` and
+//! `kafka-broker-api-versions.sh`.
 
 use std::collections::BTreeSet;
 
@@ -37,7 +38,8 @@ impl NodeList {
 }
 
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
-    // The number of columns after `RACK` in the `list-endpoints` table, or `None` outside that table.
+    // The number of columns after `RACK` in the `list-endpoints` table, or `None` outside that
+    // table.
     let mut trailing_columns = None;
     // Whether the line is among the API versions in parentheses below a broker's heading.
     let mut in_api_list = false;
@@ -115,16 +117,16 @@ fn parse_endpoint(words: &[&str], trailing_columns: usize) -> Option<(u32, Strin
     id(port).and(id(node)).zip(Some(rack.join(" ")))
 }
 
-/// Parses `host:9092 (id: 1 rack: az1 isFenced: false) -> (` into the node and its rack. Releases before 4.0 omit
-/// `isFenced`.
+/// Parses `host:9092 (id: 1 rack: az1 isFenced: false) -> (` into the node and its rack. Releases
+/// before 4.0 omit `isFenced`.
 fn parse_api_heading(text: &str) -> Option<(u32, &str)> {
     if !text.contains("(id: ") {
         return None;
     }
     let (address, node) = text.split_once("(id: ")?;
 
-    // Runbooks often quote the heading without `->`. Client logs print nodes in the same form, so require that nothing but the
-    // address precedes `(id: `.
+    // Runbooks often quote the heading without `->`. Client logs print nodes in the same form, so
+    // require that nothing but the address precedes `(id: `.
     let node = match node.split_once(") ->") {
         Some((node, _)) => node,
         None if address.trim().contains(' ') => return None,

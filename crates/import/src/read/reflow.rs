@@ -1,4 +1,5 @@
-//! Restores one record per line in tool output that a terminal has wrapped or a chat tool has joined.
+//! Restores one record per line in tool output that a terminal has wrapped or a chat tool has
+//! joined.
 //!
 //! `describe` does this itself for `kafka-topics.sh`, whose columns vary too much for a pattern.
 //!
@@ -22,8 +23,8 @@ const MARKERS: [&str; 8] = [
     "--describe",
 ];
 
-/// The words that start each record. `#` is an integer, `@` any other word and `*` any word. `|` separates alternatives,
-/// and `?` makes a word optional.
+/// The words that start each record. `#` is an integer, `@` any other word and `*` any word. `|`
+/// separates alternatives, and `?` makes a word optional.
 const RECORDS: [&str; 16] = [
     "Topic: * Partition:|TopicId:|PartitionCount:",
     "partition * leader * replicas: * isrs: *",
@@ -133,8 +134,9 @@ fn unwrap_list(lines: &[Line]) -> Option<(String, usize)> {
     (last > 0 && is_one_list).then(|| (text.collect(), last + 1))
 }
 
-/// Joins a record that starts on the first line and ends on a later one, and counts the lines used. A terminal breaks
-/// a line anywhere and an editor replaces a space, so both ways of joining are tried.
+/// Joins a record that starts on the first line and ends on a later one, and counts the lines used.
+/// A terminal breaks a line anywhere and an editor replaces a space, so both ways of joining are
+/// tried.
 fn unwrap_record(lines: &[Line]) -> Option<(String, usize)> {
     let ends_before = |text: &str, count: usize| {
         let next = lines.get(count).map_or("", |line| line.text);

@@ -24,8 +24,8 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
         {
             read_logged_version(text, version, at, parsed);
         } else if let Some(version) = after("kafka_").and_then(strip_scala_version) {
-            // The tools may be from another release than the brokers, so the version in a path counts only on a line about a
-            // broker's config file, start script or log directory.
+            // The tools may be from another release than the brokers, so the version in a path
+            // counts only on a line about a broker's config file, start script or log directory.
             if text.contains("server.properties")
                 || text.contains("kafka-server-start")
                 || text.contains("log.dir")
@@ -49,8 +49,9 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
 
 /// Reads the `version` from a line such as `INFO Kafka version: 3.9.1`.
 fn read_logged_version(text: &str, version: &str, at: Location, parsed: &mut ParsedInput) {
-    // Brokers and Java clients both log their version, but a broker's layout has the logger in parentheses after it.
-    // A line without a logger is the user stating the brokers' release. A client's version only gives its default `acks`.
+    // Brokers and Java clients both log their version, but a broker's layout has the logger in
+    // parentheses after it. A line without a logger is the user stating the brokers' release. A
+    // client's version only gives its default `acks`.
     if text.trim_start().starts_with("Kafka version")
         || text.contains("AppInfoParser)")
         || is_from_strimzi_broker(text, version)
@@ -63,14 +64,14 @@ fn read_logged_version(text: &str, version: &str, at: Location, parsed: &mut Par
     }
 }
 
-/// Strimzi's brokers log `[main] AppInfoParser:125 - Kafka version: 4.1.0`. A client may use that layout too, so a release
-/// whose producer defaults to `acks=1` still counts as a client's.
+/// Strimzi's brokers log `[main] AppInfoParser:125 - Kafka version: 4.1.0`. A client may use that
+/// layout too, so a release whose producer defaults to `acks=1` still counts as a client's.
 fn is_from_strimzi_broker(line: &str, version: &str) -> bool {
     line.contains("] AppInfoParser:") && Version::of_release(version) >= Some(Version::V3_0)
 }
 
-/// The release is the newest level that the binaries support. The finalized level stays older until an operator raises it,
-/// and only decides which features are on.
+/// The release is the newest level that the binaries support. The finalized level stays older until
+/// an operator raises it, and only decides which features are on.
 fn read_metadata_version(supported: &str, finalized: &str, at: Location, parsed: &mut ParsedInput) {
     record_kraft_mode(at, parsed);
     if supported.contains('.') {
@@ -79,7 +80,8 @@ fn read_metadata_version(supported: &str, finalized: &str, at: Location, parsed:
     read_finalized_metadata_version(finalized, at, parsed);
 }
 
-/// Records the metadata version in force, such as `3.9`. ELR needs at least 4.0, whatever the brokers' release.
+/// Records the metadata version in force, such as `3.9`. ELR needs at least 4.0, whatever the
+/// brokers' release.
 pub fn read_finalized_metadata_version(finalized: &str, at: Location, parsed: &mut ParsedInput) {
     if finalized.contains('.')
         && let Some(level) = Version::of_release(finalized)
@@ -91,8 +93,8 @@ pub fn read_finalized_metadata_version(finalized: &str, at: Location, parsed: &m
     }
 }
 
-/// Records what a broker setting implies about the cluster: its protocol version, ZooKeeper or KRaft mode, combined
-/// nodes, and ELR. `key` is normalized by `keys::dotted`.
+/// Records what a broker setting implies about the cluster: its protocol version, ZooKeeper or
+/// KRaft mode, combined nodes, and ELR. `key` is normalized by `keys::dotted`.
 pub fn read_setting(key: &str, value: &str, at: Location, parsed: &mut ParsedInput) {
     if key.ends_with("zookeeper.connect") && !["", "null"].contains(&value) {
         record_zookeeper_mode(at, parsed);
@@ -130,7 +132,8 @@ fn read_elr(level: &str, at: Location, parsed: &mut ParsedInput) {
     }
 }
 
-/// Removes the Scala version from an archive's version, so `2.13-3.9.1` gives `3.9.1`. `None` without that prefix.
+/// Removes the Scala version from an archive's version, so `2.13-3.9.1` gives `3.9.1`. `None`
+/// without that prefix.
 pub fn strip_scala_version(name: &str) -> Option<&str> {
     ["2.10-", "2.11-", "2.12-", "2.13-"]
         .iter()

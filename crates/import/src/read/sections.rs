@@ -1,4 +1,5 @@
-//! Adjusts the recorded settings after all sources are read, when each section's profile, roles and software are known.
+//! Adjusts the recorded settings after all sources are read, when each section's profile, roles and
+//! software are known.
 //!
 //! A section is a part of the input that configures one thing: a file, a YAML document or a
 //! container.
@@ -43,8 +44,8 @@ fn assign_profiles_and_drop_ignored(parsed: &mut ParsedInput) {
             parsed.warn(entry.at, Problem::IgnoredKey(name.to_owned()));
         }
 
-        // A dedicated controller serves no clients and creates no internal topics, so drop its image's defaults for settings such
-        // as `offsets.topic.replication.factor`.
+        // A dedicated controller serves no clients and creates no internal topics, so drop its
+        // image's defaults for settings such as `offsets.topic.replication.factor`.
         let is_unused = layer.scope == Scope::SoftwareDefault
             && keys::is_outside_model(entry.name)
             && parsed.controllers.contains_key(&layer.section);
@@ -64,8 +65,9 @@ fn warn_about_lookalike_keys(parsed: &mut ParsedInput) {
     }
 }
 
-/// Records where the input's config may not reach Kafka, such as a `server.properties` that an unknown image may ignore. Also
-/// warns if a container seems to mount a config file that the input lacks.
+/// Records where the input's config may not reach Kafka, such as a `server.properties` that an
+/// unknown image may ignore. Also warns if a container seems to mount a config file that the input
+/// lacks.
 fn record_unknown_software(parsed: &mut ParsedInput) {
     let unverified = parsed.entries.iter().find(|entry| {
         entry.layer.is_unverified && (keys::affects_answer(entry.name) || entry.name == IDEMPOTENCE)
@@ -93,8 +95,10 @@ fn record_unknown_software(parsed: &mut ParsedInput) {
     }
 }
 
-/// Accounts for a dedicated controller or a container that omits `name` while another node sets it, by adding Kafka's default of
-/// 1. A `KRaftController` resource's default is unknown, so an omission there marks the setting as unread.
+/// Accounts for a dedicated controller or a container that omits `name` while another node sets it,
+/// by adding Kafka's default of
+/// 1. A `KRaftController` resource's default is unknown, so an omission there marks the setting as
+///    unread.
 fn add_default_where_omitted(name: &'static str, parsed: &mut ParsedInput) {
     let stated = parsed
         .entries

@@ -64,7 +64,8 @@ struct Terminal {
     /// The indentation of commands without a prompt. `None` if the text has no tool output.
     margin: Option<usize>,
     prompts: OwnPrompts,
-    /// Whether the last command had a prompt. A script's name below it is then output, as from `ls`.
+    /// Whether the last command had a prompt. A script's name below it is then output, as from
+    /// `ls`.
     follows_prompt: bool,
     /// Whether a leading `>` is a prompt, because the output is not quoted with it.
     has_angle_prompt: bool,
@@ -89,8 +90,9 @@ struct Exchange {
     line_count: usize,
 }
 
-/// Records in `parsed.transcript` what each command prints, hides or changes, which decides whether the output is current
-/// and complete. Blanks the options of typed queries in `lines`, so that later readers skip them.
+/// Records in `parsed.transcript` what each command prints, hides or changes, which decides whether
+/// the output is current and complete. Blanks the options of typed queries in `lines`, so that
+/// later readers skip them.
 ///
 /// `width` is the length of the longest line before wrapped lines were joined.
 pub fn read(mut lines: &mut [Line], width: usize, parsed: &mut ParsedInput) {
@@ -121,7 +123,8 @@ pub fn read(mut lines: &mut [Line], width: usize, parsed: &mut ParsedInput) {
     }
 }
 
-/// Blanks a query's lines with options, because one such as `--under-min-isr-partitions` looks like a setting.
+/// Blanks a query's lines with options, because one such as `--under-min-isr-partitions` looks like
+/// a setting.
 fn blank_options(query: &mut [Line]) {
     for line in query {
         if line.text.contains("--") || line.text.ends_with('\\') {
@@ -198,7 +201,8 @@ impl Terminal {
         }
     }
 
-    /// Finds the prompts before any command is read, because a kill may precede the first Kafka command.
+    /// Finds the prompts before any command is read, because a kill may precede the first Kafka
+    /// command.
     fn find_own_prompts(&self, mut lines: &[Line]) -> OwnPrompts {
         let mut prompts = OwnPrompts::default();
         while let Some(first) = lines.first() {
@@ -267,7 +271,8 @@ impl Terminal {
             && prompt::starts_with_script(line.text)
     }
 
-    /// Whether `text` is a Kafka command at the margin, which counts as typed even without a known prompt.
+    /// Whether `text` is a Kafka command at the margin, which counts as typed even without a known
+    /// prompt.
     fn is_kafka_command(&self, text: &str, indent: usize) -> bool {
         let names_server = text.contains("--bootstrap") || text.contains("--zookeeper");
         names_server && Some(indent) == self.margin
@@ -306,7 +311,8 @@ impl Terminal {
         })
     }
 
-    /// How `next` continues the command on `previous`, if it does. `has_prompt` is whether that command has one.
+    /// How `next` continues the command on `previous`, if it does. `has_prompt` is whether that
+    /// command has one.
     fn continuation(&self, previous: &Line, next: &Line, has_prompt: bool) -> Option<Continuation> {
         let before = previous.text.trim_end();
         let after = next.text.trim();
@@ -360,13 +366,15 @@ fn is_unfinished(line: &str) -> bool {
         .any(|end| line.ends_with(end))
 }
 
-/// Records what a command hides or changes. Returns whether it was typed and only asks for the cluster's state.
+/// Records what a command hides or changes. Returns whether it was typed and only asks for the
+/// cluster's state.
 fn read_command(command: &Command, shown: &BTreeSet<OutputKind>, parsed: &mut ParsedInput) -> bool {
     let statements = shell::statements(&command.text);
     let mut facts = CommandFacts::default();
     let transcript = &mut parsed.transcript;
 
-    // The output that no statement so far accounts for. Without a query or a file, it belongs to the last statement.
+    // The output that no statement so far accounts for. Without a query or a file, it belongs to
+    // the last statement.
     let mut unclaimed = shown.clone();
     for statement in &statements {
         if command.is_typed {
@@ -442,7 +450,8 @@ fn read_statement(
             );
         }
     } else if command.is_typed {
-        // An alias that prints nothing and names no server may not be one of Kafka's tools, unless a filter explains that.
+        // An alias that prints nothing and names no server may not be one of Kafka's tools, unless
+        // a filter explains that.
         if !statement.names_cluster() && filter != Some(Filter::Lines) {
             transcript.add_change(at, Change::Unknown);
         }

@@ -1,4 +1,5 @@
-//! Classifies a typed command by its arguments, because aliases and wrappers hide the name of the program.
+//! Classifies a typed command by its arguments, because aliases and wrappers hide the name of the
+//! program.
 //!
 //! Commands are often quoted inside `ssh` or `sh -c`, so quotes are dropped rather than parsed.
 
@@ -21,7 +22,8 @@ const STATE_OPTIONS: [&str; 4] = [
 ];
 const CONFIGS_MARKERS: [&str; 4] = ["--entity-", "--all", "--broker", "kafka-configs"];
 
-/// Whether a line break between `before` and `after` is next to a word with a meaning here, and so replaced a space.
+/// Whether a line break between `before` and `after` is next to a word with a meaning here, and so
+/// replaced a space.
 pub fn breaks_between_words(before: &str, after: &str) -> bool {
     let is_known = |word: &str| {
         ["--describe", "--status", "--replication", "-L"].contains(&word)
@@ -200,7 +202,8 @@ impl<'a> Statement<'a> {
             .collect()
     }
 
-    /// The change that a single command may make. `None` only if the command is known to be harmless.
+    /// The change that a single command may make. `None` only if the command is known to be
+    /// harmless.
     fn change(&self) -> Option<Change> {
         if self.output_kind().is_some() || program::is_harmless(self.text) {
             None

@@ -1,4 +1,5 @@
-//! Tables with Partition, Leader, Replicas and ISR columns, as vendors' tools and consoles print them.
+//! Tables with Partition, Leader, Replicas and ISR columns, as vendors' tools and consoles print
+//! them.
 
 use super::fields::{Field, Fields, LABELS, id, topic_name};
 use super::line::Line;
@@ -32,7 +33,8 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
             }
 
             if is_single_spaced && cells.len() != columns.len() {
-                // An empty cell leaves no trace between single spaces, so the cells cannot be matched to their columns.
+                // An empty cell leaves no trace between single spaces, so the cells cannot be
+                // matched to their columns.
                 parsed.warn(line.at, Problem::UnreadPartition);
             } else {
                 row.add_to(parsed, Format::Describe, line.at, topic);

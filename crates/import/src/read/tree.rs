@@ -1,8 +1,10 @@
-//! The tree that YAML, JSON and HCL are parsed into. Clones share their content, so aliases cost no memory.
+//! The tree that YAML, JSON and HCL are parsed into. Clones share their content, so aliases cost no
+//! memory.
 
 use std::rc::Rc;
 
-/// The placeholder for a value that the import cannot evaluate, such as a template expression or a Kubernetes `valueFrom`.
+/// The placeholder for a value that the import cannot evaluate, such as a template expression or a
+/// Kubernetes `valueFrom`.
 pub const EXPRESSION: &str = "${}";
 
 #[derive(Clone)]
@@ -70,8 +72,8 @@ impl Node {
         }
     }
 
-    /// Whether `setting` appears as a key, or starts a line of embedded text such as `min.insync.replicas=2`. Searches five
-    /// levels deep.
+    /// Whether `setting` appears as a key, or starts a line of embedded text such as
+    /// `min.insync.replicas=2`. Searches five levels deep.
     pub fn has_setting(&self, setting: &str) -> bool {
         self.has_setting_to_depth(setting, 5)
     }

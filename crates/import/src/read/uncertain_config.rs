@@ -16,15 +16,17 @@ use crate::software::{
     PASS_THROUGH_RESOURCE, TOOLS, ValueType, join_dotted,
 };
 
-/// Keys of Bitnami's Helm chart. Each is paired with the Kafka release that the chart shipped when the key was added.
+/// Keys of Bitnami's Helm chart. Each is paired with the Kafka release that the chart shipped when
+/// the key was added.
 const BITNAMI_KEY_MIN_RELEASES: [(&str, Version); 3] = [
     ("extraConfig", Version::V3_5),
     ("extraConfigYaml", Version::V3_7),
     ("overrideConfiguration", Version::V4_0),
 ];
 
-/// Finds a value in `map` that may not take effect, and returns it with the reason. `path` is the map's dotted path. Always
-/// `None` if the context's software is unknown, [`KAFKA`], [`PASS_THROUGH_RESOURCE`] or [`TOOLS`].
+/// Finds a value in `map` that may not take effect, and returns it with the reason. `path` is the
+/// map's dotted path. Always `None` if the context's software is unknown, [`KAFKA`],
+/// [`PASS_THROUGH_RESOURCE`] or [`TOOLS`].
 pub fn find<'a>(
     map: &'a Node,
     path: &str,
@@ -64,7 +66,8 @@ fn value_type(node: &Node) -> Option<ValueType> {
     }
 }
 
-/// A cheap filter that avoids building a path for most keys. It omits the first letter to match both `config` and `Config`.
+/// A cheap filter that avoids building a path for most keys. It omits the first letter to match
+/// both `config` and `Config`.
 fn key_may_hold_config(key: &str) -> bool {
     key.contains("onfig") || key.contains("erver")
 }
@@ -80,8 +83,8 @@ fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&
     })
 }
 
-/// Finds the second value of a repeated YAML key that may hold config. A YAML parser would discard the first value or reject the
-/// file. Terraform is exempt, because it repeats blocks on purpose.
+/// Finds the second value of a repeated YAML key that may hold config. A YAML parser would discard
+/// the first value or reject the file. Terraform is exempt, because it repeats blocks on purpose.
 fn find_repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
     if context.format != Format::Yaml {
         return None;
@@ -95,7 +98,8 @@ fn find_repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
         .map(|(_, value)| value)
 }
 
-/// The status of a Kubernetes resource, if it shows that the running state may differ from the `spec`.
+/// The status of a Kubernetes resource, if it shows that the running state may differ from the
+/// `spec`.
 pub fn unready_status(resource: &Node) -> Option<&Node> {
     let status = resource.get("status")?;
     let is_failure = |condition: &Node| {
@@ -138,14 +142,16 @@ fn find_ineffective_bitnami_value<'a>(
 
     let stated = |path: &str| values.get(path).filter(|node| value_type(node).is_some());
     let in_group = |key| stated(&format!("controller/{key}")).or(stated(&format!("broker/{key}")));
-    // `controller.config` or `broker.config` replaces the chart's top-level `config` instead of adding to it.
+    // `controller.config` or `broker.config` replaces the chart's top-level `config` instead of
+    // adding to it.
     if let Some(own) = stated("config").and(in_group("config")) {
         return Some((own, UncertainConfig::CompetingKeys));
     }
 
     let tag = leading_version(values.text("image/tag")?);
     let release = Version::of_release(tag)?;
-    // Chart 29.2 added `extraConfigYaml`, but earlier charts also ship Kafka 3.7.0, so that tag does not prove support.
+    // Chart 29.2 added `extraConfigYaml`, but earlier charts also ship Kafka 3.7.0, so that tag
+    // does not prove support.
     let is_newer = |(key, since): &(&str, Version)| {
         release < *since || (*key == "extraConfigYaml" && tag == "3.7.0")
     };

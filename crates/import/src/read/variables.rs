@@ -1,6 +1,7 @@
 //! Finds the Terraform variables to which the input gives another value than their default.
 //!
-//! This searches the text, because a module's arguments, `.tfvars` lines, `-var` and `TF_VAR_` can be anywhere in a paste.
+//! This searches the text, because a module's arguments, `.tfvars` lines, `-var` and `TF_VAR_` can
+//! be anywhere in a paste.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -13,8 +13,8 @@ use crate::problem::Problem;
 /// YAML forbids tabs in indentation, so each tab is replaced with this many spaces.
 const TAB_WIDTH: usize = 8;
 
-/// Substrings that suggest that a text is Kafka config. Syntax errors are reported only for such text, because prose and
-/// code with a colon also look like YAML.
+/// Substrings that suggest that a text is Kafka config. Syntax errors are reported only for such
+/// text, because prose and code with a colon also look like YAML.
 const KAFKA_CONFIG_MARKERS: [&str; 12] = [
     "kafka:",
     "kafka\"",
@@ -53,12 +53,14 @@ fn parse_document(
     visit: impl Fn(&Node, &[Line], &mut ParsedInput),
 ) {
     let is_json = opens_json(lines);
-    // A first line that ends in `,`, `;`, `{` or `(` suggests source code, which is left to the `properties` reader.
+    // A first line that ends in `,`, `;`, `{` or `(` suggests source code, which is left to the
+    // `properties` reader.
     if !is_json && lines[0].text.trim_end().ends_with([',', ';', '{', '(']) {
         return;
     }
 
-    // Prefix JSON with `---`, so that the parser does not buffer the whole `{…}` or `[…]` in case it is a mapping key.
+    // Prefix JSON with `---`, so that the parser does not buffer the whole `{…}` or `[…]` in case
+    // it is a mapping key.
     let start = if is_json { "--- " } else { "" };
     let text = lines
         .iter()
@@ -99,7 +101,8 @@ fn parse_document(
         parsed.warn(lines[error.min(lines.len() - 1)].at, Problem::InvalidSyntax);
     }
 
-    // Hide all of a broken JSON config from the other readers, because they would misread nested keys as top-level ones.
+    // Hide all of a broken JSON config from the other readers, because they would misread nested
+    // keys as top-level ones.
     let used = if is_json && has_marker {
         lines.len()
     } else {
@@ -108,8 +111,9 @@ fn parse_document(
     mark_used(&mut lines[..used]);
 }
 
-/// Rewrites each `\ud` escape to `\ue`, because YAML rejects JSON's surrogate pairs such as `\ud83d\ude00`. This garbles
-/// characters such as emoji, which never occur in a name that the import reads.
+/// Rewrites each `\ud` escape to `\ue`, because YAML rejects JSON's surrogate pairs such as
+/// `\ud83d\ude00`. This garbles characters such as emoji, which never occur in a name that the
+/// import reads.
 fn replace_surrogate_escapes(text: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
     text.scan([' '; 2], |previous, c| {
         let is_surrogate = matches!(c, 'd' | 'D') && *previous == ['\\', 'u'];
@@ -118,7 +122,8 @@ fn replace_surrogate_escapes(text: impl Iterator<Item = char>) -> impl Iterator<
     })
 }
 
-/// The location of the first entry that is indented with a tab. YAML forbids that, so the parsed nesting is a guess.
+/// The location of the first entry that is indented with a tab. YAML forbids that, so the parsed
+/// nesting is a guess.
 fn first_tab_indented_entry(lines: &[Line]) -> Option<Location> {
     let margin = lines[0].indent();
     let has_tab = |line: &&Line| {

@@ -23,8 +23,8 @@ pub fn how_to_find_racks(text: &Text) -> String {
     say!(text, ImportNextRacks)
 }
 
-/// Lists the user's next steps without repeats, starting with the fixes for `causes`. `for_reason` supplies the advice
-/// for each of the assessment's reasons.
+/// Lists the user's next steps without repeats, starting with the fixes for `causes`. `for_reason`
+/// supplies the advice for each of the assessment's reasons.
 pub fn collect_advice(
     text: &Text,
     report: &ImportReport,
@@ -169,8 +169,8 @@ fn advice_to_disable_unclean_election(text: &Text) -> String {
     say!(text, ImportNextSet, names = format!("{UNCLEAN}=false"))
 }
 
-/// Advises how these partitions can survive one failure, such as "Set default.replication.factor=3, min.insync.replicas=2."
-/// `None` if there is nothing to change.
+/// Advises how these partitions can survive one failure, such as "Set default.replication.factor=3,
+/// min.insync.replicas=2." `None` if there is nothing to change.
 fn replication_advice<'a>(
     text: &Text,
     report: &ImportReport,
@@ -184,7 +184,8 @@ fn replication_advice<'a>(
     for finding in findings {
         let topic = &finding.partition.topic;
         let profile = &report.profiles[finding.profile];
-        // Advise a broker setting only for a topic that may not exist yet, because an existing topic needs a reassignment.
+        // Advise a broker setting only for a topic that may not exist yet, because an existing
+        // topic needs a reassignment.
         let internal = if finding.is_example() {
             keys::internal_topic(topic)
         } else {

@@ -18,7 +18,8 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 use crate::summary::{has_unclean_election, weak_acks};
 
-/// A label such as "At risk". `None` for `Safe` if the input has no partitions, because config files cannot prove safety.
+/// A label such as "At risk". `None` for `Safe` if the input has no partitions, because config
+/// files cannot prove safety.
 pub fn answer_label(text: &Text, report: &ImportReport, answer: ImportAnswer) -> Option<String> {
     match answer {
         ImportAnswer::Risk => Some(say!(text, ImportAnswerRisk)),
@@ -38,7 +39,8 @@ pub fn headline(text: &Text, report: &ImportReport) -> String {
     }
 }
 
-/// The assumptions behind the headline "No risk found in these files." `None` if the report has another headline.
+/// The assumptions behind the headline "No risk found in these files." `None` if the report has
+/// another headline.
 pub fn config_only_assumptions(text: &Text, report: &ImportReport) -> Option<String> {
     if !report.assessment.reasons.is_empty() || report.has_partitions() {
         return None;
@@ -183,8 +185,8 @@ pub fn choices(name: &str) -> &'static [&'static str] {
     }
 }
 
-/// Says which topic and producer settings were assumed, such as "The input does not set acks, so the answer is for a default
-/// Java producer: acks=all." May be empty.
+/// Says which topic and producer settings were assumed, such as "The input does not set acks, so
+/// the answer is for a default Java producer: acks=all." May be empty.
 pub fn describe_assumed_settings(text: &Text, report: &ImportReport) -> String {
     let rows = || report.settings.iter();
     let typical = rows().filter(|row| row.origin == Origin::Typical);

@@ -30,7 +30,8 @@ fn absent_voter_sentences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = 
     sentences.into_iter().flatten()
 }
 
-/// Explains a [`Reason::Quorum`], such as "Voter 2 is down. The stop may leave the controller quorum without a majority."
+/// Explains a [`Reason::Quorum`], such as "Voter 2 is down. The stop may leave the controller
+/// quorum without a majority."
 pub(super) fn describe_majority(
     text: &Text,
     quorum: &Quorum,
@@ -74,8 +75,8 @@ pub(super) fn advice_for_quorum(text: &Text, quorum: &Quorum) -> String {
     }
 }
 
-/// Says what the input shows about the quorum's voters. Empty for ZooKeeper. Does not repeat the down or lagging voters
-/// if a reason in `assessment` already names them.
+/// Says what the input shows about the quorum's voters. Empty for ZooKeeper. Does not repeat the
+/// down or lagging voters if a reason in `assessment` already names them.
 pub fn describe_quorum(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);

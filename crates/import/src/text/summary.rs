@@ -1,4 +1,5 @@
-//! Translated messages for a report's summary: causes, warnings, zone losses and the basis of the answer.
+//! Translated messages for a report's summary: causes, warnings, zone losses and the basis of the
+//! answer.
 
 use std::mem::discriminant;
 
@@ -115,7 +116,8 @@ struct WarningGroup<'a> {
     others: usize,
 }
 
-/// One line per kind of warning, such as "line 4: ... There are 2 more like this." Warnings about incomplete input come first.
+/// One line per kind of warning, such as "line 4: ... There are 2 more like this." Warnings about
+/// incomplete input come first.
 pub fn warnings_by_kind(
     text: &Text,
     report: &ImportReport,
@@ -146,7 +148,8 @@ pub fn warnings_by_kind(
     groups.into_iter().map(line).collect()
 }
 
-/// Says what the answer rests on: cluster state or config files, assumed settings, and what is known about the quorum.
+/// Says what the answer rests on: cluster state or config files, assumed settings, and what is
+/// known about the quorum.
 pub fn describe_answer_basis(
     text: &Text,
     report: &ImportReport,
@@ -166,7 +169,8 @@ pub fn describe_answer_basis(
     text.sentences(parts.into_iter().filter(|part| !part.is_empty()))
 }
 
-/// Describes the effect of losing a zone on the partitions and the quorum. Expects [`ZoneLoss::may_cause_outage`] to hold.
+/// Describes the effect of losing a zone on the partitions and the quorum. Expects
+/// [`ZoneLoss::may_cause_outage`] to hold.
 pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -> String {
     let outages = zone.outages().map(|impact| {
         let describe = |index: &usize| {
@@ -204,8 +208,8 @@ pub fn describe_zone_loss(text: &Text, report: &ImportReport, zone: &ZoneLoss) -
     say!(text, ImportZoneLost, name = zone.name, effect = effects)
 }
 
-/// Says which zones are safe to lose ("Zones whose loss stops no partition: a, b."), or why zones were not fully checked.
-/// Empty if the check found no safe zone.
+/// Says which zones are safe to lose ("Zones whose loss stops no partition: a, b."), or why zones
+/// were not fully checked. Empty if the check found no safe zone.
 pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
     if report.zones.is_empty() {
         return say!(text, ImportZonesUnchecked);
@@ -215,7 +219,8 @@ pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
     let spared = report.zones.iter().filter(|zone| !zone.may_cause_outage());
     let spared: Vec<_> = spared.map(|zone| zone.name.clone()).collect();
 
-    // Call no zone safe to lose while a partition is already unavailable, because that would suggest a healthy cluster.
+    // Call no zone safe to lose while a partition is already unavailable, because that would
+    // suggest a healthy cluster.
     let has_outage = report
         .findings
         .iter()

@@ -42,7 +42,8 @@ fn topic() -> impl Strategy<Value = Topic> {
     )
 }
 
-/// A topic that survives the stop of broker 1, and one with a single partition that does not, in either order.
+/// A topic that survives the stop of broker 1, and one with a single partition that does not, in
+/// either order.
 fn risky_cluster() -> impl Strategy<Value = Vec<Topic>> {
     let healthy = (vec![1, 2, 3], vec![1, 2, 3]);
     let partitions = Just(vec![healthy.clone(), (vec![2, 1, 3], vec![2, 1])]).prop_shuffle();
@@ -109,7 +110,8 @@ fn kcat_json(topics: &[Topic]) -> String {
     )
 }
 
-/// Whether stopping these brokers is reported as safe. kcat shows no min ISR, so the brokers' value is supplied.
+/// Whether stopping these brokers is reported as safe. kcat shows no min ISR, so the brokers' value
+/// is supplied.
 fn passes(output: &str, stop: &[u32]) -> bool {
     try_import(&format!("min.insync.replicas=2\n{output}"), &[]).is_ok_and(|report| {
         assess_shutdown(&report, stop).assessment.answer() == ImportAnswer::Safe

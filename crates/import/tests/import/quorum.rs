@@ -1,4 +1,5 @@
-//! The headline, the zones and the restart guard agree about the controller quorum, on random clusters.
+//! The headline, the zones and the restart guard agree about the controller quorum, on random
+//! clusters.
 
 use std::cell::Cell;
 
@@ -148,7 +149,8 @@ impl Cluster {
         format!("ID HOST PORT RACK\n{rows}")
     }
 
-    /// Whether a majority is left without these nodes, and without the voters that the input shows to be missing.
+    /// Whether a majority is left without these nodes, and without the voters that the input shows
+    /// to be missing.
     fn keeps_majority(&self, stopped: &[u32]) -> bool {
         let shows_lag = matches!(self.evidence, Evidence::Replication | Evidence::Status);
         let is_missing = |id: &u32| {
@@ -172,7 +174,8 @@ proptest! {
             let stop = assess_shutdown(&report, &[node]).assessment;
             all_are_safe &= stop.answer() == ImportAnswer::Safe;
             let doubts_quorum = stop.reasons.iter().any(|reason| matches!(reason, Reason::Quorum(..)));
-            // `--status` does not show how many voters lag, so some safe shutdowns may not be reported as safe.
+            // `--status` does not show how many voters lag, so some safe shutdowns may not be
+            // reported as safe.
             let is_exact = cluster.evidence != Evidence::Status || cluster.lagging.is_empty();
             if is_exact || !cluster.keeps_majority(&[node]) {
                 prop_assert_eq!(doubts_quorum, !cluster.keeps_majority(&[node]), "stop {}: {}", node, text);
@@ -192,7 +195,8 @@ fn the_zone_summary_agrees_with_stopping_the_zone() {
         let report = import(&text);
         prop_assert_eq!(&report.assessment, &import(&plain).assessment);
         prop_assert!(!report.zones.is_empty());
-        // The stop of any zone is refused during an outage, and while an unnamed voter may hold stale replicas.
+        // The stop of any zone is refused during an outage, and while an unnamed voter may hold
+        // stale replicas.
         let is_working = report
             .findings
             .iter()

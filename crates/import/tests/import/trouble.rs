@@ -315,11 +315,13 @@ proptest! {
         let mut before = answers(&parts);
         let mut has_shrunk = false;
         for (sign, broker, position) in signs {
-            // A second shrink from the full ISR shows that the first broker returned, which is good news.
+            // A second shrink from the full ISR shows that the first broker returned, which is good
+            // news.
             if matches!(sign, Sign::LoggedShrink) && std::mem::replace(&mut has_shrunk, true) {
                 continue;
             }
-            // The quorum's first output also names the voters, which can settle an unknown answer but no risk.
+            // The quorum's first output also names the voters, which can settle an unknown answer
+            // but no risk.
             if matches!(sign, Sign::MarkedBy(Tool::Replication)) && report(&parts).cluster.quorum.voters.is_empty() {
                 for answer in before.iter_mut().filter(|answer| **answer == ImportAnswer::Unknown) {
                     *answer = ImportAnswer::Safe;

@@ -12,12 +12,15 @@ use highwater_summary::scenes::Scene;
 use crate::figure::FigureSpec;
 use crate::session::{RunResult, Session, views};
 
-/// The maximum length of the alt text, in characters. It is short because screen readers read it without a break.
+/// The maximum length of the alt text, in characters. It is short because screen readers read it
+/// without a break.
 pub const LONGEST: usize = 500;
-/// The maximum number of scenes that the alt text describes. More would never fit in [`LONGEST`] characters.
+/// The maximum number of scenes that the alt text describes. More would never fit in [`LONGEST`]
+/// characters.
 const MAX_SCENES: usize = 50;
 
-/// Joins `title`, the author's `caption` and the leading `sentences` that fit. Truncates to [`LONGEST`] characters.
+/// Joins `title`, the author's `caption` and the leading `sentences` that fit. Truncates to
+/// [`LONGEST`] characters.
 pub(super) fn compose_alt_text(title: &str, caption: &str, sentences: Vec<String>) -> String {
     let mut alt = format!("{title} {caption}").trim_end().to_owned();
     if alt.chars().count() > LONGEST {
@@ -33,21 +36,24 @@ pub(super) fn compose_alt_text(title: &str, caption: &str, sentences: Vec<String
     alt
 }
 
-/// Describes what the picture shows: the brokers' offsets, then one sentence for each [`Scene`] (group of events).
+/// Describes what the picture shows: the brokers' offsets, then one sentence for each [`Scene`]
+/// (group of events).
 pub(super) fn alt_text_sentences(
     text: &Text,
     session: &Session,
     figure: &FigureSpec,
 ) -> Vec<String> {
-    // The alt text of a comparison is only its title and caption. The title normally states the outcome of both runs.
+    // The alt text of a comparison is only its title and caption. The title normally states the
+    // outcome of both runs.
     if session.compared().is_some() {
         return Vec::new();
     }
 
     let result = session.result();
     let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
-    // Describe no more than the reader can see. A picture of only the cluster view ends at the playhead, and any other ends at
-    // an unanswered prediction question, whose solution later scenes would reveal.
+    // Describe no more than the reader can see. A picture of only the cluster view ends at the
+    // playhead, and any other ends at an unanswered prediction question, whose solution later
+    // scenes would reveal.
     let limit = if figure.shows_only_cluster() {
         session.playhead()
     } else {

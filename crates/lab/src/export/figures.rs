@@ -1,4 +1,5 @@
-//! Draws the main content of an exported picture: the run's outcome or question, the cluster view and the diagram.
+//! Draws the main content of an exported picture: the run's outcome or question, the cluster view
+//! and the diagram.
 //!
 //! A `side` is a run's index: 0 for run A and 1 for run B.
 
@@ -22,7 +23,8 @@ use crate::session::{RunResult, Session, views};
 
 /// The space between the sections of an exported picture, in pixels.
 const GAP: u32 = 12;
-/// The minimum picture width, in pixels, for drawing runs A and B side by side. Otherwise B goes below A.
+/// The minimum picture width, in pixels, for drawing runs A and B side by side. Otherwise B goes
+/// below A.
 const SIDE_BY_SIDE_WIDTH: u32 = 900;
 /// The index of run A in [`Session::runs`].
 const RUN_A: usize = 0;

@@ -8,10 +8,12 @@ use highwater_i18n::{Text, say};
 
 use crate::session::{Session, views};
 
-/// The maximum number of sequence diagram rows in a picture. More could exceed a browser's canvas size limit.
+/// The maximum number of sequence diagram rows in a picture. More could exceed a browser's canvas
+/// size limit.
 const MAX_ROWS: usize = 200;
 
-/// Draws the messages of run A (`side` 0) or run B (`side` 1). Also returns a text description of the drawing.
+/// Draws the messages of run A (`side` 0) or run B (`side` 1). Also returns a text description of
+/// the drawing.
 pub fn draw(
     text: &Text,
     session: &Session,

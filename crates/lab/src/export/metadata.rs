@@ -18,7 +18,8 @@ fn is_svg(bytes: &[u8]) -> bool {
 /// How many bytes to search for `<svg`, which may follow a declaration or a comment.
 const SVG_SEARCH_BYTES: usize = 4096;
 
-/// Returns the link stored in an exported picture, or `None` if it has none. An image optimiser may strip the link.
+/// Returns the link stored in an exported picture, or `None` if it has none. An image optimiser may
+/// strip the link.
 pub fn link(bytes: &[u8]) -> Option<String> {
     let link = if is_svg(bytes) {
         svg_metadata_text(&String::from_utf8_lossy(bytes))?

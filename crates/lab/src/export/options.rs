@@ -21,9 +21,11 @@ pub struct ExportOptions<'a> {
     pub figure: FigureSpec,
     /// The width of the drawing in pixels. The default depends on the content.
     pub width: Option<u32>,
-    /// The lab's URL without a query, used as the base of the link embedded in the picture. May be empty.
+    /// The lab's URL without a query, used as the base of the link embedded in the picture. May be
+    /// empty.
     pub page: &'a str,
-    /// The query and fragment of that link. By default, they are those of [`figure_link`](crate::session::Session::figure_link).
+    /// The query and fragment of that link. By default, they are those of
+    /// [`figure_link`](crate::session::Session::figure_link).
     pub link: Option<String>,
     /// The runs to draw as a table of outcomes, instead of the session's diagrams.
     pub outcomes: Option<&'a Outcomes>,

@@ -1,11 +1,13 @@
-//! Reduces a picture to 256 colours. Diagrams use few colours, and an indexed PNG is several times smaller than an RGBA
-//! one.
+//! Reduces a picture to 256 colours. Diagrams use few colours, and an indexed PNG is several times
+//! smaller than an RGBA one.
 
-/// Any two palette colours differ by at least this much in red, green or blue, so that similar shades share one entry.
+/// Any two palette colours differ by at least this much in red, green or blue, so that similar
+/// shades share one entry.
 const MIN_COLOUR_DISTANCE: u8 = 8;
 const MAX_COLOURS: usize = 256;
 const BYTES_PER_PIXEL: usize = 4;
-/// The size of the colour histogram. A pixel's bucket is given by the upper 6 bits of its red, green and blue.
+/// The size of the colour histogram. A pixel's bucket is given by the upper 6 bits of its red,
+/// green and blue.
 const BUCKET_COUNT: usize = 1 << 18;
 
 type Colour = [u8; 3];
@@ -14,13 +16,15 @@ type Colour = [u8; 3];
 pub struct IndexedImage {
     /// Red, green and blue of each entry.
     pub palette: Vec<Colour>,
-    /// The pixel rows as palette indices. Each row starts with a zero byte, which is PNG's code for "no filter".
+    /// The pixel rows as palette indices. Each row starts with a zero byte, which is PNG's code for
+    /// "no filter".
     pub scanlines: Vec<u8>,
 }
 
 impl IndexedImage {
-    /// Converts opaque RGBA pixels in rows of `width`. The palette takes the most frequent colours that are at least
-    /// `MIN_COLOUR_DISTANCE` apart, and every other colour maps to the nearest of them.
+    /// Converts opaque RGBA pixels in rows of `width`. The palette takes the most frequent colours
+    /// that are at least `MIN_COLOUR_DISTANCE` apart, and every other colour maps to the nearest of
+    /// them.
     pub fn new(rgba: &[u8], width: usize) -> IndexedImage {
         let seen = colours_by_frequency(rgba);
         let mut palette: Vec<Colour> = Vec::new();

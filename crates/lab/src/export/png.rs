@@ -1,5 +1,5 @@
-//! Writes PNG files and reads their text chunks. The caller compresses the pixels, and they are never decoded, so the
-//! wasm needs no image codec.
+//! Writes PNG files and reads their text chunks. The caller compresses the pixels, and they are
+//! never decoded, so the wasm needs no image codec.
 
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
@@ -17,10 +17,11 @@ const MAX_TEXT_BYTES: usize = 2 << 20;
 #[error("invalid PNG: expected a signature and an IHDR chunk")]
 pub struct PngError;
 
-/// Encodes an [indexed](super::palette::IndexedImage) picture as a PNG file. `data` holds its zlib-compressed scanlines.
+/// Encodes an [indexed](super::palette::IndexedImage) picture as a PNG file. `data` holds its
+/// zlib-compressed scanlines.
 pub fn encode((width, height): (u32, u32), palette: &[[u8; 3]], data: &[u8]) -> Vec<u8> {
-    // The header fields: 8 bits per pixel, indexed colour, the standard compression and filter methods, and no
-    // interlacing.
+    // The header fields: 8 bits per pixel, indexed colour, the standard compression and filter
+    // methods, and no interlacing.
     let format = [8, 3, 0, 0, 0];
     let header = [&width.to_be_bytes()[..], &height.to_be_bytes(), &format].concat();
 
@@ -46,7 +47,8 @@ pub fn with_texts(image: &[u8], texts: &[(&str, &str)]) -> Result<Vec<u8>, PngEr
 
     let mut out = image[..header_end].to_vec();
     for (keyword, text) in texts {
-        // The zeros end the keyword, turn compression off, and leave the language and the translated keyword empty.
+        // The zeros end the keyword, turn compression off, and leave the language and the
+        // translated keyword empty.
         let data = [keyword.as_bytes(), &[0; 5], text.as_bytes()].concat();
         write_chunk(&mut out, b"iTXt", &data);
     }
@@ -54,7 +56,8 @@ pub fn with_texts(image: &[u8], texts: &[(&str, &str)]) -> Result<Vec<u8>, PngEr
     Ok(out)
 }
 
-/// The text stored under `keyword`. Image editors may compress the chunk, change its type or move it after the pixels.
+/// The text stored under `keyword`. Image editors may compress the chunk, change its type or move
+/// it after the pixels.
 pub fn text(image: &[u8], keyword: &str) -> Option<String> {
     let (chunk, body) = chunks(image).find_map(|chunk| {
         let body = chunk
@@ -109,7 +112,8 @@ fn chunks(image: &[u8]) -> impl Iterator<Item = Chunk<'_>> {
     })
 }
 
-/// Computes the CRC-32 of a chunk's type and data, bit by bit. A table-based library is faster but enlarges the wasm.
+/// Computes the CRC-32 of a chunk's type and data, bit by bit. A table-based library is faster but
+/// enlarges the wasm.
 fn checksum(kind: &[u8], data: &[u8]) -> u32 {
     let shift = |crc: u32, _| (crc >> 1) ^ ((crc & 1) * 0xedb8_8320);
     let add = |crc: u32, byte: &u8| (0..8).fold(crc ^ u32::from(*byte), shift);

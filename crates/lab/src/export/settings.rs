@@ -9,7 +9,8 @@ use highwater_i18n::Text;
 use crate::session::{RunResult, naming};
 use crate::toggle::Toggle;
 
-/// Lists the main settings ([`Toggle`]) that exist in the scenario's Kafka release, then all other non-default settings.
+/// Lists the main settings ([`Toggle`]) that exist in the scenario's Kafka release, then all other
+/// non-default settings.
 pub fn settings_for_display(text: &Text, scenario: &Scenario) -> Vec<String> {
     let toggles = Toggle::ALL
         .into_iter()
@@ -25,8 +26,8 @@ pub fn settings_for_display(text: &Text, scenario: &Scenario) -> Vec<String> {
     toggles.chain(others.map(str::to_owned)).collect()
 }
 
-/// Returns the [`settings_for_display`] that all the runs share, and [`missing_retries`]. Even a figure that hides its
-/// settings names a shared non-default release, such as "Kafka 3.9".
+/// Returns the [`settings_for_display`] that all the runs share, and [`missing_retries`]. Even a
+/// figure that hides its settings names a shared non-default release, such as "Kafka 3.9".
 pub fn shared_settings_for_display(text: &Text, runs: &[&RunResult], parts: Parts) -> Vec<String> {
     let scenarios = runs.iter().map(|run| run.script.scenario());
     let mut each = scenarios.map(|scenario| {
@@ -53,8 +54,8 @@ pub fn shared_settings_for_display(text: &Text, runs: &[&RunResult], parts: Part
     common
 }
 
-/// Returns `retries=0` if no run has retries, and a send failed that would have been retried. That value is the lab's default
-/// but not Kafka's, so a reader would not expect it.
+/// Returns `retries=0` if no run has retries, and a send failed that would have been retried. That
+/// value is the lab's default but not Kafka's, so a reader would not expect it.
 pub fn missing_retries(runs: &[&RunResult]) -> Option<String> {
     let mut writes = runs.iter().flat_map(|run| &run.impact.writes);
     let would_retry = writes.any(|write| match write.delivery {

@@ -20,7 +20,8 @@ pub fn draw(text: &Text, outcomes: &Outcomes, parts: Parts, width: u32) -> (Figu
     (Figure::column(4, blocks), sentences.collect())
 }
 
-/// Describes one run for screen readers, as "{label}: {what happened to the data}; {any other problems}."
+/// Describes one run for screen readers, as "{label}: {what happened to the data}; {any other
+/// problems}."
 fn describe_run(text: &Text, label: &str, run: &Session) -> String {
     let [data, others @ ..] =
         Part::ALL.map(|part| answer::format_table_cell(text, run.result().answer(), part));

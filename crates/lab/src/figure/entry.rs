@@ -1,26 +1,29 @@
-//! Parses and writes the `rows` and `columns` attributes of a table of outcomes. Also saves and restores the rows for the
-//! Share dialog.
+//! Parses and writes the `rows` and `columns` attributes of a table of outcomes. Also saves and
+//! restores the rows for the Share dialog.
 
 use highwater_core::scenario::{Expected, names};
 
 use crate::link::{self, Content, LinkError, View, widget};
 use crate::session::Session;
 
-/// A row or a column of a table of outcomes, written `LABEL: name=value name=value`. The label is optional.
+/// A row or a column of a table of outcomes, written `LABEL: name=value name=value`. The label is
+/// optional.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TableEntry {
     /// The heading that the author gave the row or column. May be empty.
     pub label: String,
-    /// The run's link parameters, such as `scenario=state-b acks=1`, or a whole link. Settings alone, such as `acks=1`, apply
-    /// to the figure's own run.
+    /// The run's link parameters, such as `scenario=state-b acks=1`, or a whole link. Settings
+    /// alone, such as `acks=1`, apply to the figure's own run.
     pub run: String,
 }
 
 impl TableEntry {
-    /// Parses one entry. The label ends at the last `: ` or full-width colon `：`, which Chinese keyboards type.
+    /// Parses one entry. The label ends at the last `: ` or full-width colon `：`, which Chinese
+    /// keyboards type.
     pub fn parse(written: &str) -> TableEntry {
         let after_ascii_colon = written.rfind(": ").map_or(0, |at| at + 1);
-        // Search only before `script=`, because a script's title may also contain a full-width colon.
+        // Search only before `script=`, because a script's title may also contain a full-width
+        // colon.
         let before_script = written[after_ascii_colon..].split("script=").next();
         let full_width_colon = before_script.and_then(|rest| rest.rfind('：'));
         let (label, run) = match full_width_colon.map(|at| written.split_at(after_ascii_colon + at))
@@ -42,7 +45,8 @@ impl TableEntry {
         written.map(TableEntry::parse).collect()
     }
 
-    /// Writes a `rows` or `columns` attribute. A `|` in a label would end its entry, so it becomes `¦`.
+    /// Writes a `rows` or `columns` attribute. A `|` in a label would end its entry, so it becomes
+    /// `¦`.
     pub fn format_all(entries: &[TableEntry]) -> String {
         let write = |entry: &TableEntry| match entry.label.trim() {
             "" => entry.run.clone(),
@@ -51,7 +55,8 @@ impl TableEntry {
         entries.iter().map(write).collect::<Vec<_>>().join(" | ")
     }
 
-    /// Creates an entry for a session's run A. The entry includes the scenario, so it gives the same run in any figure.
+    /// Creates an entry for a session's run A. The entry includes the scenario, so it gives the
+    /// same run in any figure.
     pub fn of_session(session: &Session) -> TableEntry {
         let mut view = link::read(&session.link(None)).view;
         // A table cannot load a recording, so use the recording's script instead.
@@ -64,8 +69,9 @@ impl TableEntry {
         }
     }
 
-    /// Replaces each link in `run` with its scenario and settings: `?scenario=state-b&at=5&v=1` becomes `scenario=state-b`.
-    /// Fails if `run` is empty, or has a word that is neither a valid link nor `name=value`.
+    /// Replaces each link in `run` with its scenario and settings: `?scenario=state-b&at=5&v=1`
+    /// becomes `scenario=state-b`. Fails if `run` is empty, or has a word that is neither a valid
+    /// link nor `name=value`.
     pub fn expand_links(self) -> Result<TableEntry, LinkError> {
         let resolve = |word: &str| match word.split_once('?') {
             // A `?` after an `=` is part of a value, and does not make the word a link.
@@ -86,26 +92,29 @@ impl TableEntry {
         Ok(TableEntry { run, ..self })
     }
 
-    /// Returns the query of a lab link, such as `?acks=1&elr=on&v=1`. Call [`TableEntry::expand_links`] first.
+    /// Returns the query of a lab link, such as `?acks=1&elr=on&v=1`. Call
+    /// [`TableEntry::expand_links`] first.
     pub(crate) fn query(&self) -> String {
         format!("?{}&v=1", self.run.replace(' ', "&"))
     }
 
-    /// Whether the entry names a scenario or script, rather than only settings. Call [`TableEntry::expand_links`] first.
+    /// Whether the entry names a scenario or script, rather than only settings. Call
+    /// [`TableEntry::expand_links`] first.
     pub fn has_own_scenario(&self) -> bool {
         // `places` also lists `script` and `recording` under the name `scenario`.
         let places = link::read(&self.query()).places;
         places.iter().any(|(name, _)| name == "scenario")
     }
 
-    /// Serializes rows for [`TableEntry::restore`]. `base` is the figure's own run, which a row uses if it names no
-    /// scenario.
+    /// Serializes rows for [`TableEntry::restore`]. `base` is the figure's own run, which a row
+    /// uses if it names no scenario.
     pub fn save(rows: &[TableEntry], base: &TableEntry) -> String {
         format!("{}\n{}", base.run, TableEntry::format_all(rows))
     }
 
-    /// Parses the output of [`TableEntry::save`]. A row such as `acks=all` depends on the figure's run, so if that run (`base`)
-    /// has changed since the save, the row gets the saved run's scenario and other settings and keeps its result.
+    /// Parses the output of [`TableEntry::save`]. A row such as `acks=all` depends on the figure's
+    /// run, so if that run (`base`) has changed since the save, the row gets the saved run's
+    /// scenario and other settings and keeps its result.
     pub fn restore(saved: &str, base: &TableEntry) -> Vec<TableEntry> {
         let (saved_base, rows) = saved.split_once('\n').unwrap_or_default();
         let setting = |word: &str| Some(names::find(word.split('=').next()?)?.name);

@@ -1,5 +1,6 @@
-//! Writes and reads the URL fragment in which a lab link carries a figure's attributes, such as `#heading=Title&answer=off`.
-//! The query cannot hold them, because the lab reports a widget's attribute there as an error.
+//! Writes and reads the URL fragment in which a lab link carries a figure's attributes, such as
+//! `#heading=Title&answer=off`. The query cannot hold them, because the lab reports a widget's
+//! attribute there as an error.
 
 use crate::link::{query, widget};
 
@@ -11,8 +12,8 @@ pub(super) fn is_of_figure(name: &str) -> bool {
     widget::NAMES.contains(&name) && !HOST_ATTRIBUTES.contains(&name)
 }
 
-/// Writes `attributes` as a fragment, including the `#`. A figure without attributes gets one at its default, so that its link
-/// differs from a link to the bare run.
+/// Writes `attributes` as a fragment, including the `#`. A figure without attributes gets one at
+/// its default, so that its link differs from a link to the bare run.
 pub fn write(attributes: &[(&str, String)]) -> String {
     if attributes.is_empty() {
         return "#answer=on".to_owned();
@@ -24,7 +25,8 @@ pub fn write(attributes: &[(&str, String)]) -> String {
     fragment.replacen('&', "#", 1)
 }
 
-/// Converts a figure's link to the query of its widget. `None` if the link's fragment has no attribute of a figure.
+/// Converts a figure's link to the query of its widget. `None` if the link's fragment has no
+/// attribute of a figure.
 pub fn widget_query(link: &str) -> Option<String> {
     // An author may copy the link from the source of a post.
     let link = link.replace("&amp;", "&");

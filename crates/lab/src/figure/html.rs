@@ -1,6 +1,8 @@
-//! Reads the attributes of a tag in a snippet. An HTML parser would not do, because a snippet may be JSX or a Hugo shortcode.
+//! Reads the attributes of a tag in a snippet. An HTML parser would not do, because a snippet may
+//! be JSX or a Hugo shortcode.
 
-/// Parses the attributes at the start of `tag`, up to its `>`. Names are in lower case, and values are unescaped.
+/// Parses the attributes at the start of `tag`, up to its `>`. Names are in lower case, and values
+/// are unescaped.
 pub fn attributes(tag: &str) -> Vec<(String, String)> {
     let ends_word = |c: char| c.is_whitespace() || c == '>';
     let mut found = Vec::new();

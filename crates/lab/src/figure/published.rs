@@ -1,4 +1,5 @@
-//! Converts a published figure, as a snippet or a widget's URL, to the link that reopens it in the lab.
+//! Converts a published figure, as a snippet or a widget's URL, to the link that reopens it in the
+//! lab.
 
 use highwater_core::scenario::names;
 
@@ -16,7 +17,8 @@ const RUN_PARAMETERS: [&str; 3] = ["scenario", "script", "recording"];
 /// The other link parameters that an element may have as attributes, apart from settings.
 const VIEW_PARAMETERS: [&str; 7] = ["view", "at", "record", "open", "lang", "lesson", "step"];
 
-/// Returns the lab link of the figure in `text`. `None` if `text` is neither a snippet nor a widget's URL.
+/// Returns the lab link of the figure in `text`. `None` if `text` is neither a snippet nor a
+/// widget's URL.
 pub fn lab_link(text: &str) -> Option<String> {
     let text = text.trim();
     let element = ELEMENTS
@@ -51,7 +53,8 @@ fn names_a_run(url: &str) -> bool {
         .any(|one| RUN_PARAMETERS.contains(&&*one.name))
 }
 
-/// Builds a widget's query as `embed.js` does: the element's attributes override the parameters of its inner link.
+/// Builds a widget's query as `embed.js` does: the element's attributes override the parameters of
+/// its inner link.
 fn element_query(element: &str) -> String {
     let link = html::values(element, "<a", "href").find(|url| names_a_run(url));
     let link = link.unwrap_or_default();
@@ -93,7 +96,8 @@ fn of_widget_url(url: &str) -> Option<String> {
     is_widget.then(|| of_widget_query(&format!("?{}", query_of(url))))
 }
 
-/// Moves the figure's attributes from a widget's query to the fragment. Only a fixed height stays: Share measures others again.
+/// Moves the figure's attributes from a widget's query to the fragment. Only a fixed height stays:
+/// Share measures others again.
 fn of_widget_query(widget_query: &str) -> String {
     let options = widget::read(widget_query);
     let is_fixed = matches!(options.height, Height::Fixed(_));

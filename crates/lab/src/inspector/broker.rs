@@ -54,7 +54,8 @@ pub fn overview_table(brokers: &[&Broker], context: &Context<'_>) -> InspectorTa
     InspectorTable::new("kafka.cluster.Partition", Key::AboutBrokers, columns, rows)
 }
 
-/// Builds a table of the last batches in a broker's log, followed by its leader epoch cache if the log `has_epochs`.
+/// Builds a table of the last batches in a broker's log, followed by its leader epoch cache if the
+/// log `has_epochs`.
 pub fn log_table(broker: &Broker, has_epochs: bool) -> InspectorTable {
     let columns = [
         ("offset", Key::MeansOffsets),

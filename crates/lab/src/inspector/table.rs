@@ -2,14 +2,17 @@
 
 use highwater_i18n::Key;
 
-/// A table that shows the simulated state of one class in Kafka's source, using Kafka's field names.
+/// A table that shows the simulated state of one class in Kafka's source, using Kafka's field
+/// names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InspectorTable {
-    /// The table's heading: the process and the Kafka class. Unique among the tables shown together.
+    /// The table's heading: the process and the Kafka class. Unique among the tables shown
+    /// together.
     pub name: String,
     /// The translation key of the sentence that describes the table, shown below its heading.
     pub description: Key,
-    /// The untranslated column headings. Some are Kafka's field names, and others are labels such as `role` or `value`.
+    /// The untranslated column headings. Some are Kafka's field names, and others are labels such
+    /// as `role` or `value`.
     pub columns: Vec<&'static str>,
     /// The cells, row by row.
     pub rows: Vec<Vec<String>>,

@@ -6,7 +6,8 @@ use highwater_core::scenario::names;
 /// The scenario that opens when a link does not name one.
 pub const SCENARIO: &str = "acknowledged-by-one";
 
-/// The default of each setting that a link can omit. `brokers` is not listed, because it is derived from `replicas`.
+/// The default of each setting that a link can omit. `brokers` is not listed, because it is derived
+/// from `replicas`.
 pub const DEFAULTS: &[(&str, &str)] = &[
     ("kafka.version", "4.4"),
     ("defaults", "lab"),
@@ -57,8 +58,8 @@ pub const DEFAULTS: &[(&str, &str)] = &[
     ("consumer.request.timeout.ms", "30000"),
 ];
 
-/// Lists the settings whose value in `model` differs from the default of link format 1, as `(name, that default, value
-/// in model)`.
+/// Lists the settings whose value in `model` differs from the default of link format 1, as
+/// `(name, that default, value in model)`.
 pub fn changed_in(model: &Settings) -> impl Iterator<Item = (&'static str, &'static str, String)> {
     let model = model.clone();
     DEFAULTS.iter().filter_map(move |(name, frozen)| {

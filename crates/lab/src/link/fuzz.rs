@@ -20,7 +20,8 @@ fn seed() -> u64 {
 }
 
 impl Mutator {
-    /// Creates a generator that mutates the texts in `seeds`, taking any inserted bytes from `alphabet`.
+    /// Creates a generator that mutates the texts in `seeds`, taking any inserted bytes from
+    /// `alphabet`.
     pub fn new(seeds: &'static [&'static str], alphabet: &'static [u8]) -> Mutator {
         Mutator {
             seeds,

@@ -1,11 +1,13 @@
-//! Parses the messages that a host page posts to a widget, such as `highwater:1?theme=dark&at=530.2`.
+//! Parses the messages that a host page posts to a widget, such as
+//! `highwater:1?theme=dark&at=530.2`.
 
 use highwater_core::scenario::names;
 
 use super::widget::THEMES;
 use super::{Playhead, query, v1};
 
-/// The prefix of every `postMessage` string that a host page sends to a widget. It includes the protocol version.
+/// The prefix of every `postMessage` string that a host page sends to a widget. It includes the
+/// protocol version.
 pub const PREFIX: &str = "highwater:1?";
 /// The maximum length of a message from the host page, in bytes.
 pub const MAX_LENGTH: usize = 1_000;
@@ -26,8 +28,8 @@ pub enum HostRequest {
     Set(&'static str, String),
 }
 
-/// Parses a message from the host page into its requests, in order. One invalid request rejects the whole message.
-/// The values of settings are not validated here.
+/// Parses a message from the host page into its requests, in order. One invalid request rejects the
+/// whole message. The values of settings are not validated here.
 pub fn read(text: &str) -> Option<Vec<HostRequest>> {
     if text.len() > MAX_LENGTH {
         return None;
@@ -84,7 +86,8 @@ impl RateLimiter {
     /// The maximum number of messages accepted in one rate-limiting window.
     pub const LIMIT: u32 = 20;
 
-    /// Counts a message and returns whether it is within the limit. `now` is a monotonic time in ms.
+    /// Counts a message and returns whether it is within the limit. `now` is a monotonic time in
+    /// ms.
     pub fn allows(&mut self, now: f64) -> bool {
         if now - self.window_start >= f64::from(RateLimiter::WINDOW_MS) {
             self.window_start = now;

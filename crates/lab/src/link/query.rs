@@ -1,5 +1,5 @@
-//! Splits a query into parameters. Repairs the damage that sharing does to a link: repeated percent-encoding, `&amp;`
-//! in place of `&`, and trailing punctuation.
+//! Splits a query into parameters. Repairs the damage that sharing does to a link: repeated
+//! percent-encoding, `&amp;` in place of `&`, and trailing punctuation.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode, utf8_percent_encode};
 
@@ -88,8 +88,9 @@ fn is_trailing_punctuation(c: char) -> bool {
     c.is_whitespace() || ")]}>.,;:'\"!?*…。，、；：！？）」』】》”’".contains(c)
 }
 
-/// Returns the value of a free-text parameter such as `caption`, or "" if it is missing. Skips the repairs that
-/// [`parameters`] makes, because prose may contain a literal `%` or end in punctuation.
+/// Returns the value of a free-text parameter such as `caption`, or "" if it is missing. Skips the
+/// repairs that [`parameters`] makes, because prose may contain a literal `%` or end in
+/// punctuation.
 pub fn plain(address: &str, name: &str) -> String {
     let query = address.split_once('?').map_or(address, |(_, query)| query);
     let mut pairs = query.split('&').filter_map(|part| part.split_once('='));
@@ -125,7 +126,8 @@ fn decode(text: &str) -> (String, bool) {
     (valid.to_owned(), valid.len() == bytes.len())
 }
 
-/// The characters to percent-encode: all but letters, digits and the punctuation that chat apps and browsers preserve.
+/// The characters to percent-encode: all but letters, digits and the punctuation that chat apps and
+/// browsers preserve.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')

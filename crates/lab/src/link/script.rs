@@ -4,7 +4,8 @@
 //! abbreviated: `at 530ms kill 1` becomes `530_kill_1`, `after 2s kill 1` becomes `-2s_kill_1`, and
 //! `then kill 1` becomes `.kill_1`.
 
-/// The characters that are escaped in a shortened script, each with its code. For example, `%` becomes `!p`.
+/// The characters that are escaped in a shortened script, each with its code. For example, `%`
+/// becomes `!p`.
 const ESCAPES: &[(char, char)] = &[
     ('_', '_'),
     ('~', '~'),
@@ -17,12 +18,13 @@ const ESCAPES: &[(char, char)] = &[
     ('\t', 't'),
     ('\r', 'r'),
 ];
-/// The prefix for a script line that happens to look like a shortened step. It stops the line from being expanded.
+/// The prefix for a script line that happens to look like a shortened step. It stops the line from
+/// being expanded.
 const VERBATIM: &str = "!v";
 /// An escape code that says that the script does not end with a line break.
 const NO_FINAL_NEWLINE: char = 'n';
-/// An escape code that expands to nothing. It is appended after final punctuation, so that the query parser does not
-/// trim that punctuation.
+/// An escape code that expands to nothing. It is appended after final punctuation, so that the
+/// query parser does not trim that punctuation.
 const TERMINATOR: char = 'e';
 
 pub fn shorten(text: &str) -> String {
@@ -134,7 +136,8 @@ fn looks_shortened(line: &str) -> bool {
     line.starts_with(|c: char| c.is_ascii_digit() || c == '-' || c == '.')
 }
 
-/// Shortens `at 530ms kill 1` to `530 kill 1`. Returns `None` if that could not be reversed exactly.
+/// Shortens `at 530ms kill 1` to `530 kill 1`. Returns `None` if that could not be reversed
+/// exactly.
 fn shorten_line(line: &str) -> Option<String> {
     if let Some(action) = line.strip_prefix("then ") {
         return Some(format!(".{action}"));

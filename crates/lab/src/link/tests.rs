@@ -350,7 +350,8 @@ fn every_setting_that_a_link_can_leave_out_is_in_the_table_and_can_be_set() {
     }
 }
 
-/// Changing a default needs a new link version. Update the hash only to add a setting whose default changes no run.
+/// Changing a default needs a new link version. Update the hash only to add a setting whose default
+/// changes no run.
 #[test]
 fn the_table_is_frozen() {
     let table: String = frozen::DEFAULTS

@@ -1,4 +1,5 @@
-//! Version 1: `?scenario=state-e&unclean.leader.election.enable=true&at=530.2&record=3&lang=ko&v=1`.
+//! Version 1:
+//! `?scenario=state-e&unclean.leader.election.enable=true&at=530.2&record=3&lang=ko&v=1`.
 //!
 //! `v` comes last, so that both truncation and appended text can be detected.
 
@@ -29,7 +30,8 @@ const NAMES: &[&str] = &[
 const CONTENT_PARAMETERS: &[&str] = &["scenario", "recording", "script"];
 /// The valid values of the `view` query parameter. The first is the default.
 const VIEWS: &[&str] = &["timelines", "messages", "story", "steps", "charts"];
-/// `open=all` makes the Messages view draw all idle polling. Other `open` values are the times of idle periods to expand.
+/// `open=all` makes the Messages view draw all idle polling. Other `open` values are the times of
+/// idle periods to expand.
 const OPEN_ALL_KEYWORD: &str = "all";
 /// The languages that the `lang` parameter accepts, alone or with subtags, as in `ko-KR`.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];
@@ -56,8 +58,8 @@ pub fn read(link: &str) -> Link {
 
     let is_versioned = read.places.iter().any(|(name, _)| name == "v");
     if matches!(read.view.content, Content::Script(_)) && !is_versioned {
-        // `v` is written last, so a link without it may have been truncated. Only links with a script are long enough
-        // for that, so other links may omit `v`.
+        // `v` is written last, so a link without it may have been truncated. Only links with a
+        // script are long enough for that, so other links may omit `v`.
         let place = link.chars().count() + 1;
         let expected = Expected::Number { min: 1, max: 1 };
         read.mistakes.push(LinkError::new("v", place, "", expected));
@@ -82,8 +84,8 @@ fn read_parameter(link: &mut Link, name: &str, parameter: &Parameter) -> Result<
     }
 }
 
-/// Returns a parameter's key in [`Link::places`]. `scenario`, `recording` and `script` share one key, because a link
-/// may have only one of them.
+/// Returns a parameter's key in [`Link::places`]. `scenario`, `recording` and `script` share one
+/// key, because a link may have only one of them.
 pub fn place_name(name: &str) -> &str {
     if CONTENT_PARAMETERS.contains(&name) {
         "scenario"
@@ -149,8 +151,8 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), Expected> {
             view.against.get_or_insert_default();
         }
         "b" => return Err(Expected::OneOf(&["a"])),
-        // `lesson` and `step` identify a lesson, so reject them here. The lab turns the error into a link to that
-        // lesson.
+        // `lesson` and `step` identify a lesson, so reject them here. The lab turns the error into
+        // a link to that lesson.
         "lesson" | "step" => return Err(Expected::OneOf(NAMES)),
         _ => {
             let (settings, name) = match name.strip_prefix("b.") {
@@ -199,8 +201,8 @@ pub fn language(tag: &str) -> Option<&str> {
     known.then_some(tag)
 }
 
-/// Parses a playhead position. `530` and `530ms` mean before the first event at 530 ms, `530.2` means after the second
-/// event at 530 ms, and `end` means the end of the run.
+/// Parses a playhead position. `530` and `530ms` mean before the first event at 530 ms, `530.2`
+/// means after the second event at 530 ms, and `end` means the end of the run.
 pub fn playhead(value: &str) -> Option<Playhead> {
     if value == "end" {
         return Some(Playhead::End);

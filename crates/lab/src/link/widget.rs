@@ -1,5 +1,5 @@
-//! Parses the query of `embed.html`, which holds a lab link's parameters and the attributes of `<highwater-lab>`. Those
-//! attributes are a public interface.
+//! Parses the query of `embed.html`, which holds a lab link's parameters and the attributes of
+//! `<highwater-lab>`. Those attributes are a public interface.
 
 mod errors;
 
@@ -24,7 +24,8 @@ const TOGGLES: &[&str] = &{
     }
     names
 };
-/// The valid values of the widget's `question` attribute, which selects the outcome that the reader predicts.
+/// The valid values of the widget's `question` attribute, which selects the outcome that the reader
+/// predicts.
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
 /// The valid values of the widget's `theme` attribute.
 pub const THEMES: &[&str] = &["auto", "light", "dark"];
@@ -35,7 +36,8 @@ pub const NAMES: &[&str] = &[
 ];
 /// The valid values of the `layout` attribute, which arranges the cluster view.
 const LAYOUTS: &[&str] = &["rows", "tree"];
-/// The values of the `load` attribute. This module only validates them; the widget's boot script applies them.
+/// The values of the `load` attribute. This module only validates them; the widget's boot script
+/// applies them.
 const LOADS: &[&str] = &["near", "touch"];
 /// The maximum length of a widget's heading, caption or question, in characters.
 pub const LONGEST: usize = 600;
@@ -43,11 +45,12 @@ pub const LONGEST: usize = 600;
 pub const MAX_RUNS: usize = 12;
 /// The minimum and maximum of the widget's `height` attribute, in px.
 pub const HEIGHT_LIMITS: (u32, u32) = (80, 4_000);
-/// The width in px below which a widget and its placeholder use the phone layout. `embed.js` and `widget.css` repeat it.
+/// The width in px below which a widget and its placeholder use the phone layout. `embed.js` and
+/// `widget.css` repeat it.
 pub const NARROW_BREAKPOINT: u32 = 660;
 
-/// The default height of a widget with one diagram, in px. `embed.js` has a copy of this and the next two constants, so
-/// that it can reserve space on the page.
+/// The default height of a widget with one diagram, in px. `embed.js` has a copy of this and the
+/// next two constants, so that it can reserve space on the page.
 const BASE_HEIGHT: u32 = 640;
 /// The extra height of a widget that asks the reader a question, in px.
 const QUESTION_HEIGHT: u32 = 160;
@@ -87,9 +90,11 @@ pub enum Height {
     Auto,
     /// A fixed height in px.
     Fixed(u32),
-    /// Two heights in px, for a wide and for a narrow page column. They apply until the reader presses "Show all".
+    /// Two heights in px, for a wide and for a narrow page column. They apply until the reader
+    /// presses "Show all".
     Fitted([u32; 2]),
-    /// The widget is as tall as its content, which is unknown until it loads. The Share dialog uses this to measure a figure.
+    /// The widget is as tall as its content, which is unknown until it loads. The Share dialog uses
+    /// this to measure a figure.
     Content,
 }
 
@@ -103,19 +108,23 @@ pub struct WidgetOptions {
     /// The simulated time at which the widget's diagrams and playback end.
     pub end: Option<Millis>,
     pub autoplay: bool,
-    /// Whether the widget's iframe has a fixed height, fits its content or is sized by the host page's CSS.
+    /// Whether the widget's iframe has a fixed height, fits its content or is sized by the host
+    /// page's CSS.
     pub height: Height,
-    /// The URL that "Open in the lab" leads to instead of this copy's lab. An empty one removes the link.
+    /// The URL that "Open in the lab" leads to instead of this copy's lab. An empty one removes the
+    /// link.
     pub lab: Option<String>,
-    /// The query parameters that are not widget options. They choose the scenario and its settings, as in a lab link.
+    /// The query parameters that are not widget options. They choose the scenario and its settings,
+    /// as in a lab link.
     pub link: String,
     /// One error for each invalid attribute of `<highwater-lab>`.
     pub mistakes: Vec<LinkError>,
 }
 
 impl WidgetOptions {
-    /// The height in px that the host page reserves before the widget loads, as `[wide column, narrow column]`. The widget
-    /// keeps this height until the reader presses "Show all". [`Height::Content`] reserves 0.
+    /// The height in px that the host page reserves before the widget loads, as
+    /// `[wide column, narrow column]`. The widget keeps this height until the reader presses "Show
+    /// all". [`Height::Content`] reserves 0.
     pub fn collapsed_heights(&self) -> [u32; 2] {
         let two_diagrams =
             self.figure.parts.has(FigurePart::Cluster) && self.figure.has_timelines_or_messages();
@@ -142,7 +151,8 @@ pub const fn control_name(toggle: Toggle) -> &'static str {
     }
 }
 
-/// Splits a bulleted caption into lines: "• a • b" gives "• a" and "• b". A caption with no leading `•` stays one line.
+/// Splits a bulleted caption into lines: "• a • b" gives "• a" and "• b". A caption with no leading
+/// `•` stays one line.
 pub fn caption_lines(caption: &str) -> Vec<String> {
     match caption.strip_prefix('•') {
         Some(items) => items
@@ -158,8 +168,8 @@ fn full_name(name: &str) -> Option<&'static str> {
     names::find(name).map(|setting| setting.name)
 }
 
-/// Parses a widget's URL query. Invalid options are reported in [`WidgetOptions::mistakes`] and ignored, except that a
-/// list keeps its valid items and overlong text is truncated.
+/// Parses a widget's URL query. Invalid options are reported in [`WidgetOptions::mistakes`] and
+/// ignored, except that a list keeps its valid items and overlong text is truncated.
 pub fn read(address: &str) -> WidgetOptions {
     let mut options = WidgetOptions::default();
     let mut link: Vec<(String, String)> = Vec::new();
@@ -239,7 +249,8 @@ fn reject_attribute(options: &mut WidgetOptions, name: &str, found: &str, expect
     };
     let instead = near.map(str::to_owned);
 
-    // Report no position in the query, because the author wrote an HTML attribute and never saw the query.
+    // Report no position in the query, because the author wrote an HTML attribute and never saw the
+    // query.
     let mistake = LinkError::new(name, 0, found, expected);
     options.mistakes.push(LinkError { instead, ..mistake });
 }
@@ -335,7 +346,8 @@ fn parse_time(options: &mut WidgetOptions, name: &str, word: &str) -> Option<Mil
     at
 }
 
-/// Parses the `show` or `hide` attribute. A word that names no [`FigurePart`] of `views` is skipped and reported in `options`.
+/// Parses the `show` or `hide` attribute. A word that names no [`FigurePart`] of `views` is skipped
+/// and reported in `options`.
 fn parse_parts(
     options: &mut WidgetOptions,
     name: &str,

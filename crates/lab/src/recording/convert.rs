@@ -9,8 +9,8 @@ use highwater_core::sim::replay::{self, Report};
 use super::format::{IndexEntry, RecordedValue, Recording, Totals};
 use super::playback::TraceScript;
 
-/// Converts a trace to a recording. Uses `replay::report` to compare the trace with the simulator, so that the lab
-/// reports the same differences as the command line and the site's evidence page.
+/// Converts a trace to a recording. Uses `replay::report` to compare the trace with the simulator,
+/// so that the lab reports the same differences as the command line and the site's evidence page.
 pub fn from_trace(trace: &Trace) -> Recording {
     let report = replay::report(trace);
     let playback = TraceScript::of(trace);
@@ -34,7 +34,8 @@ pub fn file(trace: &Trace) -> String {
     serde_json::to_string(&from_trace(trace)).expect("strings and numbers always serialize")
 }
 
-/// Builds the index of the recordings. Appends "(ELR on)" or "(ELR off)" to titles that repeat within a Kafka version.
+/// Builds the index of the recordings. Appends "(ELR on)" or "(ELR off)" to titles that repeat
+/// within a Kafka version.
 pub fn index(traces: &[Trace]) -> Vec<IndexEntry> {
     let entry = |trace: &Trace| {
         let same_title = traces
@@ -54,8 +55,9 @@ pub fn index(traces: &[Trace]) -> Vec<IndexEntry> {
     traces.iter().map(entry).collect()
 }
 
-/// Builds the table rows that compare recorded values with simulated ones. A value gets a row when it first appears,
-/// when its recorded or simulated value changes, and whenever the two differ. A step's `result` always gets a row.
+/// Builds the table rows that compare recorded values with simulated ones. A value gets a row when
+/// it first appears, when its recorded or simulated value changes, and whenever the two differ. A
+/// step's `result` always gets a row.
 fn comparison_rows(report: &Report, last_steps: &[usize]) -> Vec<RecordedValue> {
     // The report begins with the initial state, which belongs to no step.
     let steps = std::iter::once(None).chain(last_steps.iter().copied().map(Some));

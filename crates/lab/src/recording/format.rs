@@ -1,4 +1,5 @@
-//! The JSON files that the site serves. The format is internal: the build derives it from the cluster traces.
+//! The JSON files that the site serves. The format is internal: the build derives it from the
+//! cluster traces.
 
 use std::sync::Arc;
 
@@ -29,8 +30,8 @@ pub struct IndexEntry {
 pub struct RecordedValue {
     /// The index of the step in the script, or `None` for the initial state.
     pub step: Option<usize>,
-    /// The name of the value, such as `isr` or `leo/2`. Empty if the real cluster's state was not recorded for the
-    /// step.
+    /// The name of the value, such as `isr` or `leo/2`. Empty if the real cluster's state was not
+    /// recorded for the step.
     pub name: String,
     /// The recorded value and the model's, or `None` if they were not compared.
     pub values: Option<(String, String)>,
@@ -45,7 +46,8 @@ impl RecordedValue {
     }
 }
 
-/// Counts of all values in a recording, including the unchanged values that the comparison table omits.
+/// Counts of all values in a recording, including the unchanged values that the comparison table
+/// omits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Totals {
     /// The number of recorded values that were compared with the simulator's.
@@ -61,12 +63,14 @@ pub struct Totals {
 /// A script that ran on a real cluster, and the values observed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recording {
-    /// The recording's id, as used in links. Empty if the user opened the recording from a local file.
+    /// The recording's id, as used in links. Empty if the user opened the recording from a local
+    /// file.
     #[serde(skip)]
     pub id: String,
     /// The Kafka version of the cluster.
     pub kafka: String,
-    /// How many times the script ran on the real cluster. The recording keeps only the values that were equal every time.
+    /// How many times the script ran on the real cluster. The recording keeps only the values that
+    /// were equal every time.
     pub times: u64,
     /// The text of the script that replays the recording in the lab.
     pub text: Arc<str>,

@@ -14,11 +14,12 @@ pub(super) struct TraceScript {
 }
 
 impl TraceScript {
-    /// Converts a trace to a script. Tries several timings and keeps the first with the fewest differences from the
-    /// trace.
+    /// Converts a trace to a script. Tries several timings and keeps the first with the fewest
+    /// differences from the trace.
     ///
-    /// A script cannot reproduce the exact waits of `replay`, so it may need to run the periodic ISR shrink check at
-    /// other times. This affects only the run that the lab shows, not the reported comparison with the model.
+    /// A script cannot reproduce the exact waits of `replay`, so it may need to run the periodic
+    /// ISR shrink check at other times. This affects only the run that the lab shows, not the
+    /// reported comparison with the model.
     pub fn of(trace: &Trace) -> TraceScript {
         let period = trace.settings.lag_check_period().0;
         let mut best = build_script(trace, Millis(0), false);
@@ -52,8 +53,9 @@ impl TraceScript {
         best
     }
 
-    /// Breaks the tie between broker sessions that would expire in the same millisecond. Each broker in `order` gets 1 ms
-    /// more latency to the controller than the one before it, so its session expires later.
+    /// Breaks the tie between broker sessions that would expire in the same millisecond. Each
+    /// broker in `order` gets 1 ms more latency to the controller than the one before it, so its
+    /// session expires later.
     fn stagger_session_expiries(&mut self, order: &[BrokerId]) {
         let latency = self.scenario.settings.link_latency;
         let delays = order.iter().zip(0..).skip(1).map(|(broker, place)| Step {
@@ -65,8 +67,8 @@ impl TraceScript {
             },
         });
 
-        // A `then` step runs at 0 ms if it is first, but otherwise waits for the cluster to settle. Pin the first step to
-        // 0 ms, because `delays` is about to be inserted above it.
+        // A `then` step runs at 0 ms if it is first, but otherwise waits for the cluster to settle.
+        // Pin the first step to 0 ms, because `delays` is about to be inserted above it.
         if let Some(Step {
             when: when @ When::Settled,
             ..
@@ -81,7 +83,8 @@ impl TraceScript {
         }
     }
 
-    /// Counts the recorded values that differ from the run's state, sampled just before the next step begins.
+    /// Counts the recorded values that differ from the run's state, sampled just before the next
+    /// step begins.
     fn count_differences(&self, trace: &Trace) -> usize {
         let run = sim::run(&self.scenario);
         let mut known = Known::at_start(trace);
@@ -128,7 +131,8 @@ fn build_script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> Tr
         };
         previous = Some(step);
 
-        // If the trace reports a send as timed out after this step, add a script step that waits for the timeout.
+        // If the trace reports a send as timed out after this step, add a script step that waits
+        // for the timeout.
         let timed_out = step
             .observed
             .acks
@@ -177,7 +181,8 @@ mod tests {
                 }
             }
         }
-        // Its state was read after one restart had settled but before another had; a script waits for both or neither.
+        // Its state was read after one restart had settled but before another had; a script waits
+        // for both or neither.
         assert_eq!(differing, ["history-below-min-isr.kafka-0.10.2.2"]);
     }
 }

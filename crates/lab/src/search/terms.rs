@@ -19,12 +19,14 @@ pub struct Term {
 #[derive(Debug)]
 pub struct ParsedQuery {
     pub terms: Vec<Term>,
-    /// Whether every word was recognized, in full or as a prefix: true for "trunc", false for the typo "trunkate". Unknown
-    /// Chinese characters, Korean particles and single Korean syllables are ignored.
+    /// Whether every word was recognized, in full or as a prefix: true for "trunc", false for the
+    /// typo "trunkate". Unknown Chinese characters, Korean particles and single Korean syllables
+    /// are ignored.
     pub is_exact: bool,
 }
 
-/// The words that the index knows. They are used to split a query into terms, and to complete or correct its words.
+/// The words that the index knows. They are used to split a query into terms, and to complete or
+/// correct its words.
 #[derive(Debug)]
 pub struct Vocabulary {
     /// The normalized text of all documents, concatenated.
@@ -51,8 +53,8 @@ impl Vocabulary {
     pub fn parse_query(&self, query: &str) -> ParsedQuery {
         let query: String = query.chars().take(MAX_QUERY_CHARS).collect();
         let mut words = Vec::new();
-        // A chunk is a whitespace-separated piece of the query. `chunks[i]` is the range of `words` that came from the
-        // same chunk as `words[i]`.
+        // A chunk is a whitespace-separated piece of the query. `chunks[i]` is the range of `words`
+        // that came from the same chunk as `words[i]`.
         let mut chunks: Vec<Range<usize>> = Vec::new();
         for chunk in query.split_whitespace() {
             let start = words.len();
@@ -138,8 +140,9 @@ impl Vocabulary {
         may_start_word && self.text.contains(&join(&words[at..at + 2]))
     }
 
-    /// Splits a chunk of the query into words. An unknown Java name such as `NotEnoughReplicasAfterAppend` is split at
-    /// its capitals, and a known one such as `ZooKeeper` stays whole.
+    /// Splits a chunk of the query into words. An unknown Java name such as
+    /// `NotEnoughReplicasAfterAppend` is split at its capitals, and a known one such as `ZooKeeper`
+    /// stays whole.
     fn split_chunk(&self, chunk: &str) -> Vec<(WritingSystem, String)> {
         let words = split(chunk);
         let joined = join(&words);
@@ -154,8 +157,8 @@ impl Vocabulary {
         longest_prefix_word_count(text, self.synonyms.iter().flatten().chain(&self.ignored)) > 0
     }
 
-    /// Counts the leading `words` that occur together in a document, so that "min.insync.replicas" stays one term.
-    /// Stops at a Korean or Chinese word.
+    /// Counts the leading `words` that occur together in a document, so that "min.insync.replicas"
+    /// stays one term. Stops at a Korean or Chinese word.
     fn known_phrase_word_count(&self, words: &[(WritingSystem, String)]) -> usize {
         let is_latin = |(system, _): &&(WritingSystem, String)| {
             matches!(system, WritingSystem::Letters | WritingSystem::Digits)
@@ -175,7 +178,8 @@ impl Vocabulary {
         self.known_words().find(|word| word.starts_with(start))
     }
 
-    /// Returns the [`nearest`] known word that has the same first letter as `typed` and about the same length.
+    /// Returns the [`nearest`] known word that has the same first letter as `typed` and about the
+    /// same length.
     fn correct_spelling(&self, typed: &str) -> Option<&str> {
         let initial = typed.chars().next()?;
         let similar = |word: &&str| {
@@ -193,7 +197,8 @@ impl Vocabulary {
     }
 }
 
-/// Returns the number of words in the longest of `phrases` that `text` starts with, or 0 if none matches.
+/// Returns the number of words in the longest of `phrases` that `text` starts with, or 0 if none
+/// matches.
 fn longest_prefix_word_count<'a>(text: &str, phrases: impl Iterator<Item = &'a String>) -> usize {
     let prefixes = phrases.filter(|phrase| text.starts_with(phrase.as_str()));
     let lengths = prefixes.map(|phrase| phrase.split_whitespace().count());

@@ -1,4 +1,5 @@
-//! Normalizes queries and documents, so that they match whatever their case, spacing and word endings.
+//! Normalizes queries and documents, so that they match whatever their case, spacing and word
+//! endings.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WritingSystem {
@@ -19,8 +20,8 @@ impl WritingSystem {
     }
 }
 
-/// Splits text into lower-case stems and numbers. Each Korean syllable and Chinese character counts as a word, which
-/// makes a match independent of spacing and particles.
+/// Splits text into lower-case stems and numbers. Each Korean syllable and Chinese character counts
+/// as a word, which makes a match independent of spacing and particles.
 pub fn split(text: &str) -> Vec<(WritingSystem, String)> {
     let mut words: Vec<(WritingSystem, String)> = Vec::new();
     let mut previous = None;
@@ -49,7 +50,8 @@ pub fn split_camel_case(text: &str) -> Vec<(WritingSystem, String)> {
         .collect()
 }
 
-/// Joins words with a space before and after each, so that a substring search matches whole words only.
+/// Joins words with a space before and after each, so that a substring search matches whole words
+/// only.
 pub fn join(words: &[(WritingSystem, String)]) -> String {
     let spaced = words.iter().flat_map(|(_, word)| [word.as_str(), " "]);
     [" "].into_iter().chain(spaced).collect()
@@ -60,7 +62,8 @@ pub fn normalize(text: &str) -> String {
     join(&split(text))
 }
 
-/// Converts the full-width letters, digits and punctuation of Chinese and Korean input methods to ASCII.
+/// Converts the full-width letters, digits and punctuation of Chinese and Korean input methods to
+/// ASCII.
 fn to_half_width(c: char) -> char {
     match c {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c),

@@ -117,7 +117,8 @@ impl Session {
         std::iter::once(&*self.result).chain(other)
     }
 
-    /// Limits an instant to the playhead's allowed range, from [`Session::begin`] to [`Session::last`].
+    /// Limits an instant to the playhead's allowed range, from [`Session::begin`] to
+    /// [`Session::last`].
     pub(super) fn clamp_to_playback_range(&self, instant: Instant) -> Instant {
         instant.min(self.last()).max(self.begin())
     }
@@ -152,8 +153,8 @@ impl Session {
             .folds()
             .map(|pause| pause.from)
             .find(|at| range.contains(at));
-        // `range` may contain no idle period, for example if the producer retries throughout it. In that case, use the
-        // start of `range` as the identifier of the expanded period.
+        // `range` may contain no idle period, for example if the producer retries throughout it. In
+        // that case, use the start of `range` as the identifier of the expanded period.
         let start = first.unwrap_or(range.start);
 
         let others = self
@@ -198,7 +199,8 @@ impl Session {
         }
     }
 
-    /// Opens the script `text`, ends any comparison and resets the view. If `text` is invalid, the previous run A is kept.
+    /// Opens the script `text`, ends any comparison and resets the view. If `text` is invalid, the
+    /// previous run A is kept.
     pub(super) fn open(&mut self, text: Arc<str>) {
         // The caller's `begin_edit` has advanced the revision, so no earlier script has this id.
         self.script_id = self.revision();
@@ -274,8 +276,8 @@ impl Session {
         }
     }
 
-    /// Replaces run A with the run of `script`, and reruns B. A playhead that the user placed stays where it is, if that is
-    /// still within the run. One at the end moves to the new end.
+    /// Replaces run A with the run of `script`, and reruns B. A playhead that the user placed stays
+    /// where it is, if that is still within the run. One at the end moves to the new end.
     pub(super) fn run_script(&mut self, script: Script) {
         let was_at_end = self.playhead >= self.end();
         let overrides = self

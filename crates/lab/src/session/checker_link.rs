@@ -4,8 +4,8 @@ use highwater_core::scenario::Script;
 
 use crate::link::query::encode;
 
-/// Name prefixes of the settings that only tune the simulation of one script. The What if page runs its own scripts, so
-/// links to it omit these settings.
+/// Name prefixes of the settings that only tune the simulation of one script. The What if page runs
+/// its own scripts, so links to it omit these settings.
 const OMITTED_SETTING_PREFIXES: [&str; 6] = [
     "isr",
     "settle",

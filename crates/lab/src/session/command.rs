@@ -41,15 +41,18 @@ pub enum Command {
     },
     /// Changes several settings as a single undo step.
     ChangeSettings(SettingsChange),
-    /// Like [`Command::ChangeSettings`], but also writes the new values into the script's `config` steps.
+    /// Like [`Command::ChangeSettings`], but also writes the new values into the script's `config`
+    /// steps.
     ChangeSettingsAndSteps(SettingsChange),
     /// Sets the producer's settings to the defaults of a client library.
     SetClient(Client),
-    /// Replaces the script's text. While the text is invalid, the views keep showing the last valid script's run.
+    /// Replaces the script's text. While the text is invalid, the views keep showing the last valid
+    /// script's run.
     EditText(String),
     /// Opens a healthy, empty cluster.
     New,
-    /// Adds a script step after the playhead, and plays the run from there until it waits for a timeout.
+    /// Adds a script step after the playhead, and plays the run from there until it waits for a
+    /// timeout.
     Act(Action),
     /// Like [`Command::Act`], for an action on a zone, such as `kill zone:a`.
     ActOnZone(String),
@@ -68,10 +71,12 @@ pub enum Command {
     CloseB,
     /// Moves the playhead to the first point where the outcomes of runs A and B differ.
     FirstDifference,
-    /// Moves the playhead to the next difference in outcome between runs A and B, wrapping around after the last.
+    /// Moves the playhead to the next difference in outcome between runs A and B, wrapping around
+    /// after the last.
     NextDifference,
 
-    /// Starts computing the outcome matrix (the outcome of each combination of the main settings), or discards it.
+    /// Starts computing the outcome matrix (the outcome of each combination of the main settings),
+    /// or discards it.
     ShowMatrix(bool),
     /// Computes the next cell of the outcome matrix.
     MatrixStep,
@@ -89,7 +94,8 @@ pub enum Command {
     First,
     /// Moves the playhead to the end.
     Last,
-    /// Starts, pauses or resumes playback. A finished run, or one whose playhead was never moved, plays from the beginning.
+    /// Starts, pauses or resumes playback. A finished run, or one whose playhead was never moved,
+    /// plays from the beginning.
     PlayPause,
     /// Advances playback by this many milliseconds of real time.
     Tick(f64),
@@ -115,7 +121,8 @@ pub enum Command {
     ShowMessages(bool),
     /// Shows (`true`) or collapses idle polling in the Messages view.
     ShowIdle(bool),
-    /// Highlights a record: `Some(1)` selects m1. `None`, or a record that is not in run A, clears the selection.
+    /// Highlights a record: `Some(1)` selects m1. `None`, or a record that is not in run A, clears
+    /// the selection.
     Select(Option<u64>),
     /// Expands or collapses the idle period that starts at this time.
     ToggleFold(Millis),

@@ -23,7 +23,8 @@ pub struct ComparedRun {
 }
 
 impl ComparedRun {
-    /// Returns A's script with B's overrides. An override that an edit of A has made invalid is ignored.
+    /// Returns A's script with B's overrides. An override that an edit of A has made invalid is
+    /// ignored.
     pub(super) fn script_with_overrides(a: &Script, overrides: &SettingsChange) -> Script {
         overrides.clone().apply_valid(a).0
     }
@@ -53,7 +54,8 @@ impl ComparedRun {
             .collect()
     }
 
-    /// Returns the overrides for a link. Those that repeat A's value are left out, unless B would change without them.
+    /// Returns the overrides for a link. Those that repeat A's value are left out, unless B would
+    /// change without them.
     pub(super) fn shortest_overrides(&self, a: &Script) -> SettingsChange {
         let changed = self.changed_settings(a).into_iter();
         let short: SettingsChange = changed.map(|(name, _, value)| (name, value)).collect();
@@ -65,7 +67,8 @@ impl ComparedRun {
         }
     }
 
-    /// Returns the overrides with which B keeps its four toggles when A changes from `old` to `new`.
+    /// Returns the overrides with which B keeps its four toggles when A changes from `old` to
+    /// `new`.
     pub(super) fn overrides_keeping_toggles(&self, old: &Script, new: &Script) -> SettingsChange {
         let mut overrides = SettingsChange::clone(&self.overrides);
         for toggle in Toggle::ALL {

@@ -30,8 +30,9 @@ pub fn toggles_as_overrides(toggles: Toggles) -> SettingsChange {
         .collect()
 }
 
-/// Finds the event in `result` that explains a difference between runs A and B. This is usually the event at `moment`, where
-/// the difference appears. For a differing produce response, it is the event that decided it, such as a refused append.
+/// Finds the event in `result` that explains a difference between runs A and B. This is usually the
+/// event at `moment`, where the difference appears. For a differing produce response, it is the
+/// event that decided it, such as a refused append.
 pub fn reason<'a>(
     result: &'a RunResult,
     of: Subject,
@@ -66,7 +67,8 @@ fn setting_values<'a>(script: &Script, names: impl Iterator<Item = &'a str>) -> 
         .collect()
 }
 
-/// Returns the change that takes `changed` back to `original`, where `change` led from one to the other.
+/// Returns the change that takes `changed` back to `original`, where `change` led from one to the
+/// other.
 fn reverse_change(change: &SettingsChange, original: &Script, changed: &Script) -> SettingsChange {
     let mut reverse = setting_values(original, change.pairs().map(|(name, _)| name));
     // A change of `defaults` or of the replicas also replaces other values.
@@ -80,7 +82,8 @@ fn reverse_change(change: &SettingsChange, original: &Script, changed: &Script) 
 }
 
 impl Session {
-    /// Runs `script` as run B, even if its steps differ from run A's. B reverts to A's steps when either run is recomputed.
+    /// Runs `script` as run B, even if its steps differ from run A's. B reverts to A's steps when
+    /// either run is recomputed.
     pub fn run_script_as_b(&mut self, script: Script) {
         let a = &self.result;
         let b = self.cache.get_or_run(&script);
@@ -114,7 +117,8 @@ impl Session {
         Some(self.instant_of(self.compared()?.comparison.first()?))
     }
 
-    /// Returns a note for a user who changed a single [`Toggle`] in run B and got the same outcome as in the run `before`.
+    /// Returns a note for a user who changed a single [`Toggle`] in run B and got the same outcome
+    /// as in the run `before`.
     fn unchanged_run_b_remark(&self, before: &RunResult) -> Option<ChangeRemark> {
         let b = self.compared()?;
         match b.changed_settings(&before.script).as_slice() {
@@ -128,15 +132,16 @@ impl Session {
         self.runs().map(RunResult::end).max().unwrap_or_default()
     }
 
-    /// The latest allowed playhead position: the end of the longer run, limited by the visible time range and any
-    /// unanswered question.
+    /// The latest allowed playhead position: the end of the longer run, limited by the visible time
+    /// range and any unanswered question.
     pub(super) fn last(&self) -> Instant {
         let to = self.window.to.map(Instant::end_of);
         let limits = [to, self.until()].into_iter().flatten();
         limits.fold(self.end(), Instant::min)
     }
 
-    /// Rebuilds the playback slider's time scale, after a run has changed or an idle period was expanded.
+    /// Rebuilds the playback slider's time scale, after a run has changed or an idle period was
+    /// expanded.
     pub(super) fn rebuild_clock(&mut self) {
         let runs: Vec<_> = self.runs().map(|result| &result.run).collect();
         self.clock = Arc::new(Clock::new(&runs, &self.unfolded));

@@ -12,8 +12,8 @@ use super::state::Session;
 
 const MAX_SENTENCES_PER_RUN: usize = 6;
 
-/// Returns a sentence for each event drawn on the timelines in the millisecond `at`, up to a limit per run. `timelines` must
-/// hold run A's timeline, then run B's if there is one.
+/// Returns a sentence for each event drawn on the timelines in the millisecond `at`, up to a limit
+/// per run. `timelines` must hold run A's timeline, then run B's if there is one.
 pub fn explain_events_at(
     text: &Text,
     session: &Session,
@@ -30,7 +30,8 @@ pub fn explain_events_at(
                 .is_some_and(|event| matches!(event.kind, EventKind::Step { .. }))
         };
 
-        // A script step alone does not say what it caused, so add the significant events that the timeline does not draw.
+        // A script step alone does not say what it caused, so add the significant events that the
+        // timeline does not draw.
         if ids.iter().all(is_step) {
             let moments = result.moments.iter().filter(|(instant, _)| {
                 instant.at == at && session.until().is_none_or(|until| *instant <= until)
@@ -55,10 +56,12 @@ pub fn explain_events_at(
     sentences
 }
 
-/// The screen reader text describes this many records individually, and gives only a count of the rest.
+/// The screen reader text describes this many records individually, and gives only a count of the
+/// rest.
 const MAX_DESCRIBED_RECORDS: usize = 12;
 
-/// Describes run A for screen readers: `intro`, the outcomes of the first records, and the final partition state.
+/// Describes run A for screen readers: `intro`, the outcomes of the first records, and the final
+/// partition state.
 pub fn describe_for_screen_reader(text: &Text, session: &Session, intro: String) -> String {
     let result = session.result();
     let mut out = vec![intro];

@@ -41,7 +41,8 @@ impl Session {
 
         self.begin_edit();
         if !self.errors.is_empty() {
-            // The script is invalid, so apply the change both to its text and to the last valid scenario.
+            // The script is invalid, so apply the change both to its text and to the last valid
+            // scenario.
             self.parse_and_load_script(lines::with_settings(&self.text, change).into());
             if !self.errors.is_empty() {
                 self.run_script(script);
@@ -53,7 +54,8 @@ impl Session {
             Some(entry) => entry.script(&script),
             None => rewrite::with_settings(&self.text, &script),
         });
-        // The new settings can make steps invalid, for example by removing a broker that they mention.
+        // The new settings can make steps invalid, for example by removing a broker that they
+        // mention.
         let Ok(script) = Script::parse(&text) else {
             self.parse_and_load_script(text);
             return self.run_valid_lines();
@@ -83,15 +85,16 @@ impl Session {
         );
     }
 
-    /// Runs a script whose settings have changed, and sets or clears [`Session::remark`], which explains the effect.
-    /// `toggle` is the changed setting, if it is a [`Toggle`].
+    /// Runs a script whose settings have changed, and sets or clears [`Session::remark`], which
+    /// explains the effect. `toggle` is the changed setting, if it is a [`Toggle`].
     fn load_changed_settings(&mut self, script: Script, text: Arc<str>, toggle: Option<Toggle>) {
         let before = self.result.clone();
         let playhead = self.playhead;
         self.load_script(script, text);
         self.move_to_matching_scene(&before, playhead);
 
-        // `ChangeRemark::Prevented` refers to the previous run, so skip it while the user is comparing A with B.
+        // `ChangeRemark::Prevented` refers to the previous run, so skip it while the user is
+        // comparing A with B.
         let prevented = if self.compared.is_none() {
             prevention_remark(&before, &self.result)
         } else {
@@ -100,8 +103,9 @@ impl Session {
         self.remark = prevented.or_else(|| same_outcome_remark(toggle?, &before, &self.result));
     }
 
-    /// Keeps the user's place after a rerun has shifted the timing: a playhead that the user left in, say, the scene of a
-    /// crash stays in that scene. `playhead` is the position in the old run, `before`.
+    /// Keeps the user's place after a rerun has shifted the timing: a playhead that the user left
+    /// in, say, the scene of a crash stays in that scene. `playhead` is the position in the old
+    /// run, `before`.
     fn move_to_matching_scene(&mut self, before: &RunResult, playhead: Instant) {
         if self.player.playing || !self.player.positioned || !self.moves_by_scene() {
             return;

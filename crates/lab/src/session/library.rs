@@ -6,7 +6,8 @@ use highwater_summary::trial::SettingsChange;
 
 use super::editing::{lines, rewrite};
 
-/// The script titles in earlier Highwater releases, by scenario id. Saved scripts and links still contain them.
+/// The script titles in earlier Highwater releases, by scenario id. Saved scripts and links still
+/// contain them.
 const FORMER_TITLES: [(&str, &str); 8] = [
     ("hw-6-4-5", "LEO 6, 4 and 5"),
     ("state-a", "State A: three in the ISR"),
@@ -50,14 +51,16 @@ impl LibraryEntry {
         self.title() == title || self.former_title() == Some(title)
     }
 
-    /// Returns the script with the settings of `wanted`. Lines that mention a broker missing from them are removed.
+    /// Returns the script with the settings of `wanted`. Lines that mention a broker missing from
+    /// them are removed.
     pub fn script(&self, wanted: &Script) -> String {
         lines::without_invalid(rewrite::with_settings(self.text, wanted))
     }
 }
 
-/// Completes a change to `script`, which is a built-in scenario, so that published links keep their results. Such a
-/// scenario keeps its producer on an older release, and other replicas replace its brokers.
+/// Completes a change to `script`, which is a built-in scenario, so that published links keep their
+/// results. Such a scenario keeps its producer on an older release, and other replicas replace its
+/// brokers.
 pub(super) fn with_kept_values(script: &Script, change: &SettingsChange) -> SettingsChange {
     let mut completed = change.clone();
     if change.get("kafka.version").is_none() && change.get("replicas").is_none() {

@@ -1,4 +1,5 @@
-//! Converts between sessions and links, validating a link against the library, the settings and the run.
+//! Converts between sessions and links, validating a link against the library, the settings and the
+//! run.
 //!
 //! A variable named `read` is a parsed [`Link`]. Each step that applies a part of it adds its
 //! errors to `read.mistakes`.
@@ -43,13 +44,14 @@ impl Session {
         self.opened.as_deref()
     }
 
-    /// The id of the recording that the opened link needs. The caller fetches it and applies `Command::LoadTrace`.
+    /// The id of the recording that the opened link needs. The caller fetches it and applies
+    /// `Command::LoadTrace`.
     pub fn wanted_recording(&self) -> Option<&str> {
         self.opened()?.wanted.as_deref()
     }
 
-    /// Returns the URL query that reopens the current script and view. With no `language`, it opens in the reader's
-    /// language.
+    /// Returns the URL query that reopens the current script and view. With no `language`, it opens
+    /// in the reader's language.
     pub fn link(&self, language: Option<&str>) -> String {
         let mut view = self.encode_script_for_link();
         if self.playhead != self.default_playhead() {
@@ -59,7 +61,8 @@ impl Session {
             view.record = Some(self.selected);
         }
 
-        // List only the expanded idle periods that still exist, because an edit may have removed some.
+        // List only the expanded idle periods that still exist, because an edit may have removed
+        // some.
         let open = self
             .clock
             .folds()
@@ -68,7 +71,8 @@ impl Session {
         view.messages = self.messages;
         view.idle = self.idle;
 
-        // A link with a playhead or an expanded idle period opens in the Steps view by default, so write `view=story`.
+        // A link with a playhead or an expanded idle period opens in the Steps view by default, so
+        // write `view=story`.
         let points_inside = view.playhead.is_some() || !view.open.is_empty();
         view.timeline_view = if points_inside && views::timeline_view(self) == TimelineView::Story {
             Some(TimelineView::Story)
@@ -91,8 +95,8 @@ impl Session {
         }
     }
 
-    /// Returns a copy of this session that takes its view, comparison, playhead and selection from `link`. The link's
-    /// scenario and its settings for run A are ignored.
+    /// Returns a copy of this session that takes its view, comparison, playhead and selection from
+    /// `link`. The link's scenario and its settings for run A are ignored.
     pub fn with_link_view(&self, link: &str) -> Session {
         let mut session = self.clone();
         session.opened = None;
@@ -100,8 +104,9 @@ impl Session {
         session
     }
 
-    /// Encodes the open script as a link's `content` and `settings`. To keep the link short, it prefers the id of a recording
-    /// or built-in scenario, and includes the script's text only if no id reproduces it exactly.
+    /// Encodes the open script as a link's `content` and `settings`. To keep the link short, it
+    /// prefers the id of a recording or built-in scenario, and includes the script's text only if
+    /// no id reproduces it exactly.
     fn encode_script_for_link(&self) -> View {
         let library = match &self.origin {
             // A recording from the user's own file has no id to link to.
@@ -181,7 +186,8 @@ impl Session {
         }
     }
 
-    /// Stores the link's errors, and clears [`Session::wanted_recording`] so that the recording is not fetched again.
+    /// Stores the link's errors, and clears [`Session::wanted_recording`] so that the recording is
+    /// not fetched again.
     fn finish_recording_link(&mut self, opened: &Opened, read: Link) {
         self.opened = Some(Arc::new(Opened {
             original: opened.original.clone(),
@@ -190,7 +196,8 @@ impl Session {
         }));
     }
 
-    /// Records an error that the link names an unknown recording, and suggests the most similar id in `known`.
+    /// Records an error that the link names an unknown recording, and suggests the most similar id
+    /// in `known`.
     pub fn reject_unknown_recording(&mut self, known: &[&str]) {
         let Some(opened) = self.opened.take() else {
             return;
@@ -236,13 +243,15 @@ impl Session {
         }
     }
 
-    /// Runs the script without its invalid lines, falling back to an empty script. The editor's text is unchanged.
+    /// Runs the script without its invalid lines, falling back to an empty script. The editor's
+    /// text is unchanged.
     pub(super) fn run_valid_lines(&mut self) {
         let valid = lines::without_invalid(self.text.to_string());
         self.run_script(Script::parse(&valid).unwrap_or_default());
     }
 
-    /// Starts the A/B comparison that the link specifies. Ends any comparison if the link specifies none.
+    /// Starts the A/B comparison that the link specifies. Ends any comparison if the link specifies
+    /// none.
     fn open_compared(&mut self, read: &mut Link) {
         let Some(mut settings) = read.view.against.take() else {
             if self.compared().is_some() {
@@ -301,15 +310,16 @@ impl Session {
         }
     }
 
-    /// Switches from Story to Steps, which can show a single instant inside a scene. An explicitly chosen view is kept.
+    /// Switches from Story to Steps, which can show a single instant inside a scene. An explicitly
+    /// chosen view is kept.
     pub fn prefer_steps_view(&mut self) {
         if self.timeline_view.is_none() && views::timeline_view(self) == TimelineView::Story {
             self.timeline_view = Some(TimelineView::Steps);
         }
     }
 
-    /// Unfolds the idle periods that the URL's `open` parameter names. Any time within a period selects it, so that a
-    /// shared URL survives small shifts in the model's timing.
+    /// Unfolds the idle periods that the URL's `open` parameter names. Any time within a period
+    /// selects it, so that a shared URL survives small shifts in the model's timing.
     fn expand_idle_periods(&mut self, read: &mut Link) {
         let mut open = Set::new();
         for at in core::mem::take(&mut read.view.open) {

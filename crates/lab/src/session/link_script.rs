@@ -18,8 +18,8 @@ pub(super) fn library_entry_of(content: &Content) -> Option<&'static LibraryEntr
     }
 }
 
-/// Returns the script that a link opens, with the link's settings applied. Invalid settings are reported and removed from
-/// `read`. An unknown scenario is reported and replaced by the default.
+/// Returns the script that a link opens, with the link's settings applied. Invalid settings are
+/// reported and removed from `read`. An unknown scenario is reported and replaced by the default.
 pub(super) fn resolve_script(read: &mut Link) -> String {
     let (mut text, entry) = match read.view.content.clone() {
         Content::Script(text) => (text, None),
@@ -39,7 +39,8 @@ pub(super) fn resolve_script(read: &mut Link) -> String {
         return text;
     }
 
-    // The script may be invalid without the link's settings, for example if a step names a broker that they add.
+    // The script may be invalid without the link's settings, for example if a step names a broker
+    // that they add.
     let original = Script::parse(&text).ok();
     let base = original.clone().unwrap_or_default();
     let (wanted, invalid) = read.view.settings.apply_valid(&base);
@@ -68,8 +69,8 @@ fn find_or_report(read: &mut Link, id: &str) -> &'static LibraryEntry {
     })
 }
 
-/// Returns the settings that `text` leaves unset and whose default has changed since link format 1. A link must include
-/// them, or it would open with the old defaults.
+/// Returns the settings that `text` leaves unset and whose default has changed since link format 1.
+/// A link must include them, or it would open with the old defaults.
 pub(super) fn changed_defaults(text: &str) -> SettingsChange {
     frozen::changed_in(&Settings::default())
         .filter(|(name, ..)| !lines::has_setting(text, name))
@@ -77,7 +78,8 @@ pub(super) fn changed_defaults(text: &str) -> SettingsChange {
         .collect()
 }
 
-/// Returns the settings that a link to `entry` must include to give the values and the named settings of `wanted`.
+/// Returns the settings that a link to `entry` must include to give the values and the named
+/// settings of `wanted`.
 pub(super) fn required_overrides(entry: &LibraryEntry, wanted: &Script) -> SettingsChange {
     let mut change = changed_defaults(entry.text);
     let original = Script::parse(entry.text).unwrap_or_default();

@@ -1,5 +1,5 @@
-//! The outcome matrix: a script's outcome under every combination of the four main settings (the toggles). Each
-//! combination is one cell, and cells are computed one at a time.
+//! The outcome matrix: a script's outcome under every combination of the four main settings (the
+//! toggles). Each combination is one cell, and cells are computed one at a time.
 
 use highwater_core::scenario::{Scenario, Script};
 use highwater_core::sim::matrix::{Toggles, combinations};
@@ -16,7 +16,8 @@ pub struct Matrix {
     script: Script,
     /// Every combination of the four main settings, in table order.
     pub all: Vec<Toggles>,
-    /// The outcomes computed so far, in the order of `all`. `None` where the script is invalid with those settings.
+    /// The outcomes computed so far, in the order of `all`. `None` where the script is invalid with
+    /// those settings.
     pub done: Vec<Option<Answer>>,
 }
 
@@ -43,15 +44,16 @@ impl Matrix {
         }
     }
 
-    /// The script's outcome with `toggles`. `None` if it is not computed yet, or the script is invalid with those settings.
+    /// The script's outcome with `toggles`. `None` if it is not computed yet, or the script is
+    /// invalid with those settings.
     pub fn answer(&self, toggles: Toggles) -> Option<&Answer> {
         self.done
             .get(self.all.iter().position(|other| *other == toggles)?)?
             .as_ref()
     }
 
-    /// Discards the computed cells if an edit has made them stale. Changing only the [`Toggles`] normally keeps the cells,
-    /// because each cell overrides those settings.
+    /// Discards the computed cells if an edit has made them stale. Changing only the [`Toggles`]
+    /// normally keeps the cells, because each cell overrides those settings.
     pub fn reset_if_script_changed(&mut self, script: &Script) {
         let now = Matrix::new(script);
         if now.all != self.all
@@ -71,12 +73,14 @@ impl Matrix {
     }
 }
 
-/// A run's [`Answer`] (what happened to data, copies, writes and reads), shortened for a cell of the outcome matrix.
+/// A run's [`Answer`] (what happened to data, copies, writes and reads), shortened for a cell of
+/// the outcome matrix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MatrixCell {
     /// The cell's main text: whether data was lost.
     pub data: String,
-    /// A line for each of copies, writes and reads whose severity is [`Severity::Warning`] or worse.
+    /// A line for each of copies, writes and reads whose severity is [`Severity::Warning`] or
+    /// worse.
     pub warnings: Vec<String>,
     /// The colour of `data`. It matches the Data tile in the run's summary.
     pub tone: CellTone,

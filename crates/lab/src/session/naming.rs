@@ -9,7 +9,8 @@ use highwater_i18n::{Text, say};
 use super::library;
 use super::state::{Origin, Session};
 
-/// Finds the built-in scenario with the same title, initial state and steps as the open one. Its settings may differ.
+/// Finds the built-in scenario with the same title, initial state and steps as the open one. Its
+/// settings may differ.
 pub fn library_entry(session: &Session) -> Option<&'static library::LibraryEntry> {
     let scenario = session.scenario();
     let entry = library::entries().find(|entry| entry.has_title(&scenario.title))?;
@@ -40,7 +41,8 @@ fn has_original_steps(entry: &'static library::LibraryEntry, scenario: &Scenario
     })
 }
 
-/// Whether lines were removed from the open built-in scenario because they mention brokers that the cluster lacks.
+/// Whether lines were removed from the open built-in scenario because they mention brokers that the
+/// cluster lacks.
 pub fn is_shortened(session: &Session) -> bool {
     library_entry(session).is_some_and(|entry| !has_original_steps(entry, session.scenario()))
 }
@@ -49,7 +51,8 @@ fn has_same_steps(script: &str, scenario: &Scenario) -> bool {
     parse(script).is_ok_and(|other| other.steps == scenario.steps && other.start == scenario.start)
 }
 
-/// Returns the original script of the recording or built-in scenario that has the same title as the open scenario.
+/// Returns the original script of the recording or built-in scenario that has the same title as the
+/// open scenario.
 pub(super) fn script_with_same_title(session: &Session) -> Option<&str> {
     let title = &session.scenario().title;
     match session.origin() {
@@ -64,8 +67,8 @@ pub(super) fn script_with_same_title(session: &Session) -> Option<&str> {
     }
 }
 
-/// The display name of the open scenario. A built-in scenario or recording counts as untitled once its steps are
-/// edited.
+/// The display name of the open scenario. A built-in scenario or recording counts as untitled once
+/// its steps are edited.
 pub fn name(text: &Text, session: &Session) -> String {
     let scenario = session.scenario();
     if let Some(entry) = library_entry(session) {
@@ -94,7 +97,8 @@ pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
     format!("{stem}.{extension}")
 }
 
-/// Returns the name of the Kafka release in `settings`, such as "Kafka 0.10", or `None` if it is the default.
+/// Returns the name of the Kafka release in `settings`, such as "Kafka 0.10", or `None` if it is
+/// the default.
 pub fn non_default_release_name(settings: &Settings) -> Option<String> {
     if settings.release() == Settings::default().release() {
         return None;

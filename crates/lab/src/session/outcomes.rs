@@ -1,4 +1,5 @@
-//! Simulates the runs that a widget's `rows` and `columns` attributes define, for a table that compares their outcomes.
+//! Simulates the runs that a widget's `rows` and `columns` attributes define, for a table that
+//! compares their outcomes.
 
 mod table;
 #[cfg(test)]
@@ -21,14 +22,17 @@ const MAX_COLUMNS: usize = 3;
 /// The simulated runs of a table of outcomes, with the rows and columns that define them.
 #[derive(Clone, Debug)]
 pub struct Outcomes {
-    /// A session for each run, row by row. Each has the default view, with no time range or comparison.
+    /// A session for each run, row by row. Each has the default view, with no time range or
+    /// comparison.
     pub runs: Vec<Session>,
     rows: Vec<RowOrColumn>,
-    /// The columns of a grid, in which every row is run once for each column. Empty if each row is a single run.
+    /// The columns of a grid, in which every row is run once for each column. Empty if each row is
+    /// a single run.
     columns: Vec<RowOrColumn>,
 }
 
-/// A row or a column of the table. Each is a variation of the widget's run, with other settings or another scenario.
+/// A row or a column of the table. Each is a variation of the widget's run, with other settings or
+/// another scenario.
 #[derive(Clone, Debug)]
 struct RowOrColumn {
     /// The name of the row or column in error messages, such as `rows[2]`.
@@ -42,8 +46,8 @@ struct RowOrColumn {
 }
 
 impl Outcomes {
-    /// Simulates the runs of a widget's table. Rows and columns that are invalid or over the limit are skipped and reported
-    /// in `options.mistakes`. Returns `None` if no row is valid.
+    /// Simulates the runs of a widget's table. Rows and columns that are invalid or over the limit
+    /// are skipped and reported in `options.mistakes`. Returns `None` if no row is valid.
     pub fn new(base: &Session, options: &mut WidgetOptions) -> Option<Outcomes> {
         let mistakes = &mut options.mistakes;
         let columns = run_rows_or_columns(
@@ -67,7 +71,8 @@ impl Outcomes {
                 false
             }
         });
-        // If the rows and a column both set `acks`, for example, every row has the same error. Report it only once.
+        // If the rows and a column both set `acks`, for example, every row has the same error.
+        // Report it only once.
         mistakes.dedup_by(|a, b| {
             a.expected == Expected::Once && (&a.expected, &a.found) == (&b.expected, &b.found)
         });
@@ -90,8 +95,8 @@ impl Outcomes {
         self.runs.iter().map(|run| &*run.scenario)
     }
 
-    /// The session that the table's link opens in the lab: `base`, the widget's own run, unless the table neither varies nor
-    /// lists it. The first run then stands in for it.
+    /// The session that the table's link opens in the lab: `base`, the widget's own run, unless the
+    /// table neither varies nor lists it. The first run then stands in for it.
     pub fn linked_session<'a>(&'a self, base: &'a Session) -> &'a Session {
         let varies = |entries: &[RowOrColumn]| entries.iter().any(|one| !one.has_own_scenario);
         let is_varied = varies(&self.rows) && (self.columns.is_empty() || varies(&self.columns));
@@ -120,8 +125,8 @@ impl Outcomes {
     }
 }
 
-/// Validates a table row that the user typed, by running it. Returns the parsed row, with any pasted link converted to
-/// parameters, and its label. `place` is the row's name in error messages.
+/// Validates a table row that the user typed, by running it. Returns the parsed row, with any
+/// pasted link converted to parameters, and its label. `place` is the row's name in error messages.
 pub fn validate_table_row(
     text: &Text,
     base: &Session,
@@ -134,7 +139,8 @@ pub fn validate_table_row(
     Ok((row.entry, label))
 }
 
-/// Parses and runs up to `max` rows or columns from the value of an attribute. Errors are added to `mistakes`.
+/// Parses and runs up to `max` rows or columns from the value of an attribute. Errors are added to
+/// `mistakes`.
 fn run_rows_or_columns(
     base: &Session,
     attribute: &str,
@@ -182,8 +188,9 @@ fn run_row(row: &RowOrColumn, columns: &[RowOrColumn]) -> Result<Vec<Session>, L
         .collect()
 }
 
-/// Runs a grid cell with the combined settings of its row and column. The row and the column must not both choose the
-/// scenario or the same setting: with `acks=1` in one and `acks=all` in the other, one heading would be wrong.
+/// Runs a grid cell with the combined settings of its row and column. The row and the column must
+/// not both choose the scenario or the same setting: with `acks=1` in one and `acks=all` in the
+/// other, one heading would be wrong.
 fn run_grid_cell(row: &RowOrColumn, column: &RowOrColumn) -> Result<Session, LinkError> {
     // Start from the one that chooses the scenario, and add the other's settings.
     let (base, added) = if column.has_own_scenario {
@@ -241,7 +248,8 @@ impl RowOrColumn {
         })
     }
 
-    /// Returns the author's label, or else a label made of the scenario's name and the changed settings.
+    /// Returns the author's label, or else a label made of the scenario's name and the changed
+    /// settings.
     fn label(&self, text: &Text) -> String {
         if !self.entry.label.is_empty() {
             return self.entry.label.clone();
@@ -293,7 +301,8 @@ fn with_settings(base: &Session, change: &SettingsChange) -> Result<Session, Lin
             instead: error.instead,
             ..LinkError::new(&name, 0, &value, error.expected)
         }),
-        // A setting can remove a broker that a step names. A run without that step would not match its heading.
+        // A setting can remove a broker that a step names. A run without that step would not match
+        // its heading.
         _ if base.errors.is_empty() => reject_invalid_script(session),
         _ => Ok(session),
     }

@@ -25,12 +25,14 @@ use super::run_result::RunResult;
 use super::state::Session;
 use super::views;
 
-/// The extra time that playback waits before skipping a long idle period, in real ms. It lets the user act before a
-/// simulated timeout fires.
+/// The extra time that playback waits before skipping a long idle period, in real ms. It lets the
+/// user act before a simulated timeout fires.
 const PAUSE_BEFORE_IDLE_SKIP_MS: f64 = 1_000.0;
-/// The target real time in ms for playing a whole scene at normal speed. It is divided evenly among the scene's frames.
+/// The target real time in ms for playing a whole scene at normal speed. It is divided evenly among
+/// the scene's frames.
 const MAX_SCENE_MS: f64 = 1_700.0;
-/// Caps each frame's part of [`MAX_SCENE_MS`], so that a scene with few frames ends sooner instead of playing slowly.
+/// Caps each frame's part of [`MAX_SCENE_MS`], so that a scene with few frames ends sooner instead
+/// of playing slowly.
 const MAX_SCENE_FRAME_MS: f64 = 400.0;
 /// The real time in ms for which the end of a scene stays on screen, at normal speed.
 const SCENE_END_PAUSE_MS: f64 = 1_200.0;
@@ -38,22 +40,25 @@ const SCENE_END_PAUSE_MS: f64 = 1_200.0;
 /// The content of the caption that playback shows at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Caption {
-    /// `(scene index, whether the scene has ended)` at the playhead, for run A and run B. An entry is `None` if its run does
-    /// not exist or has not reached its first scene.
+    /// `(scene index, whether the scene has ended)` at the playhead, for run A and run B. An entry
+    /// is `None` if its run does not exist or has not reached its first scene.
     Scenes([Option<(usize, bool)>; 2]),
     /// A caption for one event, when playback moves by [playback step](steps) instead of by scene.
     Event {
-        /// The event to describe in run A and in run B. If their times differ, only the later one is set.
+        /// The event to describe in run A and in run B. If their times differ, only the later one
+        /// is set.
         events: [Option<EventId>; 2],
         /// Whether to add the event's explanation. While playback runs, only a [`Weight::Major`]
         /// step gets one.
         explained: bool,
-        /// The simulated idle time that playback skipped to reach this event. Set only for a gap of [`LONG_PAUSE`] or more.
+        /// The simulated idle time that playback skipped to reach this event. Set only for a gap of
+        /// [`LONG_PAUSE`] or more.
         skipped: Option<Millis>,
     },
 }
 
-/// Whether the playhead has reached the end of the last scene. Views use it to hide or label the run's outcome.
+/// Whether the playhead has reached the end of the last scene. Views use it to hide or label the
+/// run's outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
     /// Playback is running and has not reached the end of the last scene.
@@ -95,12 +100,14 @@ impl Session {
         }
     }
 
-    /// Whether the playhead was placed by the user, a link or playback, instead of being left at its default.
+    /// Whether the playhead was placed by the user, a link or playback, instead of being left at
+    /// its default.
     pub fn is_playhead_placed(&self) -> bool {
         self.player.positioned
     }
 
-    /// The animation's progress from the playhead to the next frame. `None` unless playback is running or paused.
+    /// The animation's progress from the playhead to the next frame. `None` unless playback is
+    /// running or paused.
     pub fn motion(&self) -> Option<Motion> {
         Some(Motion {
             fraction: self.player.progress?,
@@ -108,7 +115,8 @@ impl Session {
         })
     }
 
-    /// True during playback, even if paused, and while the user is partway through stepping from event to event.
+    /// True during playback, even if paused, and while the user is partway through stepping from
+    /// event to event.
     pub fn shows_messages_in_transit(&self) -> bool {
         self.player.progress.is_some() || !(self.moves_by_scene() || self.is_finished())
     }
@@ -289,8 +297,9 @@ impl Session {
         }
     }
 
-    /// Advances playback by `elapsed` ms of real time. Stops at the Next button's target, so that a large `elapsed` cannot
-    /// skip a caption. That limit is lifted once [`Session::speed_up_to_fit`] has sped playback up.
+    /// Advances playback by `elapsed` ms of real time. Stops at the Next button's target, so that a
+    /// large `elapsed` cannot skip a caption. That limit is lifted once
+    /// [`Session::speed_up_to_fit`] has sped playback up.
     pub(super) fn advance(&mut self, elapsed: f64) {
         if !elapsed.is_finite() {
             return;
@@ -331,7 +340,8 @@ impl Session {
         total / self.player.speed
     }
 
-    /// Plays from the playhead to `to` in a real time within `limits`, slowdowns included. Returns that time in ms.
+    /// Plays from the playhead to `to` in a real time within `limits`, slowdowns included. Returns
+    /// that time in ms.
     pub fn play_within(&mut self, to: Instant, limits: RangeInclusive<f64>) -> f64 {
         self.play(None, Some(to));
         self.speed_up_to_fit(*limits.end());
@@ -341,7 +351,8 @@ impl Session {
         duration
     }
 
-    /// Speeds the current playback up, if necessary, so that [`Session::remaining_playback_ms`] is at most `limit`.
+    /// Speeds the current playback up, if necessary, so that [`Session::remaining_playback_ms`] is
+    /// at most `limit`.
     pub fn speed_up_to_fit(&mut self, limit: f64) {
         self.player.speedup *= (self.remaining_playback_ms() / limit).max(1.0);
     }
@@ -371,14 +382,16 @@ impl Session {
         self.base_frame_ms().max(self.min_frame_ms())
     }
 
-    /// The current frame's minimum real duration in ms, which [slows playback](pace) at events such as leader changes.
+    /// The current frame's minimum real duration in ms, which [slows playback](pace) at events such
+    /// as leader changes.
     pub(super) fn min_frame_ms(&self) -> f64 {
         let (from, to) = (self.playhead.at, self.next_frame().at);
         let times = self.runs().map(|run| run.pace.min_playback_ms(from, to));
         times.fold(0.0, f64::max)
     }
 
-    /// The current frame's real duration in ms, before the user's speed setting and [`Session::min_frame_ms`] apply.
+    /// The current frame's real duration in ms, before the user's speed setting and
+    /// [`Session::min_frame_ms`] apply.
     fn base_frame_ms(&self) -> f64 {
         let time = if self.moves_by_scene() {
             self.scene_frame_ms()

@@ -1,5 +1,5 @@
-//! Caches recent runs, so that an undo needs no new simulation. The cache also helps A/B comparisons: if run B overrides
-//! `acks`, changing run A's `acks` reuses run B.
+//! Caches recent runs, so that an undo needs no new simulation. The cache also helps A/B
+//! comparisons: if run B overrides `acks`, changing run A's `acks` reuses run B.
 
 use std::sync::Arc;
 

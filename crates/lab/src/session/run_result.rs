@@ -20,7 +20,8 @@ use super::playback::moments::Moments;
 use super::playback::pace::PlaybackSlowdowns;
 use super::playback::steps::PlaybackSteps;
 
-/// The most cells that a log shows when it has half of the view's width, as in a comparison or the tree layout.
+/// The most cells that a log shows when it has half of the view's width, as in a comparison or the
+/// tree layout.
 const HALF_WIDTH_LOG_CELLS: u64 = 5;
 
 /// A simulated run, with its verdict and the data needed to play it back.
@@ -42,7 +43,8 @@ pub struct RunResult {
     pub scenes: Scenes,
     /// The instants at which playback stops to show a caption.
     pub playback_steps: PlaybackSteps,
-    /// The broker stops, leader changes, ISR shrinks, truncations and waits for timeouts, which playback shows slowly.
+    /// The broker stops, leader changes, ISR shrinks, truncations and waits for timeouts, which
+    /// playback shows slowly.
     pub pace: PlaybackSlowdowns,
     /// The simulated start time of each step. It is estimated for a step that never ran.
     pub times: Vec<Millis>,
@@ -79,7 +81,8 @@ impl RunResult {
         })
     }
 
-    /// The run's outcome as the application sees it, such as lost records and outages of writes and reads.
+    /// The run's outcome as the application sees it, such as lost records and outages of writes and
+    /// reads.
     pub fn answer(&self) -> &Answer {
         &self.summary.answer
     }
@@ -142,8 +145,9 @@ impl RunResult {
         self.event(self.moments.at(instant)?.1)
     }
 
-    /// The moment that the script's author marked with a `check` step: just after the last significant event before that step.
-    /// `None` if there is no such event, or if the script has several `check` steps.
+    /// The moment that the script's author marked with a `check` step: just after the last
+    /// significant event before that step. `None` if there is no such event, or if the script has
+    /// several `check` steps.
     pub fn marked_instant(&self) -> Option<Instant> {
         let steps = self.run.scenario.steps.iter().zip(&self.run.steps);
         let mut checks = steps.filter(|(step, _)| step.action == Action::Check);

@@ -27,7 +27,8 @@ use highwater_i18n::{Text, say};
 
 pub use super::origin::Origin;
 
-/// Why a command was rejected. The session keeps the error until the next edit, undo or redo, or until the user closes it.
+/// Why a command was rejected. The session keeps the error until the next edit, undo or redo, or
+/// until the user closes it.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum CommandError {
     /// A setting has an invalid value.
@@ -43,7 +44,8 @@ pub enum CommandError {
     /// An added step would make the script invalid.
     #[error("invalid step")]
     Step(ScriptError),
-    /// The command needs a valid script, but the editor's text has errors or the requested settings cannot be applied.
+    /// The command needs a valid script, but the editor's text has errors or the requested settings
+    /// cannot be applied.
     #[error("the script is invalid")]
     InvalidScript,
     /// A recorded trace could not be read.
@@ -76,11 +78,14 @@ impl CommandError {
 ///
 /// Every [`Command`](super::Command) keeps these invariants:
 ///
-/// - `text` is the source of truth, and `errors` are its parse errors. If there are none, `result` is the run of `text`.
-///   Otherwise `result` is the run of the last valid script or of the text's valid lines, so the views always have a run.
+/// - `text` is the source of truth, and `errors` are its parse errors. If there are none, `result`
+///   is the run of `text`. Otherwise `result` is the run of the last valid script or of the text's
+///   valid lines, so the views always have a run.
 /// - `scenario` is the scenario that `result` ran.
-/// - `compared` and `matrix` derive from `result.script`. Only `run_script` replaces `result`, and it updates them.
-/// - A command that changes `text`, `origin` or B's settings first calls `begin_edit`, which records the undo point.
+/// - `compared` and `matrix` derive from `result.script`. Only `run_script` replaces `result`, and
+///   it updates them.
+/// - A command that changes `text`, `origin` or B's settings first calls `begin_edit`, which
+///   records the undo point.
 /// - `playhead` is within run A or B, and never past `until`.
 #[derive(Clone, Debug)]
 pub struct Session {
@@ -124,7 +129,8 @@ pub struct Session {
     pub messages: bool,
     /// Whether the Messages view also draws idle polling, which it otherwise collapses.
     pub idle: bool,
-    /// The timeline view that the user chose: Story, Steps or Charts. `None` means the run's [default](TimelineView::for_run).
+    /// The timeline view that the user chose: Story, Steps or Charts. `None` means the run's
+    /// [default](TimelineView::for_run).
     pub timeline_view: Option<TimelineView>,
 }
 
@@ -182,18 +188,20 @@ impl Session {
         session
     }
 
-    /// The built-in scenario or recording that was opened last. The script may have been edited or replaced since.
+    /// The built-in scenario or recording that was opened last. The script may have been edited or
+    /// replaced since.
     pub fn origin(&self) -> &Origin {
         &self.origin
     }
 
-    /// Identifies the open script within this session. Edits keep the id, opening another script changes it, and undo
-    /// restores it.
+    /// Identifies the open script within this session. Edits keep the id, opening another script
+    /// changes it, and undo restores it.
     pub fn script_id(&self) -> u64 {
         self.script_id
     }
 
-    /// The open recording of a real cluster. `None` if there is none or the user has edited its script.
+    /// The open recording of a real cluster. `None` if there is none or the user has edited its
+    /// script.
     pub fn recording(&self) -> Option<&Arc<Recording>> {
         match &self.origin {
             Origin::Recording(recorded) if *self.text == *recorded.text => Some(recorded),
@@ -211,7 +219,8 @@ impl Session {
         &self.errors
     }
 
-    /// The scenario of run A. If the editor's text is invalid, this is the last valid scenario or the text's valid lines.
+    /// The scenario of run A. If the editor's text is invalid, this is the last valid scenario or
+    /// the text's valid lines.
     pub fn scenario(&self) -> &Arc<Scenario> {
         &self.scenario
     }
@@ -226,13 +235,14 @@ impl Session {
         &self.result
     }
 
-    /// The explanation of the last setting change: a problem that it prevented, a record that it affected, or why it had
-    /// no effect.
+    /// The explanation of the last setting change: a problem that it prevented, a record that it
+    /// affected, or why it had no effect.
     pub fn remark(&self) -> Option<&ChangeRemark> {
         self.remark.as_ref()
     }
 
-    /// The outcomes under every combination of the four main settings. `None` unless their table is shown.
+    /// The outcomes under every combination of the four main settings. `None` unless their table is
+    /// shown.
     pub fn matrix(&self) -> Option<&Matrix> {
         self.matrix.as_ref()
     }
@@ -300,7 +310,8 @@ impl Session {
         self.playhead = self.default_playhead();
     }
 
-    /// Moves the playhead to its default, but keeps a position that the user, a link or playback chose.
+    /// Moves the playhead to its default, but keeps a position that the user, a link or playback
+    /// chose.
     pub(super) fn reset_playhead_unless_placed(&mut self) {
         if !self.player.positioned {
             self.playhead = self.clamp_to_playback_range(self.default_playhead());
@@ -320,15 +331,17 @@ impl Session {
 
     /// The initial playhead position.
     ///
-    /// In Story the playhead is at the end. Other views use the first of these that exists: the first difference between
-    /// runs A and B, the first cause of the verdict, the script's only `check` step, the last significant event, or the end.
+    /// In Story the playhead is at the end. Other views use the first of these that exists: the
+    /// first difference between runs A and B, the first cause of the verdict, the script's only
+    /// `check` step, the last significant event, or the end.
     pub(super) fn default_playhead(&self) -> Instant {
         if self.shows_story() {
             return self.end();
         }
 
         let verdict = &self.result.verdict;
-        // Skip network link changes, such as pausing fetches, because they have no visible effect until later.
+        // Skip network link changes, such as pausing fetches, because they have no visible effect
+        // until later.
         let causes = verdict.chain.iter().filter_map(|id| self.result.event(*id));
         let mut causes = causes.filter(|e| !matches!(e.kind, EventKind::LinkChanged { .. }));
         let cause = causes.next().map(|event| self.result.run.after(event.id));

@@ -11,21 +11,24 @@ use highwater_i18n::{Text, kafka_names};
 
 use super::state::Session;
 
-/// The session's timeline view: Story, Steps or Charts. The default is Charts if run A has many sends, and otherwise Story.
+/// The session's timeline view: Story, Steps or Charts. The default is Charts if run A has many
+/// sends, and otherwise Story.
 pub fn timeline_view(session: &Session) -> TimelineView {
     session
         .timeline_view
         .unwrap_or_else(|| TimelineView::for_run(&session.result().run))
 }
 
-/// Builds the timeline of run A, and of run B during a comparison. Omits events hidden by an unanswered question.
+/// Builds the timeline of run A, and of run B during a comparison. Omits events hidden by an
+/// unanswered question.
 pub fn timelines(session: &Session) -> Vec<Timeline> {
     let runs = session.runs();
     runs.map(|result| result.timeline(session.until()))
         .collect()
 }
 
-/// Combines each of the session's [`timelines`] with its run and the run's name, as input for drawing.
+/// Combines each of the session's [`timelines`] with its run and the run's name, as input for
+/// drawing.
 pub fn sources<'a>(
     text: &Text,
     session: &'a Session,
@@ -42,8 +45,8 @@ pub fn sources<'a>(
         .collect()
 }
 
-/// Labels run A (`side` 0) or run B (`side` 1) with its letter and the settings in which it differs from the other run.
-/// Returns an empty string outside a comparison.
+/// Labels run A (`side` 0) or run B (`side` 1) with its letter and the settings in which it differs
+/// from the other run. Returns an empty string outside a comparison.
 pub fn run_name(text: &Text, session: &Session, side: usize) -> String {
     let Some(compared) = session.compared() else {
         return String::new();
@@ -57,7 +60,8 @@ pub fn run_name(text: &Text, session: &Session, side: usize) -> String {
     format!("{}{separator}{}", ["A", "B"][side], settings.join(", "))
 }
 
-/// Returns the drawing options for the chosen timelines, with the session's time range and expanded idle periods.
+/// Returns the drawing options for the chosen timelines, with the session's time range and expanded
+/// idle periods.
 pub fn timeline_options(session: &Session, panels: Parts) -> TimelineOptions {
     TimelineOptions {
         panels,
@@ -120,7 +124,8 @@ pub fn charts_from_timelines(
     }
 }
 
-/// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no room for the tree layout.
+/// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no
+/// room for the tree layout.
 pub fn cluster_parts(session: &Session, mut parts: Parts) -> Parts {
     parts.tree &= session.compared().is_none();
     if parts.tree {

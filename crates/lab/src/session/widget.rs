@@ -33,7 +33,8 @@ impl Session {
         (session, options)
     }
 
-    /// Applies the widget options that depend on the run. If the widget shows a recording, call this after it loads.
+    /// Applies the widget options that depend on the run. If the widget shows a recording, call
+    /// this after it loads.
     pub fn apply_widget_options(&mut self, options: &mut WidgetOptions) {
         let has_playhead = link::read(&options.link).view.playhead.is_some();
         self.messages |= options.figure.parts.has(FigurePart::Requests);
@@ -52,7 +53,8 @@ impl Session {
             if !has_playhead {
                 self.playhead = question::default_pause(&self.result);
             }
-            // Clear the selection. A lost record is selected by default, which would reveal the answer.
+            // Clear the selection. A lost record is selected by default, which would reveal the
+            // answer.
             self.selected = None;
             self.until = Some(self.playhead);
             self.question = Some(Prompt { asks, custom });
@@ -109,11 +111,12 @@ impl Session {
         self.window = window;
     }
 
-    /// Returns the query and fragment of the lab link that reopens this session as `figure`, with its time range and a fixed
-    /// `height`. Share measures any other height again.
+    /// Returns the query and fragment of the lab link that reopens this session as `figure`, with
+    /// its time range and a fixed `height`. Share measures any other height again.
     pub fn figure_link(&self, figure: &FigureSpec, height: Height, language: &str) -> String {
         let mut view = link::read(&self.link(Some(language))).view;
-        // A link omits the lab's default playhead, but the cluster view and a question have other defaults in a widget.
+        // A link omits the lab's default playhead, but the cluster view and a question have other
+        // defaults in a widget.
         let has_moment = figure.parts.has(FigurePart::Cluster) || figure.question.is_some();
         if has_moment && view.playhead.is_none() {
             view.playhead = Some(self.link_playhead());
@@ -152,8 +155,8 @@ impl Session {
         })
     }
 
-    /// Applies a request from the page that embeds the widget. Ignores theme and language requests, which the caller must
-    /// apply.
+    /// Applies a request from the page that embeds the widget. Ignores theme and language requests,
+    /// which the caller must apply.
     pub fn apply_host_request(&mut self, request: HostRequest) {
         self.apply(match request {
             HostRequest::At(Playhead::End) => Command::Last,
@@ -175,8 +178,8 @@ impl Session {
         self.question.as_ref()
     }
 
-    /// Closes the prediction question, shows the hidden events, and resets the playhead and selection. Does nothing if no
-    /// question is open.
+    /// Closes the prediction question, shows the hidden events, and resets the playhead and
+    /// selection. Does nothing if no question is open.
     pub fn reveal_outcome(&mut self) {
         if self.question.take().is_some() {
             self.focus_on_outcome();
@@ -184,8 +187,8 @@ impl Session {
         }
     }
 
-    /// The instant after which events are hidden, so that the reader can predict the outcome. `None` if none are
-    /// hidden.
+    /// The instant after which events are hidden, so that the reader can predict the outcome.
+    /// `None` if none are hidden.
     pub fn until(&self) -> Option<Instant> {
         self.until
     }
@@ -231,7 +234,8 @@ impl Session {
         Tenths::try_from(scaled).unwrap_or_default()
     }
 
-    /// Converts a slider position between 0 and `length` to the instant after all events at that position's time.
+    /// Converts a slider position between 0 and `length` to the instant after all events at that
+    /// position's time.
     pub fn instant_at_slider(&self, place: Tenths, length: Tenths) -> Instant {
         let (from, to) = self.slider_range();
         let span = i64::from(to.saturating_sub(from));
@@ -249,8 +253,9 @@ impl Session {
     }
 }
 
-/// Adapts an "unknown setting" error for a widget, where the name may be a misspelled attribute. The new error lists
-/// the attributes and suggests the closest. Other errors are returned unchanged.
+/// Adapts an "unknown setting" error for a widget, where the name may be a misspelled attribute.
+/// The new error lists the attributes and suggests the closest. Other errors are returned
+/// unchanged.
 fn suggest_attribute(mistake: &LinkError) -> LinkError {
     let mut mistake = mistake.clone();
     if mistake.expected == Expected::SettingName {
@@ -263,7 +268,8 @@ fn suggest_attribute(mistake: &LinkError) -> LinkError {
     mistake
 }
 
-/// The lab link parameters that the error for an unknown widget attribute lists as valid, along with [`widget::NAMES`].
+/// The lab link parameters that the error for an unknown widget attribute lists as valid, along
+/// with [`widget::NAMES`].
 const COMMON_LINK_PARAMETERS: &[&str] = &["scenario", "script", "at", "lang", "acks"];
 
 #[cfg(test)]

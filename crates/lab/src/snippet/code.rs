@@ -7,8 +7,9 @@ use super::hosting::{Addresses, DEFAULT_FOLDER_URL};
 use super::{Embed, Platform};
 use crate::link::widget::{self, NARROW_BREAKPOINT};
 
-/// The attributes that a snippet writes with the prefix `data-`. Minifiers drop the value of `controls`, which is a boolean
-/// attribute in HTML. An older `embed.js` ignores `data-lab`, whereas it would report `lab` as an error.
+/// The attributes that a snippet writes with the prefix `data-`. Minifiers drop the value of
+/// `controls`, which is a boolean attribute in HTML. An older `embed.js` ignores `data-lab`,
+/// whereas it would report `lab` as an error.
 const DATA_ATTRIBUTES: [&str; 2] = ["controls", "lab"];
 
 impl Addresses {
@@ -27,8 +28,8 @@ impl Addresses {
 }
 
 impl Embed {
-    /// Returns the code that the author pastes into a post. Call [`Embed::with_fallback_text`] first, to fill in its fallback
-    /// text.
+    /// Returns the code that the author pastes into a post. Call [`Embed::with_fallback_text`]
+    /// first, to fill in its fallback text.
     pub fn code(&self) -> String {
         let platform = self.form.platform;
         let script = self.addresses.script_tag(platform);
@@ -37,7 +38,8 @@ impl Embed {
         let element = format!("<highwater-lab {attributes}>\n  {fallback}\n</highwater-lab>");
 
         match platform {
-            // Markdown leaves the content of a `<div>` alone, whereas some parsers do not know a custom element as a block.
+            // Markdown leaves the content of a `<div>` alone, whereas some parsers do not know a
+            // custom element as a block.
             Platform::Html
             | Platform::Jekyll
             | Platform::Eleventy
@@ -59,7 +61,8 @@ impl Embed {
         }
     }
 
-    /// Returns instructions that tell the author where to paste the snippet, and where to put any picture they must publish.
+    /// Returns instructions that tell the author where to paste the snippet, and where to put any
+    /// picture they must publish.
     pub fn instructions(&self, text: &Text) -> String {
         let platform = self.form.platform;
         let file = self.picture_file_name();
@@ -89,8 +92,8 @@ impl Embed {
         text.sentences(sentences)
     }
 
-    /// Writes a plain `<iframe>`, preceded by a `<noscript>` element with the figure's title, summary and caption. Without
-    /// scripts, that text replaces a widget's frame.
+    /// Writes a plain `<iframe>`, preceded by a `<noscript>` element with the figure's title,
+    /// summary and caption. Without scripts, that text replaces a widget's frame.
     fn iframe_html(&self) -> String {
         let platform = self.form.platform;
         let mut url = self.frame_url();
@@ -114,7 +117,8 @@ impl Embed {
         let mut attributes = self.attributes();
         attributes.extend(self.height_attribute().map(|height| ("height", height)));
         attributes.extend(self.lab_attribute());
-        // A page uses one `embed.js`. If that is the author's own, it must be told where lessons and recordings are.
+        // A page uses one `embed.js`. If that is the author's own, it must be told where lessons
+        // and recordings are.
         if self.addresses != self.chosen_addresses {
             attributes.push(("lab", self.addresses.site.clone()));
         }
@@ -122,8 +126,8 @@ impl Embed {
         if self.form.load_on_touch {
             attributes.push(("load", "touch".to_owned()));
         }
-        // The frame normally takes its accessible name from the fallback link's text. A link that holds a picture has
-        // no text, so set a title.
+        // The frame normally takes its accessible name from the fallback link's text. A link that
+        // holds a picture has no text, so set a title.
         if self.needs_published_picture() || self.gallery_id.is_some() {
             attributes.push(("title", self.title.clone()));
         }
@@ -149,8 +153,9 @@ impl Embed {
         widget::read(&self.widget_query(attributes)).collapsed_heights()
     }
 
-    /// Returns [`Embed::reserved_heights`] as one CSS length. An inline style cannot hold a container query, so a `clamp()`
-    /// with a large factor jumps to the narrow height when the container is narrower than [`NARROW_BREAKPOINT`].
+    /// Returns [`Embed::reserved_heights`] as one CSS length. An inline style cannot hold a
+    /// container query, so a `clamp()` with a large factor jumps to the narrow height when the
+    /// container is narrower than [`NARROW_BREAKPOINT`].
     pub(super) fn css_height(&self) -> String {
         match self.reserved_heights() {
             [wide, narrow] if wide == narrow => format!("{wide}px"),
@@ -160,7 +165,8 @@ impl Embed {
         }
     }
 
-    /// Writes Markdown with a linked picture. A text link follows, for the sites that remove the link from a picture.
+    /// Writes Markdown with a linked picture. A text link follows, for the sites that remove the
+    /// link from a picture.
     fn linked_picture_markdown(&self) -> String {
         let target = |url: &str| {
             url.replace(' ', "%20")
@@ -181,8 +187,9 @@ impl Embed {
     }
 }
 
-/// Escapes Markdown and template syntax. It leaves harmless punctuation alone, as in `5%` and `NOT_LEADER`, because some
-/// parsers keep the backslash in a picture's alt text, and others drop the character.
+/// Escapes Markdown and template syntax. It leaves harmless punctuation alone, as in `5%` and
+/// `NOT_LEADER`, because some parsers keep the backslash in a picture's alt text, and others drop
+/// the character.
 fn escape_markdown(words: &str) -> String {
     let mut escaped = String::new();
     for (index, c) in words.char_indices() {

@@ -8,13 +8,14 @@ use super::{EmbedForm, FigureKind, kind};
 use crate::figure::{TableEntry, fragment};
 use crate::session::{Origin, Session};
 
-/// The author's drafts. A key names the scenario, lesson step or gallery figure that a draft began from.
+/// The author's drafts. A key names the scenario, lesson step or gallery figure that a draft began
+/// from.
 #[derive(Debug, Default)]
 pub struct Drafts(BTreeMap<String, Draft>);
 
 impl Drafts {
-    /// The key of a figure of the lab. It names the scenario or recording that was opened last, so that the figure survives
-    /// edits but stays with its scenario.
+    /// The key of a figure of the lab. It names the scenario or recording that was opened last, so
+    /// that the figure survives edits but stays with its scenario.
     pub fn key(session: &Session) -> String {
         match (session.wanted_recording(), session.origin()) {
             (Some(id), _) | (None, &Origin::Library(id)) => id.to_owned(),
@@ -35,8 +36,9 @@ impl Drafts {
         self.0.remove(&Drafts::key(session));
     }
 
-    /// Replaces the draft of `session`, which has just opened `link`, with the link's figure, and returns it. A link without a
-    /// figure removes the draft. `page_locale` applies if the link names no language.
+    /// Replaces the draft of `session`, which has just opened `link`, with the link's figure, and
+    /// returns it. A link without a figure removes the draft. `page_locale` applies if the link
+    /// names no language.
     pub fn open(&mut self, link: &str, session: &Session, page_locale: Locale) -> Option<&Draft> {
         self.discard(session);
         let draft = Draft {
@@ -54,16 +56,17 @@ impl Drafts {
 pub struct Draft {
     pub session: Session,
     pub form: EmbedForm,
-    /// The language of the page at the time. The figure follows the page's language unless the author chose another.
+    /// The language of the page at the time. The figure follows the page's language unless the
+    /// author chose another.
     pub page_locale: Locale,
-    /// Whether the figure came from a link or a picture. Its language, toggles and rows then count as the author's choices,
-    /// even if they equal the defaults.
+    /// Whether the figure came from a link or a picture. Its language, toggles and rows then count
+    /// as the author's choices, even if they equal the defaults.
     pub is_reopened: bool,
 }
 
 impl Draft {
-    /// Returns the form for `session`, whose run may have been edited. The author's choices and a table's rows stay. Other
-    /// options that still had their defaults get those of the new run.
+    /// Returns the form for `session`, whose run may have been edited. The author's choices and a
+    /// table's rows stay. Other options that still had their defaults get those of the new run.
     pub fn resume(&self, session: &Session, text: &Text) -> EmbedForm {
         let mut form = self.form_with_rows_for(session);
         let [old_defaults, new_defaults] =

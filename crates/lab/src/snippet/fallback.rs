@@ -1,4 +1,5 @@
-//! A snippet's fallback content, which readers see before the widget loads, in print, and if scripts are disabled.
+//! A snippet's fallback content, which readers see before the widget loads, in print, and if
+//! scripts are disabled.
 
 use highwater_diagram::outcomes::{OutcomeHeading, OutcomeTable};
 use highwater_i18n::{Locale, Text, answer, say};
@@ -10,13 +11,15 @@ use crate::link::query;
 use crate::link::widget::{NARROW_BREAKPOINT, caption_lines};
 use crate::session::Session;
 
-/// Returns a path from the site root, such as `gallery/en/ID.svg`. `narrow` selects `ID-narrow.svg`, the version for phones.
+/// Returns a path from the site root, such as `gallery/en/ID.svg`. `narrow` selects
+/// `ID-narrow.svg`, the version for phones.
 pub fn gallery_picture_path(id: &str, locale: Locale, narrow: bool) -> String {
     let suffix = if narrow { "-narrow" } else { "" };
     format!("gallery/{}/{id}{suffix}.svg", locale.folder())
 }
 
-/// Writes a `<link>` that applies `css`. Unlike a `<style>`, it has no text that an excerpt or a sanitizer could expose.
+/// Writes a `<link>` that applies `css`. Unlike a `<style>`, it has no text that an excerpt or a
+/// sanitizer could expose.
 pub(super) fn stylesheet_link(css: &str) -> String {
     let mut url = "data:text/css,".to_owned();
     query::encode(&mut url, css);
@@ -24,14 +27,16 @@ pub(super) fn stylesheet_link(css: &str) -> String {
 }
 
 impl Embed {
-    /// Shows the gallery's picture of figure `id` until `embed.js` has loaded, so that the author need not upload a picture.
-    /// A picture that the author chooses to publish takes precedence. A lesson has none, because it shows without the wasm.
+    /// Shows the gallery's picture of figure `id` until `embed.js` has loaded, so that the author
+    /// need not upload a picture. A picture that the author chooses to publish takes precedence. A
+    /// lesson has none, because it shows without the wasm.
     pub fn with_gallery_picture(self, id: &str) -> Embed {
         let gallery_id = self.form.lesson.is_none().then(|| id.to_owned());
         Embed { gallery_id, ..self }
     }
 
-    /// Fills in the text that substitutes for the widget: the picture's alt text or, for a run without a picture, a summary.
+    /// Fills in the text that substitutes for the widget: the picture's alt text or, for a run
+    /// without a picture, a summary.
     pub fn with_fallback_text(mut self, session: &Session, text: &Text) -> Embed {
         if self.needs_published_picture()
             || (self.gallery_id.is_some() && self.form.platform.runs_scripts())
@@ -43,7 +48,8 @@ impl Embed {
         self
     }
 
-    /// Summarizes the figure's main content as lines of text: its table, its question, its outcome or a description of it.
+    /// Summarizes the figure's main content as lines of text: its table, its question, its outcome
+    /// or a description of it.
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
         let (run, options, outcomes) = self.preview_widget(session);
         if let Some(outcomes) = outcomes {
@@ -57,7 +63,8 @@ impl Embed {
         }
 
         if !options.figure.answer {
-            // Build the alt text without the caption, which is shown separately and could crowd out the description.
+            // Build the alt text without the caption, which is shown separately and could crowd out
+            // the description.
             let mut bare = self.clone();
             bare.form.figure.caption.clear();
             let alt = bare.picture(session, text).alt;
@@ -76,15 +83,15 @@ impl Embed {
         Vec::from(runs.map(|(run, lines)| say!(text, InRun, run, text = lines.join(" · "))))
     }
 
-    /// Writes the content of `<highwater-lab>`, which readers see until `embed.js` has loaded. It links to the run and
-    /// reserves the widget's height, unless scripts are disabled.
+    /// Writes the content of `<highwater-lab>`, which readers see until `embed.js` has loaded. It
+    /// links to the run and reserves the widget's height, unless scripts are disabled.
     pub(super) fn fallback_html(&self) -> String {
         let platform = self.form.platform;
         let height = self.css_height();
         let link = self.fallback_href();
 
-        // Let content scroll if it exceeds the reserved height. Otherwise it would stretch the element, which would then
-        // shrink when the widget loads.
+        // Let content scroll if it exceeds the reserved height. Otherwise it would stretch the
+        // element, which would then shrink when the widget loads.
         let reserve = [
             ("display", "block"),
             ("min-height", height.as_str()),
@@ -142,7 +149,8 @@ impl Embed {
         let source =
             format!(r#"<source media="(max-width:{NARROW_BREAKPOINT}px)" {srcset}="{narrow}" />"#);
 
-        // A gallery picture is about as tall as its widget, so scale it down to fit instead of letting it scroll.
+        // A gallery picture is about as tall as its widget, so scale it down to fit instead of
+        // letting it scroll.
         let style = platform.style(&[
             ("display", "block"),
             ("margin", "auto"),
@@ -154,8 +162,9 @@ impl Embed {
         ))
     }
 
-    /// The URL of the folder for the author's pictures on a plain HTML site that serves the widget files: beside their folder,
-    /// or in it if the author renamed it. A bare file name would fail where a post's URL is a folder, as in MkDocs.
+    /// The URL of the folder for the author's pictures on a plain HTML site that serves the widget
+    /// files: beside their folder, or in it if the author renamed it. A bare file name would fail
+    /// where a post's URL is a folder, as in MkDocs.
     pub(super) fn picture_folder_url(&self) -> Option<String> {
         if self.form.platform != Platform::Html {
             return None;
@@ -167,8 +176,9 @@ impl Embed {
         Some(format!("{parent}/{PICTURE_FOLDER_NAME}/"))
     }
 
-    /// The `href` of the fallback's link, normally [`Embed::lab_or_lesson_url`]. It opens `embed.html` for a table, which the lab
-    /// cannot show, and if the author hosts that page while the lab is on `localhost`, which readers cannot reach.
+    /// The `href` of the fallback's link, normally [`Embed::lab_or_lesson_url`]. It opens
+    /// `embed.html` for a table, which the lab cannot show, and if the author hosts that page while
+    /// the lab is on `localhost`, which readers cannot reach.
     fn fallback_href(&self) -> String {
         let platform = self.form.platform;
         let addresses = &self.addresses;
@@ -180,8 +190,8 @@ impl Embed {
         addresses.widget_file_url(platform, "embed.html") + &query
     }
 
-    /// Writes a bordered box with the HTML `title`, the summary and the caption. It uses only inline elements, because
-    /// a blog may wrap the snippet in a paragraph.
+    /// Writes a bordered box with the HTML `title`, the summary and the caption. It uses only
+    /// inline elements, because a blog may wrap the snippet in a paragraph.
     pub(super) fn summary_box_html(&self, title: &str) -> String {
         let platform = self.form.platform;
         let caption = caption_lines(self.form.figure.caption.trim());
@@ -209,7 +219,8 @@ impl Embed {
         format!("<span {style}><b>{title}</b>{body}</span>")
     }
 
-    /// Appends the title and the summary, which a plain iframe shows while it loads, to the fragment of its `url`.
+    /// Appends the title and the summary, which a plain iframe shows while it loads, to the
+    /// fragment of its `url`.
     pub(super) fn append_placeholder_text(&self, url: &mut String) {
         query::append(url, "heading", &self.title);
         for line in &self.summary {
@@ -218,7 +229,8 @@ impl Embed {
     }
 }
 
-/// Returns a table as text: the settings that all runs share, a line for each run, and the results that all runs share.
+/// Returns a table as text: the settings that all runs share, a line for each run, and the results
+/// that all runs share.
 fn table_lines(text: &Text, settings: String, table: OutcomeTable) -> Vec<String> {
     let name = |heading: &OutcomeHeading| {
         let parts = [&*heading.label, &heading.settings, &heading.isr].into_iter();

@@ -27,21 +27,27 @@ pub struct LessonStep {
 /// [`Embed::errors`](super::Embed::errors) validates it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EmbedForm {
-    /// The kind of figure. Change it with [`EmbedForm::choose_kind`], which also resets the options that depend on it.
+    /// The kind of figure. Change it with [`EmbedForm::choose_kind`], which also resets the options
+    /// that depend on it.
     pub kind: FigureKind,
     pub lesson: Option<LessonStep>,
     pub platform: Platform,
-    /// The figure's display options. A table's rows and columns are kept even if the author switches to another kind.
+    /// The figure's display options. A table's rows and columns are kept even if the author
+    /// switches to another kind.
     pub figure: FigureSpec,
     /// The figure's timeline view: Story, Steps or Charts.
     pub timeline_view: TimelineView,
-    /// The instant that the cluster view, the Steps view or a question opens at. With `None`, the widget chooses one.
+    /// The instant that the cluster view, the Steps view or a question opens at. With `None`, the
+    /// widget chooses one.
     pub playhead: Option<Playhead>,
-    /// The `start` attribute: the simulated time at which the diagrams and playback start. May be empty.
+    /// The `start` attribute: the simulated time at which the diagrams and playback start. May be
+    /// empty.
     pub start: String,
-    /// The `end` attribute: the simulated time at which the diagrams and playback end. May be empty.
+    /// The `end` attribute: the simulated time at which the diagrams and playback end. May be
+    /// empty.
     pub end: String,
-    /// The widget's `height` attribute. If it is empty, the heights measured in the preview are used.
+    /// The widget's `height` attribute. If it is empty, the heights measured in the preview are
+    /// used.
     pub height: String,
     /// The language of the figure, which can differ from the dialog's.
     pub locale: Locale,
@@ -49,12 +55,13 @@ pub struct EmbedForm {
     pub narrow: bool,
     /// Whether the picture is an SVG file, where the platform accepts one.
     pub svg: bool,
-    /// Whether the widget's placeholder, shown until it loads, is a picture that the author publishes. Applies only on
-    /// platforms that run scripts.
+    /// Whether the widget's placeholder, shown until it loads, is a picture that the author
+    /// publishes. Applies only on platforms that run scripts.
     pub picture: bool,
     /// Whether the widget loads only after the reader interacts with its placeholder picture.
     pub load_on_touch: bool,
-    /// The URL at which the author publishes the picture. If empty, the platform's usual image path is used.
+    /// The URL at which the author publishes the picture. If empty, the platform's usual image path
+    /// is used.
     pub picture_url: String,
     /// The [file name](super::Embed::picture_file_name) of the picture that the author saved last.
     pub saved_picture: Option<String>,
@@ -70,8 +77,8 @@ impl EmbedForm {
         }
     }
 
-    /// Rebuilds the session and the form of an existing figure, such as one in the gallery. `query` is the query of the
-    /// figure's `embed.html` URL.
+    /// Rebuilds the session and the form of an existing figure, such as one in the gallery. `query`
+    /// is the query of the figure's `embed.html` URL.
     pub fn of_widget(query: &str, locale: Locale) -> (Session, EmbedForm) {
         let session = Session::from_link(&link::widget::read(query).link);
         let form = EmbedForm::of_query(query, &session, locale);
@@ -84,7 +91,8 @@ impl EmbedForm {
         self.lesson = Some(step);
     }
 
-    /// Reads the form from a widget's `query`, whose run `session` has opened. `locale` applies if it names no language.
+    /// Reads the form from a widget's `query`, whose run `session` has opened. `locale` applies if
+    /// it names no language.
     pub(super) fn of_query(query: &str, session: &Session, locale: Locale) -> EmbedForm {
         let options = link::widget::read(query);
         let view = link::read(&options.link).view;
@@ -108,7 +116,8 @@ impl EmbedForm {
         }
     }
 
-    /// Lists the kinds of figure that the dialog offers. The lesson kinds come first, if it was opened from a lesson.
+    /// Lists the kinds of figure that the dialog offers. The lesson kinds come first, if it was
+    /// opened from a lesson.
     pub fn kinds(&self) -> Vec<FigureKind> {
         let mut kinds = Vec::new();
         if let Some(step) = &self.lesson {
@@ -122,7 +131,8 @@ impl EmbedForm {
         kinds
     }
 
-    /// Switches to `kind`, and resets the options that depend on the kind, such as the visible parts and the playhead.
+    /// Switches to `kind`, and resets the options that depend on the kind, such as the visible
+    /// parts and the playhead.
     pub fn choose_kind(&mut self, kind: FigureKind, session: &Session) {
         let figure = &mut self.figure;
         self.kind = kind;
@@ -180,8 +190,8 @@ impl EmbedForm {
         (!is_steps).then_some(self.kind)
     }
 
-    /// Makes the kind match the diagrams, after the author has changed those. Unlike [`EmbedForm::choose_kind`], it keeps the
-    /// other options.
+    /// Makes the kind match the diagrams, after the author has changed those. Unlike
+    /// [`EmbedForm::choose_kind`], it keeps the other options.
     pub fn match_kind_to_diagrams(&mut self, session: &Session) {
         if !self.has_diagram_options() {
             return;
@@ -192,8 +202,8 @@ impl EmbedForm {
         }
     }
 
-    /// Changes the language. `translations` is empty, or has a ready figure in each of [`Locale::ALL`]: its texts are then
-    /// translated too, except those that the author has edited.
+    /// Changes the language. `translations` is empty, or has a ready figure in each of
+    /// [`Locale::ALL`]: its texts are then translated too, except those that the author has edited.
     pub fn set_locale(&mut self, locale: Locale, translations: &[FigureSpec]) {
         let [from, to] = [self.locale, locale].map(|locale| translations.get(locale as usize));
         self.locale = locale;
@@ -213,13 +223,15 @@ impl EmbedForm {
         }
     }
 
-    /// Sets the picture's URL, which is taken to hold the picture that was saved last, or else the `current` one.
+    /// Sets the picture's URL, which is taken to hold the picture that was saved last, or else the
+    /// `current` one.
     pub fn set_picture_url(&mut self, url: String, current: String) {
         self.picture_url = url;
         self.picture_at_url = Some(self.saved_picture.clone().unwrap_or(current));
     }
 
-    /// Whether the author can choose diagrams, toggles, a question and a time range. False for a table or a lesson.
+    /// Whether the author can choose diagrams, toggles, a question and a time range. False for a
+    /// table or a lesson.
     pub fn has_diagram_options(&self) -> bool {
         self.kind != FigureKind::Table && !self.kind.is_lesson()
     }
@@ -246,7 +258,8 @@ impl EmbedForm {
             .collect()
     }
 
-    /// Changes the platform. A switch between a widget and a picture also resets `narrow`: pictures default to phone width.
+    /// Changes the platform. A switch between a widget and a picture also resets `narrow`: pictures
+    /// default to phone width.
     pub fn set_platform(&mut self, platform: Platform) {
         if platform.needs_picture() != self.platform.needs_picture() {
             self.narrow = platform.needs_picture();
@@ -254,8 +267,8 @@ impl EmbedForm {
         self.platform = platform;
     }
 
-    /// Copies the figure's playhead and choice of diagram into `view`, which becomes the figure's link. Removes state that
-    /// the figure does not use, such as run B for a table.
+    /// Copies the figure's playhead and choice of diagram into `view`, which becomes the figure's
+    /// link. Removes state that the figure does not use, such as run B for a table.
     pub(super) fn apply_to_view(&self, view: &mut link::View) {
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
             || self.timeline_view == TimelineView::Steps
@@ -269,8 +282,9 @@ impl EmbedForm {
         }
     }
 
-    /// The theme that the snippet specifies. On platforms that use a plain iframe, `auto` becomes `light`, because the
-    /// iframe cannot detect the page's theme and could turn dark on a white blog.
+    /// The theme that the snippet specifies. On platforms that use a plain iframe, `auto` becomes
+    /// `light`, because the iframe cannot detect the page's theme and could turn dark on a white
+    /// blog.
     pub(super) fn snippet_theme(&self) -> &'static str {
         match (self.figure.theme.name(), self.platform) {
             ("auto", Platform::Frame | Platform::Tistory | Platform::DevTo) => "light",
@@ -289,7 +303,8 @@ impl EmbedForm {
         fragment::write(&attributes)
     }
 
-    /// The widget attributes that differ from their defaults, except the height. `theme` replaces the figure's.
+    /// The widget attributes that differ from their defaults, except the height. `theme` replaces
+    /// the figure's.
     pub(super) fn attributes(&self, theme: &str) -> Vec<(&'static str, String)> {
         let mut attributes = self.figure.attributes();
         attributes.retain(|(name, _)| match self.kind {

@@ -1,4 +1,5 @@
-//! Resolves the URLs from which a published figure loads its files, and validates the URLs that the author types.
+//! Resolves the URLs from which a published figure loads its files, and validates the URLs that the
+//! author types.
 
 use highwater_i18n::{Text, say};
 
@@ -6,7 +7,8 @@ use highwater_i18n::{Text, say};
 pub const ARCHIVE_FILE_NAME: &str = "highwater-widget.zip";
 /// The name of the top-level folder in [`ARCHIVE_FILE_NAME`].
 pub const ARCHIVE_FOLDER_NAME: &str = "highwater";
-/// The name of the folder for the author's own pictures. They stay out of [`ARCHIVE_FOLDER_NAME`], which an update may replace.
+/// The name of the folder for the author's own pictures. They stay out of [`ARCHIVE_FOLDER_NAME`],
+/// which an update may replace.
 pub const PICTURE_FOLDER_NAME: &str = "highwater-pictures";
 /// The URL of the widget files when the author unpacks the ZIP archive in the root of their site.
 pub const DEFAULT_FOLDER_URL: &str = "/highwater/";
@@ -16,21 +18,24 @@ pub const EXAMPLE_ADDRESS: &str = "https://lab.example/";
 /// The hosting options of the Share dialog, as the author typed them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Hosting {
-    /// The URL of a public copy of Highwater. It is used only if the Share dialog itself is served from a loopback
-    /// address such as `localhost`.
+    /// The URL of a public copy of Highwater. It is used only if the Share dialog itself is served
+    /// from a loopback address such as `localhost`.
     pub address: String,
     /// Whether the author's own site serves the widget files.
     pub own_files: bool,
-    /// The URL of the widget files on the author's site. If it is empty, [`DEFAULT_FOLDER_URL`] is used.
+    /// The URL of the widget files on the author's site. If it is empty, [`DEFAULT_FOLDER_URL`] is
+    /// used.
     pub folder: String,
 }
 
 /// The URLs that a snippet uses, each with a trailing slash.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Addresses {
-    /// The URL of the Highwater site that the snippet links to. It may be `localhost` if the author gave no public URL.
+    /// The URL of the Highwater site that the snippet links to. It may be `localhost` if the author
+    /// gave no public URL.
     pub(super) site: String,
-    /// The URL of the widget files on the author's own site, or `None` if the Highwater site serves them.
+    /// The URL of the widget files on the author's own site, or `None` if the Highwater site serves
+    /// them.
     pub(super) folder: Option<String>,
 }
 
@@ -62,7 +67,8 @@ impl AddressError {
 }
 
 impl Hosting {
-    /// Resolves the URLs for a snippet, ignoring invalid input. `site` is the URL of this copy of Highwater.
+    /// Resolves the URLs for a snippet, ignoring invalid input. `site` is the URL of this copy of
+    /// Highwater.
     pub fn addresses(&self, site: &str) -> Addresses {
         let public = self.public_site_url(site).unwrap_or_default();
         Addresses {
@@ -71,8 +77,9 @@ impl Hosting {
         }
     }
 
-    /// Returns the URL at which readers can open the lab. This is normally `site`, the URL of this copy of Highwater. A copy
-    /// on `localhost` uses the `address` that the author typed instead, and returns `None` while that is blank.
+    /// Returns the URL at which readers can open the lab. This is normally `site`, the URL of this
+    /// copy of Highwater. A copy on `localhost` uses the `address` that the author typed instead,
+    /// and returns `None` while that is blank.
     pub fn public_site_url(&self, site: &str) -> Result<Option<String>, AddressError> {
         if !is_loopback(site) {
             return Ok(Some(site.to_owned()));
@@ -84,7 +91,8 @@ impl Hosting {
         }
     }
 
-    /// The validated URL of the widget files on the author's site, or `None` if the author does not host them.
+    /// The validated URL of the widget files on the author's site, or `None` if the author does not
+    /// host them.
     pub fn self_hosted_url(&self) -> Result<Option<String>, AddressError> {
         if !self.own_files {
             return Ok(None);
@@ -97,7 +105,8 @@ impl Hosting {
     }
 }
 
-/// Whether the host of `url` is `localhost` or a loopback or unspecified IP address, which readers cannot reach.
+/// Whether the host of `url` is `localhost` or a loopback or unspecified IP address, which readers
+/// cannot reach.
 pub fn is_loopback(url: &str) -> bool {
     let host = host(url).unwrap_or_default().to_ascii_lowercase();
     let host = host.trim_end_matches('.');
@@ -107,7 +116,8 @@ pub fn is_loopback(url: &str) -> bool {
         || (is_numeric && host.starts_with("127."))
 }
 
-/// The host of an HTTP or HTTPS URL. `None` for any other scheme, or if the host or the port is invalid.
+/// The host of an HTTP or HTTPS URL. `None` for any other scheme, or if the host or the port is
+/// invalid.
 pub(crate) fn host(url: &str) -> Option<&str> {
     let (scheme, rest) = url.split_once("://")?;
     let is_http = ["http", "https"].contains(&scheme.to_ascii_lowercase().as_str());
@@ -137,8 +147,9 @@ fn is_valid_host(host: &str) -> bool {
     }
 }
 
-/// Validates a URL and reduces it to its folder: `https://a.example/lab/embed.js?v=1` becomes `https://a.example/lab/`.
-/// Rejects loopback hosts. `may_be_path` also allows a path that starts with `/`, `./` or `../`.
+/// Validates a URL and reduces it to its folder: `https://a.example/lab/embed.js?v=1` becomes
+/// `https://a.example/lab/`. Rejects loopback hosts. `may_be_path` also allows a path that starts
+/// with `/`, `./` or `../`.
 fn parse_folder_url(typed: &str, may_be_path: bool) -> Result<String, AddressError> {
     let url = typed.split(['?', '#']).next().unwrap_or_default();
     let files = ["/index.html", "/embed.html", "/embed.js"];

@@ -13,7 +13,8 @@ use crate::link::Playhead;
 use crate::session::{Session, views};
 use crate::toggle::Toggle;
 
-/// The size of the largest run that [`outcome_changing_toggles`] simulates again. A larger one would stall the Share dialog.
+/// The size of the largest run that [`outcome_changing_toggles`] simulates again. A larger one
+/// would stall the Share dialog.
 const MAX_EVENTS_TO_RERUN: usize = 30_000;
 
 /// The content that an author can embed: part of a lesson, or one view of a run.
@@ -48,7 +49,8 @@ impl FigureKind {
         FigureKind::Table,
     ];
 
-    /// The kind that matches the session's current view. The Steps view has no kind of its own and maps to `Story`.
+    /// The kind that matches the session's current view. The Steps view has no kind of its own and
+    /// maps to `Story`.
     pub fn of(session: &Session) -> FigureKind {
         match views::timeline_view(session) {
             _ if session.messages => FigureKind::Messages,
@@ -89,8 +91,9 @@ impl FigureKind {
     }
 }
 
-/// Reruns the script with each toggle's other values. Returns the toggles that change the outcome, each with the most serious
-/// [`Part`] that it changes. Above [`MAX_EVENTS_TO_RERUN`] events, assumes that every toggle changes [`Part::Data`].
+/// Reruns the script with each toggle's other values. Returns the toggles that change the outcome,
+/// each with the most serious [`Part`] that it changes. Above [`MAX_EVENTS_TO_RERUN`] events,
+/// assumes that every toggle changes [`Part::Data`].
 pub(super) fn outcome_changing_toggles(session: &Session) -> Vec<(Toggle, Part)> {
     Toggle::ALL
         .into_iter()
@@ -119,8 +122,8 @@ fn most_serious_changed_part(session: &Session, toggle: Toggle) -> Option<Part> 
     AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter().find(differs)
 }
 
-/// Chooses the toggle whose values become the rows of a new table. For an `acks=all` run, `acks` is the last resort: weakening
-/// it changes almost any run, so it says little about this one.
+/// Chooses the toggle whose values become the rows of a new table. For an `acks=all` run, `acks` is
+/// the last resort: weakening it changes almost any run, so it says little about this one.
 pub(super) fn default_table_toggle(session: &Session) -> Toggle {
     if session.scenario().settings.acks != Acks::All {
         return Toggle::Acks;
@@ -138,15 +141,16 @@ pub(super) fn default_table_toggle(session: &Session) -> Toggle {
     found.map_or(Toggle::Acks, |(toggle, _)| *toggle)
 }
 
-/// Returns a `rows` attribute with one table row for each value of `toggle`, such as `acks=0 | acks=1 | acks=all`.
+/// Returns a `rows` attribute with one table row for each value of `toggle`, such as
+/// `acks=0 | acks=1 | acks=all`.
 pub(super) fn rows_for_toggle(toggle: Toggle, session: &Session) -> String {
     let values = toggle.values(&session.scenario().settings).into_iter();
     let rows: Vec<_> = values.map(|v| format!("{}={v}", toggle.name())).collect();
     rows.join(" | ")
 }
 
-/// Returns a `rows` attribute with one row for run A and one for run B. `None` if there is no run B, or if it has the
-/// same settings as A.
+/// Returns a `rows` attribute with one row for run A and one for run B. `None` if there is no run
+/// B, or if it has the same settings as A.
 pub(super) fn comparison_rows_attribute(session: &Session) -> Option<String> {
     let changed = session
         .compared()?
@@ -173,8 +177,8 @@ pub fn suggested_tables(text: &Text, session: &Session) -> Vec<(String, String)>
     compared.into_iter().chain(of_toggles).collect()
 }
 
-/// The instant that a cluster figure shows by default: the playhead. Until the playhead has been moved, the instant that the
-/// script marks with a `check` step takes precedence.
+/// The instant that a cluster figure shows by default: the playhead. Until the playhead has been
+/// moved, the instant that the script marks with a `check` step takes precedence.
 pub(super) fn initial_instant(session: &Session) -> Instant {
     if !session.is_playhead_placed()
         && let Some(marked) = session.result().marked_instant()
@@ -193,7 +197,8 @@ pub(super) fn playhead_at(session: &Session, instant: Instant) -> Playhead {
     }
 }
 
-/// Lists the instants that a cluster figure can show, with menu labels: the default and the end of each Story row of run A.
+/// Lists the instants that a cluster figure can show, with menu labels: the default and the end of
+/// each Story row of run A.
 pub fn playhead_choices(text: &Text, session: &Session) -> Vec<(Playhead, String)> {
     let story = views::story(text, session);
     let scenes = story.rows.iter().filter(|row| row.heading.run != "B");

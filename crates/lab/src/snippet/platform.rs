@@ -30,11 +30,13 @@ pub enum Platform {
     Notion,
     /// Medium. Posts cannot embed the widget, so they show a picture that links to the lab.
     Medium,
-    /// Any site that takes Markdown but no scripts or frames. Posts show a picture that links to the lab.
+    /// Any site that takes Markdown but no scripts or frames. Posts show a picture that links to
+    /// the lab.
     Markdown,
     /// Zhihu, a Chinese publishing platform. It accepts only plain Markdown and PNG pictures.
     Zhihu,
-    /// dev.to. Posts show a picture that links to the lab, or an iframe if Highwater is hosted on netlify.app.
+    /// dev.to. Posts show a picture that links to the lab, or an iframe if Highwater is hosted on
+    /// netlify.app.
     DevTo,
 }
 
@@ -116,7 +118,8 @@ impl Platform {
         )
     }
 
-    /// Whether the author needs a picture that links to the lab, because this platform may not display the widget.
+    /// Whether the author needs a picture that links to the lab, because this platform may not
+    /// display the widget.
     pub fn needs_picture(self) -> bool {
         matches!(
             self,
@@ -124,7 +127,8 @@ impl Platform {
         )
     }
 
-    /// Whether the snippet contains the picture's URL. If not, the author inserts the picture in the platform's editor.
+    /// Whether the snippet contains the picture's URL. If not, the author inserts the picture in
+    /// the platform's editor.
     pub fn uses_picture_url(self) -> bool {
         !matches!(self, Self::Notion | Self::Medium)
     }
@@ -137,7 +141,8 @@ impl Platform {
         )
     }
 
-    /// Writes a `style` attribute with these CSS declarations. For MDX, it is a JSX object with camel-case names.
+    /// Writes a `style` attribute with these CSS declarations. For MDX, it is a JSX object with
+    /// camel-case names.
     pub(super) fn style(self, declarations: &[(&str, &str)]) -> String {
         let write = |(name, value): &(&str, &str)| match (self, name.split_once('-')) {
             (Self::Mdx, Some((first, rest))) => {
@@ -158,7 +163,8 @@ impl Platform {
         }
     }
 
-    /// The folder in a site generator's sources that it publishes as `/FOLDER/`. `None` on other platforms.
+    /// The folder in a site generator's sources that it publishes as `/FOLDER/`. `None` on other
+    /// platforms.
     pub fn source_folder(self, folder: &str) -> Option<String> {
         Some(match self {
             Self::Hugo => format!("static/{folder}/"),
@@ -177,7 +183,8 @@ impl Platform {
         }
     }
 
-    /// The `src` of a picture. Site generators move a post to its own URL, so a bare file name would not resolve.
+    /// The `src` of a picture. Site generators move a post to its own URL, so a bare file name
+    /// would not resolve.
     pub(super) fn picture_source(self, file: &str) -> String {
         let folder = self.picture_folder();
         match self.source_folder(folder) {
@@ -186,8 +193,8 @@ impl Platform {
         }
     }
 
-    /// Returns the URL of a path on the author's site. For Jekyll, this is a Liquid expression that adds the site's
-    /// base path. Hugo's shortcode adds that path itself.
+    /// Returns the URL of a path on the author's site. For Jekyll, this is a Liquid expression that
+    /// adds the site's base path. Hugo's shortcode adds that path itself.
     pub(super) fn author_site_url(self, path: &str) -> String {
         match self {
             Self::Jekyll => format!("{{{{ '{path}' | relative_url }}}}"),
@@ -195,7 +202,8 @@ impl Platform {
         }
     }
 
-    /// The start of an `<img>` tag. Eleventy's image plugin would look for the file among the posts, and rewrite its URL.
+    /// The start of an `<img>` tag. Eleventy's image plugin would look for the file among the
+    /// posts, and rewrite its URL.
     pub(super) fn img_tag_start(self) -> &'static str {
         match self {
             Self::Eleventy => "<img eleventy:ignore",
@@ -203,7 +211,8 @@ impl Platform {
         }
     }
 
-    /// Escapes HTML, and the characters that the platform would read as template or Markdown syntax.
+    /// Escapes HTML, and the characters that the platform would read as template or Markdown
+    /// syntax.
     pub(super) fn escape_text(self, text: &str) -> String {
         let syntax = match self {
             Self::Hugo => "`",
@@ -217,8 +226,8 @@ impl Platform {
             '"' => "&quot;".to_owned(),
             '<' => "&lt;".to_owned(),
             '>' => "&gt;".to_owned(),
-            // Escape braces on every platform, because most site generators would read them as template syntax.
-            // A blank line would end the HTML block in Markdown.
+            // Escape braces on every platform, because most site generators would read them as
+            // template syntax. A blank line would end the HTML block in Markdown.
             _ if "{}\r\n".contains(c) || syntax.contains(c) => format!("&#{};", u32::from(c)),
             _ => c.to_string(),
         };

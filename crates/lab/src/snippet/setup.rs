@@ -26,7 +26,8 @@ impl Addresses {
         Some(SetupFile { path, content })
     }
 
-    /// Passes the URLs of both folders through Hugo's `relURL`, so that they also work on a site such as `example.com/blog/`.
+    /// Passes the URLs of both folders through Hugo's `relURL`, so that they also work on a site
+    /// such as `example.com/blog/`.
     fn hugo_shortcode(&self) -> String {
         const ELEMENT: &str = r#"<highwater-lab {{ .Get 0 | safeHTMLAttr }}>
   {{ replaceRE `="/highwater(-pictures)?/` (printf `="%s$1/` (relURL "highwater")) .Inner | safeHTML }}

@@ -1,4 +1,5 @@
-//! The URLs of a figure: its own page, which a frame loads, and the link that reopens it in the lab.
+//! The URLs of a figure: its own page, which a frame loads, and the link that reopens it in the
+//! lab.
 
 use super::hosting::{self, Hosting};
 use super::{Embed, FigureKind, LessonStep};
@@ -12,15 +13,18 @@ pub struct UrlTooLong {
     pub length: usize,
 }
 
-/// Repeats a query as the fragment, which the widget reads if its host drops the query in a redirect.
+/// Repeats a query as the fragment, which the widget reads if its host drops the query in a
+/// redirect.
 fn with_query_in_fragment(query: &str) -> String {
     format!("{query}{}", query.replacen('?', "#", 1))
 }
 
 impl Embed {
-    /// Checks that the figure's URLs are within the length limit. A figure that exceeds it can still be saved as a picture.
+    /// Checks that the figure's URLs are within the length limit. A figure that exceeds it can
+    /// still be saved as a picture.
     pub fn validate_url_length(&self) -> Result<(), UrlTooLong> {
-        // The repeated query does not count, because no server receives it and the widget works without it.
+        // The repeated query does not count, because no server receives it and the widget works
+        // without it.
         let frame = self.frame_url().split('#').next().map_or(0, str::len);
         let length = frame.max(self.lab_or_lesson_url().len());
         if length > link::LONGEST {
@@ -36,8 +40,9 @@ impl Embed {
         self.build_frame_url(self.form.snippet_theme(), extra)
     }
 
-    /// Like [`Embed::frame_url`], but for the Share dialog's preview: it loads from the current site, and `page_theme` replaces
-    /// the `auto` theme. A widget's height defaults to that of its content. Its link to the lab is the one that readers get.
+    /// Like [`Embed::frame_url`], but for the Share dialog's preview: it loads from the current
+    /// site, and `page_theme` replaces the `auto` theme. A widget's height defaults to that of its
+    /// content. Its link to the lab is the one that readers get.
     pub fn preview_url(&self, page_theme: Option<&str>) -> String {
         let theme = match self.form.snippet_theme() {
             "auto" => page_theme.unwrap_or("auto"),
@@ -57,14 +62,16 @@ impl Embed {
         Some(self.addresses.site.as_str()).filter(|site| !hosting::is_loopback(site))
     }
 
-    /// The attribute that tells self-hosted widget files, which have no lab of their own, where to link.
+    /// The attribute that tells self-hosted widget files, which have no lab of their own, where to
+    /// link.
     pub(super) fn lab_attribute(&self) -> Option<(&'static str, String)> {
         // Only self-hosted files have a `folder`.
         self.addresses.folder.as_ref()?;
         Some(("lab", self.public_lab_url().unwrap_or("none").to_owned()))
     }
 
-    /// The query and fragment that reopen the figure in any copy of the lab. They depend on neither the platform nor the hosts.
+    /// The query and fragment that reopen the figure in any copy of the lab. They depend on neither
+    /// the platform nor the hosts.
     pub(super) fn figure_link(&self) -> String {
         format!("{}{}", self.query, self.form.fragment())
     }
@@ -78,8 +85,8 @@ impl Embed {
         }
     }
 
-    /// The URL that a published picture links to. A table links to its own widget page, because the lab cannot show
-    /// tables.
+    /// The URL that a published picture links to. A table links to its own widget page, because the
+    /// lab cannot show tables.
     pub(super) fn picture_link_url(&self) -> String {
         match self.form.kind {
             FigureKind::Table => self.widget_page_url() + &self.own_page_query(),
@@ -98,7 +105,8 @@ impl Embed {
     }
 
     pub(super) fn widget_query(&self, attributes: Vec<(&str, String)>) -> String {
-        // Keep `v=1` last, so that punctuation typed after a pasted link cannot corrupt another value.
+        // Keep `v=1` last, so that punctuation typed after a pasted link cannot corrupt another
+        // value.
         let (view, version) = self.query.rsplit_once('&').unwrap_or((&self.query, ""));
         let mut query = view.to_owned();
         for (name, value) in attributes {

@@ -1,4 +1,5 @@
-//! `lessons/beliefs.toml`: common misconceptions. Each must be a possible answer to a question, and a wrong one.
+//! `lessons/beliefs.toml`: common misconceptions. Each must be a possible answer to a question, and
+//! a wrong one.
 
 use std::path::Path;
 

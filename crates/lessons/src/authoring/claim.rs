@@ -1,4 +1,5 @@
-//! Named runs, and claims about them: `RUN, INSTANT: QUERY = VALUE`. The default is the end of the first run.
+//! Named runs, and claims about them: `RUN, INSTANT: QUERY = VALUE`. The default is the end of the
+//! first run.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -25,7 +25,8 @@ fn same_script([a, b]: [&RunResult; 2]) -> bool {
     a.steps == b.steps && a.start == b.start
 }
 
-/// The settings that differ, with both values. Those that only follow from the Kafka version are left out.
+/// The settings that differ, with both values. Those that only follow from the Kafka version are
+/// left out.
 fn changed_settings(runs: [&RunResult; 2]) -> Vec<(&'static str, [String; 2])> {
     let [a, b] = runs.map(|result| &result.run.scenario.settings);
     // Run A's settings on run B's version. Whatever still differs from B was chosen separately.
@@ -68,7 +69,8 @@ pub fn format_setting_as_markdown(text: &Text, name: &str, value: &str) -> Strin
     }
 }
 
-/// Labels two runs by the settings that differ, such as `acks=1` and `acks=all`, or by their titles if both runs have one.
+/// Labels two runs by the settings that differ, such as `acks=1` and `acks=all`, or by their titles
+/// if both runs have one.
 pub fn run_labels(
     titles: &Titles,
     show: &[String],

@@ -1,6 +1,7 @@
 //! Writes the decision line of an event, from the event, its cause and the state then.
 //!
-//! The result in a line is always the engine's. The tests check that it follows from the values beside it.
+//! The result in a line is always the engine's. The tests check that it follows from the values
+//! beside it.
 //!
 //! A decision line shows the values that a node compared and what it did, such as "acks=all: in
 //! sync 1 < min ISR 2 → reject m3".
@@ -27,7 +28,8 @@ const DECIDING: char = '*';
 /// Starts the result of a line.
 const ARROW: char = '→';
 
-/// Which decision is meant, where one event has several. A change of leader may also change the ISR and the ELR.
+/// Which decision is meant, where one event has several. A change of leader may also change the ISR
+/// and the ELR.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Aspect {
     Main,
@@ -190,7 +192,8 @@ fn with_lower_marked(a: Offset, b: Offset) -> [String; 2] {
     [marked_if(a <= b, a), marked_if(b < a, b)]
 }
 
-/// Formats a time and the limit that it exceeds. They are rounded as in the prose, unless that would make them equal.
+/// Formats a time and the limit that it exceeds. They are rounded as in the prose, unless that
+/// would make them equal.
 fn time_and_limit(time: Millis, limit: Millis) -> [String; 2] {
     let format = if impact::duration(time) == impact::duration(limit) {
         arg::millis

@@ -73,7 +73,8 @@ impl Source {
         self.error_on_line(self.line_of(at.span().start), message);
     }
 
-    /// Returns a warning, which does not fail the check. Without a position, it is about the whole file.
+    /// Returns a warning, which does not fail the check. Without a position, it is about the whole
+    /// file.
     pub fn warning<T>(&self, at: Option<&Spanned<T>>, message: impl Display) -> Diagnostic {
         Diagnostic {
             file: self.file.clone(),

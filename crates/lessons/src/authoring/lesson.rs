@@ -25,12 +25,14 @@ use crate::query::Mismatch;
 pub struct Lesson {
     /// The name of its folder.
     pub slug: String,
-    /// Faults that do not stop the build, because folders written for earlier releases may have them.
+    /// Faults that do not stop the build, because folders written for earlier releases may have
+    /// them.
     pub warnings: Vec<Diagnostic>,
     pub(super) runs: Runs,
     pub(super) titles: Titles,
     pub(super) steps: Vec<Step>,
-    /// The id and Kafka version of each recording of a real cluster that shows the same behaviour as this lesson.
+    /// The id and Kafka version of each recording of a real cluster that shows the same behaviour
+    /// as this lesson.
     pub(super) recordings: Vec<(String, String)>,
     pub(super) prose: BTreeMap<Locale, Prose>,
 }
@@ -88,7 +90,8 @@ impl Lesson {
         })
     }
 
-    /// Returns the scripts of a step's runs with the lesson's title as their `title` line, so that the lab names the lesson.
+    /// Returns the scripts of a step's runs with the lesson's title as their `title` line, so that
+    /// the lab names the lesson.
     pub(super) fn titled_scripts(&self, step: &Step, locale: Locale) -> Vec<String> {
         let printed = print(&Scenario {
             title: self.prose[&locale].title.replace('`', ""),
@@ -110,7 +113,8 @@ impl Lesson {
         self.steps.len()
     }
 
-    /// The choices of the question in the step at `index`, in the order offered and as the lesson's files name them.
+    /// The choices of the question in the step at `index`, in the order offered and as the lesson's
+    /// files name them.
     pub fn choice_names(&self, index: usize) -> Vec<String> {
         let choices = self.steps[index]
             .question
@@ -196,7 +200,8 @@ pub fn load_script(root: &Path, slug: &str, file: &str) -> Result<Script, Diagno
     source.check().map(|()| parsed.unwrap_or_default())
 }
 
-/// Simulates each entry of the `[runs]` table. Reports errors to `source`, and omits an entry that has no valid script.
+/// Simulates each entry of the `[runs]` table. Reports errors to `source`, and omits an entry that
+/// has no valid script.
 pub fn load_runs(
     root: &Path,
     slug: &str,
@@ -212,7 +217,8 @@ pub fn load_runs(
     results.collect()
 }
 
-/// Loads the script of a `[runs]` entry such as `scenario.hw acks=1`, and applies the settings after the file name.
+/// Loads the script of a `[runs]` entry such as `scenario.hw acks=1`, and applies the settings
+/// after the file name.
 fn script_for_run(
     root: &Path,
     slug: &str,

@@ -13,13 +13,15 @@ use crate::query::Mismatch;
 
 const TERMS_FILE: &str = "lessons/terms.toml";
 
-/// The id of the wordings that get no definition, such as "partition epoch", which is not a leader epoch.
+/// The id of the wordings that get no definition, such as "partition epoch", which is not a leader
+/// epoch.
 const NO_TERM: &str = "none";
 
 /// Starts the address of a link that chooses a definition, as in `[commit](term:committed)`.
 const TERM_SCHEME: &str = "term:";
 
-/// The longest code span, in bytes, that fits on one line of the narrowest phone. A longer span must be allowed to wrap.
+/// The longest code span, in bytes, that fits on one line of the narrowest phone. A longer span
+/// must be allowed to wrap.
 const MAX_NOWRAP_CODE_LEN: usize = 36;
 
 /// The wordings of each glossary term, by its id.
@@ -43,7 +45,8 @@ impl Terms {
         source.check().map(|()| terms)
     }
 
-    /// The first wording in `text`, or the longest of several that start together: its position, wording and id.
+    /// The first wording in `text`, or the longest of several that start together: its position,
+    /// wording and id.
     fn find(&self, text: &str) -> Option<(usize, &str, &str)> {
         self.0
             .iter()
@@ -83,7 +86,8 @@ fn push_term(wording: &str, id: &str, marked: &mut Marked, events: &mut Vec<Even
         return events.push(words);
     }
 
-    // Use a <span>, because browsers may break the line next to a <button>, even before a comma or inside `acks=all`.
+    // Use a <span>, because browsers may break the line next to a <button>, even before a comma or
+    // inside `acks=all`.
     let open = format!(r#"<span role="button" tabindex="0" class="term" data-term="{id}">"#);
     events.extend([
         Event::InlineHtml(open.into()),
@@ -105,7 +109,8 @@ fn find_word(text: &str, word: &str) -> Option<usize> {
         })
 }
 
-/// Keeps "broker" and its number on one line in Korean and Chinese, where a number that starts a line reads as a count.
+/// Keeps "broker" and its number on one line in Korean and Chinese, where a number that starts a
+/// line reads as a count.
 fn bind_broker_numbers(markdown: &str) -> String {
     let is_chinese = markdown.contains(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
     let word = if is_chinese { "broker" } else { "브로커" };

@@ -29,7 +29,8 @@ pub fn named(names: Option<&Expression>, source: &mut Source) -> LessonMarks {
     marks
 }
 
-/// Finds the request of a step in each of its runs. `opening` is the instant at which the step opens.
+/// Finds the request of a step in each of its runs. `opening` is the instant at which the step
+/// opens.
 pub fn exchange_row(
     spec: &spec::Request,
     asked: Option<&Query>,
@@ -94,7 +95,8 @@ fn later_exchanges(
             return None;
         }
 
-        // A follower fetches again as soon as a response arrives, and the previous sentence may be about that response.
+        // A follower fetches again as soon as a response arrives, and the previous sentence may be
+        // about that response.
         let previous = walkthrough.moments[..index]
             .last()
             .map_or(walkthrough.opening, |moment| moment.at);

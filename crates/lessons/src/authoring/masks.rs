@@ -8,8 +8,8 @@ use highwater_lab::session::RunResult;
 
 use crate::query::{ClusterValue, Direction, Fact, Quantity, Query, ReplicaValue, eval};
 
-/// Returns the parts to leave out and the values to mask, for a question that lists `hidden` in `hide` and asks for the values
-/// in `asked`.
+/// Returns the parts to leave out and the values to mask, for a question that lists `hidden` in
+/// `hide` and asks for the values in `asked`.
 pub fn resolve(mut hidden: Vec<FigurePart>, asked: &[Mask]) -> (Vec<FigurePart>, Vec<Mask>) {
     let mut masks: Vec<_> = hidden
         .iter()
@@ -45,7 +45,8 @@ fn implied(masks: &[Mask]) -> Vec<Mask> {
         .collect()
 }
 
-/// The masks for a part that `hide` names. Empty if the part has no value to mask, and is left out instead.
+/// The masks for a part that `hide` names. Empty if the part has no value to mask, and is left out
+/// instead.
 fn of_part(part: FigurePart) -> &'static [Mask] {
     match part {
         FigurePart::Hw => &[Mask::LeaderHw, Mask::FollowerHw],
@@ -60,8 +61,8 @@ fn of_part(part: FigurePart) -> &'static [Mask] {
     }
 }
 
-/// The masks for the values that already show the answer at `asked`, such as the HW for `hw of 1`. If the value changes by
-/// `outcome`, the view shows only the old one, so nothing is masked.
+/// The masks for the values that already show the answer at `asked`, such as the HW for `hw of 1`.
+/// If the value changes by `outcome`, the view shows only the old one, so nothing is masked.
 pub fn of_question(
     query: &Query,
     result: &RunResult,
@@ -81,7 +82,8 @@ pub fn of_question(
         return &[];
     }
 
-    // The followers usually share their offsets, so they are masked together. The leader's are the premise of such a question.
+    // The followers usually share their offsets, so they are masked together. The leader's are the
+    // premise of such a question.
     let is_follower = |id: &BrokerId| {
         let state = result.run.at(asked);
         state

@@ -1,9 +1,9 @@
 //! Finds numbers in the prose that no claim checks.
 //!
-//! In the prose every word with a digit must be one of: a placeholder `{claim}`; a record that the script sends (`m3`); a
-//! broker of the cluster after the word broker (`broker 2`, `브로커 2`); a setting that a run of the lesson has
-//! (`acks=1`); a version with its dot after `Kafka`; a KIP; the number of a list item; or a word that `names` of lesson.toml
-//! lists.
+//! In the prose every word with a digit must be one of: a placeholder `{claim}`; a record that the
+//! script sends (`m3`); a broker of the cluster after the word broker (`broker 2`, `브로커 2`); a
+//! setting that a run of the lesson has (`acks=1`); a version with its dot after `Kafka`; a KIP;
+//! the number of a list item; or a word that `names` of lesson.toml lists.
 
 use highwater_core::scenario::names;
 use highwater_core::scenario::value::Action;

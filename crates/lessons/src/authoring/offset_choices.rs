@@ -1,4 +1,5 @@
-//! The choices of a question about an offset. Saved answers are indices into this list, so it must not change.
+//! The choices of a question about an offset. Saved answers are indices into this list, so it must
+//! not change.
 
 use std::collections::BTreeSet;
 

@@ -13,8 +13,9 @@ use super::lesson::Lesson;
 
 const WIDTH: u32 = 880;
 
-/// Draws the timelines of step `index` as SVG, for the step's first run. In a step with a question, the picture stops before
-/// the answer. The SVG embeds a link that opens the run at the URL `lab`, which may be empty.
+/// Draws the timelines of step `index` as SVG, for the step's first run. In a step with a question,
+/// the picture stops before the answer. The SVG embeds a link that opens the run at the URL `lab`,
+/// which may be empty.
 ///
 /// # Panics
 /// If the lesson has no such step.

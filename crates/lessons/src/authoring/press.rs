@@ -1,4 +1,5 @@
-//! The button that starts a lesson step's playback. Its label names an action of the script, such as "Send m2".
+//! The button that starts a lesson step's playback. Its label names an action of the script, such
+//! as "Send m2".
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
@@ -11,7 +12,8 @@ use highwater_lab::session::RunResult;
 use crate::query::{Mismatch, anchor};
 
 pub struct ActionButton {
-    /// The instant just before the button's action happens. For a zone failure, that is before the zone's first broker is killed.
+    /// The instant just before the button's action happens. For a zone failure, that is before the
+    /// zone's first broker is killed.
     pub before: Instant,
     action: ButtonAction,
 }
@@ -28,8 +30,8 @@ enum ButtonAction {
 }
 
 impl ActionButton {
-    /// Builds the button for the last script action at or before the event `name`, such as the `kill 1` before `stopped 1`. Fails
-    /// if that kind of action cannot be a button.
+    /// Builds the button for the last script action at or before the event `name`, such as the
+    /// `kill 1` before `stopped 1`. Fails if that kind of action cannot be a button.
     pub fn resolve(result: &RunResult, name: &str) -> Result<ActionButton, Mismatch> {
         let wrong = || {
             Mismatch::new(

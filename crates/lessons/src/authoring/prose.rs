@@ -1,4 +1,5 @@
-//! The Markdown file of one language: `# Title`, `> Description`, then `## ` sections with at most one `### ` question.
+//! The Markdown file of one language: `# Title`, `> Description`, then `## ` sections with at most
+//! one `### ` question.
 
 use std::collections::BTreeMap;
 use std::iter::once;
@@ -51,7 +52,8 @@ pub struct Section {
     pub answer_sentences: Vec<String>,
     /// The other text under the question.
     pub feedback: String,
-    /// The text of the section's block quotes. In a lesson's last section, this is the takeaway that the recap lists.
+    /// The text of the section's block quotes. In a lesson's last section, this is the takeaway
+    /// that the recap lists.
     pub quote: String,
     pub annotations: Annotations,
 }
@@ -62,7 +64,8 @@ impl Section {
         self.check_sentence_counts([0, 0], source);
     }
 
-    /// Checks the numbers of walkthrough sentences above and below the question against those of the TOML file.
+    /// Checks the numbers of walkthrough sentences above and below the question against those of
+    /// the TOML file.
     pub fn check_sentence_counts(&self, [above, below]: [usize; 2], source: &mut Source) {
         for (written, expected, list) in [
             (&self.sentences, above, "the step's `walkthrough`"),
@@ -81,7 +84,8 @@ impl Section {
     }
 }
 
-/// Loads the prose of a folder in every language. `check` reports a structure that does not fit the TOML file.
+/// Loads the prose of a folder in every language. `check` reports a structure that does not fit the
+/// TOML file.
 pub fn load(
     context: &Context<'_>,
     slug: &str,

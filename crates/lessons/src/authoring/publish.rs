@@ -26,7 +26,8 @@ use crate::decision::Decisions;
 use crate::lanes::RUN_LETTERS;
 use crate::query::{Quantity, ReplicaValue};
 
-/// Settings that configure the simulator and are not Kafka configs. [`settings_caption`] omits them.
+/// Settings that configure the simulator and are not Kafka configs. [`settings_caption`] omits
+/// them.
 const SIMULATOR_SETTINGS: [&str; 14] = [
     "brokers",
     "client",
@@ -45,7 +46,8 @@ const SIMULATOR_SETTINGS: [&str; 14] = [
 ];
 
 impl Course {
-    /// All pages of a language: the index, each lesson and challenge in reading order, then the recaps.
+    /// All pages of a language: the index, each lesson and challenge in reading order, then the
+    /// recaps.
     pub fn pages(&self, text: &Text) -> Vec<Page> {
         let entries: Vec<(&OutlineRow, Entry)> = self
             .outline

@@ -13,7 +13,8 @@ pub fn link_to(scope: RecapScope, text: &Text) -> Link {
     }
 }
 
-/// Builds the recap page, with the takeaway of each lesson in `scope`. Returns `None` if no entry is in `scope`.
+/// Builds the recap page, with the takeaway of each lesson in `scope`. Returns `None` if no entry
+/// is in `scope`.
 pub fn build(course: &Course, scope: RecapScope, entries: &[Entry], text: &Text) -> Option<Recap> {
     let (covered, rest): (Vec<_>, Vec<_>) = entries
         .iter()

@@ -44,7 +44,8 @@ impl<'a> Requests<'a> {
         })
     }
 
-    /// The first request whose response has not arrived before `at`. An unanswered one counts until the next is sent.
+    /// The first request whose response has not arrived before `at`. An unanswered one counts until
+    /// the next is sent.
     pub fn find(&self, run: &Run, at: Instant) -> Option<Exchange> {
         let mut responses = Map::new();
         for record in &run.messages {

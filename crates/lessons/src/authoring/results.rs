@@ -35,7 +35,8 @@ pub fn check(annotations: &Annotations, source: &mut Source) {
     }
 }
 
-/// Returns the author's two lines, or else the most serious difference between the runs, if there is one.
+/// Returns the author's two lines, or else the most serious difference between the runs, if there
+/// is one.
 pub fn lines(
     annotations: &Annotations,
     runs: [&RunResult; 2],

@@ -1,4 +1,5 @@
-//! Builds the index that the lab searches, from the scenarios, the course and the word lists in `search/`.
+//! Builds the index that the lab searches, from the scenarios, the course and the word lists in
+//! `search/`.
 
 use highwater_i18n::Text;
 use highwater_lab::recording::IndexEntry;
@@ -77,7 +78,8 @@ fn lesson_document(page: &Page) -> Option<Document> {
     })
 }
 
-/// Returns the document's id, the words in `more`, and its keywords from `keywords.txt` as one string.
+/// Returns the document's id, the words in `more`, and its keywords from `keywords.txt` as one
+/// string.
 fn document_keywords(kind: &str, id: &str, more: &str) -> String {
     let label = format!("{kind}/{id}:");
     let listed = non_comment_lines(KEYWORDS).find_map(|line| line.strip_prefix(&label));

@@ -1,4 +1,5 @@
-//! Resolves and checks the `setting` of a lesson's last step. Each of its values is the same step in another run.
+//! Resolves and checks the `setting` of a lesson's last step. Each of its values is the same step
+//! in another run.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;

@@ -105,7 +105,8 @@ impl Step {
         Some(step)
     }
 
-    /// Whether the reader can play this step past the instant at which the step `later` takes the same run up again.
+    /// Whether the reader can play this step past the instant at which the step `later` takes the
+    /// same run up again.
     pub fn runs_into(&self, later: &Step) -> bool {
         let [pause, end, opening] =
             [self.clip.pause, self.clip.end, later.clip.pause].map(Instant::from);
@@ -350,7 +351,8 @@ fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<
         None => vec![View::Cluster, View::Timelines],
     };
 
-    // Drop the timelines view from a comparison, because it interleaves the two runs and a newcomer would read them as one.
+    // Drop the timelines view from a comparison, because it interleaves the two runs and a newcomer
+    // would read them as one.
     if compares {
         views.retain(|view| !matches!(view, View::Cluster | View::Timelines));
         views.insert(0, View::Cluster);
@@ -358,7 +360,8 @@ fn resolve_views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<
     views
 }
 
-/// Parses part names, such as `followers leo hw`. If any is not a part of `views`, reports it to `source` and returns no parts.
+/// Parses part names, such as `followers leo hw`. If any is not a part of `views`, reports it to
+/// `source` and returns no parts.
 pub fn parse_figure_parts(
     names: Option<&Expression>,
     views: &[PartView],
@@ -379,7 +382,8 @@ pub fn parse_figure_parts(
     parts.unwrap_or_default()
 }
 
-/// Returns the parts of the cluster view to show: the leader's log and those in `names`. Without names, returns all parts.
+/// Returns the parts of the cluster view to show: the leader's log and those in `names`. Without
+/// names, returns all parts.
 pub fn visible_parts(names: Option<&Expression>, source: &mut Source) -> Parts {
     let listed = parse_figure_parts(names, PartView::IN_CLUSTER_VIEW, source);
     let mut parts = if listed.is_empty() {

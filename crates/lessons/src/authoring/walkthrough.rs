@@ -22,7 +22,8 @@ pub struct StepRuns<'a> {
     pub results: &'a [&'a RunResult],
 }
 
-/// Resolves the sentences of a step that opens at `opening`, and asks its question, if any, at `question`.
+/// Resolves the sentences of a step that opens at `opening`, and asks its question, if any, at
+/// `question`.
 pub fn resolve(
     spec: &spec::Step,
     runs: &StepRuns<'_>,
@@ -271,7 +272,8 @@ impl StepRuns<'_> {
         Ok((side, instant))
     }
 
-    /// Moves an instant past the events that its picture already shows, so that instants with one picture are equal.
+    /// Moves an instant past the events that its picture already shows, so that instants with one
+    /// picture are equal.
     fn settle(&self, instant: Instant) -> Instant {
         match self.results {
             [result] => {

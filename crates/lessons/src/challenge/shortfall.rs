@@ -22,12 +22,13 @@ use crate::query::{
 /// An explanation of why an attempt misses one of the challenge's goals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shortfall {
-    /// Says what happened instead of the goal, and which move to undo if one is to blame. May have `code` in backticks.
+    /// Says what happened instead of the goal, and which move to undo if one is to blame. May have
+    /// `code` in backticks.
     pub reason: String,
     /// Whether the learner has to undo a move or change a setting, rather than continue.
     pub failed: bool,
-    /// The moment that `reason` describes, where the picture rests. `None` in a challenge with moves, whose picture must
-    /// show the cluster that the next move acts on.
+    /// The moment that `reason` describes, where the picture rests. `None` in a challenge with
+    /// moves, whose picture must show the cluster that the next move acts on.
     pub decided: Option<Instant>,
 }
 
@@ -340,7 +341,8 @@ impl Explainer<'_> {
         (actual.count() > target).then_some(passed.at)
     }
 
-    /// The present value of a goal's query. A query without a sentence of its own gets "It is 3 now."
+    /// The present value of a goal's query. A query without a sentence of its own gets "It is 3
+    /// now."
     fn state(&self, condition: &Condition, actual: &Value) -> String {
         let text = self.text;
         let query = &condition.query;

@@ -1,4 +1,5 @@
-//! The bands that show which records are on disk. The model has no flush, so they follow from the script's power losses.
+//! The bands that show which records are on disk. The model has no flush, so they follow from the
+//! script's power losses.
 
 use std::ops::Range;
 
@@ -9,13 +10,15 @@ use highwater_diagram::cluster::labels::{self, Band};
 use highwater_diagram::cluster::{Cell, Replica, history};
 use highwater_i18n::{Key, Text};
 
-/// The offset up to which a step's brokers are taken to have flushed: the lowest that a power loss in its runs keeps.
+/// The offset up to which a step's brokers are taken to have flushed: the lowest that a power loss
+/// in its runs keeps.
 pub fn assumed_flush_point<'a>(runs: impl Iterator<Item = &'a Run>) -> Option<Offset> {
     let losses = runs.flat_map(|run| &run.events).filter_map(power_loss);
     losses.map(|(_, keep)| keep).min()
 }
 
-/// The bands under the records that a power loss would keep and drop. `assumed` is the step's [`assumed_flush_point`].
+/// The bands under the records that a power loss would keep and drop. `assumed` is the step's
+/// [`assumed_flush_point`].
 pub fn disk_bands(
     text: &Text,
     run: &Run,

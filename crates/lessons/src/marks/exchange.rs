@@ -64,8 +64,8 @@ impl ExchangeRow {
         }
     }
 
-    /// The request and the response in the step's run number `side`. The request appears when it is sent, and the response
-    /// when it arrives.
+    /// The request and the response in the step's run number `side`. The request appears when it is
+    /// sent, and the response when it arrives.
     pub fn lines(
         &self,
         text: &Text,
@@ -153,8 +153,8 @@ impl ExchangeRow {
     }
 }
 
-/// The fields of a message as the Messages view has them, but with records and brokers only by name. The
-/// producer's numbers, which belong to the batch, become fields of their own.
+/// The fields of a message as the Messages view has them, but with records and brokers only by
+/// name. The producer's numbers, which belong to the batch, become fields of their own.
 pub fn field_values(body: &Body) -> Vec<(&'static str, String)> {
     let value = |field: message_fields::Field| match (field.name, body) {
         ("records", Body::ProduceRequest(request)) => describe_payload(&request.batch),

@@ -66,7 +66,8 @@ impl WaitingFetch {
 
 /// The fetches of `senders` that wait on any broker at `now`.
 pub fn waiting_fetches(run: &Run, now: Instant, senders: &[Node]) -> Vec<WaitingFetch> {
-    // After the end of the run, where a comparison can take the playhead, polling is no longer simulated.
+    // After the end of the run, where a comparison can take the playhead, polling is no longer
+    // simulated.
     if now.at > run.end {
         return Vec::new();
     }

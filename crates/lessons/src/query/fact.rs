@@ -45,8 +45,9 @@ impl FromStr for Fact {
 }
 
 impl Fact {
-    /// Whether a record has reached this state by the time `when`. `unknown` and `kept` describe the end of the run and ignore
-    /// `when`. `refused`, `lost` and `duplicated` must also still hold at the end.
+    /// Whether a record has reached this state by the time `when`. `unknown` and `kept` describe
+    /// the end of the run and ignore `when`. `refused`, `lost` and `duplicated` must also still
+    /// hold at the end.
     pub fn holds(self, record: &RecordVerdict, when: Millis) -> bool {
         let has_begun = self.since(record).is_some_and(|since| since.at <= when);
         match self {

@@ -7,7 +7,8 @@ use highwater_lab::session::RunResult;
 
 use super::value::Value;
 
-/// The line of the partition in `kafka-topics.sh --describe`, or one of its fields by its name (`Isr`).
+/// The line of the partition in `kafka-topics.sh --describe`, or one of its fields by its name
+/// (`Isr`).
 pub fn described(result: &RunResult, when: Instant, field: &str) -> Option<Value> {
     let Described::Lines(lines) = view(&result.run, when, &Topic::default()).described else {
         return None;
@@ -23,7 +24,8 @@ pub fn described(result: &RunResult, when: Instant, field: &str) -> Option<Value
     Some(Value::Word(value.trim().to_owned()))
 }
 
-/// A metric of a broker, or of the `controller`, by the name in its MBean. Meters are counts since the process started.
+/// A metric of a broker, or of the `controller`, by the name in its MBean. Meters are counts since
+/// the process started.
 pub fn metric(result: &RunResult, when: Instant, name: &str, of: Node) -> Option<Value> {
     let origin = origin(of)?;
     let state = result.run.at(when);

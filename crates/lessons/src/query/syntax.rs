@@ -17,7 +17,8 @@ pub struct Query {
     quantity: Quantity,
 }
 
-/// The value that a query reads. The names of instants, steps and records stay text, because only a run can resolve them.
+/// The value that a query reads. The names of instants, steps and records stay text, because only a
+/// run can resolve them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Quantity {
     Replica(ReplicaValue, BrokerId),
@@ -61,7 +62,8 @@ pub enum ClusterValue {
     ConsumerEnd,
 }
 
-/// A value of a run's script or history, or of an operator's tools, as opposed to the cluster's present state.
+/// A value of a run's script or history, or of an operator's tools, as opposed to the cluster's
+/// present state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunValue {
     Setting(String),

@@ -69,7 +69,8 @@ impl Value {
         }
     }
 
-    /// Formats the value for prose. Durations and sets of brokers use no-break spaces, so that they do not wrap.
+    /// Formats the value for prose. Durations and sets of brokers use no-break spaces, so that they
+    /// do not wrap.
     pub fn localized(&self, text: &Text) -> String {
         match self {
             Value::Number(number) => number.to_string(),

@@ -20,7 +20,8 @@ pub const MESSAGE_TRAVEL_MS: f64 = 1_600.0;
 /// How far the picture is in showing a sentence.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Phase {
-    /// The run plays for this many ms of real time, to the sentence's moment or to its message's departure.
+    /// The run plays for this many ms of real time, to the sentence's moment or to its message's
+    /// departure.
     Playing(f64),
     /// The sentence's message travels.
     Travelling,
@@ -44,7 +45,8 @@ impl Phase {
 pub struct Cursor {
     /// The number of sentences that have appeared.
     pub shown: usize,
-    /// The index of the sentence that the reader last went to. `None` at the opening and at the question.
+    /// The index of the sentence that the reader last went to. `None` at the opening and at the
+    /// question.
     pub sentence: Option<usize>,
     pub phase: Phase,
     /// Whether the picture has reached the last sentence's moment. Going back does not reset it.
@@ -105,7 +107,8 @@ impl Cursor {
         self.shown = self.shown.max(index + 1);
     }
 
-    /// The sentence to mark. If the reader has moved the playhead, that is the last one whose moment has passed.
+    /// The sentence to mark. If the reader has moved the playhead, that is the last one whose
+    /// moment has passed.
     pub fn marked(self, walkthrough: &Walkthrough, playhead: Instant) -> Option<usize> {
         let index = self.sentence?;
         let moments = &walkthrough.moments[..self.shown];

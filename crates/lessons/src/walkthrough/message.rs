@@ -57,7 +57,8 @@ impl<'a> SubjectMessage<'a> {
         Some(self.run.after(retry.end_event?))
     }
 
-    /// A label such as "fetch offset 2". An ack names its records, because it is shown without its request.
+    /// A label such as "fetch offset 2". An ack names its records, because it is shown without its
+    /// request.
     pub fn label(self, text: &Text, parts: Parts) -> String {
         let truncation = self.run.scenario.settings.rules.truncation;
         let label = |record: &MessageRecord| {

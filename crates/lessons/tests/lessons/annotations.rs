@@ -1,4 +1,5 @@
-//! The words that an author gives to choices, runs and terms. The lesson under test is a folder in the released format.
+//! The words that an author gives to choices, runs and terms. The lesson under test is a folder in
+//! the released format.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,5 @@
-//! Every kind of authoring mistake fails with its position. The lesson under test is a folder in the released format.
+//! Every kind of authoring mistake fails with its position. The lesson under test is a folder in
+//! the released format.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -229,7 +230,8 @@ fn a_folder_of_2f23872f_loads_with_its_lanes() {
     );
 }
 
-/// Loads a lesson folder as `release` saved it, beside the recordings that it cites, and requires that it has no warnings.
+/// Loads a lesson folder as `release` saved it, beside the recordings that it cites, and requires
+/// that it has no warnings.
 fn load_released(release: &str, slug: &str, recordings: &[&str]) -> Course {
     let repository = repository(release);
     let released = root().join(format!(

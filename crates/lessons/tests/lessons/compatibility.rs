@@ -21,8 +21,8 @@ fn resume(progress: &Progress) -> (String, usize) {
         .unwrap()
 }
 
-/// Saved answers are indices of choices, so each index must keep its value. Offset choices are computed from the run, and
-/// an edited script can move them.
+/// Saved answers are indices of choices, so each index must keep its value. Offset choices are
+/// computed from the run, and an edited script can move them.
 #[test]
 fn released_steps_and_choices_have_not_moved() {
     let released = include_str!("released/questions.txt");
@@ -184,7 +184,8 @@ fn check_released_progress(storage: &str) -> Progress {
     progress
 }
 
-/// Each answer is a lesson, a step, a part of the picked choice's label, and whether that choice is correct.
+/// Each answer is a lesson, a step, a part of the picked choice's label, and whether that choice is
+/// correct.
 fn assert_answers<const N: usize>(progress: &Progress, answers: [(&str, usize, &str, bool); N]) {
     for (slug, step, label, correct) in answers {
         let question = &lesson(slug).steps[step - 1]

@@ -1,4 +1,5 @@
-//! Every walkthrough of the course, taken as a reader takes it, and the mistakes that an author can make in one.
+//! Every walkthrough of the course, taken as a reader takes it, and the mistakes that an author can
+//! make in one.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;

@@ -61,8 +61,8 @@ fn ClaimWithRecordings<'a>(confirmed: &'a ConfirmedClaim<'a>) -> impl IntoView +
     }
 }
 
-/// Returns a recording's text for the outcome column, and whether to highlight it because records were lost or logs diverged.
-/// `claim` is the key of the claim's title.
+/// Returns a recording's text for the outcome column, and whether to highlight it because records
+/// were lost or logs diverged. `claim` is the key of the claim's title.
 fn describe_outcome(text: &Text, claim: Key, facts: &RecordingFacts) -> (String, bool) {
     match (claim, &facts.divergence, facts.refused_after_append.first()) {
         (Key::FindingDivergenceTitle, Some((offset, records)), _) => {

@@ -1,5 +1,5 @@
-//! The evidence page's failover section. It compares write and read outages on Kafka and in the model when one of three
-//! nodes fails. Each node is both broker and controller.
+//! The evidence page's failover section. It compares write and read outages on Kafka and in the
+//! model when one of three nodes fails. Each node is both broker and controller.
 
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::Millis;
@@ -69,7 +69,8 @@ pub fn FailoverSection<'a>(
     }
 }
 
-/// The table rows for one kind of failure. The rows differ in whether the failed node is the active controller.
+/// The table rows for one kind of failure. The rows differ in whether the failed node is the active
+/// controller.
 #[component]
 fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
     let text = use_text();
@@ -128,7 +129,8 @@ fn failure_name(text: &Text, case: &FailoverCase) -> String {
     }
 }
 
-/// Explains a known difference between Kafka and the model, or how the recorder approximates a blackhole.
+/// Explains a known difference between Kafka and the model, or how the recorder approximates a
+/// blackhole.
 fn measurement_note(text: &Text, case: &FailoverCase) -> Option<String> {
     match case.difference {
         Some(KnownDifference::Handover) => Some(say!(text, EvidenceFailoverStopNote)),

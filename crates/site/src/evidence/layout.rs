@@ -20,7 +20,8 @@ pub fn Section(
     }
 }
 
-/// A table that scrolls sideways on a narrow screen. The `numbers` columns follow the text `columns`.
+/// A table that scrolls sideways on a narrow screen. The `numbers` columns follow the text
+/// `columns`.
 #[component]
 pub fn Table(
     label: String,

@@ -42,7 +42,8 @@ pub fn AgreementSummary<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     view! { <p class="evidence-answer">{sentence}</p> }
 }
 
-/// A table of a real cluster's logs beside the model's, with a row for each recorded change of logs, leader or running brokers.
+/// A table of a real cluster's logs beside the model's, with a row for each recorded change of
+/// logs, leader or running brokers.
 #[component]
 pub fn ExampleLogComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     let text = use_text();
@@ -87,7 +88,8 @@ pub fn ExampleLogComparison<'a>(replay: &'a Replay) -> impl IntoView + use<> {
     }
 }
 
-/// Returns the row heading for `history.moments[at]`: a new ack, else a new leader, else the script's actions.
+/// Returns the row heading for `history.moments[at]`: a new ack, else a new leader, else the
+/// script's actions.
 fn describe_moment(text: &Text, history: &History, at: usize) -> String {
     let before = &history.moments[at - 1].state;
     let moment = &history.moments[at];

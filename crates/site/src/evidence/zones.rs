@@ -1,4 +1,5 @@
-//! The evidence page's zone section. It compares the time from a zone's failure to the next ack on Kafka and in the model.
+//! The evidence page's zone section. It compares the time from a zone's failure to the next ack on
+//! Kafka and in the model.
 
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::Millis;

@@ -55,7 +55,8 @@ impl FigureEntry {
             .collect();
         let (rows, columns) = labelled.split_at(self.rows.len());
 
-        // The heading becomes the script's title, which the lab shows when a reader opens the figure.
+        // The heading becomes the script's title, which the lab shows when a reader opens the
+        // figure.
         let script = self.script.as_ref();
         let script =
             script.map(|steps| script::shorten(&format!("title {}\n{steps}", words.heading)));
@@ -164,14 +165,16 @@ impl GalleryFigure {
         self.form.figure.heading.clone()
     }
 
-    /// Returns the HTML snippet that embeds the figure. `root` is the site root, relative to the embedding page.
+    /// Returns the HTML snippet that embeds the figure. `root` is the site root, relative to the
+    /// embedding page.
     pub fn snippet_html(&self, text: &Text, root: &str) -> String {
         let embed = Embed::new(&self.session, text, root, self.form.clone());
         let embed = embed.with_gallery_picture(&self.id);
         embed.with_fallback_text(&self.session, text).code()
     }
 
-    /// Draws the snippet's fallback image as SVG, at a phone's width if `narrow` and otherwise at a blog column's.
+    /// Draws the snippet's fallback image as SVG, at a phone's width if `narrow` and otherwise at a
+    /// blog column's.
     pub fn fallback_svg(&self, text: &Text, root: &str, narrow: bool) -> String {
         let form = EmbedForm {
             svg: true,

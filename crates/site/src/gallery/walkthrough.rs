@@ -1,4 +1,5 @@
-//! Reads the gallery's walkthroughs, which are steps of lessons. A step that has no walkthrough fails the build.
+//! Reads the gallery's walkthroughs, which are steps of lessons. A step that has no walkthrough
+//! fails the build.
 
 use std::collections::BTreeMap;
 

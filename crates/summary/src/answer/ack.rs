@@ -10,7 +10,8 @@ use highwater_core::sim::verdict::Since;
 
 use crate::facts::Facts;
 
-/// A success response that reached the producer. Other brokers may have appended the same records, before or after it.
+/// A success response that reached the producer. Other brokers may have appended the same records,
+/// before or after it.
 #[derive(Clone, Copy)]
 pub(super) struct Ack {
     pub broker: BrokerId,

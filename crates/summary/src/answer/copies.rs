@@ -12,21 +12,25 @@ use crate::facts::Facts;
 /// How well the run's least replicated record was replicated when the leader acknowledged it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Copies {
-    /// The number of brokers, running or stopped, whose log had the acknowledged batch when the leader sent the ack.
-    /// Another append of the same records, at another offset or in another epoch, is no copy.
+    /// The number of brokers, running or stopped, whose log had the acknowledged batch when the
+    /// leader sent the ack. Another append of the same records, at another offset or in another
+    /// epoch, is no copy.
     pub fewest: usize,
-    /// The partition's replication factor when the ack was sent, raised to `fewest` if more brokers than that had the record.
+    /// The partition's replication factor when the ack was sent, raised to `fewest` if more brokers
+    /// than that had the record.
     pub replicas: usize,
 }
 
 impl Copies {
-    /// Whether a record had at most one copy when it was acknowledged, although the partition had several replicas.
+    /// Whether a record had at most one copy when it was acknowledged, although the partition had
+    /// several replicas.
     pub fn is_at_risk(self) -> bool {
         self.fewest <= 1 && self.replicas > 1
     }
 }
 
-/// The ack of the record that had the fewest copies when it was acknowledged. In a tie, the earliest ack.
+/// The ack of the record that had the fewest copies when it was acknowledged. In a tie, the
+/// earliest ack.
 #[derive(Clone, Copy)]
 pub(super) struct WeakestAck {
     pub record: u64,
@@ -79,7 +83,8 @@ impl ReplayedLogs {
             EventKind::Appended { broker, batch, .. } => {
                 self.0.entry(broker).or_default().push(batch)
             }
-            // A truncation to a higher offset means that the follower emptied its log and restarted it at `to`.
+            // A truncation to a higher offset means that the follower emptied its log and restarted
+            // it at `to`.
             EventKind::Truncated {
                 broker, from, to, ..
             } if to > from => self.truncate(broker, Offset(0)),
@@ -111,7 +116,8 @@ impl ReplayedLogs {
             .count()
     }
 
-    /// The epoch of the last acknowledged record in a broker's log, if it is at the acknowledged offset.
+    /// The epoch of the last acknowledged record in a broker's log, if it is at the acknowledged
+    /// offset.
     fn epoch_of_copy(&self, broker: BrokerId, ack: Ack) -> Option<LeaderEpoch> {
         let last = ack.count.saturating_sub(1);
         let offset = ack.base.plus(last);

@@ -7,7 +7,8 @@ use highwater_core::kafka::record::Payload;
 use crate::facts::Facts;
 use crate::finding::{Records, Severity};
 
-/// The worst thing that happened to any record in a run. The variants are in order from worst to best.
+/// The worst thing that happened to any record in a run. The variants are in order from worst to
+/// best.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Data {
     /// Records are gone although they were acknowledged, readable, or sent with `acks=0`.
@@ -18,8 +19,8 @@ pub enum Data {
         initial: u64,
         /// Those of `records` that the producer never got an ack for.
         unacknowledged: Records,
-        /// The best brokers to recover lost records from: those whose final logs hold the largest number of `records` or,
-        /// failing that, the first lost record of the initial state.
+        /// The best brokers to recover lost records from: those whose final logs hold the largest
+        /// number of `records` or, failing that, the first lost record of the initial state.
         kept_by: BrokerSet,
         /// The lost records that are still in the log of every broker in `kept_by`.
         kept: Records,
@@ -33,16 +34,19 @@ pub enum Data {
     },
     /// A simulation limit ended the run early, and nothing had been lost by then.
     Incomplete,
-    /// These records are in the log more than once. The `usize` is the number of copies of the most often appended record.
+    /// These records are in the log more than once. The `usize` is the number of copies of the most
+    /// often appended record.
     Duplicated(Records, usize),
     /// These records are in the log after a record that was sent later.
     Reordered(Records),
     /// The consumer passed these records without reading them.
     Skipped(Records),
-    /// The producer cannot tell whether these records were written. Excludes `acks=0` records. The `usize` is how many of them
-    /// did survive: they are in the final log, or only retention deleted them.
+    /// The producer cannot tell whether these records were written. Excludes `acks=0` records. The
+    /// `usize` is how many of them did survive: they are in the final log, or only retention
+    /// deleted them.
     Unknown(Records, usize),
-    /// Nothing is lost so far, but the run ends without an acting leader, and the next election may lose records.
+    /// Nothing is lost so far, but the run ends without an acting leader, and the next election may
+    /// lose records.
     NothingLostYet,
     /// Nothing is missing, but every record was sent with `acks=0`, so none was acknowledged.
     Unconfirmed,
@@ -53,7 +57,8 @@ pub enum Data {
 }
 
 impl Data {
-    /// Classifies a run with no loss, duplicate or other record problem. The result is `NothingLostYet` or better.
+    /// Classifies a run with no loss, duplicate or other record problem. The result is
+    /// `NothingLostYet` or better.
     pub(super) fn without_record_problems(facts: Facts<'_>) -> Data {
         let all = &facts.verdict.records;
         if facts.has_no_records() {
@@ -67,7 +72,8 @@ impl Data {
         }
     }
 
-    /// Describes the loss of `records`, together with any lost records that were committed in the script's initial state.
+    /// Describes the loss of `records`, together with any lost records that were committed in the
+    /// script's initial state.
     pub(super) fn from_lost_records(facts: Facts<'_>, records: Records) -> Data {
         let initial = facts.verdict.lost_initial_count();
         let first_initial = facts.verdict.lost_initial.first().map(|range| range.start);

@@ -1,4 +1,5 @@
-//! Builds the [`Details`], which lists each problem of a run with its causes, the most serious first.
+//! Builds the [`Details`], which lists each problem of a run with its causes, the most serious
+//! first.
 
 use highwater_core::kafka::ids::Millis;
 
@@ -23,8 +24,9 @@ const MAX_LISTED_OUTAGES: usize = 8;
 /// Every finding about a run, divided into a headline and the details below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Details {
-    /// The headline: a statement that nothing was lost, where true, followed by the worst problem. If the only disruptions were
-    /// planned leader changes, [`Finding::NoOutage`] takes the problem's place.
+    /// The headline: a statement that nothing was lost, where true, followed by the worst problem.
+    /// If the only disruptions were planned leader changes, [`Finding::NoOutage`] takes the
+    /// problem's place.
     pub title: Vec<Finding>,
     /// The causes of the problem in the title, then other problems with their causes, then notes.
     pub details: Vec<Finding>,
@@ -102,8 +104,9 @@ fn has_only_handovers(facts: Facts<'_>) -> bool {
     !outages.is_empty() && outages.iter().all(|outage| is_handover(facts, outage))
 }
 
-/// Chooses the strongest true way to say that nothing was lost. Returns `None` if a record or a transaction marker was lost,
-/// or if the run is incomplete. `uneventful` means that the run has no problem to report.
+/// Chooses the strongest true way to say that nothing was lost. Returns `None` if a record or a
+/// transaction marker was lost, or if the run is incomplete. `uneventful` means that the run has no
+/// problem to report.
 fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Finding> {
     let records = &facts.verdict.records;
     let dropped_some = records
@@ -125,8 +128,9 @@ fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
     })
 }
 
-/// Reports the longest outage and others of a second or more, each with its causes. Skips an outage that overlapping outages in
-/// `reported` already explain, so that a failure that stops both writes and reads is reported once.
+/// Reports the longest outage and others of a second or more, each with its causes. Skips an outage
+/// that overlapping outages in `reported` already explain, so that a failure that stops both writes
+/// and reads is reported once.
 fn service_outage_findings(
     facts: Facts<'_>,
     service: &ServiceDelays<'_>,
@@ -167,8 +171,9 @@ fn is_explained_by(outage: &ServiceOutage, others: &[ServiceOutage]) -> bool {
         .all(|own| known.clone().any(|other| other.cause == own.cause))
 }
 
-/// Reports the producer's longest wait for an ack and the consumer's longest wait for a record. Ignores short waits, and waits
-/// that lie mostly within outages, because outages are reported separately.
+/// Reports the producer's longest wait for an ack and the consumer's longest wait for a record.
+/// Ignores short waits, and waits that lie mostly within outages, because outages are reported
+/// separately.
 fn wait_findings(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
@@ -209,7 +214,8 @@ fn describe_wait(
     findings
 }
 
-/// Returns one finding per cause, plus "Other waits took about ..." if the causes leave a [`NOTICEABLE`] part of `period` over.
+/// Returns one finding per cause, plus "Other waits took about ..." if the causes leave a
+/// [`NOTICEABLE`] part of `period` over.
 fn cause_findings(part: Part, causes: &[WaitCause], period: Period) -> Vec<Finding> {
     // Round to 0.1 s as the UI does, so that the displayed parts add up to the displayed total.
     let rounded = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);
@@ -226,7 +232,8 @@ fn cause_findings(part: Part, causes: &[WaitCause], period: Period) -> Vec<Findi
     findings
 }
 
-/// Reports a controller that is down at the end of the run, unless that is already a cause of the last outage of writes.
+/// Reports a controller that is down at the end of the run, unless that is already a cause of the
+/// last outage of writes.
 fn controller_down_finding(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> Option<Finding> {
     let mut causes = writes
         .outages

@@ -1,4 +1,5 @@
-//! Findings about sends that were not acknowledged, in terms of the error that the application receives.
+//! Findings about sends that were not acknowledged, in terms of the error that the application
+//! receives.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
@@ -15,7 +16,8 @@ use crate::finding::{Finding, IsrShortfall, Records};
 use crate::outages::ServiceOutage;
 use crate::send_failure::SendFailure;
 
-/// Whether the record was never appended, and its last attempt was rejected by a broker that was not the leader.
+/// Whether the record was never appended, and its last attempt was rejected by a broker that was
+/// not the leader.
 fn was_misdirected(record: &RecordVerdict) -> bool {
     record.appended.is_empty()
         && matches!(record.last_outcome, Some((Outcome::Refused(error), _)) if error.is_not_leader())
@@ -48,8 +50,8 @@ impl FailureGroup<'_> {
     }
 }
 
-/// Groups the failed sends by how they failed, and returns each group's findings. The causes are those of a group's first send.
-/// `outages` are those of writes.
+/// Groups the failed sends by how they failed, and returns each group's findings. The causes are
+/// those of a group's first send. `outages` are those of writes.
 pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for group in group_failures(facts) {
@@ -120,7 +122,8 @@ fn read_shortfall(facts: Facts<'_>, rejection: &Event, configured: u64) -> Optio
     let in_sync = recorded_count(rejection, Quantity::IsrSize)?;
     let min = recorded_count(rejection, Quantity::MinIsr)?;
 
-    // A leader that has not learned of a new value also uses a lower one, so a difference alone shows no cap.
+    // A leader that has not learned of a new value also uses a lower one, so a difference alone
+    // shows no cap.
     let replicas = facts.partition_at(rejection.at).replicas.len() as u64;
     let is_capped =
         facts.settings().rules.min_isr_capped_at_rf && min == replicas && min < configured;

@@ -4,7 +4,8 @@ use serde::Serialize;
 
 use super::{Answer, Period};
 
-/// The JSON form of an [`Answer`]. A duration is `None` if the outage or wait outlasts the run, and zero if there was none.
+/// The JSON form of an [`Answer`]. A duration is `None` if the outage or wait outlasts the run, and
+/// zero if there was none.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct AnswerJson {
     lost: Vec<u64>,

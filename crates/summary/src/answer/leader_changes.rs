@@ -12,7 +12,8 @@ use crate::finding::Finding;
 use crate::index::{ClusterStatus, ReplicaRole};
 use crate::timeout::Timeout;
 
-/// Whether the outage was only a wait, shorter than [`NOTICEABLE`], for the new leader to learn of its election.
+/// Whether the outage was only a wait, shorter than [`NOTICEABLE`], for the new leader to learn of
+/// its election.
 fn is_brief_leader_change(outage: &Outage) -> bool {
     let [hold] = &outage.wait.holds[..] else {
         return false;
@@ -40,8 +41,8 @@ fn leader_expired_at_outage_start(facts: Facts<'_>, outage: &Outage) -> Option<B
         .then_some(leader)
 }
 
-/// Whether an outage counts as a planned leader change: a brief one, in which a clean election replaced a leader whose session
-/// had not expired.
+/// Whether an outage counts as a planned leader change: a brief one, in which a clean election
+/// replaced a leader whose session had not expired.
 pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
     let mut has_election = false;
     for event in events_at_outage_start(facts, outage) {
@@ -65,8 +66,8 @@ pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
     has_election && is_brief_leader_change(outage)
 }
 
-/// Reports the first leader that was replaced on session expiry while still serving clients, so the outage was brief. A second
-/// finding lists any ISR members that were cut off from this leader.
+/// Reports the first leader that was replaced on session expiry while still serving clients, so the
+/// outage was brief. A second finding lists any ISR members that were cut off from this leader.
 pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut brief = facts
         .impact

@@ -17,7 +17,8 @@ use crate::cause::Exclusion;
 use crate::facts::Facts;
 use crate::finding::{Finding, Records};
 
-/// Explains the run's losses. `vanished` is the sorted list of `acks=0` records that went missing before becoming readable.
+/// Explains the run's losses. `vanished` is the sorted list of `acks=0` records that went missing
+/// before becoming readable.
 pub fn explain_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
     let mut causes = explain_uncommitted_losses(facts);
     causes.extend(explain_committed_losses(facts));
@@ -124,7 +125,8 @@ fn replaced_appender(facts: Facts<'_>, record: &RecordVerdict) -> Option<BrokerI
     was_replaced(facts, append.broker, append.since.event).then_some(append.broker)
 }
 
-/// Says why a broker that had the first lost committed record did not win the election that lost it.
+/// Says why a broker that had the first lost committed record did not win the election that lost
+/// it.
 fn passed_over_finding(facts: Facts<'_>) -> Option<Finding> {
     let record = facts.verdict.lost().find(|r| r.committed.is_some())?;
     let loss = facts.event(record.lost?.event);
@@ -208,7 +210,8 @@ fn was_replaced(facts: Facts<'_>, broker: BrokerId, event: EventId) -> bool {
     leader.is_some_and(|leader| leader != broker)
 }
 
-/// Explains each event that lost committed records. If the producer sent none of them, explains those that the log started with.
+/// Explains each event that lost committed records. If the producer sent none of them, explains
+/// those that the log started with.
 fn explain_committed_losses(facts: Facts<'_>) -> Vec<Finding> {
     let lost: Vec<&RecordVerdict> = facts
         .verdict
@@ -284,7 +287,8 @@ fn explain_loss_without_takeover(facts: Facts<'_>) -> Option<Vec<Finding>> {
     awaits_election.then(|| vec![Finding::NoElectableCopy])
 }
 
-/// Finds why the broker that becomes the leader in the last of `events` lacks the record at `offset`.
+/// Finds why the broker that becomes the leader in the last of `events` lacks the record at
+/// `offset`.
 fn explain_takeover(
     facts: Facts<'_>,
     events: &[Event],
@@ -309,7 +313,8 @@ fn explain_takeover(
         return Some(vec![damage.unwrap_or(Finding::LeaderLacked(leader))]);
     }
 
-    // Damage to the log of a broker from outside the ISR matters only if that log once had the record.
+    // Damage to the log of a broker from outside the ISR matters only if that log once had the
+    // record.
     let had_record = events.iter().any(|event| match event.kind {
         EventKind::Appended { broker, leo, .. }
         | EventKind::Truncated {
@@ -336,7 +341,8 @@ fn explain_takeover(
     Some(causes)
 }
 
-/// Reports a disk wipe, a power loss or a truncation to the HW that left the log of `owner` without `offset`.
+/// Reports a disk wipe, a power loss or a truncation to the HW that left the log of `owner` without
+/// `offset`.
 fn damage_finding(event: &Event, owner: BrokerId, offset: Offset) -> Option<Finding> {
     match event.kind {
         EventKind::Incident {
@@ -378,7 +384,8 @@ pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {
     !facts.verdict.lost_initial.is_empty() || facts.verdict.lost().any(|r| r.committed.is_some())
 }
 
-/// Reports the first ELR or unclean election of a new leader, provided that the run finished and lost no committed record.
+/// Reports the first ELR or unclean election of a new leader, provided that the run finished and
+/// lost no committed record.
 pub fn lossless_election_finding(facts: Facts<'_>) -> Option<Finding> {
     if has_lost_committed_records(facts) || facts.run.cut_off {
         return None;
@@ -398,7 +405,8 @@ pub fn lossless_election_finding(facts: Facts<'_>) -> Option<Finding> {
                 EventKind::PartitionChanged { before, .. } => before.leader,
                 _ => None,
             });
-        // Do not report the previous leader's re-election, which needs neither ELR nor unclean election.
+        // Do not report the previous leader's re-election, which needs neither ELR nor unclean
+        // election.
         (previous != Some(broker)).then_some(finding)
     })
 }

@@ -12,7 +12,8 @@ use super::loss::has_lost_committed_records;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
 
-/// Returns informational findings. A run without problems (`uneventful`) also gets details such as its latency.
+/// Returns informational findings. A run without problems (`uneventful`) also gets details such as
+/// its latency.
 pub fn informational_findings(facts: Facts<'_>, uneventful: bool) -> impl Iterator<Item = Finding> {
     let mut notes = vec![
         aborted_records_finding(facts),
@@ -75,7 +76,8 @@ pub fn finished_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
         })
 }
 
-/// Reports whether the records sent with `acks=0` are all in the log. `None` if there are no such records.
+/// Reports whether the records sent with `acks=0` are all in the log. `None` if there are no such
+/// records.
 pub fn acks_zero_finding(facts: Facts<'_>) -> Option<Finding> {
     facts.records(&|r| facts.is_unconfirmed(r))?;
     match facts.records(&|r| facts.is_unconfirmed(r) && !r.in_final_log) {
@@ -84,7 +86,8 @@ pub fn acks_zero_finding(facts: Facts<'_>) -> Option<Finding> {
     }
 }
 
-/// Reports the replicas that the least replicated `acks=all` commit did not wait for: those outside the leader's maximal ISR.
+/// Reports the replicas that the least replicated `acks=all` commit did not wait for: those outside
+/// the leader's maximal ISR.
 pub fn smallest_isr_commit_finding(facts: Facts<'_>) -> Option<Finding> {
     let writes = facts
         .verdict
@@ -123,7 +126,8 @@ fn latency_finding(facts: Facts<'_>) -> Option<Finding> {
     })
 }
 
-/// Whether the script controls fetches, ISR changes and metadata delivery itself, as the model checker's scripts do.
+/// Whether the script controls fetches, ISR changes and metadata delivery itself, as the model
+/// checker's scripts do.
 fn forces_event_order(facts: Facts<'_>) -> bool {
     let settings = facts.settings();
     let steps = &facts.run.scenario.steps;
@@ -146,7 +150,8 @@ pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> 
             continue;
         };
 
-        // Compare only identical queries, because `read_committed` returns the LSO instead of the HW.
+        // Compare only identical queries, because `read_committed` returns the LSO instead of the
+        // HW.
         let query = &facts.run.scenario.steps.get(step as usize)?.action;
         if let Some(&(_, from)) = answers.iter().rfind(|(earlier, _)| *earlier == query)
             && to < from
@@ -166,7 +171,8 @@ pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> 
     None
 }
 
-/// Reports an ISR that stayed below `min.insync.replicas` for at least [`NOTICEABLE`] in a run that never uses `acks=all`.
+/// Reports an ISR that stayed below `min.insync.replicas` for at least [`NOTICEABLE`] in a run that
+/// never uses `acks=all`.
 pub fn unenforced_min_isr_finding(facts: Facts<'_>) -> Option<Finding> {
     let mut outages = facts.impact.outages.iter();
     outages

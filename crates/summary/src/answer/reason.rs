@@ -24,8 +24,8 @@ use crate::timeout::Timeout;
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 const MAX_CAUSES: usize = 2;
 
-/// Explains the most serious thing in the run and why sends failed, then what is unfinished at its end and what will happen
-/// afterwards.
+/// Explains the most serious thing in the run and why sends failed, then what is unfinished at its
+/// end and what will happen afterwards.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
@@ -56,7 +56,8 @@ pub(super) fn choose_reasons(
         reasons.insert(0, cut_link);
     }
 
-    // After a loss, the short answer omits failed sends, because a reader would take them for part of its cause.
+    // After a loss, the short answer omits failed sends, because a reader would take them for part
+    // of its cause.
     let has_loss = problem.is_some_and(|problem| matches!(problem.data, Data::Lost { .. }));
     if !has_loss {
         let is_explained = !reasons.is_empty() || !lasting.is_empty();
@@ -71,7 +72,8 @@ pub(super) fn choose_reasons(
             .all(|reason| reason.wait_cause() != found.wait_cause())
     };
     match lasting.into_iter().find(is_new) {
-        // With nothing else to say, there is room for the other client's delay, and no need to name the outage.
+        // With nothing else to say, there is room for the other client's delay, and no need to name
+        // the outage.
         Some(Finding::OngoingOutageCause(..)) if reasons.is_empty() => {
             reasons = explain_delay(facts, delays, MAX_CAUSES)
         }
@@ -104,8 +106,9 @@ fn explain_unread_deletion(facts: Facts<'_>, reads: &ServiceDelays<'_>) -> Optio
     matches!(main.cause, WaitReason::ConsumerCutOff(_)).then(|| Finding::Because(main.clone()))
 }
 
-/// Names a broker's reason for refusing sends, and the limit that ran out, each kind once. Other failures, such as a closed
-/// connection, follow from the run's main problem, and are left out if that `is_explained`.
+/// Names a broker's reason for refusing sends, and the limit that ran out, each kind once. Other
+/// failures, such as a closed connection, follow from the run's main problem, and are left out if
+/// that `is_explained`.
 fn explain_failed_sends(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
@@ -170,13 +173,15 @@ fn explain_lasting_delay(service: &ServiceDelays<'_>) -> Option<Finding> {
     causes.first().cloned().map(Finding::HiddenRecordsCause)
 }
 
-/// Explains the worst delay (`ServiceDelays::worst`) of either writes or reads, with at most `max_causes` causes.
+/// Explains the worst delay (`ServiceDelays::worst`) of either writes or reads, with at most
+/// `max_causes` causes.
 fn explain_delay(
     facts: Facts<'_>,
     Delays { writes, reads }: &Delays<'_>,
     max_causes: usize,
 ) -> Vec<Finding> {
-    // One outage usually delays both clients, so explain writes unless reads waited at least 1 s longer or twice as long.
+    // One outage usually delays both clients, so explain writes unless reads waited at least 1 s
+    // longer or twice as long.
     let write_time = writes.availability.delay();
     let is_reads_first = reads.availability.delay().since(write_time) >= LONG_WAIT.min(write_time)
         && reads.worst.iter().any(|(_, causes)| !causes.is_empty());
@@ -202,8 +207,8 @@ fn explain_delay(
     reasons
 }
 
-/// Names no broker as missing from the ISR if other outages lacked other brokers, as in a rolling restart. An ongoing outage
-/// keeps its brokers, because those need the repair.
+/// Names no broker as missing from the ISR if other outages lacked other brokers, as in a rolling
+/// restart. An ongoing outage keeps its brokers, because those need the repair.
 fn widen_to_all_outages(cause: &WaitCause, service: &ServiceDelays<'_>) -> WaitCause {
     let mut widened = cause.clone();
     if service.availability.count < 2 || service.availability.has_ongoing_outage() {
@@ -221,8 +226,8 @@ fn widen_to_all_outages(cause: &WaitCause, service: &ServiceDelays<'_>) -> WaitC
     widened
 }
 
-/// Keeps at most `max_causes` causes. One that took 75 % of the `total` wait is reported alone, unless a setting decided a
-/// significant part of the rest.
+/// Keeps at most `max_causes` causes. One that took 75 % of the `total` wait is reported alone,
+/// unless a setting decided a significant part of the rest.
 fn main_causes(causes: &[WaitCause], total: Millis, max_causes: usize) -> Vec<WaitCause> {
     let mut causes = causes[..causes.len().min(max_causes)].to_vec();
     let significant = LONG_WAIT.max(Millis(total.0 / 10));
@@ -241,8 +246,8 @@ fn main_causes(causes: &[WaitCause], total: Millis, max_causes: usize) -> Vec<Wa
     causes
 }
 
-/// Adds to a delay's `only` cause a different timeout that delayed the `other` client for long. Failing that, contrasts a
-/// failover with the run's planned leader changes.
+/// Adds to a delay's `only` cause a different timeout that delayed the `other` client for long.
+/// Failing that, contrasts a failover with the run's planned leader changes.
 fn second_reason(facts: Facts<'_>, only: &WaitCause, other: &ServiceDelays<'_>) -> Option<Finding> {
     if let Some((period, causes)) = &other.worst
         && let Some(main) = causes.first()
@@ -263,7 +268,8 @@ fn second_reason(facts: Facts<'_>, only: &WaitCause, other: &ServiceDelays<'_>) 
     }
 }
 
-/// Chooses the most informative finding when no loss, outage, delay or failed send has supplied a reason.
+/// Chooses the most informative finding when no loss, outage, delay or failed send has supplied a
+/// reason.
 fn fallback_reason(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
     let risk = weakest.filter(|ack| ack.copies.is_at_risk());
     risk.map(|ack| explain_weakest_ack(facts, ack))

@@ -1,4 +1,5 @@
-//! Finds the problems with records, such as losses and duplicates, for both `Answer::data` and `Answer::full`.
+//! Finds the problems with records, such as losses and duplicates, for both `Answer::data` and
+//! `Answer::full`.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
@@ -17,7 +18,8 @@ use crate::finding::Finding;
 /// One kind of problem with records, such as a loss, duplication or reordering.
 pub struct RecordProblem {
     pub data: Data,
-    /// The findings that say what went wrong, such as which records were lost, for `Answer::full`. Never empty.
+    /// The findings that say what went wrong, such as which records were lost, for `Answer::full`.
+    /// Never empty.
     pub statements: Vec<Finding>,
     /// The findings that explain the problem, the most important first.
     pub causes: Vec<Finding>,
@@ -124,7 +126,8 @@ fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
     ))
 }
 
-/// Whether a send mainly waited for followers, and was retried because `request.timeout.ms` ran out.
+/// Whether a send mainly waited for followers, and was retried because `request.timeout.ms` ran
+/// out.
 fn timed_out_waiting_for_followers(facts: Facts<'_>, write: &Write) -> bool {
     let blocker = write.ack.as_ref().and_then(|wait| wait.held_by());
     // A produce step can have a timeout of its own.
@@ -184,8 +187,8 @@ fn find_skipped_records(facts: Facts<'_>) -> Option<RecordProblem> {
     Some(RecordProblem::new(Data::Skipped(records), causes))
 }
 
-/// Finds the records for which the producer cannot tell whether the write succeeded, ignoring `acks=0`. Gives no cause, because
-/// the outage or error behind them is reported separately.
+/// Finds the records for which the producer cannot tell whether the write succeeded, ignoring
+/// `acks=0`. Gives no cause, because the outage or error behind them is reported separately.
 fn find_unknown_outcomes(facts: Facts<'_>) -> Option<RecordProblem> {
     let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);
     let records = facts.records(&is_unknown)?;

@@ -17,24 +17,29 @@ use crate::trial::RelativeOutcome;
 /// The interruptions and delays of either writes or reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Availability {
-    /// The longest service outage: a continuous period in which the client could get no ack, or no committed record.
+    /// The longest service outage: a continuous period in which the client could get no ack, or no
+    /// committed record.
     pub longest_outage: Option<Period>,
     /// Whether the longest outage outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// Whether the longest outage, or else a record's wait for the consumer, outlasts the run but then ends without repair.
-    /// If neither this nor `endless` is set, nothing is known.
+    /// Whether the longest outage, or else a record's wait for the consumer, outlasts the run but
+    /// then ends without repair. If neither this nor `endless` is set, nothing is known.
     pub ends_by_itself: bool,
-    /// The stale leader that still serves the client when the run ends, if the next metadata refresh begins an endless outage.
+    /// The stale leader that still serves the client when the run ends, if the next metadata
+    /// refresh begins an endless outage.
     pub stale_leader: Option<BrokerId>,
-    /// What would have happened to a send during the longest outage. `None` for reads, or if a real send was in progress.
+    /// What would have happened to a send during the longest outage. `None` for reads, or if a real
+    /// send was in progress.
     pub hypothetical: Option<HypotheticalSend>,
     /// The number of outages of a second or more.
     pub count: usize,
-    /// The longest wait of a record: from send to ack (failed sends excluded), or from append to receipt by the consumer.
+    /// The longest wait of a record: from send to ack (failed sends excluded), or from append to
+    /// receipt by the consumer.
     pub longest_wait: Option<Period>,
     /// Whether the longest wait is that long only because the model makes a batch of each send.
     pub is_wait_unbatched: bool,
-    /// The timeout behind the longest outage or, if there was no outage, behind [`Availability::wait_longer_than_outage`].
+    /// The timeout behind the longest outage or, if there was no outage, behind
+    /// [`Availability::wait_longer_than_outage`].
     pub timeout: Option<Timeout>,
 }
 
@@ -44,7 +49,8 @@ impl Availability {
         self.stale_leader.is_some()
     }
 
-    /// Whether the client ends up without service unless an operator acts, during the run or after it.
+    /// Whether the client ends up without service unless an operator acts, during the run or after
+    /// it.
     pub fn needs_repair(self) -> bool {
         self.endless || self.has_outage_ahead()
     }
@@ -55,7 +61,8 @@ impl Availability {
             .is_some_and(|outage| outage.end.is_none())
     }
 
-    /// The longest wait of a record, if it is at least 200 ms and no outage accounts for it (each is over 10 % shorter).
+    /// The longest wait of a record, if it is at least 200 ms and no outage accounts for it (each
+    /// is over 10 % shorter).
     pub fn wait_longer_than_outage(self) -> Option<Period> {
         let outage = self.longest_outage.map_or(Millis(0), Period::length);
         self.longest_wait.filter(|wait| {
@@ -65,8 +72,8 @@ impl Availability {
         })
     }
 
-    /// The worst delay: the length of [`Availability::wait_longer_than_outage`], or else of the longest outage. It is zero if
-    /// there is neither, and `u64::MAX` ms if it outlasts the run.
+    /// The worst delay: the length of [`Availability::wait_longer_than_outage`], or else of the
+    /// longest outage. It is zero if there is neither, and `u64::MAX` ms if it outlasts the run.
     pub fn delay(self) -> Millis {
         let worst = self.wait_longer_than_outage().or(self.longest_outage);
         worst.map_or(Millis(0), Period::length)

@@ -1,4 +1,5 @@
-//! Explains outages of reads, and the time that the producer and the consumer lose to their own timeouts and back-off.
+//! Explains outages of reads, and the time that the producer and the consumer lose to their own
+//! timeouts and back-off.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{Event, EventKind};
@@ -34,7 +35,8 @@ pub fn explain_send_to_former_leader(
             .with_timeout(ends_at_refresh.then_some(Timeout::METADATA_MAX_AGE));
     }
 
-    // Blame `request.timeout.ms` only if the request used that value, because a script's produce step can override it.
+    // Blame `request.timeout.ms` only if the request used that value, because a script's produce
+    // step can override it.
     let setting = facts.settings().request_timeout;
     let uses_setting = |event: &&Event| {
         matches!(event.kind, EventKind::ProduceAnswered { send, .. }
@@ -47,7 +49,8 @@ pub fn explain_send_to_former_leader(
     WaitReason::WrongLeader { broker, timed_out }.with_timeout(timeout)
 }
 
-/// Explains an interval in which a batch waited in the producer although the partition had a leader.
+/// Explains an interval in which a batch waited in the producer although the partition had a
+/// leader.
 pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCause {
     let settings = facts.settings();
     // The back-off that ends with the interval may have begun before it.
@@ -71,8 +74,8 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
     WaitReason::RetryBackoff.with_timeout(timeout)
 }
 
-/// Explains an interval in which reads were stopped: either the partition had no leader, or the consumer did not fetch
-/// from the leader.
+/// Explains an interval in which reads were stopped: either the partition had no leader, or the
+/// consumer did not fetch from the leader.
 pub fn explain_read_outage(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     match interval.by {
         Blocker::Unreachable(broker) => Some(explain_missing_response(facts, interval, broker)),
@@ -143,7 +146,8 @@ fn consumer_exception(event: &Event) -> Option<WaitReason> {
     })
 }
 
-/// Explains why a readable record reached the consumer late, if the broker held the fetch for all of `fetch.max.wait.ms`.
+/// Explains why a readable record reached the consumer late, if the broker held the fetch for all
+/// of `fetch.max.wait.ms`.
 pub fn explain_consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let timeout = fetch_wait_timeout(facts);
     (timeout.can_explain(interval) && has_fetch_wait_expired(facts, interval, Node::Consumer))
@@ -157,7 +161,8 @@ pub(super) fn fetch_wait_timeout(facts: Facts<'_>) -> Timeout {
     )
 }
 
-/// Whether the broker held a fetch of `client` for its maximum wait, and responded in the second half of the interval.
+/// Whether the broker held a fetch of `client` for its maximum wait, and responded in the second
+/// half of the interval.
 pub(super) fn has_fetch_wait_expired(facts: Facts<'_>, interval: &Interval, client: Node) -> bool {
     let is_response = |event: &&Event| {
         interval.second_half_contains(event.at)

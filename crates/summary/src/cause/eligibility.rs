@@ -1,4 +1,5 @@
-//! Finds why a replica could not win a clean election, from the partition change that took it out of the ISR or the ELR.
+//! Finds why a replica could not win a clean election, from the partition change that took it out
+//! of the ISR or the ELR.
 
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind};
@@ -26,7 +27,8 @@ pub enum ExclusionReason {
     ElrOff,
     /// It would have been in the ELR, but the release has none.
     ElrUnavailable,
-    /// The ISR met this effective `min.insync.replicas` without it, so records could be committed that it lacks.
+    /// The ISR met this effective `min.insync.replicas` without it, so records could be committed
+    /// that it lacks.
     IsrMetMinimum(u64),
     /// It registered after an unclean shutdown, so it may have lost records.
     UncleanShutdown,
@@ -35,8 +37,9 @@ pub enum ExclusionReason {
 }
 
 impl Exclusion {
-    /// Of `brokers`, which are in neither the ISR nor the ELR after `events`, explains the one that was eligible last.
-    /// Returns `None` if there is no more to say than that they are not in the ISR.
+    /// Of `brokers`, which are in neither the ISR nor the ELR after `events`, explains the one that
+    /// was eligible last. Returns `None` if there is no more to say than that they are not in the
+    /// ISR.
     pub(crate) fn of_last_eligible(
         facts: Facts<'_>,
         events: &[Event],
@@ -69,7 +72,8 @@ impl Exclusion {
         Some(Exclusion { broker, reason })
     }
 
-    /// Explains why none of `brokers` won `election`. An available broker comes first, because a setting could have let it win.
+    /// Explains why none of `brokers` won `election`. An available broker comes first, because a
+    /// setting could have let it win.
     pub(crate) fn from_election(
         facts: Facts<'_>,
         election: &Event,

@@ -36,7 +36,8 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
     let shrink = proposed_isr_shrink_rule(facts, interval, &brokers);
     let was_removal_due = shrink.is_some()
         || (fault != FollowerFault::Slow && interval.length() > settings.session_timeout);
-    // Only KRaft needs the controller to shrink the ISR. Under ZooKeeper, the leader writes the change itself.
+    // Only KRaft needs the controller to shrink the ISR. Under ZooKeeper, the leader writes the
+    // change itself.
     if was_removal_due && !facts.uses_zookeeper() && was_controller_mostly_down(facts, interval) {
         return WaitReason::RemovalNeededController(brokers).into();
     }
@@ -66,8 +67,9 @@ pub fn explain_held_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet
     cause.with_timeout(timeout)
 }
 
-/// Whether some of the followers that held the HW back in `previous` caught up, while the rest went on holding it in `next`.
-/// Brief intervals do not count, because healthy followers never fetch at quite the same time.
+/// Whether some of the followers that held the HW back in `previous` caught up, while the rest went
+/// on holding it in `next`. Brief intervals do not count, because healthy followers never fetch at
+/// quite the same time.
 pub fn have_some_caught_up(facts: Facts<'_>, previous: &Interval, next: &Interval) -> bool {
     let (Blocker::Followers(before), Blocker::Followers(after)) = (&previous.by, &next.by) else {
         return false;
@@ -97,7 +99,8 @@ pub fn explain_stale_follower_hw(
     WaitReason::FollowerHw(broker).with_timeout(timeout)
 }
 
-/// Whether the interval lasts until the consumer's preferred read replica expires, which sends it back to the leader.
+/// Whether the interval lasts until the consumer's preferred read replica expires, which sends it
+/// back to the leader.
 fn ends_when_read_replica_expires(facts: Facts<'_>, interval: &Interval) -> bool {
     let mut redirects = facts.run.events.iter().rev();
     let expiry = redirects.find_map(|event| match event.kind {
@@ -110,8 +113,8 @@ fn ends_when_read_replica_expires(facts: Facts<'_>, interval: &Interval) -> bool
     })
 }
 
-/// Returns the leader if its session timed out during the interval: then the leader was cut off, and the followers are not to
-/// blame. An expiry that the script forced does not count.
+/// Returns the leader if its session timed out during the interval: then the leader was cut off,
+/// and the followers are not to blame. An expiry that the script forced does not count.
 fn leader_with_expired_session(facts: Facts<'_>, interval: &Interval) -> Option<BrokerId> {
     let leader = facts.index.at(interval.middle()).partition.leader?;
     let expired = EventKind::BrokerFenced {
@@ -135,7 +138,8 @@ fn fault_of(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Follo
     }
 }
 
-/// Why the leader first proposed to remove any of `brokers` from the ISR, such as `Rule::LagMessages`. Ignores `Rule::Script`.
+/// Why the leader first proposed to remove any of `brokers` from the ISR, such as
+/// `Rule::LagMessages`. Ignores `Rule::Script`.
 fn proposed_isr_shrink_rule(
     facts: Facts<'_>,
     interval: &Interval,
@@ -156,8 +160,8 @@ fn was_controller_mostly_down(facts: Facts<'_>, interval: &Interval) -> bool {
     overlaps.fold(Millis(0), Millis::plus).0 >= interval.length().0 / 2
 }
 
-/// Returns `replica.fetch.wait.max.ms` or `replica.fetch.backoff.ms` if the follower waited it out and it is long enough to
-/// explain the interval.
+/// Returns `replica.fetch.wait.max.ms` or `replica.fetch.backoff.ms` if the follower waited it out
+/// and it is long enough to explain the interval.
 fn timeout_that_delayed_fetch(
     facts: Facts<'_>,
     interval: &Interval,

@@ -33,8 +33,8 @@ pub fn explain_unavailable_leader(
     WaitReason::LeaderAway { broker, dead }.into()
 }
 
-/// The session timeout that ended an interval. It counts from the last heartbeat, unless a KRaft controller started
-/// during the interval, which restarts every session.
+/// The session timeout that ended an interval. It counts from the last heartbeat, unless a KRaft
+/// controller started during the interval, which restarts every session.
 pub fn session_timeout(facts: Facts<'_>, interval: &Interval) -> Timeout {
     let mut events = facts.events_during(interval).iter();
     let is_restarted =
@@ -45,7 +45,8 @@ pub fn session_timeout(facts: Facts<'_>, interval: &Interval) -> Timeout {
     }
 }
 
-/// The time of the last election of an active KRaft controller during the interval, if there was one.
+/// The time of the last election of an active KRaft controller during the interval, if there was
+/// one.
 pub fn controller_election_time(facts: Facts<'_>, interval: &Interval) -> Option<Millis> {
     let mut events = facts.events_during(interval).iter();
     Some(events.rfind(|event| event.elects_controller())?.at)
@@ -62,8 +63,9 @@ pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause
     WaitReason::NoController { quorum }.into()
 }
 
-/// Whether a finished interval was spent waiting for a blocking broker's session to time out. The evidence is an expiry that the
-/// script did not force, or a [refused registration](was_refused_registration).
+/// Whether a finished interval was spent waiting for a blocking broker's session to time out. The
+/// evidence is an expiry that the script did not force, or a [refused
+/// registration](was_refused_registration).
 pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
     let brokers = interval.by.brokers();
     let is_expiry = |event: &Event| match event.kind {
@@ -78,8 +80,8 @@ pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
             || was_refused_registration(facts, interval))
 }
 
-/// Whether the controller refused to register a broker that the interval waits for. The controller refuses a restarted
-/// broker until its old session expires.
+/// Whether the controller refused to register a broker that the interval waits for. The controller
+/// refuses a restarted broker until its old session expires.
 pub fn was_refused_registration(facts: Facts<'_>, interval: &Interval) -> bool {
     let brokers = interval.by.brokers();
     let mut events = facts.events_during(interval).iter();
@@ -89,7 +91,8 @@ pub fn was_refused_registration(facts: Facts<'_>, interval: &Interval) -> bool {
     })
 }
 
-/// Explains an interval in which no replica could be elected. `awaited` are the brokers that would have been eligible.
+/// Explains an interval in which no replica could be elected. `awaited` are the brokers that would
+/// have been eligible.
 pub fn explain_no_candidate(
     facts: Facts<'_>,
     interval: &Interval,

@@ -9,7 +9,8 @@ use super::{WaitCause, WaitReason, explain, followers, leader};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Interval, Period};
 
-/// A wait's only cause counts as the cause of the whole wait if it took at least this many twentieths of it.
+/// A wait's only cause counts as the cause of the whole wait if it took at least this many
+/// twentieths of it.
 const WHOLE_WAIT_TWENTIETHS: u64 = 19;
 
 /// A client's timeout explains a wait alone if the two differ by at most the wait divided by this.
@@ -18,8 +19,9 @@ const TIMEOUT_TOLERANCE_DIVISOR: u64 = 4;
 /// A cause shorter than [`LONG_WAIT`] is reported if it took at least the wait divided by this.
 const MAJOR_PART_DIVISOR: u64 = 4;
 
-/// Returns the causes of a wait that are worth reporting (see [`is_major_part`]), the most important first. A client timeout
-/// that ranks first and roughly equals the wait is the only cause. A wait that outlasts the run gets only its last cause.
+/// Returns the causes of a wait that are worth reporting (see [`is_major_part`]), the most
+/// important first. A client timeout that ranks first and roughly equals the wait is the only
+/// cause. A wait that outlasts the run gets only its last cause.
 pub fn causes_of(
     facts: Facts<'_>,
     intervals: &[Interval],
@@ -36,7 +38,8 @@ pub fn causes_of(
         let Some(mut found) = explain(facts, &span) else {
             continue;
         };
-        // The timeout that removed a follower decided nothing if the wait then went on, for lack of that replica.
+        // The timeout that removed a follower decided nothing if the wait then went on, for lack of
+        // that replica.
         if matches!(found.cause, WaitReason::Followers { .. })
             && ends_below_min_isr(&span, intervals)
         {
@@ -56,7 +59,8 @@ fn sum_by_blocker(mut intervals: Vec<Interval>) -> Vec<(Interval, Millis)> {
         let mut time = Millis(0);
         for part in intervals.extract_if(.., |part| part.by == by) {
             time = time.plus(part.length());
-            // Retries split one wait into many intervals, and the event that explains it is at the end of the last one.
+            // Retries split one wait into many intervals, and the event that explains it is at the
+            // end of the last one.
             if follows_within(LONG_WAIT, &span, &part) {
                 span.end = part.end;
             }
@@ -92,7 +96,8 @@ fn add_or_merge(causes: &mut Vec<WaitCause>, found: WaitCause) {
     causes.push(found);
 }
 
-/// Widens `known` to cover `other`, if they differ only in their brokers. Returns whether it now covers `other`.
+/// Widens `known` to cover `other`, if they differ only in their brokers. Returns whether it now
+/// covers `other`.
 fn merge_brokers(known: &mut WaitReason, other: &WaitReason) -> bool {
     use WaitReason::{
         Followers, JoiningFollowers, LeaderSession, RemovalNeededController, SmallIsr, TooFarBehind,
@@ -141,7 +146,8 @@ fn rank(mut causes: Vec<WaitCause>, total: Millis) -> Vec<WaitCause> {
     let longest = causes.iter().map(duration).max();
     causes.retain(|found| found.duration == longest || is_major_part(duration(found), total));
 
-    // A client's timeout runs concurrently with the leader's session timeout, so rank it by the sum of both durations.
+    // A client's timeout runs concurrently with the leader's session timeout, so rank it by the sum
+    // of both durations.
     let elections = causes
         .iter()
         .filter(|found| matches!(found.cause, WaitReason::LeaderSession { .. }));
@@ -181,12 +187,14 @@ pub fn insert_by_duration(
     causes.insert(place, cause);
 }
 
-/// Whether a cause that lasted `time` is worth reporting: it took at least 1 s, or at least 25 % of the `total` wait.
+/// Whether a cause that lasted `time` is worth reporting: it took at least 1 s, or at least 25 % of
+/// the `total` wait.
 pub fn is_major_part(time: Millis, total: Millis) -> bool {
     time >= LONG_WAIT.min(Millis(total.0 / MAJOR_PART_DIVISOR))
 }
 
-/// Attributes each part of a wait to the blocker that decided its length, which may not be the recorded one.
+/// Attributes each part of a wait to the blocker that decided its length, which may not be the
+/// recorded one.
 fn attribute_to_deciding_blockers(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
     let mut deciding: Vec<Interval> = Vec::new();
     for interval in intervals {
@@ -232,7 +240,8 @@ fn had_no_successor(facts: Facts<'_>, previous: &Interval, next: &Interval) -> b
         )
 }
 
-/// Whether `next` continues a wait for a candidate. A wait for a timer, or one that a new disk caused, keeps its own duration.
+/// Whether `next` continues a wait for a candidate. A wait for a timer, or one that a new disk
+/// caused, keeps its own duration.
 fn have_candidates_changed(facts: Facts<'_>, previous: &Interval, next: &Interval) -> bool {
     previous.end == Some(next.start)
         && matches!(

@@ -11,7 +11,8 @@ use crate::facts::Facts;
 use crate::interval::{FOREVER, Interval};
 use crate::timeout::Timeout;
 
-/// A transaction that has ended, but still holds the LSO at the end of the run because no marker will close it.
+/// A transaction that has ended, but still holds the LSO at the end of the run because no marker
+/// will close it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HangingTransaction {
     pub number: u32,
@@ -21,8 +22,8 @@ pub struct HangingTransaction {
     pub lost_marker: Option<LostMarker>,
 }
 
-/// The loss of a transaction's commit or abort marker in an election. The marker was already below the HW, but the new
-/// leader had only the transaction's records.
+/// The loss of a transaction's commit or abort marker in an election. The marker was already below
+/// the HW, but the new leader had only the transaction's records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LostMarker {
     number: u32,
@@ -44,11 +45,13 @@ impl HangingTransaction {
         }
         let leader = run.last().cluster().acting_leader()?;
 
-        // A marker that the leader cannot commit yet is only late, because the coordinator keeps resending it. The transaction
-        // hangs if the leader could commit a marker now, or if an election dropped the marker.
+        // A marker that the leader cannot commit yet is only late, because the coordinator keeps
+        // resending it. The transaction hangs if the leader could commit a marker now, or if an
+        // election dropped the marker.
         let accepts_markers = leader.hw() == leader.leo() && facts.verdict.unavailable.is_none();
         let lost_marker = find_lost_marker(run, open.number, open.offset, FOREVER);
-        // The marker of the producer's next transaction closes this one too, and a timeout may still write it.
+        // The marker of the producer's next transaction closes this one too, and a timeout may
+        // still write it.
         let hangs = (accepts_markers || lost_marker.is_some())
             && run.outlook().transaction != Recovery::ByItself;
         hangs.then_some(HangingTransaction {
@@ -119,7 +122,8 @@ struct AppendedMarker {
     is_below_hw: bool,
 }
 
-/// Finds the last [`LostMarker`] of a transaction up to time `until`. `offset` is the offset of its first record.
+/// Finds the last [`LostMarker`] of a transaction up to time `until`. `offset` is the offset of its
+/// first record.
 fn find_lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Option<LostMarker> {
     let mut producer = None;
     let mut marker: Option<AppendedMarker> = None;
@@ -162,7 +166,8 @@ fn find_lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Op
                 epoch_start,
                 ..
             } => {
-                // The coordinator resends a marker that never got below the HW, so dropping such a marker is no loss.
+                // The coordinator resends a marker that never got below the HW, so dropping such a
+                // marker is no loss.
                 if let Some(dropped) = marker.take_if(|marker| epoch_start <= marker.offset)
                     && dropped.is_below_hw
                     && offset < epoch_start

@@ -13,14 +13,17 @@ use highwater_core::sim::Run;
 pub struct ClusterStatus {
     /// The partition according to the controller.
     pub partition: PartitionState,
-    /// The brokers that act as leader. A replaced leader keeps doing so until it receives the new metadata.
+    /// The brokers that act as leader. A replaced leader keeps doing so until it receives the new
+    /// metadata.
     pub leaders: BrokerSet,
     /// The ISR as the elected leader knows it. It can lag behind the controller's ISR.
     pub leader_isr: BrokerSet,
-    /// The former leaders, running or down, that the controller has replaced. Each stays here until it steps down or restarts.
+    /// The former leaders, running or down, that the controller has replaced. Each stays here until
+    /// it steps down or restarts.
     pub replaced: BrokerSet,
     pub down: BrokerSet,
-    /// The brokers that are down after an unclean stop. A broker that was down from the start of the run is not included.
+    /// The brokers that are down after an unclean stop. A broker that was down from the start of
+    /// the run is not included.
     pub crashed: BrokerSet,
     /// The brokers that still run, but have begun a controlled shutdown.
     pub stopping: BrokerSet,
@@ -49,7 +52,8 @@ pub enum ReplicaRole {
     Leader,
     /// The broker acts as leader, but the controller lists another leader or none.
     StaleLeader,
-    /// A follower in the controller's ISR, or a newly elected leader that has not learned of its election yet.
+    /// A follower in the controller's ISR, or a newly elected leader that has not learned of its
+    /// election yet.
     InSync,
     /// The broker follows, and is not in the controller's ISR.
     OutOfSync,
@@ -72,7 +76,8 @@ pub enum BrokerFault {
 }
 
 impl ClusterStatus {
-    /// The broker's role. A broker that is down is [`ReplicaRole::Down`] even while the controller lists it as leader.
+    /// The broker's role. A broker that is down is [`ReplicaRole::Down`] even while the controller
+    /// lists it as leader.
     pub fn role_of(&self, broker: BrokerId) -> ReplicaRole {
         let partition = &self.partition;
         let leads = self.leaders.contains(broker);
@@ -101,7 +106,8 @@ impl ClusterStatus {
             return Some(BrokerFault::Isolated);
         }
 
-        // An isolated leader is shown as one fault of the leader, rather than as a cut link of every follower.
+        // An isolated leader is shown as one fault of the leader, rather than as a cut link of
+        // every follower.
         let leader = self
             .partition
             .leader
@@ -132,7 +138,8 @@ impl ClusterStatus {
         self.cuts.contains(&(a, b))
     }
 
-    /// Whether the link between `client` (or the controller) and a broker is cut, or holds messages back in either direction.
+    /// Whether the link between `client` (or the controller) and a broker is cut, or holds messages
+    /// back in either direction.
     pub(crate) fn is_link_blocked(&self, client: Node, broker: BrokerId) -> bool {
         let broker = Node::Broker(broker);
         self.is_cut(client, broker)
@@ -140,13 +147,15 @@ impl ClusterStatus {
             || self.held.contains(&(broker, client))
     }
 
-    /// Whether requests of `client` to a broker go unanswered, without the connection being refused.
+    /// Whether requests of `client` to a broker go unanswered, without the connection being
+    /// refused.
     pub(crate) fn is_unresponsive_for(&self, client: Node, broker: BrokerId) -> bool {
         let refuses = self.down.contains(broker) || self.is_cut(client, Node::Broker(broker));
         !refuses && (self.is_unresponsive(broker) || self.is_link_blocked(client, broker))
     }
 
-    /// Whether a follower is down, unregistered, frozen, blackholed or cut off from the elected leader.
+    /// Whether a follower is down, unregistered, frozen, blackholed or cut off from the elected
+    /// leader.
     pub(crate) fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
         let is_cut = |leader| self.is_cut(Node::Broker(follower), Node::Broker(leader));
         let stopped = [
@@ -183,8 +192,8 @@ impl ClusterStatus {
         }
     }
 
-    /// Applies the next event. `action` is the script's latest step, and `replicas` are all brokers that ever hold a
-    /// replica. Returns false if the status is certainly unchanged.
+    /// Applies the next event. `action` is the script's latest step, and `replicas` are all brokers
+    /// that ever hold a replica. Returns false if the status is certainly unchanged.
     pub(super) fn apply(
         &mut self,
         kind: &EventKind,
@@ -200,7 +209,8 @@ impl ClusterStatus {
                 Some(&Action::Hold { from, to }) => {
                     self.held.insert((from, to));
                 }
-                // `release` with a count lets only that many messages through, so it does not end the hold.
+                // `release` with a count lets only that many messages through, so it does not end
+                // the hold.
                 Some(&Action::Release {
                     from,
                     to,
@@ -219,7 +229,8 @@ impl ClusterStatus {
                 if how != Stop::Clean {
                     self.crashed.insert(broker);
                 }
-                // A `bounce` step stops the broker uncleanly, but does not cancel a controlled shutdown that has begun.
+                // A `bounce` step stops the broker uncleanly, but does not cancel a controlled
+                // shutdown that has begun.
                 if how == Stop::Clean || !matches!(action, Some(Action::Bounce { .. })) {
                     self.stopping.remove(broker);
                 }
@@ -228,7 +239,8 @@ impl ClusterStatus {
                 self.down.remove(broker);
                 self.crashed.remove(broker);
                 self.replaced.remove(broker);
-                // A `bounce` step keeps the broker's registration, so only other starts must register again.
+                // A `bounce` step keeps the broker's registration, so only other starts must
+                // register again.
                 if !matches!(action, Some(Action::Bounce { .. })) {
                     self.registering.insert(broker);
                 }
@@ -272,7 +284,8 @@ impl ClusterStatus {
                 };
             }
             EventKind::LinkChanged { from, to, state } => {
-                // Ignore the `LinkState::Open` that a `release` step emits, because a cut link stays cut.
+                // Ignore the `LinkState::Open` that a `release` step emits, because a cut link
+                // stays cut.
                 let is_release = matches!(
                     action,
                     Some(Action::Release { .. } | Action::ReleaseAlterPartition(_))

@@ -24,7 +24,8 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     let leaderless = intervals_of_waits(leaderless.map(|outage| &outage.wait));
 
     let mut waits = subtract_intervals(&blocked_consumer_intervals(facts), &leaderless);
-    // After any leader change the consumer backs off once before it finds the new leader, so short waits are ignored.
+    // After any leader change the consumer backs off once before it finds the new leader, so short
+    // waits are ignored.
     let backoff = facts.settings().retry_backoff;
     waits.retain(|wait| wait.length() > SHORTEST_STALL.max(backoff.plus(backoff)));
 
@@ -44,7 +45,8 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     outages
 }
 
-/// The permanent outage of reads that a [`HangingTransaction`] causes. Only a `read_committed` consumer has one.
+/// The permanent outage of reads that a [`HangingTransaction`] causes. Only a `read_committed`
+/// consumer has one.
 fn hanging_transaction_outage(
     facts: Facts<'_>,
     last_read: Option<Millis>,
@@ -72,8 +74,8 @@ fn hanging_transaction_outage(
     Some(ServiceOutage::endless_from(start, cause))
 }
 
-/// The periods in which the consumer was waiting for a response that was overdue, was fetching from a replaced leader, or
-/// had stopped with an exception.
+/// The periods in which the consumer was waiting for a response that was overdue, was fetching from
+/// a replaced leader, or had stopped with an exception.
 fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
     let run = facts.run;
     let requests: Vec<(Millis, BrokerId)> = run
@@ -156,8 +158,8 @@ fn parts_at_stale_leader(
         .collect()
 }
 
-/// Whether, at the end of the run, the consumer has stopped with an exception, its link to `broker` is cut or held, or it is
-/// between requests and will never be served again.
+/// Whether, at the end of the run, the consumer has stopped with an exception, its link to `broker`
+/// is cut or held, or it is between requests and will never be served again.
 fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
     let mut events = facts.run.events.iter().rev();
     let has_stopped = events.find_map(|event| match event.kind {
@@ -171,7 +173,8 @@ fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
             && Service::Reads.recovery(facts) == Recovery::NeedsRepair)
 }
 
-/// The replica that the script tells the consumer to read from, if it is frozen or blackholed when the run ends.
+/// The replica that the script tells the consumer to read from, if it is frozen or blackholed when
+/// the run ends.
 fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     let settings = facts.settings();
     let replica = settings.consumer_reads_from?;
@@ -179,7 +182,8 @@ fn unresponsive_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
         .then_some(replica)
 }
 
-/// When the first fault during `request` hit the consumer, broker `target` or the link between them.
+/// When the first fault during `request` hit the consumer, broker `target` or the link between
+/// them.
 fn first_fault_time(facts: Facts<'_>, request: &Interval, target: BrokerId) -> Option<Millis> {
     let link = [Node::Consumer, Node::Broker(target)];
     let is_fault = |event: &&Event| match event.kind {

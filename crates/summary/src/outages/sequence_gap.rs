@@ -1,5 +1,6 @@
-//! Finds the outage of an idempotent producer whose sequence numbers the leader no longer accepts. The Java producer starts
-//! a new sequence then, but the low-level client of `producer.metadata=fresh` never does.
+//! Finds the outage of an idempotent producer whose sequence numbers the leader no longer accepts.
+//! The Java producer starts a new sequence then, but the low-level client of
+//! `producer.metadata=fresh` never does.
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
@@ -11,7 +12,8 @@ use super::ServiceOutage;
 use crate::cause::WaitReason;
 use crate::facts::Facts;
 
-/// The endless outage of writes that begins with the first failed send after the last ack, if it left such a gap.
+/// The endless outage of writes that begins with the first failed send after the last ack, if it
+/// left such a gap.
 pub fn find_outage(facts: Facts<'_>) -> Option<ServiceOutage> {
     let settings = facts.settings();
     if settings.producer_metadata != ProducerMetadata::Fresh || !settings.idempotence_in_force() {

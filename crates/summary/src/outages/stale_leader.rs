@@ -1,5 +1,6 @@
-//! Finds the times in which a client goes on using a fenced or replaced leader. While that broker serves it, the application
-//! notices no outage, even if the partition has no leader. That lasts until the client gets newer metadata.
+//! Finds the times in which a client goes on using a fenced or replaced leader. While that broker
+//! serves it, the application notices no outage, even if the partition has no leader. That lasts
+//! until the client gets newer metadata.
 //!
 //! A term, in this module, is a period in which the client can reach such a stale leader.
 
@@ -16,7 +17,8 @@ use crate::facts::{Facts, NOTICEABLE};
 use crate::index::ReplicaRole;
 use crate::interval::{Interval, remove_overlaps};
 
-/// Tells whether a record that was sent during a term was served. `None` if the record does not count.
+/// Tells whether a record that was sent during a term was served. `None` if the record does not
+/// count.
 type IsServed<'a> = &'a dyn Fn(&RecordVerdict, &Interval) -> Option<bool>;
 
 /// The times in which a stale leader completed sends at once, or would have.
@@ -51,8 +53,8 @@ pub fn serving_reads(facts: Facts<'_>) -> Vec<Interval> {
     })
 }
 
-/// The times in which an `acks=0` producer sends to a former leader that does not respond. It expects no response, so no
-/// timeout makes it look for the new leader.
+/// The times in which an `acks=0` producer sends to a former leader that does not respond. It
+/// expects no response, so no timeout makes it look for the new leader.
 pub fn sending_to_unresponsive_broker(facts: Facts<'_>) -> Vec<Interval> {
     if !facts.expects_no_acks() {
         return Vec::new();
@@ -72,7 +74,8 @@ pub fn sending_to_unresponsive_broker(facts: Facts<'_>) -> Vec<Interval> {
     remove_overlaps(intervals)
 }
 
-/// The stale leader that the client uses when the run ends, if its next metadata refresh leaves it without service for good.
+/// The stale leader that the client uses when the run ends, if its next metadata refresh leaves it
+/// without service for good.
 pub fn last_leader_before_outage(facts: Facts<'_>, service: Service) -> Option<BrokerId> {
     let cluster = facts.final_cluster();
     let broker = cached_leader(cluster, service)?;
@@ -102,7 +105,8 @@ fn serving(facts: Facts<'_>, service: Service, is_served: IsServed<'_>) -> Vec<I
     remove_overlaps(served)
 }
 
-/// The periods in which `broker` acts as leader although it no longer is, and the client can reach it.
+/// The periods in which `broker` acts as leader although it no longer is, and the client can reach
+/// it.
 fn terms(facts: Facts<'_>, service: Service, broker: BrokerId) -> Vec<Interval> {
     facts.blocked_intervals(&|status| {
         let is_reachable =
@@ -112,8 +116,8 @@ fn terms(facts: Facts<'_>, service: Service, broker: BrokerId) -> Vec<Interval> 
     })
 }
 
-/// The parts of `term` in which `broker` serves the client. Service lasts from a send that succeeds until one fails, or until
-/// the client drops the broker.
+/// The parts of `term` in which `broker` serves the client. Service lasts from a send that succeeds
+/// until one fails, or until the client drops the broker.
 fn served_parts(
     facts: Facts<'_>,
     service: Service,
@@ -152,8 +156,8 @@ fn served_parts(
     parts
 }
 
-/// Whether `broker` can serve the client without any follower when `term` begins. The moment that every leader needs to learn
-/// of its successor does not count.
+/// Whether `broker` can serve the client without any follower when `term` begins. The moment that
+/// every leader needs to learn of its successor does not count.
 fn would_serve(facts: Facts<'_>, service: Service, broker: BrokerId, term: &Interval) -> bool {
     if term.length() < NOTICEABLE {
         return false;
@@ -175,7 +179,8 @@ fn would_serve(facts: Facts<'_>, service: Service, broker: BrokerId, term: &Inte
     })
 }
 
-/// Ends `interval` when the client stops taking `broker` for the leader. `None` if it has done so before.
+/// Ends `interval` when the client stops taking `broker` for the leader. `None` if it has done so
+/// before.
 fn while_cached(
     facts: Facts<'_>,
     service: Service,

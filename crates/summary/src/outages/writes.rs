@@ -1,7 +1,7 @@
 //! Finds the times in which the application could get no ack.
 //!
-//! A partition outage is only one cause. A follower can block every ack while the partition has a leader, and a
-//! producer can wait for an unresponsive broker long after it was replaced as leader.
+//! A partition outage is only one cause. A follower can block every ack while the partition has a
+//! leader, and a producer can wait for an unresponsive broker long after it was replaced as leader.
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
@@ -60,7 +60,8 @@ fn send_period(facts: Facts<'_>, write: &Write) -> Period {
     Period { start, end }
 }
 
-/// The periods without an ack that are worth reporting as outages. `stalls` are the [`stalled_follower_intervals`].
+/// The periods without an ack that are worth reporting as outages. `stalls` are the
+/// [`stalled_follower_intervals`].
 fn outage_gaps(facts: Facts<'_>, writes: &[&Write], stalls: &[Interval]) -> Vec<Gap> {
     let unavailable = unavailable_partition_intervals(facts);
     let blocked = blocked_producer_intervals(facts, writes, &unavailable, stalls);
@@ -82,7 +83,8 @@ fn unavailable_partition_intervals(facts: Facts<'_>) -> Vec<Interval> {
     intervals_of_waits(outages.map(|outage| &outage.wait))
 }
 
-/// The periods in which a send waited or would have waited, each with the blocker that says most about the fault.
+/// The periods in which a send waited or would have waited, each with the blocker that says most
+/// about the fault.
 fn blocked_producer_intervals(
     facts: Facts<'_>,
     writes: &[&Write],
@@ -152,8 +154,8 @@ fn is_misdirected(part: &Interval) -> bool {
     )
 }
 
-/// The periods in which sends waited for their results. A misdirected send counts only until a later send is acknowledged,
-/// because the producer has then found the leader.
+/// The periods in which sends waited for their results. A misdirected send counts only until a
+/// later send is acknowledged, because the producer has then found the leader.
 fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
     let mut waits = Vec::new();
     let mut overtaken_at = FOREVER;
@@ -187,8 +189,9 @@ fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
     })
 }
 
-/// The periods in which the record of a failed send was still waiting for followers to replicate it. The next `acks=all`
-/// send would have waited behind that record, so the outage continues after the failure.
+/// The periods in which the record of a failed send was still waiting for followers to replicate
+/// it. The next `acks=all` send would have waited behind that record, so the outage continues after
+/// the failure.
 fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
     if !waits_for_followers(facts) {
         return Vec::new();
@@ -200,7 +203,8 @@ fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec
     let mut held = intervals_of_waits(failed.flat_map(|write| &write.hidden));
     held.retain(|interval| matches!(interval.by, Blocker::Followers(_)));
 
-    // The record's commit ends nothing if the follower that it waited for is too slow for every later send as well.
+    // The record's commit ends nothing if the follower that it waited for is too slow for every
+    // later send as well.
     let last_ack = ack_times(writes).pop();
     if let Some(last) = held.last_mut()
         && let Blocker::Followers(brokers) = &last.by
@@ -212,7 +216,8 @@ fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec
     held
 }
 
-/// The followers in the final ISR that pause between fetches for longer than the producer waits for an `acks=all` send.
+/// The followers in the final ISR that pause between fetches for longer than the producer waits for
+/// an `acks=all` send.
 pub(super) fn too_slow_followers(facts: Facts<'_>) -> impl Iterator<Item = BrokerId> {
     let status = facts.index.last();
     let timeout = replication_timeout(facts);
@@ -241,14 +246,14 @@ fn replication_timeout(facts: Facts<'_>) -> Option<Millis> {
     timeouts.into_iter().flatten().min()
 }
 
-/// Whether the run uses `acks=all` and followers fetch automatically. With manual fetching, the script decides when a
-/// write completes.
+/// Whether the run uses `acks=all` and followers fetch automatically. With manual fetching, the
+/// script decides when a write completes.
 fn waits_for_followers(facts: Facts<'_>) -> bool {
     facts.uses_acks_all() && facts.settings().fetch_mode != FetchMode::Manual
 }
 
-/// The periods in which a follower in the leader's ISR cannot fetch from it. Empty unless the run uses `acks=all`. With
-/// manual fetching, a follower whose fetching is paused does not count.
+/// The periods in which a follower in the leader's ISR cannot fetch from it. Empty unless the run
+/// uses `acks=all`. With manual fetching, a follower whose fetching is paused does not count.
 fn stalled_follower_intervals(facts: Facts<'_>) -> Vec<Interval> {
     if !facts.uses_acks_all() {
         return Vec::new();
@@ -265,17 +270,20 @@ fn stalled_follower_intervals(facts: Facts<'_>) -> Vec<Interval> {
     })
 }
 
-/// The periods in which a follower's fault would have held up an `acks=all` send, even if the script sent nothing.
+/// The periods in which a follower's fault would have held up an `acks=all` send, even if the
+/// script sent nothing.
 fn follower_faults_that_block_sends(facts: Facts<'_>, stalls: &[Interval]) -> Vec<Interval> {
-    // An idle partition can keep a stalled follower in the ISR indefinitely, but a send would have made the leader remove
-    // the follower within `max_isr_shrink_delay`. So a longer stall does not count as an outage.
+    // An idle partition can keep a stalled follower in the ISR indefinitely, but a send would have
+    // made the leader remove the follower within `max_isr_shrink_delay`. So a longer stall does not
+    // count as an outage.
     let settings = facts.settings();
     let max_isr_shrink_delay = settings
         .replica_lag_time_max
         .plus(settings.lag_check_period())
         .plus(NOTICEABLE);
 
-    // The exception is a KRaft controller outage: the ISR cannot shrink, so a stall blocks sends for that whole time.
+    // The exception is a KRaft controller outage: the ISR cannot shrink, so a stall blocks sends
+    // for that whole time.
     let controller_outages = if facts.uses_zookeeper() {
         Vec::new()
     } else {
@@ -316,18 +324,20 @@ fn part_without_controller(
     stall.clipped(outage.start, end)
 }
 
-/// The result that a send would have had during an outage of writes in which the script sent nothing. `stalls` are
-/// the [`stalled_follower_intervals`].
+/// The result that a send would have had during an outage of writes in which the script sent
+/// nothing. `stalls` are the [`stalled_follower_intervals`].
 fn hypothetical_send(facts: Facts<'_>, gap: &Gap, stalls: &[Interval]) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let end = gap.period().end_or_forever();
     let status = facts.index.at(end);
     let has_stalled_follower = stalls.iter().any(|stall| stall.period().contains(end));
-    // Require `replaced` too, to leave out a broker that has restarted since and claims to lead from outdated metadata.
+    // Require `replaced` too, to leave out a broker that has restarted since and claims to lead
+    // from outdated metadata.
     let has_stale_leader = status
         .stale_leaders()
         .any(|id| status.replaced.contains(id));
-    // `blockers` names only the controller while it is down, so look up an unresponsive leader in the cluster status too.
+    // `blockers` names only the controller while it is down, so look up an unresponsive leader in
+    // the cluster status too.
     let at_start = facts.index.at(gap.period().start.plus(Millis(1)));
 
     if has_stale_leader

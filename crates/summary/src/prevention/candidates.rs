@@ -27,7 +27,8 @@ pub(super) struct Candidate {
     /// Whether the change is of no use unless it ends the whole problem, because a smaller one
     /// already lessens it.
     pub must_end_problem: bool,
-    /// Whether the change is of no use unless writes and reads go on, because a smaller one works by stopping them for good.
+    /// Whether the change is of no use unless writes and reads go on, because a smaller one works
+    /// by stopping them for good.
     pub must_stay_available: bool,
     /// Whether a first trial was undecided, so that this one gets a higher event limit.
     pub is_second_trial: bool,
@@ -45,8 +46,8 @@ impl Candidate {
         self.measures.len() == 2
     }
 
-    /// Whether this is still worth trying once `found` has worked. Only the smallest remedies are listed, so larger
-    /// combinations are not, and neither is `min.insync.replicas=3` after 2.
+    /// Whether this is still worth trying once `found` has worked. Only the smallest remedies are
+    /// listed, so larger combinations are not, and neither is `min.insync.replicas=3` after 2.
     pub fn is_alternative_to(&self, found: &Candidate) -> bool {
         self.is_trade_off != found.is_trade_off
             || (self.measures.len() == found.measures.len() && self.measures != found.measures)
@@ -79,7 +80,8 @@ pub(super) fn against_problem(original: AnalyzedRun<'_>, problem: &Problem) -> V
     all
 }
 
-/// The changes to try against a loss that a search has found in `cluster`, smallest first. An upgrade is the last resort.
+/// The changes to try against a loss that a search has found in `cluster`, smallest first. An
+/// upgrade is the last resort.
 pub fn against_any_loss(cluster: &Script) -> Vec<SettingsChange> {
     let upgrade = release::upgrade_for_elr(cluster).filter(is_upgrade);
     let mut picked = vec![
@@ -109,7 +111,8 @@ pub fn against_any_loss(cluster: &Script) -> Vec<SettingsChange> {
 
     if let Some((upgrade, elr)) = upgrade.zip(Safeguard::Elr.change(cluster)) {
         let mut bases = [vec![SettingsChange::default()], all.clone()].concat();
-        // An upgrade that turns unclean election off would make the bases with and without that equal.
+        // An upgrade that turns unclean election off would make the bases with and without that
+        // equal.
         bases.retain(|base| upgrade.get(UNCLEAN).is_none() || base.get(UNCLEAN).is_some());
         all.extend(bases.iter().map(|base| base.with(&upgrade).with(&elr)));
     }
@@ -160,7 +163,8 @@ fn safeguards(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
     measures
 }
 
-/// The weaker settings that can end an outage at the risk of a loss. `acks=0` is not one, because it only hides failures.
+/// The weaker settings that can end an outage at the risk of a loss. `acks=0` is not one, because
+/// it only hides failures.
 fn trade_offs(script: &Script, problem: &Problem) -> Vec<Measure> {
     if !problem.is_outage() {
         return Vec::new();

@@ -16,11 +16,13 @@ use crate::{Records, Severity};
 /// A side effect of a change of settings: something that is worse than in the original run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChangeCost {
-    /// These records are no longer lost, duplicated or skipped, but only because the brokers reject them.
+    /// These records are no longer lost, duplicated or skipped, but only because the brokers reject
+    /// them.
     Refused(Records),
     /// These records are still missing, but the producer now gets an error for them.
     FailureReported(Records),
-    /// These records are no longer lost, duplicated or skipped, but the producer gets no ack for them.
+    /// These records are no longer lost, duplicated or skipped, but the producer gets no ack for
+    /// them.
     Unacknowledged(Records),
     /// These records become readable and are then lost, but the producer gets no ack for them.
     LostUnacknowledged(Records),
@@ -34,13 +36,17 @@ pub enum ChangeCost {
     Skipped(Records),
     /// Writes, reads or both are delayed, or stopped for longer or more often.
     Slower(Traffic, Slowdown),
-    /// A record in the log is still unreadable when the run ends. Not reported if the outage of reads is endless.
+    /// A record in the log is still unreadable when the run ends. Not reported if the outage of
+    /// reads is endless.
     UnreadableRecords,
-    /// The number of additional records whose sends fail. Records that another cost names as failed are not counted again.
+    /// The number of additional records whose sends fail. Records that another cost names as failed
+    /// are not counted again.
     FailedSends(u64),
-    /// Records are acknowledged with fewer copies: for example, the worst case drops from three copies to one.
+    /// Records are acknowledged with fewer copies: for example, the worst case drops from three
+    /// copies to one.
     FewerCopies(Copies),
-    /// A send after the run would be acknowledged but stay unreadable, because the HW cannot advance.
+    /// A send after the run would be acknowledged but stay unreadable, because the HW cannot
+    /// advance.
     NewRecordsHidden,
     /// A lower min ISR or `acks=1` allows an ack with this many copies.
     MayHaveCopies(u32),
@@ -68,7 +74,8 @@ impl ChangeCost {
 }
 
 impl Problem {
-    /// Lists the side effects of a change of settings that prevents this damage. `runs` are those before and after the change.
+    /// Lists the side effects of a change of settings that prevents this damage. `runs` are those
+    /// before and after the change.
     pub fn prevention_costs(&self, runs: [AnalyzedRun<'_>; 2]) -> Vec<ChangeCost> {
         let [original, rerun] = runs;
         let [before, after] = runs.map(AnalyzedRun::answer);
@@ -154,8 +161,9 @@ impl Problem {
         costs
     }
 
-    /// Whether an outage of writes ends only because the producer no longer waits for the HW. In a partition that was
-    /// available, a follower holds the HW back. Otherwise min ISR does, but only since Kafka 3.7.
+    /// Whether an outage of writes ends only because the producer no longer waits for the HW. In a
+    /// partition that was available, a follower holds the HW back. Otherwise min ISR does, but only
+    /// since Kafka 3.7.
     fn leaves_hw_blocked(
         &self,
         [before, after]: [&Settings; 2],
@@ -207,7 +215,8 @@ fn prerequisites(original: &Script, changed: &Script) -> Vec<ChangeCost> {
     costs
 }
 
-/// The risks of loss that a change of settings adds, whatever the run. Empty unless it weakens a safeguard.
+/// The risks of loss that a change of settings adds, whatever the run. Empty unless it weakens a
+/// safeguard.
 pub(super) fn risks(scripts: [&Script; 2]) -> Vec<ChangeCost> {
     let [before, after] = scripts.map(Script::settings);
     // `config` steps can change these settings during the run, so compare them step by step.

@@ -1,5 +1,5 @@
-//! The JSON that `highwater run` prints: a run's outcome and the changes of settings that prevent its damage.
-//! `docs/run-json.md` describes the format.
+//! The JSON that `highwater run` prints: a run's outcome and the changes of settings that prevent
+//! its damage. `docs/run-json.md` describes the format.
 
 use serde::Serialize;
 
@@ -36,7 +36,8 @@ impl PreventionJson {
         };
 
         let remedies = prevention.into_iter().flat_map(|found| &found.remedies);
-        // A program that passes `set` to `--set` could not reproduce a remedy that edits steps, so those have their own list.
+        // A program that passes `set` to `--set` could not reproduce a remedy that edits steps, so
+        // those have their own list.
         let (in_steps, plain): (Vec<_>, Vec<_>) = remedies.partition(|it| it.edits_config_steps);
         PreventionJson {
             answer: AnswerJson::from(answer),

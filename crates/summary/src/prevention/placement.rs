@@ -9,10 +9,11 @@ use highwater_core::scenario::{Script, names};
 use crate::setting_names::{BROKERS, RACK, REPLICAS, REPLICATION_FACTOR};
 use crate::trial::SettingsChange;
 
-/// Returns the change that gives the partition `factor` replicas. With `spread_over`, they are spread evenly over these zones.
+/// Returns the change that gives the partition `factor` replicas. With `spread_over`, they are
+/// spread evenly over these zones.
 ///
-/// Current replicas are kept where possible. A new replica goes to a spare broker, which changes zone only if its own zone is
-/// full. Brokers are added as a last resort, in the emptiest zone.
+/// Current replicas are kept where possible. A new replica goes to a spare broker, which changes
+/// zone only if its own zone is full. Brokers are added as a last resort, in the emptiest zone.
 pub fn reassignment(
     script: &Script,
     factor: usize,

@@ -10,12 +10,15 @@ use crate::answer::{Answer, Availability, Data};
 use crate::facts::is_missing;
 use crate::trial::AnalyzedRun;
 
-/// Damage that remains when the run ends: to records, or to availability. The variants are in order from worst to mildest.
+/// Damage that remains when the run ends: to records, or to availability. The variants are in order
+/// from worst to mildest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Problem {
-    /// These records are lost. The list is empty if only records that predate the script's first step are lost.
+    /// These records are lost. The list is empty if only records that predate the script's first
+    /// step are lost.
     Loss(Records),
-    /// The marker that ended a transaction is lost, so `read_committed` consumers never get past it.
+    /// The marker that ended a transaction is lost, so `read_committed` consumers never get past
+    /// it.
     LostMarker,
     /// These records are in the log more than once.
     Duplicate(Records),
@@ -23,7 +26,8 @@ pub enum Problem {
     Reorder(Records),
     /// The consumer passed these records without reading them, and retention has not deleted them.
     Skip(Records),
-    /// Writes or reads do not resume. The fields are symptoms that usually share a cause, so a remedy must clear them all.
+    /// Writes or reads do not resume. The fields are symptoms that usually share a cause, so a
+    /// remedy must clear them all.
     Stall {
         /// Whether writes stay stopped.
         writes: bool,
@@ -65,8 +69,8 @@ impl Problem {
         matches!(self, Problem::Stall { writes, reads, .. } if *writes || *reads)
     }
 
-    /// The numbers of the lost, duplicated, reordered or skipped records, such as 2 for m2. Records that predate the script
-    /// have none.
+    /// The numbers of the lost, duplicated, reordered or skipped records, such as 2 for m2. Records
+    /// that predate the script have none.
     pub fn records(&self) -> &[u64] {
         match self {
             Problem::Loss(records)
@@ -77,12 +81,14 @@ impl Problem {
         }
     }
 
-    /// Whether the rerun `after` is free of this damage of the run `before`, or has only a lesser loss in its place.
+    /// Whether the rerun `after` is free of this damage of the run `before`, or has only a lesser
+    /// loss in its place.
     pub fn is_prevented(&self, [before, after]: [AnalyzedRun<'_>; 2]) -> bool {
         self.is_absent_from(after.answer(), after.verdict) || is_lesser_loss([before, after])
     }
 
-    /// Whether a rerun's records show this damage, or a loss that no remedy may have. The rerun need not have finished.
+    /// Whether a rerun's records show this damage, or a loss that no remedy may have. The rerun
+    /// need not have finished.
     pub(super) fn is_evident_in(&self, verdict: &Verdict) -> bool {
         let is_lost_unnoticed = |record: &RecordVerdict| {
             let is_unconfirmed =
@@ -102,8 +108,9 @@ impl Problem {
         }
     }
 
-    /// Whether the rerun with outcome `other` is certainly free of this damage. [`Answer::data`] reports only the worst
-    /// problem, so a rerun that loses records, for example, does not prove that duplicates are gone.
+    /// Whether the rerun with outcome `other` is certainly free of this damage. [`Answer::data`]
+    /// reports only the worst problem, so a rerun that loses records, for example, does not prove
+    /// that duplicates are gone.
     pub(super) fn is_absent_from(&self, other: &Answer, verdict: &Verdict) -> bool {
         let lacks_leader = matches!(
             verdict.unavailable,
@@ -147,14 +154,15 @@ impl Problem {
     }
 }
 
-/// Whether the client may be left without service. One that has only yet to find an available partition's leader is not.
+/// Whether the client may be left without service. One that has only yet to find an available
+/// partition's leader is not.
 fn may_stay_stopped(service: Availability, verdict: &Verdict) -> bool {
     let will_resume = service.ends_by_itself && verdict.unavailable.is_none();
     (service.has_ongoing_outage() && !will_resume) || service.has_outage_ahead()
 }
 
-/// Whether `before` loses a record that the producer had reason to count as written, and `after` loses only records that were
-/// readable but never acknowledged.
+/// Whether `before` loses a record that the producer had reason to count as written, and `after`
+/// loses only records that were readable but never acknowledged.
 pub(super) fn is_lesser_loss([before, after]: [AnalyzedRun<'_>; 2]) -> bool {
     misleads_producer(before)
         && !misleads_producer(after)
@@ -175,7 +183,8 @@ fn misleads_producer(run: AnalyzedRun<'_>) -> bool {
         || run.answer().data.lost_records().iter().any(is_unconfirmed)
 }
 
-/// The skipped records that a setting could have saved. No setting of a client or of replication stops retention.
+/// The skipped records that a setting could have saved. No setting of a client or of replication
+/// stops retention.
 fn skipped_and_retained(verdict: &Verdict) -> Records {
     let is_wanted = |record: &&RecordVerdict| record.skipped && record.deleted.is_none();
     verdict

@@ -53,14 +53,16 @@ fn weight(cost: &ChangeCost) -> (Rank, u64) {
     }
 }
 
-/// Returns a key that sorts remedies by their most serious side effect, then by the next, the mildest remedy first.
+/// Returns a key that sorts remedies by their most serious side effect, then by the next, the
+/// mildest remedy first.
 pub(super) fn sort_key(costs: &[ChangeCost]) -> impl Ord + use<> {
     let mut weights: Vec<_> = costs.iter().map(weight).collect();
     weights.sort_by_key(|weight| Reverse(*weight));
     weights
 }
 
-/// The side effects to show, in their original order: the essential ones, filled up to two with the most serious others.
+/// The side effects to show, in their original order: the essential ones, filled up to two with the
+/// most serious others.
 pub fn main_costs(costs: &[ChangeCost]) -> Vec<&ChangeCost> {
     // A count of further failures adds least to a cost that already names failed records.
     let names_failures = costs.iter().any(|cost| !cost.failed_records().is_empty());
@@ -98,8 +100,8 @@ fn is_covered(cost: &ChangeCost, costs: &[ChangeCost]) -> bool {
     })
 }
 
-/// Whether a side effect harms records or puts them at risk, has no end, or rules the change out for the user's client.
-/// The note that sends fail only in this model is essential too.
+/// Whether a side effect harms records or puts them at risk, has no end, or rules the change out
+/// for the user's client. The note that sends fail only in this model is essential too.
 fn is_essential(cost: &ChangeCost) -> bool {
     let (rank, _) = weight(cost);
     rank >= Rank::NotSaved

@@ -1,5 +1,5 @@
-//! Upgrades as safeguards. A release is offered for a fix or a feature, never because its defaults differ, or because it
-//! ignores or caps a setting.
+//! Upgrades as safeguards. A release is offered for a fix or a feature, never because its defaults
+//! differ, or because it ignores or caps a setting.
 
 use highwater_core::kafka::release::Release;
 use highwater_core::kafka::rules::{ControllerKind, Rules, Version};
@@ -10,9 +10,11 @@ use highwater_core::scenario::{Script, names};
 use crate::setting_names::{CONTROLLER, ELR, UNCLEAN, VERSION};
 use crate::trial::SettingsChange;
 
-/// The oldest release for a move to KRaft. Before it, KRaft ignores `unclean.leader.election.enable`.
+/// The oldest release for a move to KRaft. Before it, KRaft ignores
+/// `unclean.leader.election.enable`.
 const KRAFT_RELEASE: Version = Version::V3_9;
-/// The release for an upgrade to ELR. Kafka 4.0 has ELR too, but may elect a fenced last known leader (KAFKA-19522).
+/// The release for an upgrade to ELR. Kafka 4.0 has ELR too, but may elect a fenced last known
+/// leader (KAFKA-19522).
 const ELR_RELEASE: Version = Version::V4_1;
 
 /// The release lines after that of `settings`, oldest first.
@@ -21,7 +23,8 @@ pub(super) fn newer_releases(settings: &Settings) -> impl Iterator<Item = Releas
     Release::all().filter(move |line| *line > current)
 }
 
-/// Returns the change to `release`. It keeps ZooKeeper before [`KRAFT_RELEASE`], and moves to KRaft from then on.
+/// Returns the change to `release`. It keeps ZooKeeper before [`KRAFT_RELEASE`], and moves to KRaft
+/// from then on.
 pub(super) fn upgrade(script: &Script, release: Release) -> SettingsChange {
     let settings = script.settings();
     let version = release.version;
@@ -29,7 +32,8 @@ pub(super) fn upgrade(script: &Script, release: Release) -> SettingsChange {
 
     let mut change = SettingsChange::default();
     if version >= KRAFT_RELEASE {
-        // The upgrade would put unclean election into effect where the controller has ignored it so far.
+        // The upgrade would put unclean election into effect where the controller has ignored it so
+        // far.
         if settings.unclean_leader_election && !settings.rules.reads_unclean_config() {
             change.set(UNCLEAN, false);
         }
@@ -51,7 +55,8 @@ pub(super) fn upgrade(script: &Script, release: Release) -> SettingsChange {
     change
 }
 
-/// The upgrade that ELR needs, which is empty if the script's release has ELR. `None` if no upgrade brings it.
+/// The upgrade that ELR needs, which is empty if the script's release has ELR. `None` if no upgrade
+/// brings it.
 pub(super) fn upgrade_for_elr(script: &Script) -> Option<SettingsChange> {
     let settings = script.settings();
     if settings.rules.elr_available {

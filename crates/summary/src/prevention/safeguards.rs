@@ -1,6 +1,7 @@
 //! The catalogue of Kafka's safeguards. Prevented by, What if and My cluster all pick from it.
 //!
-//! The list is short on purpose: a search over every setting finds changes that help one run by accident.
+//! The list is short on purpose: a search over every setting finds changes that help one run by
+//! accident.
 
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, OffsetReset};
@@ -27,12 +28,14 @@ pub enum Safeguard {
     Idempotence,
     /// `auto.offset.reset=earliest`.
     ResetToEarliest,
-    /// At least this many replicas, on any brokers. [`reassignment`](super::reassignment) chooses the brokers.
+    /// At least this many replicas, on any brokers. [`reassignment`](super::reassignment) chooses
+    /// the brokers.
     ReplicationFactor(usize),
 }
 
 impl Safeguard {
-    /// The change that puts the safeguard into effect. `None` if `script` has it throughout, or cannot have it.
+    /// The change that puts the safeguard into effect. `None` if `script` has it throughout, or
+    /// cannot have it.
     pub fn change(self, script: &Script) -> Option<SettingsChange> {
         let settings = script.settings();
         match self {
@@ -93,8 +96,9 @@ fn idempotence(script: &Script) -> Option<SettingsChange> {
     Some(change.with(&upgrade))
 }
 
-/// What a change from `before` to `after` also needs, so that Kafka rejects no further combination of settings: nothing, or
-/// the in-flight limit that the producer enforces since Kafka 4.0. `None` if that is not enough.
+/// What a change from `before` to `after` also needs, so that Kafka rejects no further combination
+/// of settings: nothing, or the in-flight limit that the producer enforces since Kafka 4.0. `None`
+/// if that is not enough.
 pub fn required_for_startup(before: &Script, after: &Script) -> Option<SettingsChange> {
     let known = invalid_configs(before.scenario());
     let is_accepted = |change: &SettingsChange| {

@@ -21,14 +21,15 @@ pub enum Traffic {
 pub enum Slowdown {
     /// Writes or reads stay unavailable until an operator acts.
     Endless,
-    /// Like `Endless`, but the outage begins after the run, when the clients refresh their metadata.
+    /// Like `Endless`, but the outage begins after the run, when the clients refresh their
+    /// metadata.
     EndlessAfterRun,
     /// Writes or reads are unavailable when the run ends, but a timer would end the outage later.
     Unfinished,
     /// The longest outage grows. `before` is zero if there was none.
     Outage { before: Millis, after: Millis },
-    /// There are `count` outages of a second or more, and either their number or several of them grow. There is no `longest`
-    /// if the last one outlasts the run.
+    /// There are `count` outages of a second or more, and either their number or several of them
+    /// grow. There is no `longest` if the last one outlasts the run.
     MoreOutages {
         count: usize,
         longest: Option<Millis>,
@@ -38,14 +39,16 @@ pub enum Slowdown {
     Total(Millis),
     /// The longest wait of a record, for its ack or for the consumer, grows to this duration.
     Late(Millis),
-    /// Like `Late`, but a producer that batches would wait less, so the duration must not be quoted.
+    /// Like `Late`, but a producer that batches would wait less, so the duration must not be
+    /// quoted.
     Unbatched(Millis),
     /// Like `Unbatched`, and the queue grows until sends expire in it.
     UnbatchedExpiry(Millis),
 }
 
 impl Slowdown {
-    /// The time by which remedies are ordered. An outage that outlasts the run counts as the longest.
+    /// The time by which remedies are ordered. An outage that outlasts the run counts as the
+    /// longest.
     pub(super) fn length(self) -> Millis {
         use Slowdown::*;
         match self {
@@ -129,7 +132,8 @@ fn grows(before: Millis, after: Millis) -> bool {
     RelativeOutcome::compare_durations(before, after) == RelativeOutcome::Worse
 }
 
-/// Compares the outages, and the longest wait if the outages do not account for it. `expiry` is the delivery timeout, if sends fail.
+/// Compares the outages, and the longest wait if the outages do not account for it. `expiry` is the
+/// delivery timeout, if sends fail.
 fn compare(runs: &[Outages<'_>; 2], expiry: Option<Millis>) -> impl Iterator<Item = Slowdown> {
     let outages = compare_outages(runs);
     let explained = outages.map_or(Millis(0), Slowdown::length);
@@ -141,8 +145,8 @@ fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
     if new.availability.has_outage_ahead() && !old.availability.needs_repair() {
         return Some(Slowdown::EndlessAfterRun);
     }
-    // Of two outages without an end, the one that starts earlier is worse. One that is no longer endless is stated too,
-    // because the rerun still ends in it.
+    // Of two outages without an end, the one that starts earlier is worse. One that is no longer
+    // endless is stated too, because the rerun still ends in it.
     if let Some(last) = new.ongoing
         && old.ongoing.is_none_or(|old| {
             last.endless != old.endless || grows(last.period.start, old.period.start)

@@ -12,10 +12,12 @@ use highwater_core::sim::{Instant, Run};
 use super::{LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_steady_traffic};
 use crate::{NOTICEABLE, Service, ServiceOutages};
 
-/// An ISR shrink at most this long after a step or timer counts as its result, and shares its scene.
+/// An ISR shrink at most this long after a step or timer counts as its result, and shares its
+/// scene.
 const MAX_DIRECT_SHRINK_DELAY: Millis = Millis(100);
 
-/// Divides a run into scenes. The caller still has to set each scene's `end`, `events.end` and `role`.
+/// Divides a run into scenes. The caller still has to set each scene's `end`, `events.end` and
+/// `role`.
 pub fn build_scenes(script: &Script, run: &Run, outages: &ServiceOutages) -> Vec<Scene> {
     let ends = |service| {
         let with_sends = outages
@@ -70,14 +72,14 @@ fn timed_out_service(event: &Event) -> Option<Service> {
     }
 }
 
-/// Whether a send is scripted to lose a message or repeats another send. Such a send gets its own scene, except under
-/// steady traffic.
+/// Whether a send is scripted to lose a message or repeats another send. Such a send gets its own
+/// scene, except under steady traffic.
 fn is_lossy_or_repeated_send(action: &Action) -> bool {
     matches!(action, Action::Produce(call) if call.retry_of.is_some() || call.lose_request || call.lose_response)
 }
 
-/// Whether two steps are alike enough to share a scene. Sends with different `acks` are not, nor are queries, because a
-/// scene reports only one response.
+/// Whether two steps are alike enough to share a scene. Sends with different `acks` are not, nor
+/// are queries, because a scene reports only one response.
 fn are_similar_steps(a: &Action, b: &Action) -> bool {
     match (a, b) {
         (Action::Produce(a), Action::Produce(b)) => a.acks == b.acks,
@@ -122,9 +124,11 @@ struct SceneBuilder<'a> {
     script: &'a Script,
     has_steady_traffic: bool,
     scenes: Vec<Scene>,
-    /// When the current scene opened, or the time of its latest step. Waits and sends under steady traffic do not update it.
+    /// When the current scene opened, or the time of its latest step. Waits and sends under steady
+    /// traffic do not update it.
     last_action_at: Millis,
-    /// Whether the partition state changed or a log was truncated in the current scene. This ends a series of similar steps.
+    /// Whether the partition state changed or a log was truncated in the current scene. This ends a
+    /// series of similar steps.
     has_partition_changed: bool,
     /// The services whose client already has a scene for a timeout. This keeps a client that
     /// retries from opening a scene for every request timeout.
@@ -148,7 +152,8 @@ impl<'a> SceneBuilder<'a> {
         &self.run.scenario.steps[step as usize].action
     }
 
-    /// The script statement that a step was expanded from. `None` if the parser added the step because a voter is initially down.
+    /// The script statement that a step was expanded from. `None` if the parser added the step
+    /// because a voter is initially down.
     fn statement(&self, step: u32) -> Option<&'a Statement> {
         let statement = &self.script.statements()[self.script.statement_of(step as usize)?];
         statement
@@ -179,11 +184,13 @@ impl<'a> SceneBuilder<'a> {
         );
     }
 
-    /// Opens a scene where writes or reads resume, unless a recent step or timer scene already explains the recovery. `last` is
-    /// the last event of the millisecond in which `service` resumes.
+    /// Opens a scene where writes or reads resume, unless a recent step or timer scene already
+    /// explains the recovery. `last` is the last event of the millisecond in which `service`
+    /// resumes.
     fn open_recovery_scene(&mut self, service: Service, last: &Event) {
         let earlier = self.run.events[..=last.id.0 as usize].iter().rev();
-        // Begin the scene up to `NOTICEABLE` earlier, so that it includes the requests that ended the outage.
+        // Begin the scene up to `NOTICEABLE` earlier, so that it includes the requests that ended
+        // the outage.
         let requests = earlier.take_while(|event| {
             last.at.since(event.at) < NOTICEABLE && !matches!(event.kind, EventKind::Step { .. })
         });
@@ -197,7 +204,8 @@ impl<'a> SceneBuilder<'a> {
     fn add_step(&mut self, step: u32, event: &Event) {
         let action = self.action(step);
         let zone = self.statement(step).and_then(zone_change);
-        // Keep the waits of a zone action, because an action on a zone with only a voter has no other step to open its scene.
+        // Keep the waits of a zone action, because an action on a zone with only a voter has no
+        // other step to open its scene.
         if is_wait_step(action) && zone.is_none() {
             return;
         }
@@ -258,8 +266,9 @@ impl<'a> SceneBuilder<'a> {
         }
     }
 
-    /// Whether this event opens an [`Opening::Timer`] scene: a session, transaction or client timeout, or a change of leader
-    /// or ISR that is too late to be the direct result of the last step.
+    /// Whether this event opens an [`Opening::Timer`] scene: a session, transaction or client
+    /// timeout, or a change of leader or ISR that is too late to be the direct result of the last
+    /// step.
     fn opens_timer_scene(&self, event: &Event) -> bool {
         let since_action = event.at.since(self.last_action_at);
         let last = &self.scenes[self.scenes.len() - 1];
@@ -294,8 +303,9 @@ impl<'a> SceneBuilder<'a> {
                         || (shrinks && since_action > MAX_DIRECT_SHRINK_DELAY))
             }
             EventKind::TransactionChanged { .. } => event.cause.rule == Rule::TransactionTimeout,
-            // A delivery timeout reaches the application, so it gets a scene even after request timeouts. Steady traffic
-            // would produce a series of these scenes, so there only the producer's first timeout counts.
+            // A delivery timeout reaches the application, so it gets a scene even after request
+            // timeouts. Steady traffic would produce a series of these scenes, so there only the
+            // producer's first timeout counts.
             EventKind::DeliveryTimedOut { .. } => {
                 since_action >= LONG_PAUSE
                     && !(self.timed_out.contains(&Service::Writes) && self.has_steady_traffic)
@@ -306,7 +316,8 @@ impl<'a> SceneBuilder<'a> {
 
     /// Opens a scene for `event`. It also takes the events that lead up to it, from `first` on.
     fn open_scene(&mut self, opening: Opening, mut first: EventId, event: &Event) {
-        // Without a `start` section there is no initial state to show, so the new scene replaces the `Start` scene.
+        // Without a `start` section there is no initial state to show, so the new scene replaces
+        // the `Start` scene.
         let starts_empty = self.run.scenario.start.is_none();
         if self
             .scenes

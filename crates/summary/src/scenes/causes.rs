@@ -104,7 +104,8 @@ fn outage_or_wait(service: Availability) -> Option<Period> {
     service.longest_outage.or(service.wait_longer_than_outage())
 }
 
-/// Finds where the trouble began for each broker that `cause` blames: its last ISR exit or fetch pause before the delay.
+/// Finds where the trouble began for each broker that `cause` blames: its last ISR exit or fetch
+/// pause before the delay.
 fn root_cause_events(run: &Run, answer: &Answer, cause: &WaitReason) -> Vec<EventId> {
     let (brokers, is_origin): (&BrokerSet, fn(&EventKind, BrokerId) -> bool) = match cause {
         WaitReason::SmallIsr {

@@ -1,4 +1,5 @@
-//! A change of settings. `--set`, links, toggles, run B, tables, lessons, remedies and What if all apply theirs here.
+//! A change of settings. `--set`, links, toggles, run B, tables, lessons, remedies and What if all
+//! apply theirs here.
 
 use highwater_core::scenario::check::check;
 use highwater_core::scenario::{Script, SettingError, names};
@@ -6,7 +7,8 @@ use highwater_core::sim;
 
 use crate::answer::Answer;
 
-/// New values for some settings, with the names and values that `--set` accepts. Their order does not affect the result.
+/// New values for some settings, with the names and values that `--set` accepts. Their order does
+/// not affect the result.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SettingsChange(Vec<(String, String)>);
 
@@ -19,7 +21,8 @@ pub struct InvalidSetting {
     pub error: SettingError,
 }
 
-/// Keeps a repeated name, which is an error when the change is applied. [`SettingsChange::set`] replaces it instead.
+/// Keeps a repeated name, which is an error when the change is applied. [`SettingsChange::set`]
+/// replaces it instead.
 impl<N: Into<String>, V: Into<String>> FromIterator<(N, V)> for SettingsChange {
     fn from_iter<I: IntoIterator<Item = (N, V)>>(pairs: I) -> SettingsChange {
         let own = |(name, value): (N, V)| (name.into(), value.into());
@@ -73,7 +76,8 @@ impl SettingsChange {
     ///
     /// # Errors
     ///
-    /// The invalid pairs, at least one. The steps are not checked, and may name a broker that the change removed.
+    /// The invalid pairs, at least one. The steps are not checked, and may name a broker that the
+    /// change removed.
     pub fn try_apply(&self, script: &Script) -> Result<Script, Vec<InvalidSetting>> {
         if self.is_empty() {
             return Ok(script.clone());
@@ -89,7 +93,8 @@ impl SettingsChange {
         })
     }
 
-    /// Removes the pairs that cannot be applied to `script`, and applies the rest. Returns the removed pairs too.
+    /// Removes the pairs that cannot be applied to `script`, and applies the rest. Returns the
+    /// removed pairs too.
     pub fn apply_valid(&mut self, script: &Script) -> (Script, Vec<InvalidSetting>) {
         let mut removed = Vec::new();
         loop {
@@ -107,13 +112,15 @@ impl SettingsChange {
         }
     }
 
-    /// Like [`SettingsChange::try_apply`], but returns `None` if a value is invalid or makes a step invalid.
+    /// Like [`SettingsChange::try_apply`], but returns `None` if a value is invalid or makes a step
+    /// invalid.
     pub fn apply(&self, script: &Script) -> Option<Script> {
         let script = self.try_apply(script).ok()?;
         check(script.scenario()).is_empty().then_some(script)
     }
 
-    /// Runs `script` with the new values and summarizes the outcome. `None` if [`SettingsChange::apply`] fails.
+    /// Runs `script` with the new values and summarizes the outcome. `None` if
+    /// [`SettingsChange::apply`] fails.
     pub fn answer(&self, script: &Script) -> Option<Answer> {
         Some(Answer::of(&sim::run(self.apply(script)?.scenario())))
     }

@@ -1,4 +1,5 @@
-//! A script's `config` steps, which change a topic's settings during the run and so override its `set` lines.
+//! A script's `config` steps, which change a topic's settings during the run and so override its
+//! `set` lines.
 
 use highwater_core::scenario::{Action, ConfigChange, Script, Statement, Step, print_step};
 
@@ -49,8 +50,8 @@ pub(crate) fn override_any(script: &Script, change: &SettingsChange) -> bool {
     changes(script).any(|step| replacement(step, change).is_some())
 }
 
-/// Returns the script `text` with the values of `change` in its `config` steps. Other lines are kept as written. `None` if
-/// `text` is invalid.
+/// Returns the script `text` with the values of `change` in its `config` steps. Other lines are
+/// kept as written. `None` if `text` is invalid.
 pub fn rewrite(text: &str, change: &SettingsChange) -> Option<String> {
     let script = Script::parse(text).ok()?;
     let edit = |statement: &Statement| {

@@ -8,8 +8,8 @@ use leptos::prelude::*;
 use crate::components::timelines::row::{cell_class, tone_class};
 use crate::i18n::use_text;
 
-/// Pairs a cell's value with a CSS class that flashes the cell when the value changes. Two classes alternate, because
-/// setting the same class again would not restart the animation.
+/// Pairs a cell's value with a CSS class that flashes the cell when the value changes. Two classes
+/// alternate, because setting the same class again would not restart the animation.
 fn with_flash_class<T: Clone + PartialEq + Send + Sync + 'static>(
     value: Signal<T>,
 ) -> Memo<(T, &'static str)> {
@@ -73,7 +73,8 @@ pub fn ClientCellView(
 pub fn ReplicaCellView(
     name: Signal<String>,
     cell: Signal<ReplicaCell>,
-    /// The broker's role, if only a folded row names it. It is not part of `cell`, so that folding makes nothing flash.
+    /// The broker's role, if only a folded row names it. It is not part of `cell`, so that folding
+    /// makes nothing flash.
     folded_role: Signal<Option<String>>,
     is_pending: Memo<bool>,
 ) -> impl IntoView {
@@ -120,7 +121,8 @@ pub fn ReplicaCellView(
     }
 }
 
-/// Renders the column's name inside a cell, for the phone layout. Screen readers use the column's heading instead.
+/// Renders the column's name inside a cell, for the phone layout. Screen readers use the column's
+/// heading instead.
 fn column_label_view(name: String) -> impl IntoView {
     view! { <span class="st-name" data-name=name /> }
 }

@@ -1,4 +1,5 @@
-//! Hides ("folds") the less important rows of a story until the rest fit an embedded widget that is not expanded.
+//! Hides ("folds") the less important rows of a story until the rest fit an embedded widget that is
+//! not expanded.
 
 use std::sync::Arc;
 
@@ -21,8 +22,8 @@ pub struct FoldedRows {
 }
 
 impl FoldedRows {
-    /// While `compact` is set, measures the rendered story and folds rows until it fits or one is left. The `opened` row is
-    /// never folded.
+    /// While `compact` is set, measures the rendered story and folds rows until it fits or one is
+    /// left. The `opened` row is never folded.
     pub fn new(
         story: Memo<Arc<Story>>,
         scroller: NodeRef<Div>,
@@ -35,8 +36,8 @@ impl FoldedRows {
 
         let restore = move || {
             story.track();
-            // Keep the current folding while a row is open. The widget grows then, and unfolding other rows would move
-            // the open one away from the pointer.
+            // Keep the current folding while a row is open. The widget grows then, and unfolding
+            // other rows would move the open one away from the pointer.
             if opened.get().is_some() && compact.get() {
                 return false;
             }
@@ -103,8 +104,8 @@ fn row_heights(scroller: &Element) -> Vec<i32> {
     rows.iter().map(|row| row.client_height() + 1).collect()
 }
 
-/// Returns how many rows to fold first, taken in `order`, to make the story `excess` px shorter. Each line that
-/// folding adds counts against the saving. At least one row stays visible.
+/// Returns how many rows to fold first, taken in `order`, to make the story `excess` px shorter.
+/// Each line that folding adds counts against the saving. At least one row stays visible.
 fn count_rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
     let mut folded = vec![false; order.len()];
     let mut saved = 0;

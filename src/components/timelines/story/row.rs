@@ -22,7 +22,8 @@ const FOLD_INDENT: u32 = 30;
 #[component]
 pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     let text = use_text();
-    // Fall back to an empty row, because the story can shrink before `<For>` removes this component.
+    // Fall back to an empty row, because the story can shrink before `<For>` removes this
+    // component.
     let row = Memo::new(move |_| {
         state
             .story
@@ -41,7 +42,8 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
             .get()
             .is_some_and(|current| current < heading.read().number)
     };
-    // The cells show the state at the end of the scene, so they are faint and inert until the playhead gets there.
+    // The cells show the state at the end of the scene, so they are faint and inert until the
+    // playhead gets there.
     let is_pending = Memo::new(move |_| {
         let is_playing = state.lab.playing.get() && !is_open.get();
         is_later() || (is_playing && state.lab.playhead.get() < row.read().end)
@@ -150,7 +152,8 @@ fn scene_title(text: &Text, heading: SceneHeading) -> impl IntoView + use<> {
     }
 }
 
-/// The line that names the scenes that are hidden just above the visible row at `index`, or after the last one.
+/// The line that names the scenes that are hidden just above the visible row at `index`, or after
+/// the last one.
 #[component]
 pub(super) fn FoldedRowsLine(
     state: StoryState,
@@ -189,7 +192,8 @@ fn SceneSteps(state: StoryState, row: Memo<Arc<StoryRow>>) -> impl IntoView {
     }
 }
 
-/// Moves the focus to the button of the previous or next visible row when the user presses Up or Down.
+/// Moves the focus to the button of the previous or next visible row when the user presses Up or
+/// Down.
 fn focus_adjacent_scene(event: KeyboardEvent) {
     let neighbour: fn(&Element) -> Option<Element> = match event.key().as_str() {
         "ArrowDown" => Element::next_element_sibling,

@@ -10,8 +10,9 @@ use web_sys::Element;
 use super::StepsState;
 
 impl StepsState {
-    /// Moves the playhead on Up, Down, Home and End, opens the row's explanation on Enter, and closes it on Escape.
-    /// Returns the row that the playhead was placed on, if any, and highlights that row's first record.
+    /// Moves the playhead on Up, Down, Home and End, opens the row's explanation on Enter, and
+    /// closes it on Escape. Returns the row that the playhead was placed on, if any, and highlights
+    /// that row's first record.
     pub fn handle_key(self, event: &KeyboardEvent) -> Option<Arc<StepsRow>> {
         let key = event.key();
         let is_open = self.explained.get_untracked().is_some();

@@ -1,4 +1,5 @@
-//! Renders only those rows of a long Steps view that are near the viewport, and scrolls to the playhead's row.
+//! Renders only those rows of a long Steps view that are near the viewport, and scrolls to the
+//! playhead's row.
 
 use highwater_core::kafka::ids::Millis;
 use leptos::prelude::*;
@@ -8,7 +9,8 @@ use web_sys::Element;
 use super::StepsState;
 use crate::components::timelines::scroll;
 
-/// A view with up to this many rows is rendered whole, so that the browser's Find and screen readers reach every row.
+/// A view with up to this many rows is rendered whole, so that the browser's Find and screen
+/// readers reach every row.
 const MAX_FULLY_RENDERED_ROWS: usize = 200;
 /// The minimum height of a row in px. Spacers assume this height for each row that is not rendered.
 pub const ROW_HEIGHT: usize = 18;
@@ -29,7 +31,8 @@ impl StepsState {
             .partition_point(|time| *time < at)
     }
 
-    /// Sets `window` to the rows of a viewport that begins at row `first`, plus [`OVERSCAN_ROWS`] on each side.
+    /// Sets `window` to the rows of a viewport that begins at row `first`, plus [`OVERSCAN_ROWS`]
+    /// on each side.
     fn move_window_to(self, first: usize) {
         let window = (
             first.saturating_sub(OVERSCAN_ROWS),
@@ -40,8 +43,8 @@ impl StepsState {
         }
     }
 
-    /// Renders the rows that have scrolled into view in a virtualized table, and re-estimates `capacity`. The return value
-    /// exists only to allow `?`.
+    /// Renders the rows that have scrolled into view in a virtualized table, and re-estimates
+    /// `capacity`. The return value exists only to allow `?`.
     pub fn fill_viewport(self) -> Option<()> {
         let scroller = self.scroller.try_get_untracked()??;
         if !untrack(|| self.is_virtualized()) {
@@ -60,7 +63,8 @@ impl StepsState {
         self.capacity
             .set_value((view.height() / row_height).ceil() as usize);
 
-        // The table is about to scroll to the playhead's row. Moving `window` now could remove that row from the DOM.
+        // The table is about to scroll to the playhead's row. Moving `window` now could remove that
+        // row from the DOM.
         if self.pending_scrolls.get_value() > 0 {
             return None;
         }
@@ -80,7 +84,8 @@ impl StepsState {
             );
         }
 
-        // Spacer heights are only estimates, so the new rows may still not cover the viewport. Check again in the next frame.
+        // Spacer heights are only estimates, so the new rows may still not cover the viewport.
+        // Check again in the next frame.
         if self.window.get_untracked() != (from, to) {
             request_animation_frame(move || {
                 self.fill_viewport();
@@ -99,8 +104,9 @@ impl StepsState {
             let first_difference = steps.sections.get(1).map(|section| section.rows[0].at);
             let was_clicked = current.is_some() && self.explained.get_untracked() == current;
 
-            // While the user drags the playback slider, move `window` with every change. Waiting until the playhead leaves
-            // `window` would render a whole page of new rows in one frame.
+            // While the user drags the playback slider, move `window` with every change. Waiting
+            // until the playhead leaves `window` would render a whole page of new rows in one
+            // frame.
             let is_scrubbing =
                 previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
             let (from, to) = self.window.get_untracked();

@@ -1,4 +1,5 @@
-//! The buttons for the moves of a challenge. Where possible, a button is on the card of the node that it acts on.
+//! The buttons for the moves of a challenge. Where possible, a button is on the card of the node
+//! that it acts on.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +15,8 @@ use leptos::prelude::*;
 use super::state::Game;
 use crate::i18n::use_text;
 
-/// A move that a challenge offers as a button, such as crashing broker 2. `script` is `action` as a script line.
+/// A move that a challenge offers as a button, such as crashing broker 2. `script` is `action` as a
+/// script line.
 #[derive(Clone, PartialEq)]
 pub struct AllowedMove {
     script: String,
@@ -23,7 +25,8 @@ pub struct AllowedMove {
 }
 
 impl AllowedMove {
-    /// Groups the moves by the node whose card shows their button. The `None` group is shown below the figure.
+    /// Groups the moves by the node whose card shows their button. The `None` group is shown below
+    /// the figure.
     pub fn group_by_node(game: Game, parts: Parts) -> BTreeMap<Option<Node>, Vec<AllowedMove>> {
         let text = use_text();
         let challenge = game.challenge.read_value();
@@ -89,7 +92,8 @@ fn button_node_and_label(action: &Action) -> Option<(Node, Key)> {
     })
 }
 
-/// Shows a button for each of `moves`. Omits a move that would change nothing, such as restarting a running broker.
+/// Shows a button for each of `moves`. Omits a move that would change nothing, such as restarting a
+/// running broker.
 #[component]
 pub fn MoveButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
     let offered = Memo::new(move |_| {
@@ -101,7 +105,8 @@ pub fn MoveButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
         useful.cloned().collect::<Vec<_>>()
     });
 
-    // Key the buttons by position from the right, so that Restart reuses the element of Crash and keeps the keyboard focus.
+    // Key the buttons by position from the right, so that Restart reuses the element of Crash and
+    // keeps the keyboard focus.
     let button = move |slot: usize| {
         let current = move || offered.read().iter().nth_back(slot).cloned();
         let act = move |_| {

@@ -1,4 +1,5 @@
-//! The controls for the settings that a challenge lets the reader change, and the list of moves made so far.
+//! The controls for the settings that a challenge lets the reader change, and the list of moves
+//! made so far.
 
 use highwater_i18n::say;
 use highwater_i18n::warnings::{WarningSeverity, warnings};
@@ -77,7 +78,8 @@ fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
     }
 }
 
-/// Lists the reader's moves in a challenge, with a move counter and the Undo, Reset and Skip buttons.
+/// Lists the reader's moves in a challenge, with a move counter and the Undo, Reset and Skip
+/// buttons.
 #[component]
 pub fn MoveHistory(game: Game) -> impl IntoView {
     let text = use_text();

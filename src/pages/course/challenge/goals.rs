@@ -62,7 +62,8 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
             .then(|| say!(text, ChallengeNoMoves))
     };
 
-    // Scroll to the report after each change, but let playback end first, so that the reader can watch the cluster.
+    // Scroll to the report after each change, but let playback end first, so that the reader can
+    // watch the cluster.
     let is_idle = move || {
         game.attempt.track();
         !game.is_playing_move.get()

@@ -27,14 +27,16 @@ pub struct Game {
     pub challenge: StoredValue<Challenge>,
     pub attempt: RwSignal<Attempt>,
     pub lab: Lab,
-    /// For each goal, why it is not met, or `None` if it is. While a move plays, the entries follow the playhead, so that
-    /// they do not reveal the move's result early.
+    /// For each goal, why it is not met, or `None` if it is. While a move plays, the entries follow
+    /// the playhead, so that they do not reveal the move's result early.
     pub goals: Memo<GoalResults>,
-    /// Whether the current moves have solved the challenge. The reader may have changed a setting since, as an explanation invites.
+    /// Whether the current moves have solved the challenge. The reader may have changed a setting
+    /// since, as an explanation invites.
     pub was_solved: Signal<bool>,
     /// The missed goal that the picture is about, by index, and the moment that decides it.
     pub decided: Memo<Option<(usize, Instant)>>,
-    /// Whether the latest move or the solution is still playing. It turns false early if the challenge is solved.
+    /// Whether the latest move or the solution is still playing. It turns false early if the
+    /// challenge is solved.
     pub is_playing_move: RwSignal<bool>,
     pub errors: RwSignal<Vec<Mismatch>>,
     progress: SavedProgress,
@@ -112,7 +114,8 @@ impl Game {
         self.lab.playhead.get().at >= present(&self.lab.run.get()).at
     }
 
-    /// Edits the attempt and jumps to its result. Saves the challenge as solved if every goal is met.
+    /// Edits the attempt and jumps to its result. Saves the challenge as solved if every goal is
+    /// met.
     pub fn edit_attempt(self, change: impl FnOnce(&mut Attempt)) {
         let mut attempt = self.attempt.get_untracked();
         change(&mut attempt);

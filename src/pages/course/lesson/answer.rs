@@ -14,8 +14,8 @@ pub struct StepAnswer {
 }
 
 impl StepAnswer {
-    /// Restores the answer submitted on the static page, or else the one in the saved progress. Later responses are
-    /// saved to the progress.
+    /// Restores the answer submitted on the static page, or else the one in the saved progress.
+    /// Later responses are saved to the progress.
     pub fn restore(slug: String, step: usize, question: &Question) -> StepAnswer {
         let progress = use_progress();
         let draft = expect_context::<StoredValue<StaticPageAnswers>>()
@@ -41,8 +41,9 @@ impl StepAnswer {
         }
     }
 
-    /// Lets the reader answer by dragging the high watermark marker: the callback selects the choice with the nearest offset.
-    /// `offsets` has one offset per choice. It is empty, and the result is `None`, if the question is not about the HW.
+    /// Lets the reader answer by dragging the high watermark marker: the callback selects the
+    /// choice with the nearest offset. `offsets` has one offset per choice. It is empty, and the
+    /// result is `None`, if the question is not about the HW.
     pub fn hw_guess_callback(self, offsets: Vec<u64>) -> Option<Callback<Offset>> {
         if offsets.is_empty() {
             return None;

@@ -30,7 +30,8 @@ impl StepButtons {
         }
     }
 
-    /// Puts Continue in the caption while that is shown, and Next too if the step ends with a sentence.
+    /// Puts Continue in the caption while that is shown, and Next too if the step ends with a
+    /// sentence.
     pub fn with_walkthrough(
         player: WalkthroughPlayer,
         start_label: Option<String>,

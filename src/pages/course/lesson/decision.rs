@@ -36,7 +36,8 @@ impl DecisionMarks {
     }
 }
 
-/// A row as tall as the longest line that `node` shows during the step. A node that decides nothing gets no row.
+/// A row as tall as the longest line that `node` shows during the step. A node that decides nothing
+/// gets no row.
 #[component]
 pub fn DecisionRow(marks: DecisionMarks, board: Board, node: Node) -> impl IntoView {
     let clip = marks.clip.read_value();
@@ -59,7 +60,8 @@ fn line_view(line: DecisionLine) -> impl IntoView {
     view! { <p class="decision-line">{line.spans.into_iter().map(span).collect_view()}</p> }
 }
 
-/// Takes the room of a line. Its words are attributes, so that an answer is not in the page's text before its time.
+/// Takes the room of a line. Its words are attributes, so that an answer is not in the page's text
+/// before its time.
 fn spacer_view(line: DecisionLine) -> impl IntoView {
     let span = |(emphasis, words): (Emphasis, String)| {
         view! {

@@ -1,4 +1,5 @@
-//! The end of a lesson: the score, links to retry missed or unanswered questions, and the chapter's next page.
+//! The end of a lesson: the score, links to retry missed or unanswered questions, and the chapter's
+//! next page.
 
 use highwater_i18n::say;
 use highwater_lessons::address::ReturnPage;

@@ -110,7 +110,8 @@ pub fn StepList(navigator: Navigator, current: usize) -> impl IntoView {
     let seen = untrack(|| progress.with(|progress| progress.seen(&lesson.entry.slug)));
 
     let links = (1_usize..).zip(&lesson.steps).map(|(number, step)| {
-        // Hide the heading of a later step that the reader has not seen, because it may reveal an answer.
+        // Hide the heading of a later step that the reader has not seen, because it may reveal an
+        // answer.
         let label = if number > current && !seen.contains(&number) {
             say!(text, LessonStepNumber, n = number, all = lesson.steps.len())
         } else {

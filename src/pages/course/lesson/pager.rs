@@ -38,7 +38,8 @@ pub fn Pager(
     view! { <div class="lesson-pager" on:keydown=on_key>{back}{children()}</div> }
 }
 
-/// The link to the next step or page. It is hidden until the step is finished, unless `can_skip` is set.
+/// The link to the next step or page. It is hidden until the step is finished, unless `can_skip` is
+/// set.
 #[component]
 pub fn NextButton(
     navigator: Navigator,
@@ -46,7 +47,8 @@ pub fn NextButton(
     /// Whether the step's playback has reached its outcome.
     finished: Signal<bool>,
     can_skip: Signal<bool>,
-    /// The part of the step that the reader should see before pressing Next. If it is off screen, a button scrolls to it.
+    /// The part of the step that the reader should see before pressing Next. If it is off screen, a
+    /// button scrolls to it.
     cue: Signal<Option<ScrollCueTarget>>,
 ) -> impl IntoView {
     let text = use_text();

@@ -54,7 +54,8 @@ pub fn StepPicture(
         }
     });
 
-    // The step's text already describes the instant at which playback stops, so a caption is shown only at other instants.
+    // The step's text already describes the instant at which playback stops, so a caption is shown
+    // only at other instants.
     let playback_end: Instant = if clip.pause == clip.outcome {
         player.lab.playhead.get_untracked()
     } else {
@@ -117,8 +118,8 @@ fn reveal_on_playback(element: NodeRef<Div>, player: StepPlayer) {
     );
 }
 
-/// The cluster, over a hidden copy for each sentence. The copies reserve the height of the tallest, so that nothing below
-/// the picture moves from one sentence to the next.
+/// The cluster, over a hidden copy for each sentence. The copies reserve the height of the tallest,
+/// so that nothing below the picture moves from one sentence to the next.
 #[component]
 fn WalkthroughStage(figure: StepFigure, player: WalkthroughPlayer) -> impl IntoView {
     let lab = use_lab();
@@ -161,7 +162,8 @@ fn StageLayer(
     /// The sentence whose room a hidden copy reserves.
     copy_of: Option<usize>,
 ) -> impl IntoView {
-    // A phone may show only one run. For a sentence about both, that is the first with a decision line.
+    // A phone may show only one run. For a sentence about both, that is the first with a decision
+    // line.
     let side = move || {
         let subjects = figure.subjects?;
         let clip = figure.clip.read_value();
@@ -181,7 +183,8 @@ fn StageLayer(
     }
 }
 
-/// The cluster and lanes at the step's question or at its outcome, for readers whose browser cannot run the app.
+/// The cluster and lanes at the step's question or at its outcome, for readers whose browser cannot
+/// run the app.
 #[component]
 fn StaticPicture(figure: StepFigure, answered: bool) -> impl IntoView {
     let lab = Lab::new(figure.clip.read_value().session(answered));

@@ -1,4 +1,5 @@
-//! Plays a lesson step's run. Playback waits for the reader's answer or the start button, if the step has either.
+//! Plays a lesson step's run. Playback waits for the reader's answer or the start button, if the
+//! step has either.
 //!
 //! A clip has three instants: playback waits at `pause` and then runs to `outcome`, after which the
 //! reader can move the playhead as far as `end`.
@@ -15,11 +16,14 @@ use crate::store::Lab;
 #[derive(Clone, Copy)]
 pub struct StepPlayer {
     pub lab: Lab,
-    /// Whether playback is waiting for the reader to answer or, without a walkthrough, to press the button that starts it.
+    /// Whether playback is waiting for the reader to answer or, without a walkthrough, to press the
+    /// button that starts it.
     pub waiting: Signal<bool>,
-    /// Whether playback in one go has started and has not yet reached the step's outcome. It stays true while playback is paused.
+    /// Whether playback in one go has started and has not yet reached the step's outcome. It stays
+    /// true while playback is paused.
     pub playing_outcome: Signal<bool>,
-    /// Whether playback has reached [`LessonClip::outcome`]. Rewinding does not reset it, but clearing the answer does.
+    /// Whether playback has reached [`LessonClip::outcome`]. Rewinding does not reset it, but
+    /// clearing the answer does.
     pub finished: Signal<bool>,
     /// Notifies when the reader replays the step.
     pub replayed: Trigger,

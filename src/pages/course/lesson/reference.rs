@@ -7,7 +7,8 @@ use super::navigation::Navigator;
 use crate::i18n::use_text;
 use crate::pages::course::prose::inline;
 
-/// Lists the lesson's terms with their definitions, then links to prerequisite lessons and recordings of real clusters.
+/// Lists the lesson's terms with their definitions, then links to prerequisite lessons and
+/// recordings of real clusters.
 #[component]
 pub fn ReferenceSection(navigator: Navigator) -> impl IntoView {
     let text = use_text();

@@ -10,7 +10,8 @@ use crate::pages::course::prose::inline;
 #[component]
 pub fn RunResults(
     lines: [String; 2],
-    /// Whether the picture shows the moment that the lines describe. They keep their space either way.
+    /// Whether the picture shows the moment that the lines describe. They keep their space either
+    /// way.
     #[prop(into)]
     is_shown: Signal<bool>,
 ) -> impl IntoView {

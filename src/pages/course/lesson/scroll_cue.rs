@@ -18,14 +18,15 @@ pub enum ScrollCueTarget {
 }
 
 impl ScrollCueTarget {
-    /// The distance in px to scroll down to reach the target's bottom edge. Zero or negative if no scrolling is needed.
+    /// The distance in px to scroll down to reach the target's bottom edge. Zero or negative if no
+    /// scrolling is needed.
     fn scroll_distance(self) -> Option<f64> {
         let pager = scroll::bounds(".lesson-pager")?;
         // In two columns, the pager cannot cover the figure.
         let bottom_of = |parts| scroll::lowest_bottom_edge(parts, pager.right());
         Some(match self {
-            // Leave no room for the pager, because it stops sticking to the bottom of the screen once the question's
-            // buttons are in view.
+            // Leave no room for the pager, because it stops sticking to the bottom of the screen
+            // once the question's buttons are in view.
             ScrollCueTarget::Question => bottom_of(".question-actions") - scroll::window_height(),
             ScrollCueTarget::Content => {
                 let parts = ".lesson-text .lesson-prose > *, .question > :not(.question-actions, details), .lesson-afterword, .lesson-ending, \
@@ -37,11 +38,12 @@ impl ScrollCueTarget {
     }
 }
 
-/// A button that scrolls to `target`, then focuses the question's choices or Next. CSS hides it if the page is embedded
-/// or shows one step alone, and beside a question's own button in two columns.
+/// A button that scrolls to `target`, then focuses the question's choices or Next. CSS hides it if
+/// the page is embedded or shows one step alone, and beside a question's own button in two columns.
 #[component]
 pub fn ScrollCue(
-    /// The content to scroll to. `None` until a step's start button is pressed, and during playback.
+    /// The content to scroll to. `None` until a step's start button is pressed, and during
+    /// playback.
     target: Signal<Option<ScrollCueTarget>>,
     /// The label for [`ScrollCueTarget::Content`].
     read_label: String,
@@ -59,10 +61,12 @@ pub fn ScrollCue(
     };
     let on_scroll = move || {
         measure();
-        // Measure again once Next has replaced this button, because a long label makes the pager taller.
+        // Measure again once Next has replaced this button, because a long label makes the pager
+        // taller.
         request_animation_frame(move || {
             measure();
-            // Remember that the content was read, so that scrolling back up does not replace Next with this button.
+            // Remember that the content was read, so that scrolling back up does not replace Next
+            // with this button.
             let is_content = target.try_get_untracked() == Some(Some(ScrollCueTarget::Content));
             if is_content && is_below.try_get_untracked() == Some(false) {
                 was_read.set_value(true);
@@ -86,7 +90,8 @@ pub fn ScrollCue(
         } else {
             format!("next-{number}")
         };
-        // CSS hides Next while this button is visible. Wait a frame for the scroll event to swap them, so Next can take focus.
+        // CSS hides Next while this button is visible. Wait a frame for the scroll event to swap
+        // them, so Next can take focus.
         request_animation_frame(move || focus::without_scrolling(&successor));
     };
 

@@ -1,4 +1,5 @@
-//! The setting that a lesson's last step lets the reader change. Each value is one of the lesson's runs.
+//! The setting that a lesson's last step lets the reader change. Each value is one of the lesson's
+//! runs.
 
 use highwater_lessons::clip::LessonClip;
 use highwater_lessons::content::{Setting, SettingValue};

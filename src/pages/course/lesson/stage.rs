@@ -1,4 +1,5 @@
-//! The simulation beside a step's text: the lesson's own run, or a sandbox copy that the reader can change.
+//! The simulation beside a step's text: the lesson's own run, or a sandbox copy that the reader can
+//! change.
 
 use highwater_i18n::say;
 use highwater_lab::controls::Controls;
@@ -44,7 +45,8 @@ pub fn SimulationColumn(
 
     leave_sandbox_on_progress(player, in_sandbox);
 
-    // Open "More" when the reader leaves the sandbox, because the "Try it yourself" button in "More" must take the focus.
+    // Open "More" when the reader leaves the sandbox, because the "Try it yourself" button in
+    // "More" must take the focus.
     let was_in_sandbox = StoredValue::new(false);
     let toggle = move || view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> };
     let lesson_run = move |figure: StepFigure, player: StepPlayer| {
@@ -136,7 +138,8 @@ fn log_cells_at_outcome(figure: StepFigure, player: StepPlayer) -> usize {
         .map_or(0, |first| first.cells.len())
 }
 
-/// The "Try it yourself" copy of the run. It has its own [`Lab`], so changes here do not affect the question.
+/// The "Try it yourself" copy of the run. It has its own [`Lab`], so changes here do not affect the
+/// question.
 #[component]
 fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
     let text = use_text();
@@ -170,7 +173,8 @@ fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
     }
 }
 
-/// Switches between the lesson's own run and the sandbox, then focuses the button that switches back.
+/// Switches between the lesson's own run and the sandbox, then focuses the button that switches
+/// back.
 #[component]
 fn SandboxToggle(in_sandbox: RwSignal<bool>, label: String) -> impl IntoView {
     const BUTTON_ID: &str = "switch-run";

@@ -19,7 +19,8 @@ use crate::store::use_lab;
 
 const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
-/// The data needed to draw a lesson step's figure: an excerpt of the run, and the state of the step's question.
+/// The data needed to draw a lesson step's figure: an excerpt of the run, and the state of the
+/// step's question.
 #[derive(Clone, Copy)]
 pub struct StepFigure {
     pub clip: StoredValue<LessonClip>,
@@ -50,7 +51,8 @@ impl StepFigure {
     }
 }
 
-/// Renders the cluster, timelines, messages or inspector for the run of the [`Lab`](crate::store::Lab) in the context.
+/// Renders the cluster, timelines, messages or inspector for the run of the
+/// [`Lab`](crate::store::Lab) in the context.
 #[component]
 pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
     let clip = figure.clip.read_value();
@@ -60,7 +62,8 @@ pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
             view! { <Timelines panels=Signal::stored(clip.parts) has_switch=false /> }.into_any()
         }
         View::Timelines if IS_IN_BROWSER => view! { <Timelines /> }.into_any(),
-        // Use a lazily loaded image in static HTML, because inlining the timelines of every step would make the page large.
+        // Use a lazily loaded image in static HTML, because inlining the timelines of every step
+        // would make the page large.
         View::Timelines => {
             let src = format!("step-{}.svg", figure.number);
             let alt = say!(use_text(), LessonViewTimelines);
@@ -104,8 +107,8 @@ fn StepClusterView(figure: StepFigure) -> impl IntoView {
     }
 }
 
-/// Shows the view `kind` in a collapsed section. A view that would reveal the answer is withheld while the question is
-/// open.
+/// Shows the view `kind` in a collapsed section. A view that would reveal the answer is withheld
+/// while the question is open.
 #[component]
 pub fn FoldedView(figure: StepFigure, kind: View) -> impl IntoView {
     let text = use_text();

@@ -1,4 +1,5 @@
-//! A step's walkthrough: sentences that the reader takes one at a time, while the picture plays to each.
+//! A step's walkthrough: sentences that the reader takes one at a time, while the picture plays to
+//! each.
 
 mod caption;
 mod player;

@@ -68,7 +68,8 @@ pub fn ReplayButton(player: StepPlayer) -> impl IntoView {
     }
 }
 
-/// The explanation that appears when playback ends. It takes over the keyboard focus from [`WatchButton`], which disappears.
+/// The explanation that appears when playback ends. It takes over the keyboard focus from
+/// [`WatchButton`], which disappears.
 #[component]
 pub fn OutcomeExplanation(html: String, player: StepPlayer) -> impl IntoView {
     const ELEMENT_ID: &str = "afterword";

@@ -26,7 +26,8 @@ impl History<'_> {
             .filter(move |append| append.records.contains(&record))
     }
 
-    /// The number of logs that had the whole batch, with the sender's offsets and epoch, when the ack was sent.
+    /// The number of logs that had the whole batch, with the sender's offsets and epoch, when the
+    /// ack was sent.
     pub fn copies(&self, ack: &Ack) -> usize {
         let last = ack.records.end - 1;
         let offset = ack.base.plus(last - ack.records.start);
@@ -49,7 +50,8 @@ impl History<'_> {
         })
     }
 
-    /// Whether an `acks=all` send was acknowledged after a commit by an ISR of `size` members, none of them in `brokers`.
+    /// Whether an `acks=all` send was acknowledged after a commit by an ISR of `size` members, none
+    /// of them in `brokers`.
     pub fn acked_without(&self, brokers: &BrokerSet, size: usize) -> bool {
         let Some(last) = self.acks.iter().rfind(|ack| ack.acks == Acks::All) else {
             return false;
@@ -63,7 +65,8 @@ impl History<'_> {
         })
     }
 
-    /// Whether the final leader lacks the record or, without a leader, every member of the ISR and the ELR.
+    /// Whether the final leader lacks the record or, without a leader, every member of the ISR and
+    /// the ELR.
     pub fn is_gone(&self, record: u64) -> bool {
         let partition = self.partition_at(self.end());
         let brokers = match partition.leader {
@@ -92,7 +95,8 @@ impl History<'_> {
         })
     }
 
-    /// Whether records were appended twice: in two sends if `by_script`, or else in two attempts of one send.
+    /// Whether records were appended twice: in two sends if `by_script`, or else in two attempts of
+    /// one send.
     pub fn appended_again(&self, by_script: bool) -> bool {
         self.appends.iter().any(|first| {
             self.appends_of(first.records.start)
@@ -100,7 +104,8 @@ impl History<'_> {
         })
     }
 
-    /// Whether the producer or a leader gave up on a request. The error that the producer reports depends on the release.
+    /// Whether the producer or a leader gave up on a request. The error that the producer reports
+    /// depends on the release.
     pub fn has_request_timeout(&self) -> bool {
         self.run.events.iter().any(|event| {
             matches!(
@@ -110,7 +115,8 @@ impl History<'_> {
         })
     }
 
-    /// The send that a failure of `record` refers to. A `retry-of` step sends the record again, with a result of its own.
+    /// The send that a failure of `record` refers to. A `retry-of` step sends the record again,
+    /// with a result of its own.
     fn first_send(&self, record: u64) -> SendId {
         let first = self
             .sends

@@ -1,4 +1,5 @@
-//! Checks that a remedy states what it makes worse. The outages and waits are measured here, from the two runs.
+//! Checks that a remedy states what it makes worse. The outages and waits are measured here, from
+//! the two runs.
 //!
 //! A *clause* is one stated cost, a [`Slowdown`]. `old` is the original run, and `new` the rerun
 //! with the remedy.
@@ -49,7 +50,8 @@ pub fn find_unstated(runs: [&SummarizedRun; 2], costs: &[ChangeCost]) -> Option<
         })
 }
 
-/// Whether a remedy for a lasting outage, or for hidden records, tells the reader how much of that its `rerun` still has.
+/// Whether a remedy for a lasting outage, or for hidden records, tells the reader how much of that
+/// its `rerun` still has.
 pub fn states_remaining_delays(problem: &Problem, rerun: &SummarizedRun, remedy: &Remedy) -> bool {
     if problem.is_outage() {
         return [Traffic::Writes, Traffic::Reads]
@@ -142,7 +144,8 @@ impl Service {
 /// Whether the figures of `clause` are the measured ones.
 fn is_true(clause: Slowdown, [old, new]: &[Service; 2]) -> bool {
     use Slowdown::*;
-    // A phrase for both writes and reads has the time of the writes, and that of the reads may differ a little.
+    // A phrase for both writes and reads has the time of the writes, and that of the reads may
+    // differ a little.
     let is_about = |said: Millis, time: u64| said.0.abs_diff(time) <= said.0.max(time) / 10;
     match clause {
         Endless => new.is_endless,
@@ -209,7 +212,8 @@ impl Expectation {
     }
 }
 
-/// Checks that every clause is true, and that each way in which the service is worse has a clause of its kind.
+/// Checks that every clause is true, and that each way in which the service is worse has a clause
+/// of its kind.
 fn find_unstated_delay(
     measured @ [old, new]: &[Service; 2],
     stated: &[Slowdown],

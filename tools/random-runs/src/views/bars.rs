@@ -1,4 +1,5 @@
-//! Checks the position, length and label of the bars that Charts draws against the simulator's events and states.
+//! Checks the position, length and label of the bars that Charts draws against the simulator's
+//! events and states.
 
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};

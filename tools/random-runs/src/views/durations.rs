@@ -1,4 +1,5 @@
-//! Checks the durations that Story, Steps and Charts print against the simulator's events and states.
+//! Checks the durations that Story, Steps and Charts print against the simulator's events and
+//! states.
 
 use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};
@@ -130,7 +131,8 @@ fn check_story_lags(story: &Story, run: &Run, waits: &[Lag]) -> Result<u64, Stri
                 .clone()
                 .filter(|wait| (row.start.at..row.end.at).contains(&wait.start));
 
-            // An amber bar shows the wait that led to a loss instead, so the follower must truncate afterwards.
+            // An amber bar shows the wait that led to a loss instead, so the follower must truncate
+            // afterwards.
             let longest = if !bar.contributes_to_loss {
                 inside.map(length).max()
             } else if truncates_after(run, broker, *times.start()) {
@@ -172,7 +174,8 @@ fn ack_latencies(run: &Run) -> Vec<(Millis, Millis)> {
     run.events.iter().filter_map(latency).collect()
 }
 
-/// Checks that "acked in 4 ms" holds for every ack of a row, and that "acked within 4 ms" gives the longest latency.
+/// Checks that "acked in 4 ms" holds for every ack of a row, and that "acked within 4 ms" gives the
+/// longest latency.
 fn check_story_acks(story: &Story, run: &Run) -> Result<u64, String> {
     let acks = ack_latencies(run);
     let mut checked = 0;
@@ -259,7 +262,8 @@ fn ends_fault(state: &str, id: BrokerId, event: &Event) -> bool {
     }
 }
 
-/// Checks that the ending event of each of a broker's states comes that long after its row, and the latency of each ack.
+/// Checks that the ending event of each of a broker's states comes that long after its row, and the
+/// latency of each ack.
 fn check_steps(steps: &Steps, run: &Run, lags: &[Lag]) -> Result<u64, String> {
     let acks = ack_latencies(run);
     let mut checked = 0;
@@ -324,7 +328,8 @@ fn without_count(label: &str) -> &str {
     label.split(" (the longest of").next().unwrap_or(label)
 }
 
-/// Checks each broker's HW lags against `lags`, and the lengths of its faults against those in the uncropped `steps`.
+/// Checks each broker's HW lags against `lags`, and the lengths of its faults against those in the
+/// uncropped `steps`.
 fn check_charts(labels: &[String], steps: &Steps, lags: &Lags) -> Result<u64, String> {
     let mut checked = 0;
     for label in labels {

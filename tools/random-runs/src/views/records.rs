@@ -63,9 +63,10 @@ fn run_with_passed_entries(scenario: &Scenario) -> Option<(Run, Vec<Passed>)> {
     (!is_long && !run.cut_off).then_some((run, passed))
 }
 
-/// Checks each record of Story and of the cluster view at the end of each scene. It is "not committed" only if no leader's HW
-/// has passed it, "committed" only if some HW has, and "differs" if the leader has another record there or lacks this
-/// committed one. Only a release whose logs have epochs shows them. Returns the number of marks checked.
+/// Checks each record of Story and of the cluster view at the end of each scene. It is "not
+/// committed" only if no leader's HW has passed it, "committed" only if some HW has, and "differs"
+/// if the leader has another record there or lacks this committed one. Only a release whose logs
+/// have epochs shows them. Returns the number of marks checked.
 ///
 /// # Errors
 ///
@@ -216,9 +217,10 @@ impl Oracle<'_> {
     }
 }
 
-/// Checks that the timelines, the cluster view, the record list and the full verdict call the same records rejected, and that
-/// none of them was appended. Returns their number. Also checks that exactly the failed sends without a request are "not
-/// delivered". Skips scripts that send a record twice, for which the views describe each send and the verdict both.
+/// Checks that the timelines, the cluster view, the record list and the full verdict call the same
+/// records rejected, and that none of them was appended. Returns their number. Also checks that
+/// exactly the failed sends without a request are "not delivered". Skips scripts that send a record
+/// twice, for which the views describe each send and the verdict both.
 ///
 /// # Errors
 ///

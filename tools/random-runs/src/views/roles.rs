@@ -17,8 +17,8 @@ use highwater_i18n::Text;
 use super::ViewInputs;
 use crate::MOST_EVENTS;
 
-/// Checks that the views and the summary agree with the simulator on which brokers are down and which lead. Returns the
-/// number of role changes in the run.
+/// Checks that the views and the summary agree with the simulator on which brokers are down and
+/// which lead. Returns the number of role changes in the run.
 ///
 /// # Errors
 ///
@@ -62,7 +62,8 @@ fn state_at(samples: &[Sample], at: Millis) -> &BrokerStates {
 
 fn check_story(views: &ViewInputs, story: &Story) -> Result<(), String> {
     let run = &views.run;
-    // A limit can stop a run partway through its last millisecond. Skip rows there, because `Run::at` would replay all of it.
+    // A limit can stop a run partway through its last millisecond. Skip rows there, because
+    // `Run::at` would replay all of it.
     for row in story
         .rows
         .iter()
@@ -147,8 +148,9 @@ fn check_messages(views: &ViewInputs, samples: &[Sample]) -> Result<(), String> 
     let run = &views.run;
     for row in views.messages().rows {
         let event = &run.events[row.event.0 as usize];
-        // Accept any state from just before the row's event to the end of that millisecond. Skip the row if a broker starts
-        // in that span, because it may show the middle of a `bounce` step, which `samples` does not record.
+        // Accept any state from just before the row's event to the end of that millisecond. Skip
+        // the row if a broker starts in that span, because it may show the middle of a `bounce`
+        // step, which `samples` does not record.
         let first = samples.partition_point(|sample| sample.events <= row.event.0 as usize);
         let last = samples.partition_point(|sample| sample.at <= event.at);
         let during = &samples[first.saturating_sub(1)..last];
@@ -193,7 +195,8 @@ fn check_shown_role(
 struct BrokerStates {
     down: BrokerSet,
     leaders: BrokerSet,
-    /// The leader according to the controller. `leaders` can differ until the brokers learn of an election.
+    /// The leader according to the controller. `leaders` can differ until the brokers learn of an
+    /// election.
     elected: Option<BrokerId>,
 }
 

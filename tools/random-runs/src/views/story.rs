@@ -14,8 +14,9 @@ use highwater_summary::answer::Data;
 use super::ViewInputs;
 use crate::MOST_EVENTS;
 
-/// Checks that the Story view shows exactly the run's lost records, duplicates, and outages of 1 s or more. Returns how
-/// many it shows, or 0 if the run hit the simulation limit or the story omits scenes.
+/// Checks that the Story view shows exactly the run's lost records, duplicates, and outages of 1 s
+/// or more. Returns how many it shows, or 0 if the run hit the simulation limit or the story omits
+/// scenes.
 ///
 /// # Errors
 ///
@@ -59,7 +60,8 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
         .iter()
         .any(|label| ["✕ COMMIT lost", "✕ ABORT lost"].contains(&&**label));
     match views.summary.answer.data {
-        // `Data::Lost` does not say whether a transaction marker was lost too, so the story may show one or not.
+        // `Data::Lost` does not say whether a transaction marker was lost too, so the story may
+        // show one or not.
         Data::Lost { .. } => {}
         ref data if has_marker == matches!(data, Data::MarkerLost { .. }) => {}
         ref data => return Err(format!("the story disagrees on a lost marker: {data:?}")),
@@ -82,8 +84,8 @@ pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
     Ok(writes + reads + problems.count() as u64)
 }
 
-/// Checks the story's outages of `name` ("writes" or "reads") against the `outages` of 1 s or more, by first row, last row
-/// and duration. Returns the number of outages shown.
+/// Checks the story's outages of `name` ("writes" or "reads") against the `outages` of 1 s or more,
+/// by first row, last row and duration. Returns the number of outages shown.
 fn check_story_shows_outages(
     story: &Story,
     name: &str,
@@ -113,7 +115,8 @@ fn check_story_shows_outages(
             let length = words.split_once(" for ").or(words.split_once(" after "));
             let end = length.map(|(_, length)| (row.heading.number, length.to_owned()));
             let continues = words.contains("resume") || words.contains("still");
-            // "writes stay stopped" can be the first label of an outage that never ends, or a later one.
+            // "writes stay stopped" can be the first label of an outage that never ends, or a later
+            // one.
             match shown.last_mut() {
                 Some((_, open @ None)) if continues || words.contains("stay") => *open = end,
                 _ if !continues => shown.push((row.heading.number, end)),
@@ -140,7 +143,8 @@ fn client_labels(row: &StoryRow) -> impl Iterator<Item = String> {
     both.map(Label::text)
 }
 
-/// Checks that `labels` list the `expected` records: "m1, m3–m5" lists 1, 3, 4 and 5. A list shortened with "more" may omit some.
+/// Checks that `labels` list the `expected` records: "m1, m3–m5" lists 1, 3, 4 and 5. A list
+/// shortened with "more" may omit some.
 fn check_records_in_labels<'a>(
     kind: &str,
     labels: impl Iterator<Item = &'a String>,

@@ -1,4 +1,5 @@
-//! Tests registrations, sessions, heartbeats, controlled shutdown, one image per action, and cause chains.
+//! Tests registrations, sessions, heartbeats, controlled shutdown, one image per action, and cause
+//! chains.
 
 use super::*;
 use crate::kafka::cause::{Quantity, Value};

@@ -179,8 +179,8 @@ fn a_fenced_member_is_refused_and_the_cause_says_who() {
     assert_eq!(lab.propose(&[TWO]), Err(KafkaError::InvalidRequest));
 }
 
-/// As seen on 4.4.0: the list of ELR members is not emptied with the ELR, so a broker that was in it and comes into it again
-/// is listed twice.
+/// As seen on 4.4.0: the list of ELR members is not emptied with the ELR, so a broker that was in
+/// it and comes into it again is listed twice.
 #[test]
 fn an_unclean_registration_is_written_once_for_each_entry_of_the_elr_list() {
     let records = |change: Option<ConfigChange>| {

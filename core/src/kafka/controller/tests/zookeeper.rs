@@ -40,7 +40,8 @@ fn the_last_member_stays_listed_while_unclean_election_is_off() {
     for broker in [TWO, THREE, ONE] {
         lab.fence(broker);
     }
-    // The controller is one of the brokers: when the last one goes, nobody is left to write that it is gone.
+    // The controller is one of the brokers: when the last one goes, nobody is left to write that it
+    // is gone.
     assert_eq!((lab.leader(), lab.isr().as_str()), (Some(ONE), "1"));
     lab.register(TWO, 1, None).expect("registered");
     assert_eq!(

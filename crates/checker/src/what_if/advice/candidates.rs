@@ -1,5 +1,5 @@
-//! The changes of settings that may become advice. Each is applied on top of the user's settings, exactly as `--set` or a link
-//! would.
+//! The changes of settings that may become advice. Each is applied on top of the user's settings,
+//! exactly as `--set` or a link would.
 
 use highwater_core::clients::Client;
 use highwater_core::scenario::names::VOTERS;
@@ -23,8 +23,9 @@ pub(super) type Candidate = (SettingOverrides, Script);
 /// The settings that place the replicas, which only make sense together.
 const PLACEMENT: [&str; 4] = [REPLICATION_FACTOR, REPLICAS, BROKERS, RACK];
 
-/// The changes of settings to try against a loss, smallest first. Where `other`, the advice against an outage, changes the same
-/// setting or also adds replicas, they use its values, so that both can be followed.
+/// The changes of settings to try against a loss, smallest first. Where `other`, the advice against
+/// an outage, changes the same setting or also adds replicas, they use its values, so that both can
+/// be followed.
 pub(super) fn against_loss(
     query: &SettingOverrides,
     cluster: &Script,
@@ -160,8 +161,8 @@ fn voter_placements(original: &Script, changed: &Script) -> Vec<SettingOverrides
     options
 }
 
-/// A `voters` value with an odd number of dedicated controllers, at least three, of which no zone holds half. The current
-/// voters keep their zones where possible.
+/// A `voters` value with an odd number of dedicated controllers, at least three, of which no zone
+/// holds half. The current voters keep their zones where possible.
 fn spread_dedicated_voters(cluster: &Script) -> String {
     let placement = cluster.placement();
     // Setting the lowest bit rounds up to an odd number.
@@ -193,7 +194,8 @@ pub fn client_without_idempotence(cluster: &Script) -> Option<Client> {
         .filter(|client| !client.supports_idempotence())
 }
 
-/// Adds idempotence to `change`. `None` if that needs an upgrade, or if the client library lacks it.
+/// Adds idempotence to `change`. `None` if that needs an upgrade, or if the client library lacks
+/// it.
 pub(super) fn with_idempotence(
     query: &SettingOverrides,
     cluster: &Script,
@@ -207,8 +209,9 @@ pub(super) fn with_idempotence(
     normalize_change(query, cluster, change.with(&added))
 }
 
-/// Rewrites `change` for the user to follow: adds what Kafka needs to start, drops a redundant `brokers`, and adds the durability
-/// settings that change as a side effect. Also returns the resulting cluster. `None` if that is invalid or would not start.
+/// Rewrites `change` for the user to follow: adds what Kafka needs to start, drops a redundant
+/// `brokers`, and adds the durability settings that change as a side effect. Also returns the
+/// resulting cluster. `None` if that is invalid or would not start.
 pub(super) fn normalize_change(
     query: &SettingOverrides,
     before: &Script,
@@ -227,7 +230,8 @@ pub(super) fn normalize_change(
         }
     }
 
-    // List changed values explicitly, because a new `kafka.version` can bring new defaults under `defaults=kafka` or a `client`.
+    // List changed values explicitly, because a new `kafka.version` can bring new defaults under
+    // `defaults=kafka` or a `client`.
     for name in PRESET_DURABILITY_SETTINGS {
         let value = after.get(name)?;
         if name != REPLICATION_FACTOR && before.get(name)? != value {

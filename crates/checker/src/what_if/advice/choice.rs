@@ -7,7 +7,8 @@ use super::trial::{Baseline, Costs, Goal, Progress, Trial};
 use crate::query::SettingOverrides;
 use crate::what_if::RowChange;
 
-/// How many working changes are compared, unless the best one allows a loss. Later ones are larger, and each costs a table.
+/// How many working changes are compared, unless the best one allows a loss. Later ones are larger,
+/// and each costs a table.
 const MAX_COMPARED: usize = 5;
 
 /// How bad a change's costs are. The fields are in order of importance.

@@ -1,4 +1,5 @@
-//! Computes the table for one changed cluster, to learn whether the change reaches its goals and what it costs.
+//! Computes the table for one changed cluster, to learn whether the change reaches its goals and
+//! what it costs.
 
 use std::collections::VecDeque;
 
@@ -69,7 +70,8 @@ pub(super) struct Trial {
     cluster: Script,
     /// The failures that must not lose a record.
     lossless: Vec<Incident>,
-    /// The remaining work: the goals, then the rows, then the other searches, which are the slowest.
+    /// The remaining work: the goals, then the rows, then the other searches, which are the
+    /// slowest.
     checks: VecDeque<Check>,
     /// The unfinished search of the first of `checks`, which is put back after each slice.
     search: Option<Search>,
@@ -201,8 +203,8 @@ impl Trial {
     }
 }
 
-/// Whether writes resume in every variant of the failure. To withstand the loss of a zone, the cluster must also keep every
-/// acknowledged record in at least two zones.
+/// Whether writes resume in every variant of the failure. To withstand the loss of a zone, the
+/// cluster must also keep every acknowledged record in at least two zones.
 pub(super) fn withstands_failure(cluster: &Script, incident: Incident) -> bool {
     if incident == Incident::Zone && !zones_that_can_ack_alone(cluster).is_empty() {
         return false;

@@ -43,7 +43,8 @@ impl AdviceText {
     }
 }
 
-/// Formats advice for the settings in `query`. Returns `None` if they are invalid either before or after the advised change.
+/// Formats advice for the settings in `query`. Returns `None` if they are invalid either before or
+/// after the advised change.
 pub fn describe_advice(
     text: &Text,
     query: &SettingOverrides,
@@ -97,8 +98,8 @@ fn describe_goals(text: &Text, advice: &Advice) -> String {
     text.sentences([goal].into_iter().chain(second_goal))
 }
 
-/// Returns "None of the usual changes makes ... safe" for the mildest failure that loses a record. Returns `None` unless the
-/// searches have finished and ruled out every candidate fix.
+/// Returns "None of the usual changes makes ... safe" for the mildest failure that loses a record.
+/// Returns `None` unless the searches have finished and ruled out every candidate fix.
 pub fn describe_no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     let has_fix = report
         .advice
@@ -177,7 +178,8 @@ fn describe_states(
 
 fn describe_producer_states(text: &Text, change: &SettingOverrides, after: &Script) -> Vec<String> {
     let library = other_library(after);
-    // Sarama's `Config.Validate` rejects idempotence with more than one request in flight, and its default is 5.
+    // Sarama's `Config.Validate` rejects idempotence with more than one request in flight, and its
+    // default is 5.
     let needs_sarama_limit = library == Some(Client::Sarama) && change.has(IDEMPOTENCE);
 
     let mut states = Vec::new();
@@ -268,7 +270,8 @@ fn guidance(text: &Text, change: &SettingOverrides, before: &Script, after: &Scr
     guidance
 }
 
-/// Describes the drawbacks of `change` that no row of the table shows, such as an extra replica or zone.
+/// Describes the drawbacks of `change` that no row of the table shows, such as an extra replica or
+/// zone.
 fn describe_unlisted_drawbacks(
     text: &Text,
     change: &SettingOverrides,

@@ -12,7 +12,8 @@ use highwater_summary::{Part, Severity, Timeout};
 use super::CellText;
 use crate::what_if::{Interruption, SimulatedRun};
 
-/// Other client libraries handle these waits differently, so a simulated delay that one of them causes holds only for Java.
+/// Other client libraries handle these waits differently, so a simulated delay that one of them
+/// causes holds only for Java.
 const JAVA_CLIENT_TIMEOUTS: [&str; 4] = [
     "request.timeout.ms",
     "consumer.request.timeout.ms",
@@ -20,7 +21,8 @@ const JAVA_CLIENT_TIMEOUTS: [&str; 4] = [
     "socket.connection.setup.timeout.ms",
 ];
 
-/// Returns the Writes or Reads cell and, if a known timeout explains the cell's duration, a description of that timeout.
+/// Returns the Writes or Reads cell and, if a known timeout explains the cell's duration, a
+/// description of that timeout.
 pub(super) fn availability_cell(
     text: &Text,
     client: Option<Client>,
@@ -44,13 +46,15 @@ pub(super) fn availability_cell(
 
     let mut answer = run.answer.clone();
     if run.has_ongoing_write_outage() && run.has_unreadable_record() {
-        // The cell gives the outage. A note under the row says that the latest record may stay hidden.
+        // The cell gives the outage. A note under the row says that the latest record may stay
+        // hidden.
         answer.reads.longest_wait = None;
     }
     let words = answer::format_part(text, &answer, part);
     let mut cell = CellText::new(words.value, words.note, words.severity);
     if is_writes && run.answer.failed > 0 {
-        // Omit the number of failed sends, because it reflects the table's script and not an application's traffic.
+        // Omit the number of failed sends, because it reflects the table's script and not an
+        // application's traffic.
         cell.note = say!(text, WhatIfSendsFail);
     }
 
@@ -100,8 +104,9 @@ fn lasting_problem_cell(
     Some(CellText::new(value, note, Severity::Loss))
 }
 
-/// Describes the timeout that decides a duration. A newly elected controller restarts every broker's session, so after a
-/// controller failover the text names the election as well as the session timeout.
+/// Describes the timeout that decides a duration. A newly elected controller restarts every
+/// broker's session, so after a controller failover the text names the election as well as the
+/// session timeout.
 fn describe_timeout(text: &Text, run: &SimulatedRun, timeout: Timeout) -> String {
     let words = headline::describe_timeout(text, &timeout);
     let mut steps = run.run.scenario.steps.iter();

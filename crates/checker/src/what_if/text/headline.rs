@@ -13,7 +13,8 @@ use crate::search::Outcome;
 use crate::what_if::{Incident, Interruption, WhatIfReport};
 use crate::zones::brokers_without_rack;
 
-/// Says which failure loses a record, and whether one broker can stop writes for as long as it is down.
+/// Says which failure loses a record, and whether one broker can stop writes for as long as it is
+/// down.
 pub fn headline(text: &Text, cluster: &Script, report: &WhatIfReport) -> String {
     let loss = crate::text::headline(text, &report.loss_report);
     let stop = describe_critical_broker(text, cluster, report);
@@ -45,7 +46,8 @@ fn describe_critical_broker(
     })
 }
 
-/// Names the zones whose loss stops writes, and says whether there is advice against that. `None` if there are no such zones.
+/// Names the zones whose loss stops writes, and says whether there is advice against that. `None`
+/// if there are no such zones.
 pub fn describe_critical_zones(
     text: &Text,
     cluster: &Script,

@@ -23,11 +23,14 @@ pub struct CellText {
     pub value: String,
     /// A remark below the value. May be empty.
     pub note: String,
-    /// The severity, which decides the cell's colour. `None` while the search that decides the cell is running.
+    /// The severity, which decides the cell's colour. `None` while the search that decides the cell
+    /// is running.
     pub severity: Option<Severity>,
-    /// The untitled script that demonstrates a loss, or a worse delay than [`WhatIfRow::script`] shows.
+    /// The untitled script that demonstrates a loss, or a worse delay than [`WhatIfRow::script`]
+    /// shows.
     pub script: Option<String>,
-    /// Whether `value` says "a time that depends on" the client library instead of a duration, because only Java's is simulated.
+    /// Whether `value` says "a time that depends on" the client library instead of a duration,
+    /// because only Java's is simulated.
     pub depends_on_client: bool,
 }
 
@@ -108,8 +111,9 @@ impl RowText {
         })
     }
 
-    /// Returns the Data cell, which says whether this row's failure can lose a record. The model checker's search decides if one
-    /// applies (see [`WhatIfReport::search_deciding_loss`]), unless a simulated run shows a loss or is worse than its result.
+    /// Returns the Data cell, which says whether this row's failure can lose a record. The model
+    /// checker's search decides if one applies (see [`WhatIfReport::search_deciding_loss`]), unless
+    /// a simulated run shows a loss or is worse than its result.
     pub fn data(&self, text: &Text, table: &WhatIfReport) -> CellText {
         if self.data.severity == Some(Severity::Loss) {
             return self.data.clone();
@@ -135,10 +139,12 @@ impl RowText {
         }
     }
 
-    /// Returns the notes under the row, except for `timeouts`. A finished search in `table` can add a note.
+    /// Returns the notes under the row, except for `timeouts`. A finished search in `table` can add
+    /// a note.
     pub fn notes(&self, text: &Text, table: &WhatIfReport) -> Vec<NoteText> {
-        // "Every acknowledged record is in at least two zones" would mislead if one broker's failure could lose a record, so wait
-        // until the search rules that out. For a zone failure, `search_deciding_loss` then returns `None`.
+        // "Every acknowledged record is in at least two zones" would mislead if one broker's
+        // failure could lose a record, so wait until the search rules that out. For a zone failure,
+        // `search_deciding_loss` then returns `None`.
         let has_copies_in_two_zones =
             self.has_copies_in_two_zones && table.search_deciding_loss(self.incident).is_none();
         let spread = has_copies_in_two_zones.then(|| say!(text, WhatIfSpread));
@@ -198,7 +204,8 @@ fn describe_timeouts(text: &Text, writes: Option<String>, reads: Option<String>)
     }
 }
 
-/// Builds the Data cell from the simulated runs alone. The cell names no records, because the table never introduces them.
+/// Builds the Data cell from the simulated runs alone. The cell names no records, because the table
+/// never introduces them.
 fn simulated_data_cell(text: &Text, row: &WhatIfRow, run: &SimulatedRun) -> CellText {
     let loss = |note, script: &String| CellText {
         script: Some(script.clone()),

@@ -1,4 +1,5 @@
-//! The text around the What if table: the settings that it uses, warnings about them, and its assumptions.
+//! The text around the What if table: the settings that it uses, warnings about them, and its
+//! assumptions.
 
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::Defaults;
@@ -15,7 +16,8 @@ use crate::query::SettingOverrides;
 use crate::what_if::defaults::{PRESET_DURABILITY_SETTINGS, overridden_defaults};
 use crate::zones::brokers_without_rack;
 
-/// Lists the release, the controller type, the [`PRESET_DURABILITY_SETTINGS`] and every other setting that the user gave.
+/// Lists the release, the controller type, the [`PRESET_DURABILITY_SETTINGS`] and every other
+/// setting that the user gave.
 pub fn describe_settings(text: &Text, query: &SettingOverrides, cluster: &Script) -> String {
     let names = [VERSION, CONTROLLER]
         .into_iter()
@@ -36,7 +38,8 @@ pub fn describe_settings(text: &Text, query: &SettingOverrides, cluster: &Script
     say!(text, WhatIfSettings, list = all.join(", "))
 }
 
-/// Says whose defaults the remaining settings use (the lab's, or Kafka's and a client's), and which ones the table overrides.
+/// Says whose defaults the remaining settings use (the lab's, or Kafka's and a client's), and which
+/// ones the table overrides.
 pub fn describe_defaults(text: &Text, query: &SettingOverrides, cluster: &Script) -> String {
     let version = cluster.settings().release_name();
     let others = match (cluster.settings().defaults, cluster.client()) {
@@ -57,9 +60,11 @@ pub fn describe_defaults(text: &Text, query: &SettingOverrides, cluster: &Script
     text.sentences(sentences)
 }
 
-/// Warns about an unknown release, settings that the release would reject or lacks, and racks on only some of the brokers.
+/// Warns about an unknown release, settings that the release would reject or lacks, and racks on
+/// only some of the brokers.
 pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
-    // Turn leader rebalancing off, because no row depends on it and its default (on) would warn on releases that ignore it.
+    // Turn leader rebalancing off, because no row depends on it and its default (on) would warn on
+    // releases that ignore it.
     let mut scenario = cluster.scenario().clone();
     scenario.settings.auto_leader_rebalance = false;
     let mut all = warnings::warnings(text, &sim::run(&scenario));
@@ -71,7 +76,8 @@ pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
     all.chain(no_rack).collect()
 }
 
-/// Returns the caveats for the table: first how the chosen client library differs from Java's, then the table's assumptions.
+/// Returns the caveats for the table: first how the chosen client library differs from Java's, then
+/// the table's assumptions.
 pub fn caveats(
     text: &Text,
     cluster: &Script,

@@ -1,6 +1,8 @@
-//! Runs the `console` blocks of the manual and compares their output. `UPDATE_EXPECT=1` rewrites the output instead.
+//! Runs the `console` blocks of the manual and compares their output. `UPDATE_EXPECT=1` rewrites
+//! the output instead.
 //!
-//! A block may use `highwater`, `cat FILE` and `echo $?`. They run without a shell, in the repository's root.
+//! A block may use `highwater`, `cat FILE` and `echo $?`. They run without a shell, in the
+//! repository's root.
 
 use std::path::Path;
 use std::{env, fs};
@@ -71,7 +73,8 @@ fn matches(shown: &[&str], printed: &[&str]) -> bool {
     }
 }
 
-/// The lines that a page should show in place of `shown`. `None` for an outdated excerpt that only its author can choose.
+/// The lines that a page should show in place of `shown`. `None` for an outdated excerpt that only
+/// its author can choose.
 fn current_excerpt<'a>(shown: &[&'a str], printed: &[&'a str]) -> Option<Vec<&'a str>> {
     match shown {
         // A single leading ellipsis selects the last paragraph, which is a run's answer.
@@ -84,7 +87,8 @@ fn current_excerpt<'a>(shown: &[&'a str], printed: &[&'a str]) -> Option<Vec<&'a
     }
 }
 
-/// Returns `block` with the present output of its commands. Adds an error for each excerpt that it cannot update.
+/// Returns `block` with the present output of its commands. Adds an error for each excerpt that it
+/// cannot update.
 fn rerun(block: &str, errors: &mut Vec<String>) -> String {
     let mut console = Console::default();
     let mut current = String::new();

@@ -8,7 +8,8 @@ use pulldown_cmark::{Event, Options, Parser, Tag};
 use super::{files, pages, read};
 use crate::support::repository;
 
-/// The folders whose files may name a page. `core/cases` is left out, because it cites other projects' pages.
+/// The folders whose files may name a page. `core/cases` is left out, because it cites other
+/// projects' pages.
 const SOURCE_FOLDERS: [&str; 14] = [
     ".github",
     "core/src",

@@ -58,8 +58,9 @@ impl ChartWriter<'_> {
         2 + rows * ROW_HEIGHT
     }
 
-    /// Places the incidents in rows so that their labels and bars do not overlap. Returns each label's x and row. With a
-    /// `last_row`, which also has the fold's button, it stops at the first incident that finds no place.
+    /// Places the incidents in rows so that their labels and bars do not overlap. Returns each
+    /// label's x and row. With a `last_row`, which also has the fold's button, it stops at the
+    /// first incident that finds no place.
     fn place_incidents(&self, bars: &[&LabelledBar], last_row: Option<i32>) -> Vec<(i32, i32)> {
         let mut placed: Vec<(Range<i32>, i32)> = Vec::new();
         for bar in bars {
@@ -86,7 +87,8 @@ impl ChartWriter<'_> {
         placed.into_iter().map(|(x, row)| (x.start, row)).collect()
     }
 
-    /// Draws a chart as labelled bars and returns its bottom edge. `peers` holds the same chart of each compared run.
+    /// Draws a chart as labelled bars and returns its bottom edge. `peers` holds the same chart of
+    /// each compared run.
     pub(super) fn draw_as_bars(&mut self, chart: &Chart, peers: &[&Chart], top: i32) -> i32 {
         let top = self.draw_heading(chart, peers, false, top);
         let count = peers.iter().map(|peer| peer.rows.len()).max().unwrap_or(0);
@@ -104,7 +106,8 @@ impl ChartWriter<'_> {
         bottom + self.time_axis_height()
     }
 
-    /// Draws a bar with its label inside or beside it or, without room there, a thin bar under its label.
+    /// Draws a bar with its label inside or beside it or, without room there, a thin bar under its
+    /// label.
     fn draw_row(&mut self, row: &LabelledBar, top: i32, height: i32) {
         let pieces: Vec<_> = row
             .intervals
@@ -155,8 +158,9 @@ impl ChartWriter<'_> {
         }
     }
 
-    /// Finds the x of a label that is `width` wide: inside the piece that it describes (`labelled`), or else as close as possible
-    /// after or before it. Returns `None` if the pieces leave no room.
+    /// Finds the x of a label that is `width` wide: inside the piece that it describes
+    /// (`labelled`), or else as close as possible after or before it. Returns `None` if the pieces
+    /// leave no room.
     fn place_label(&self, pieces: &[Range<i32>], labelled: &Range<i32>, width: i32) -> Option<i32> {
         if labelled.start + width + 2 * LABEL_GAP <= labelled.end {
             return Some(labelled.start + LABEL_GAP);

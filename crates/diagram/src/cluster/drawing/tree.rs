@@ -1,4 +1,5 @@
-//! Draws the cluster view's tree layout: the producer and the topic above the leader, and the followers below it.
+//! Draws the cluster view's tree layout: the producer and the topic above the leader, and the
+//! followers below it.
 
 use std::fmt::Write;
 
@@ -34,7 +35,8 @@ impl Canvas<'_> {
         bottom + PADDING
     }
 
-    /// Draws boxes side by side. Returns, for each box, the x of its arrow and the y of its bottom edge.
+    /// Draws boxes side by side. Returns, for each box, the x of its arrow and the y of its bottom
+    /// edge.
     fn draw_level(&mut self, branches: &[TreeBox], top: i32) -> Vec<(i32, i32)> {
         let (left, right) = (self.left, self.right);
         let pitch = (right - left + PADDING) / branches.len().max(1) as i32;

@@ -33,7 +33,8 @@ pub fn bands(cells: &[Cell], band: impl Fn(&Cell) -> Option<Band>) -> Vec<(Range
     row
 }
 
-/// The rows of bands under a replica's log: leader epochs, then duplicates. Every replica has the same rows, some of them empty.
+/// The rows of bands under a replica's log: leader epochs, then duplicates. Every replica has the
+/// same rows, some of them empty.
 pub fn band_rows(
     text: &Text,
     snapshot: &ClusterSnapshot,

@@ -13,15 +13,17 @@ use crate::part::{FigurePart, Mask, Parts};
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellLabel {
-    /// The cell's main text: "m3" for a record (its offset if names are hidden), "C" or "A" for a commit or abort marker,
-    /// and "⋯" for several offsets.
+    /// The cell's main text: "m3" for a record (its offset if names are hidden), "C" or "A" for a
+    /// commit or abort marker, and "⋯" for several offsets.
     pub name: String,
-    /// The offsets, shortened to fit: "7", "3–9", or "…34" for 1234. Empty if `name` shows the offset instead.
+    /// The offsets, shortened to fit: "7", "3–9", or "…34" for 1234. Empty if `name` shows the
+    /// offset instead.
     pub offset: String,
     /// For example, "offset 3, leader epoch 2".
     pub tooltip: String,
     pub class: &'static str,
-    /// The number of the record in this cell (1 for m1), if it holds exactly one record sent during the run.
+    /// The number of the record in this cell (1 for m1), if it holds exactly one record sent during
+    /// the run.
     pub record: Option<u64>,
 }
 
@@ -71,8 +73,8 @@ fn short_offsets(cell: &Cell) -> String {
     }
 }
 
-/// The record state to draw, or `None` for an empty cell. A figure that hides the HW must not show which records are
-/// committed, so it draws committed and uncommitted records as `Stored`.
+/// The record state to draw, or `None` for an empty cell. A figure that hides the HW must not show
+/// which records are committed, so it draws committed and uncommitted records as `Stored`.
 fn displayed_record_state(replica: &Replica, cell: &Cell, parts: Parts) -> Option<RecordMark> {
     use RecordMark::*;
     let hides_hw = !parts.has(FigurePart::Hw) || replica.is_hw_masked(parts);
@@ -124,8 +126,8 @@ impl OffsetMark {
     }
 }
 
-/// Returns the LSO, HW and LEO lines that `parts` shows, from left to right. The LSO is included only while it is below
-/// the HW, is asked for, or is the leader's in a run with transactions.
+/// Returns the LSO, HW and LEO lines that `parts` shows, from left to right. The LSO is included
+/// only while it is below the HW, is asked for, or is the leader's in a run with transactions.
 pub fn offset_marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
     let has_hw = parts.has(FigurePart::Hw);
     let is_hw_masked = replica.is_hw_masked(parts);
@@ -157,7 +159,8 @@ pub fn offset_marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
     marks
 }
 
-/// Returns the legend entries for the record states and symbols (such as `⋯`) that the visible cells use.
+/// Returns the legend entries for the record states and symbols (such as `⋯`) that the visible
+/// cells use.
 pub fn legend_entries(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<LegendEntry> {
     let rows = snapshot.rows(parts).into_iter();
     let replicas: Vec<_> = rows.filter_map(|node| snapshot.replica(node)).collect();

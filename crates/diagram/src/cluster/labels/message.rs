@@ -11,7 +11,8 @@ use super::{Label, Tone, isr, records};
 use crate::cluster::{Flight, FlightState, Records};
 use crate::part::{FigurePart, Mask, Parts};
 
-/// The label of a message in the cluster view: its [`short_label`] plus its delivery state, as in "held: m3 (+2 more)".
+/// The label of a message in the cluster view: its [`short_label`] plus its delivery state, as in
+/// "held: m3 (+2 more)".
 pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
     let mut label = short_label(text, &flight.message.body, flight.truncation, parts);
     if flight.queued > 0 {
@@ -34,7 +35,8 @@ pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> La
     }
 }
 
-/// A longer form of [`short_label`] for the sequence diagram, such as "produce m3, acks=all" in place of "m3".
+/// A longer form of [`short_label`] for the sequence diagram, such as "produce m3, acks=all" in
+/// place of "m3".
 pub fn sequence_diagram_label(text: &Text, body: &Body, truncation: Truncation) -> Label {
     let mut label = short_label(text, body, truncation, Parts::ALL);
     let gist = label.text;
@@ -66,7 +68,8 @@ pub fn sequence_diagram_label(text: &Text, body: &Body, truncation: Truncation) 
     label
 }
 
-/// A short label with a message's main fields, such as "fetch offset 3" or "m3, HW 2", or with its error.
+/// A short label with a message's main fields, such as "fetch offset 3" or "m3, HW 2", or with its
+/// error.
 pub fn short_label(text: &Text, body: &Body, truncation: Truncation, parts: Parts) -> Label {
     // A fetch response tells its receiver the HW, so it would show a value that is asked for.
     let parts = parts.without(parts.masks(Mask::FollowerHw).then_some(FigurePart::Hw));

@@ -17,7 +17,8 @@ use crate::part::{Mask, Parts};
 pub use clients::send_labels;
 pub use controller::zone_voter_labels;
 
-/// The labels next to a node's name: a broker's roles, the controller's ISR and ELR, or the consumer's settings.
+/// The labels next to a node's name: a broker's roles, the controller's ISR and ELR, or the
+/// consumer's settings.
 pub fn role_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
@@ -42,7 +43,8 @@ pub fn role_labels(
     }
 }
 
-/// Labels for a node's current state, such as a broker's faults, the producer's sends or the consumer's reads.
+/// Labels for a node's current state, such as a broker's faults, the producer's sends or the
+/// consumer's reads.
 pub fn status_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,

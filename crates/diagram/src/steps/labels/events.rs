@@ -64,7 +64,8 @@ impl Labeller<'_> {
         };
 
         let record = &run.steps[index as usize];
-        // Show a failure only if the step failed immediately. A later failure has not happened yet at this row's time.
+        // Show a failure only if the step failed immediately. A later failure has not happened yet
+        // at this row's time.
         if record.began == record.done
             && let Some(failure) = step::outcome(text, &record.outcome)
         {

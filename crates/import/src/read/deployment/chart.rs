@@ -83,8 +83,8 @@ impl Deployment<'_> {
         }
     }
 
-    /// Reads the `controller` and `broker` node groups of Bitnami's Helm chart, version 24 and later. The default is
-    /// three controllers that are also brokers, and no other brokers.
+    /// Reads the `controller` and `broker` node groups of Bitnami's Helm chart, version 24 and
+    /// later. The default is three controllers that are also brokers, and no other brokers.
     fn read_node_groups(&mut self, node: &Node) {
         let roles = NodeRoles {
             is_broker: node.text("controller/controllerOnly") != Some("true"),
@@ -109,8 +109,8 @@ impl Deployment<'_> {
             None => self.add_pool_of_size(id, node, "broker", 0, BROKER_ONLY_ROLES),
         }
 
-        // A setting such as min ISR that is under only one of `controller` and `broker` is missing on the other group's
-        // nodes, so they use Kafka's default of 1.
+        // A setting such as min ISR that is under only one of `controller` and `broker` is missing
+        // on the other group's nodes, so they use Kafka's default of 1.
         let has_controllers = controllers.and_then(Node::scalar) != Some("0");
         let has_brokers = brokers.and_then(Node::scalar).is_some_and(|n| n != "0");
         for name in NEW_TOPIC_DEFAULT_KEYS {

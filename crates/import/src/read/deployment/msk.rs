@@ -104,8 +104,9 @@ fn is_tiered_or_express(cluster: &Node) -> bool {
             .is_some_and(|instance| instance.starts_with("express."))
 }
 
-/// The name of the configuration resource that an MSK cluster uses, or `None` if it uses none. The name is empty if the
-/// reference cannot be resolved, as with a Terraform variable, data source or pinned revision.
+/// The name of the configuration resource that an MSK cluster uses, or `None` if it uses none. The
+/// name is empty if the reference cannot be resolved, as with a Terraform variable, data source or
+/// pinned revision.
 fn configuration_name(cluster: &Node) -> Option<&str> {
     if let Some(info) = cluster.get("ConfigurationInfo") {
         return Some(cloud_formation_reference(info).unwrap_or_default());

@@ -74,7 +74,8 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
             .ok()
     }
 
-    /// Parses the next node. Returns `None` at the end of a collection or the input, on an error, or past an input limit.
+    /// Parses the next node. Returns `None` at the end of a collection or the input, on an error,
+    /// or past an input limit.
     fn node(&mut self, depth: usize) -> Option<Node> {
         let (event, span) = self.event()?;
         let mut line = span.start.line().saturating_sub(1);

@@ -7,7 +7,8 @@ use highwater_i18n::{Text, say};
 use super::MAX_RUNS;
 use crate::link::LinkError;
 
-/// Returns a sentence for each error. If a row or a column has an error, a last sentence explains their syntax.
+/// Returns a sentence for each error. If a row or a column has an error, a last sentence explains
+/// their syntax.
 pub fn error_messages(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
     // The error of a row or a column is named after its position, as in `rows[2] acks`.
     let is_in_table = |error: &LinkError| {

@@ -1,4 +1,5 @@
-//! Free play: the user acts on the cluster view, such as by crashing a broker, and each action becomes a script step.
+//! Free play: the user acts on the cluster view, such as by crashing a broker, and each action
+//! becomes a script step.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Action, Scenario, Script, print_action};
@@ -8,7 +9,8 @@ use crate::session::naming;
 use crate::session::state::{CommandError, Session};
 
 impl Session {
-    /// Opens a healthy, empty cluster with the default settings and Kafka's own producer, which retries.
+    /// Opens a healthy, empty cluster with the default settings and Kafka's own producer, which
+    /// retries.
     pub(in crate::session) fn new_cluster(&mut self) {
         self.open_text("set client=java\n".to_owned());
         self.seek(self.begin());
@@ -24,8 +26,8 @@ impl Session {
 
         let mut scenario = Scenario::clone(&self.scenario);
         let index = insert::add(&mut scenario, &self.result.times, action, at);
-        // If the previous step is still waiting for a broker to start, turn its wait off. Otherwise the new step
-        // would interrupt the wait, which would be reported as a timeout.
+        // If the previous step is still waiting for a broker to start, turn its wait off. Otherwise
+        // the new step would interrupt the wait, which would be reported as a timeout.
         if let Some(previous) = index.checked_sub(1)
             && self.result.run.steps[previous]
                 .done
@@ -56,8 +58,8 @@ impl Session {
         self.load_and_play_step(text, |script| script.statements()[index].steps.start);
     }
 
-    /// Loads the edited script `text` and plays it from the added step, whose index `new_step` returns. If `text` is invalid,
-    /// reports the first error and keeps the current script.
+    /// Loads the edited script `text` and plays it from the added step, whose index `new_step`
+    /// returns. If `text` is invalid, reports the first error and keeps the current script.
     fn load_and_play_step(&mut self, mut text: String, new_step: impl FnOnce(&Script) -> usize) {
         // The title of a built-in scenario or recording no longer describes the edited script.
         if naming::script_with_same_title(self).is_some() {
@@ -104,13 +106,14 @@ impl Session {
 
     /// Chooses the simulated time of the step that a user action adds.
     fn action_time(&self, is_send: bool) -> Millis {
-        // Only a send may be added at 0 ms. A fault at 0 ms would happen before the first fetches, which tell the
-        // leader that its followers are in sync.
+        // Only a send may be added at 0 ms. A fault at 0 ms would happen before the first fetches,
+        // which tell the leader that its followers are in sync.
         if is_send && self.scenario.steps.is_empty() {
             return Millis(0);
         }
 
-        // During playback, add the step after the current scene, so that it cannot undo an ack that the user has seen.
+        // During playback, add the step after the current scene, so that it cannot undo an ack that
+        // the user has seen.
         let scene_end = self.result.scenes.at(self.playhead).end;
         let now = if self.player.playing && (self.moves_by_scene() || self.shows_story()) {
             scene_end.max(self.playhead)
@@ -125,8 +128,9 @@ impl Session {
         let is_past_last_playback_step = self
             .runs()
             .all(|run| run.playback_steps.first_after(now).is_none());
-        // A scenario can open with the playhead after its last step, while the cluster is still recovering. Unless the
-        // user has moved the playhead, delay a new send until the recovery is over.
+        // A scenario can open with the playhead after its last step, while the cluster is still
+        // recovering. Unless the user has moved the playhead, delay a new send until the recovery
+        // is over.
         let sends_after_script = is_send
             && !self.player.positioned
             && self
@@ -137,14 +141,15 @@ impl Session {
         if (is_past_last_playback_step || sends_after_script) && !self.result.run.cut_off {
             self.settled_after(self.end().at)
         } else {
-            // Add the step 1 ms after the playhead. A step runs before all other events with the same timestamp, so
-            // adding it at the playhead's time could change events that the user has already seen.
+            // Add the step 1 ms after the playhead. A step runs before all other events with the
+            // same timestamp, so adding it at the playhead's time could change events that the user
+            // has already seen.
             now.at.plus(Millis(1))
         }
     }
 
-    /// A round time at which the cluster has settled. Before it, a paused follower could still receive the next record,
-    /// through a fetch that was already waiting at the leader.
+    /// A round time at which the cluster has settled. Before it, a paused follower could still
+    /// receive the next record, through a fetch that was already waiting at the leader.
     fn settled_after(&self, at: Millis) -> Millis {
         const ROUND_TO_MS: u64 = 100;
         let settled = at.plus(self.scenario.settings.settle);

@@ -22,7 +22,8 @@ pub struct UndoPoint {
     pub overrides: Option<Arc<SettingsChange>>,
 }
 
-/// The limit on script text in the undo stack, in bytes. The newest entry is kept even if it is larger.
+/// The limit on script text in the undo stack, in bytes. The newest entry is kept even if it is
+/// larger.
 const MAX_BYTES: usize = 16 << 20;
 /// The maximum number of undo steps.
 const MAX_EDITS: usize = 500;
@@ -32,14 +33,15 @@ const MAX_EDITS: usize = 500;
 pub struct History {
     past: Vec<UndoPoint>,
     future: Vec<UndoPoint>,
-    /// Whether the user is still typing, so that the next keystroke joins the last edit instead of adding an undo point.
+    /// Whether the user is still typing, so that the next keystroke joins the last edit instead of
+    /// adding an undo point.
     pub(in crate::session) is_typing: bool,
     revision: u64,
 }
 
 impl History {
-    /// Pushes the state before an edit onto the undo stack, dropping the oldest entries if it is full. Clears the redo
-    /// stack.
+    /// Pushes the state before an edit onto the undo stack, dropping the oldest entries if it is
+    /// full. Clears the redo stack.
     pub fn push_undo_point(&mut self, before: UndoPoint) {
         self.future.clear();
         self.is_typing = false;
@@ -70,7 +72,8 @@ impl History {
         Some(after)
     }
 
-    /// A counter that advances with each new undo point, undo and redo. Consecutive keystrokes advance it only once.
+    /// A counter that advances with each new undo point, undo and redo. Consecutive keystrokes
+    /// advance it only once.
     pub fn revision(&self) -> u64 {
         self.revision
     }

@@ -1,7 +1,7 @@
 //! Inserts a step into a scenario at a given simulated time.
 //!
-//! An `after` or `then` step is timed relative to the previous step, so inserting a step before it would shift it. To
-//! prevent that, it becomes an `at` step with its start time in the last run.
+//! An `after` or `then` step is timed relative to the previous step, so inserting a step before it
+//! would shift it. To prevent that, it becomes an `at` step with its start time in the last run.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::value::{Action, Scenario, Step, When};
@@ -20,7 +20,8 @@ pub fn exceeds_step_limit(errors: &[ScriptError]) -> bool {
     })
 }
 
-/// Returns the start time of each step. A step that never ran gets its `at` time, or else the previous step's time.
+/// Returns the start time of each step. A step that never ran gets its `at` time, or else the
+/// previous step's time.
 pub fn times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {
     let mut last = Millis(0);
     let mut times = Vec::with_capacity(scenario.steps.len());
@@ -44,8 +45,8 @@ pub fn add(scenario: &mut Scenario, times: &[Millis], mut action: Action, at: Mi
         next.when = When::At(*time);
     }
 
-    // A `start` step inserted before a send must not wait for its broker. The send would interrupt the wait, which
-    // would be reported as a timeout.
+    // A `start` step inserted before a send must not wait for its broker. The send would interrupt
+    // the wait, which would be reported as a timeout.
     if let Action::Start { wait, .. } = &mut action
         && let Some(Step {
             action: Action::Produce(_),

@@ -5,7 +5,8 @@ use highwater_summary::trial::SettingsChange;
 
 use super::insert::exceeds_step_limit;
 
-/// The maximum number of passes that remove invalid lines. Removing a line can make a later line invalid.
+/// The maximum number of passes that remove invalid lines. Removing a line can make a later line
+/// invalid.
 const MAX_ROUNDS: u32 = 8;
 
 /// Whether `word` is a `name=value` pair for the setting `name`.
@@ -77,7 +78,8 @@ pub fn without_invalid(mut text: String) -> String {
     for _ in 0..MAX_ROUNDS {
         let errors = match parse(&text) {
             Ok(_) => return text,
-            // Give up on a script with too many steps: running only the first ones would give a misleading verdict.
+            // Give up on a script with too many steps: running only the first ones would give a
+            // misleading verdict.
             Err(errors) if exceeds_step_limit(&errors) => break,
             Err(errors) => errors,
         };
@@ -112,7 +114,8 @@ pub fn with_settings(text: &str, change: &SettingsChange) -> String {
         })
 }
 
-/// Updates a setting in its `set` line, or adds such a line before the first step. `text` need not be a valid script.
+/// Updates a setting in its `set` line, or adds such a line before the first step. `text` need not
+/// be a valid script.
 pub fn with_setting(text: &str, name: &str, value: &str) -> String {
     let printed = names::find(name).map_or(name, |setting| setting.name);
     let pair = format!("{printed}={value}");

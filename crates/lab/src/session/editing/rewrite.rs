@@ -1,7 +1,8 @@
-//! Writes changed settings or steps into a script, keeping the lines that the change does not touch.
+//! Writes changed settings or steps into a script, keeping the lines that the change does not
+//! touch.
 //!
-//! A script is a header (title, settings and start section) followed by step lines. One line can expand to several
-//! steps, as `repeat`, `restart` and `kill 1,2` do.
+//! A script is a header (title, settings and start section) followed by step lines. One line can
+//! expand to several steps, as `repeat`, `restart` and `kill 1,2` do.
 
 use highwater_core::scenario::{
     Parsed, Scenario, Script, Step, parse, parse_with_lines, print, print_step,
@@ -12,19 +13,21 @@ use super::lines;
 /// The minimum number of identical consecutive steps to write as one `repeat` line.
 const MIN_REPEAT: usize = 3;
 
-/// Gives the valid script `text` the named settings of `wanted`. The new script is invalid if it mentions a broker that
-/// `wanted` lacks.
+/// Gives the valid script `text` the named settings of `wanted`. The new script is invalid if it
+/// mentions a broker that `wanted` lacks.
 pub fn with_settings(text: &str, wanted: &Script) -> String {
     let script = Script::parse(text).unwrap_or_default();
     let (header, body) = split(text, &script);
     let header = rewrite_header(header, &script, &wanted.named_settings());
     let text = format!("{header}{body}");
     if script.depends_on_placement() || wanted.depends_on_placement() {
-        // Keep the step lines as written, because a line such as `kill zone:a` must be expanded again under the new settings.
+        // Keep the step lines as written, because a line such as `kill zone:a` must be expanded
+        // again under the new settings.
         return text;
     }
 
-    // A step such as `kill leader` must still target the same broker, even if the new settings change the leader.
+    // A step such as `kill leader` must still target the same broker, even if the new settings
+    // change the leader.
     let steps = &script.scenario().steps;
     if parse(&text).is_ok_and(|reparsed| reparsed.steps != *steps) {
         return with_steps(&text, steps);
@@ -60,11 +63,12 @@ fn print_header(script: &Script, named: &[(&str, String)]) -> String {
     })
 }
 
-/// Edits the `set` lines of a header until it names the `wanted` settings. Returns `None` if that fails.
+/// Edits the `set` lines of a header until it names the `wanted` settings. Returns `None` if that
+/// fails.
 fn edit_header(header: &str, wanted: &[(&'static str, String)]) -> Option<String> {
     let mut header = header.to_owned();
-    // The first edit can make a line matter that only repeated a default, so a second may be needed.
-    // The third pass checks the second edit.
+    // The first edit can make a line matter that only repeated a default, so a second may be
+    // needed. The third pass checks the second edit.
     for _ in 0..3 {
         let current = Script::parse(&header).ok()?.named_settings();
         if current == wanted {
@@ -83,7 +87,8 @@ fn edit_header(header: &str, wanted: &[(&'static str, String)]) -> Option<String
     None
 }
 
-/// Replaces the steps of `text`, which must be valid. Keeps every comment, and every line whose steps are unchanged.
+/// Replaces the steps of `text`, which must be valid. Keeps every comment, and every line whose
+/// steps are unchanged.
 ///
 /// Walks the old lines and looks for the steps of each in `steps`. A line that is found is copied,
 /// after printing the new steps that precede it. Of any other line, only the comment stays.
@@ -97,7 +102,8 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
     let growth = steps.len().cast_signed() - old.len().cast_signed();
 
     let mut out = String::with_capacity(text.len());
-    // Buffers comments and blank lines, so that inserted steps do not separate a comment from the step below it.
+    // Buffers comments and blank lines, so that inserted steps do not separate a comment from the
+    // step below it.
     let mut pending_comments = String::new();
     // The lines so far held `old[..read]`, and `out` holds `steps[..written]`.
     let mut read = 0;
@@ -119,7 +125,8 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
             continue;
         }
 
-        // Find this line's steps in the new list. An insertion or removal before them shifts their index by `growth`.
+        // Find this line's steps in the new list. An insertion or removal before them shifts their
+        // index by `growth`.
         let expected_shift = if read + count <= common_prefix {
             0
         } else {

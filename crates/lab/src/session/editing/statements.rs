@@ -1,8 +1,8 @@
 //! Adds a step to a script that uses zones or KRaft voters.
 //!
-//! In such a script, one statement can expand to several steps: `kill zone:a` also stops the zone's controllers, for
-//! example. If those steps were printed, the parser would expand them again, so this module edits the statements
-//! instead.
+//! In such a script, one statement can expand to several steps: `kill zone:a` also stops the zone's
+//! controllers, for example. If those steps were printed, the parser would expand them again, so
+//! this module edits the statements instead.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Script, When, print_when};
@@ -18,8 +18,8 @@ struct TimedStatement {
     comments: String,
 }
 
-/// Inserts `action` at time `at`, after the statements that start at that time. Returns the new text and the index of
-/// the new statement.
+/// Inserts `action` at time `at`, after the statements that start at that time. Returns the new
+/// text and the index of the new statement.
 pub(in crate::session) fn insert_action(
     text: &str,
     script: &Script,
@@ -30,12 +30,13 @@ pub(in crate::session) fn insert_action(
     let (mut out, mut entries, trailing) = split_script(text, script, times);
     let place = entries.iter().take_while(|entry| entry.at <= at).count();
 
-    // Pin the next statement to its start time in the current run, so that the insertion does not shift it.
+    // Pin the next statement to its start time in the current run, so that the insertion does not
+    // shift it.
     if let Some(next) = entries.get_mut(place) {
         next.when = When::At(next.at);
     }
-    // A `start` step normally waits for its broker. Add `no-wait`, because a later step could cut the wait short, and the run
-    // would report that as a timeout.
+    // A `start` step normally waits for its broker. Add `no-wait`, because a later step could cut
+    // the wait short, and the run would report that as a timeout.
     if action.starts_with("start ") && !action.contains("no-wait") {
         action += " no-wait";
     }

@@ -1,5 +1,5 @@
-//! Writes the text of a table of outcomes. A result that all runs share appears once below the table, unless that would
-//! leave the table empty.
+//! Writes the text of a table of outcomes. A result that all runs share appears once below the
+//! table, unless that would leave the table empty.
 //!
 //! A *list* has a row for each run and a column for each result. A *grid* has a run in each cell,
 //! with the settings of its row and its column.
@@ -43,7 +43,8 @@ impl IsrPlace {
 }
 
 impl Outcomes {
-    /// Builds the table's text. `drawn` selects among the data, copies, writes and reads results. Selecting none shows all four.
+    /// Builds the table's text. `drawn` selects among the data, copies, writes and reads results.
+    /// Selecting none shows all four.
     pub fn table(&self, text: &Text, drawn: Parts) -> OutcomeTable {
         let words =
             |run: &Session, part| answer::format_table_cell(text, run.result.answer(), part);
@@ -78,7 +79,8 @@ impl Outcomes {
         }
     }
 
-    /// Builds a table with a row for each run and a column for each of `parts` (data, copies, writes or reads).
+    /// Builds a table with a row for each run and a column for each of `parts` (data, copies,
+    /// writes or reads).
     fn list_table(&self, text: &Text, parts: &[Part]) -> OutcomeTable {
         let mut rows = Vec::new();
         for (run, (row, session)) in self.rows.iter().zip(&self.runs).enumerate() {
@@ -107,10 +109,11 @@ impl Outcomes {
         }
     }
 
-    /// Builds a grid with a cell for each run. To avoid repetition, the ISR moves from the cells to the column or row headings
-    /// when it depends only on the column or the row.
+    /// Builds a grid with a cell for each run. To avoid repetition, the ISR moves from the cells to
+    /// the column or row headings when it depends only on the column or the row.
     fn grid_table(&self, text: &Text, mut parts: Vec<Part>) -> OutcomeTable {
-        // Sort the results that differ between runs first, because a cell's first result is its main text. Copies loses ties.
+        // Sort the results that differ between runs first, because a cell's first result is its
+        // main text. Copies loses ties.
         let first = self.runs[0].result.answer();
         let differs = |part| {
             self.runs
@@ -176,8 +179,8 @@ impl Outcomes {
         }
     }
 
-    /// Describes the settings that the `runs` of a row or column share, and that another run of the table lacks. Leaves out
-    /// those that its label already states.
+    /// Describes the settings that the `runs` of a row or column share, and that another run of the
+    /// table lacks. Leaves out those that its label already states.
     fn differing_settings(&self, text: &Text, variant: &RowOrColumn, runs: &[&Session]) -> String {
         let label = variant.label(text);
         let mut described = Vec::new();
@@ -208,7 +211,8 @@ impl Outcomes {
         described.join(" · ")
     }
 
-    /// The toggles and every other setting that a run names, in the spelling of the rows and columns if they have it.
+    /// The toggles and every other setting that a run names, in the spelling of the rows and
+    /// columns if they have it.
     fn setting_names(&self) -> Vec<&str> {
         let assigned = self
             .rows
@@ -248,8 +252,8 @@ fn result_cell(text: &Text, run: usize, answer: &Answer, part: Part) -> OutcomeC
     }
 }
 
-/// Builds a grid cell for one run. `parts[0]`, which must exist, gives the main text and colour, and the other parts become
-/// notes. A run with no acknowledged record has no copies note.
+/// Builds a grid cell for one run. `parts[0]`, which must exist, gives the main text and colour,
+/// and the other parts become notes. A run with no acknowledged record has no copies note.
 fn grid_cell(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> OutcomeCell {
     let lead = parts[0];
     let line = |part, value: &str| {
@@ -290,8 +294,9 @@ fn relative_width(part: Part) -> u32 {
     }
 }
 
-/// Describes a run's first and last ISR, such as "ISR {1, 2, 3} → {1} → {1, 2}". The smallest ISR is included if it is
-/// smaller than both, because it explains why an acknowledged record has few copies.
+/// Describes a run's first and last ISR, such as "ISR {1, 2, 3} → {1} → {1, 2}". The smallest ISR
+/// is included if it is smaller than both, because it explains why an acknowledged record has few
+/// copies.
 fn describe_isr(text: &Text, session: &Session) -> String {
     let index = session.result.index();
     let first = &index.status_after_events(0).partition;
@@ -308,7 +313,8 @@ fn describe_isr(text: &Text, session: &Session) -> String {
             .flatten(),
     );
 
-    // Without ELR, the last member stays in the ISR after it fails. Say that it is down, or the ISR would look healthy.
+    // Without ELR, the last member stays in the ISR after it fails. Say that it is down, or the ISR
+    // would look healthy.
     let is_down = |id| index.last().down.contains(id);
     if !last.isr.is_empty() && last.isr.iter().all(is_down) {
         return say!(text, TableAllDown, value = isr);

@@ -4,7 +4,8 @@ use highwater_i18n::answer::Severity;
 
 use super::*;
 
-/// Runs a table on `state-c`, in which the leader is alone. Also returns the mistakes, as their part and the value found.
+/// Runs a table on `state-c`, in which the leader is alone. Also returns the mistakes, as their
+/// part and the value found.
 fn run(rows: &str, columns: &str) -> (Option<Outcomes>, Vec<(String, String)>) {
     let mut query = "?scenario=state-c&b.acks=1&at=5&rows=".to_owned();
     link::query::encode(&mut query, rows);

@@ -11,8 +11,8 @@ pub struct Moments {
 }
 
 impl Moments {
-    /// Indexes a run's significant events. `causes`, the events that led to the outcome, are always included so that
-    /// the playhead can stop at each.
+    /// Indexes a run's significant events. `causes`, the events that led to the outcome, are always
+    /// included so that the playhead can stop at each.
     pub fn of(run: &Run, causes: &[EventId]) -> Moments {
         let list = run
             .events

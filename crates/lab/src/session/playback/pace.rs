@@ -1,5 +1,5 @@
-//! Slows playback down at every broker stop, leader change, ISR shrink and truncation, and while a broker session or replica
-//! lag timeout runs out.
+//! Slows playback down at every broker stop, leader change, ISR shrink and truncation, and while a
+//! broker session or replica lag timeout runs out.
 
 use std::ops::Range;
 
@@ -8,13 +8,16 @@ use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Run;
 
-/// The minimum real time in ms for which a [turning point](is_turning_point) stays on screen, at normal speed.
+/// The minimum real time in ms for which a [turning point](is_turning_point) stays on screen, at
+/// normal speed.
 const TURNING_POINT_PAUSE_MS: f64 = 900.0;
-/// Playback spends at least this much real time, at normal speed, waiting for a broker session or replica lag timeout.
+/// Playback spends at least this much real time, at normal speed, waiting for a broker session or
+/// replica lag timeout.
 const MIN_TIMEOUT_PLAYBACK_MS: f64 = 2_400.0;
 
-/// The parts of a run that playback shows slowly, even when `Session::speed_up_to_fit` speeds up the rest. They are the
-/// [turning points](is_turning_point) and the waits for broker session and replica lag timeouts.
+/// The parts of a run that playback shows slowly, even when `Session::speed_up_to_fit` speeds up
+/// the rest. They are the [turning points](is_turning_point) and the waits for broker session and
+/// replica lag timeouts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlaybackSlowdowns {
     turning_points: Vec<Millis>,
@@ -34,8 +37,9 @@ impl PlaybackSlowdowns {
         }
     }
 
-    /// The minimum real time that playback must take, at normal speed, to advance one frame from the simulated time `from` to
-    /// `to`. A frame that covers half of a timeout, for example, takes at least half of `MIN_TIMEOUT_PLAYBACK_MS`.
+    /// The minimum real time that playback must take, at normal speed, to advance one frame from
+    /// the simulated time `from` to `to`. A frame that covers half of a timeout, for example, takes
+    /// at least half of `MIN_TIMEOUT_PLAYBACK_MS`.
     pub fn min_playback_ms(&self, from: Millis, to: Millis) -> f64 {
         let is_pause = from < to && self.turning_points.binary_search(&from).is_ok();
         let share = |wait: &Range<Millis>| {
@@ -51,7 +55,8 @@ impl PlaybackSlowdowns {
     }
 }
 
-/// Whether playback should pause on an event: a broker stop, a log truncation, a leader change or an ISR shrink.
+/// Whether playback should pause on an event: a broker stop, a log truncation, a leader change or
+/// an ISR shrink.
 pub(in crate::session) fn is_turning_point(event: &Event) -> bool {
     match &event.kind {
         EventKind::BrokerStopped { .. } => true,
@@ -66,8 +71,8 @@ pub(in crate::session) fn is_turning_point(event: &Event) -> bool {
     }
 }
 
-/// If a broker session or replica lag timeout caused `event`, returns the period in which that timer ran. It starts at the
-/// broker's last heartbeat, or when the replica was last caught up.
+/// If a broker session or replica lag timeout caused `event`, returns the period in which that
+/// timer ran. It starts at the broker's last heartbeat, or when the replica was last caught up.
 fn expired_timeout_period(event: &Event) -> Option<Range<Millis>> {
     if !matches!(event.cause.rule, Rule::SessionExpired | Rule::IsrShrink) {
         return None;

@@ -20,8 +20,8 @@ pub(in crate::session) struct Player {
     pub playing: bool,
     /// The playback speed, where 1 is normal.
     pub speed: f64,
-    /// An extra speed factor that fits playback into a time limit. It does not affect the [slowdowns](super::pace) at events
-    /// such as leader changes. Seeking resets it to 1.
+    /// An extra speed factor that fits playback into a time limit. It does not affect the
+    /// [slowdowns](super::pace) at events such as leader changes. Seeking resets it to 1.
     pub speedup: f64,
     /// Like `speedup`, but it scales the slowdowns too, and may be below 1.
     pub time_scale: f64,
@@ -29,11 +29,11 @@ pub(in crate::session) struct Player {
     pub positioned: bool,
     /// Where the current playback stops, if before the end.
     pub stop_at: Option<Instant>,
-    /// The time of the user's last click in the cluster. Playback stops at the first [wait](super::waits) that ends later.
-    /// Seeking clears it.
+    /// The time of the user's last click in the cluster. Playback stops at the first
+    /// [wait](super::waits) that ends later. Seeking clears it.
     pub waits_after: Option<Millis>,
-    /// How far the animation has moved from the playhead towards the next frame, from 0 to 1. Pausing keeps the value, and
-    /// seeking clears it.
+    /// How far the animation has moved from the playhead towards the next frame, from 0 to 1.
+    /// Pausing keeps the value, and seeking clears it.
     pub progress: Option<f64>,
 }
 

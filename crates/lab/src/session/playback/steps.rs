@@ -45,8 +45,8 @@ pub struct PlaybackStep {
 pub struct PlaybackSteps(Vec<PlaybackStep>);
 
 impl PlaybackSteps {
-    /// Chooses the instants at which playback stops. It always stops at the events in `chain`, which caused the
-    /// outcome.
+    /// Chooses the instants at which playback stops. It always stops at the events in `chain`,
+    /// which caused the outcome.
     pub fn new(run: &Run, chain: &[EventId]) -> PlaybackSteps {
         let mut steps: Vec<PlaybackStep> = Vec::new();
         let mut previous = None;
@@ -131,8 +131,9 @@ fn is_send(event: &Event) -> bool {
     matches!(event.kind, EventKind::ProduceCalled { .. })
 }
 
-/// Returns the repetitive middle of a run with [many sends](has_steady_traffic), from the second send to the last. Playback
-/// stops only for sends and major events in this period. Empty for a run with few sends.
+/// Returns the repetitive middle of a run with [many sends](has_steady_traffic), from the second
+/// send to the last. Playback stops only for sends and major events in this period. Empty for a run
+/// with few sends.
 fn steady_traffic(run: &Run) -> Range<Millis> {
     let sends: Vec<_> = run.events.iter().filter(|event| is_send(event)).collect();
     match sends[..] {
@@ -147,7 +148,8 @@ fn end_of_millisecond(run: &Run, event: &Event) -> Instant {
     run.after(last.unwrap_or(event).id)
 }
 
-/// Returns an extra playback stop at the sending of the message that caused `event`, so that the user sees the message travel.
+/// Returns an extra playback stop at the sending of the message that caused `event`, so that the
+/// user sees the message travel.
 fn message_departure_step(run: &Run, event: &Event) -> Option<PlaybackStep> {
     let trigger = run.events.get(event.cause.trigger?.0 as usize)?;
     let EventKind::MessageArrived { message } = trigger.kind else {

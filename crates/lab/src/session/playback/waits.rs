@@ -1,5 +1,5 @@
-//! After a click, playback stops where the cluster begins to wait for a follower's or a client's timeout, so that the user can
-//! act before it expires.
+//! After a click, playback stops where the cluster begins to wait for a follower's or a client's
+//! timeout, so that the user can act before it expires.
 //!
 //! A *wait* is the range from that stop to the timeout. `after` is the time of the click, or of the
 //! last timeout that the user let pass. A scene's `opening` is what started it, such as a script
@@ -16,7 +16,8 @@ use crate::session::run_result::RunResult;
 use crate::session::state::Session;
 
 impl Session {
-    /// The simulated time until the timeout before which playback has stopped. `None` if it has not stopped before one.
+    /// The simulated time until the timeout before which playback has stopped. `None` if it has not
+    /// stopped before one.
     pub fn time_to_timeout(&self) -> Option<Millis> {
         if self.player.playing {
             return None;
@@ -26,7 +27,8 @@ impl Session {
         (wait.start <= self.playhead).then(|| wait.end.at.since(self.playhead.at))
     }
 
-    /// Treats the last step before a link's playhead as the user's last click, so that a link made during a wait reopens it.
+    /// Treats the last step before a link's playhead as the user's last click, so that a link made
+    /// during a wait reopens it.
     pub(in crate::session) fn restore_wait(&mut self) {
         if self.player.positioned {
             let mut steps = self.result.times.iter().copied();
@@ -73,7 +75,8 @@ fn first_wait(result: &RunResult, after: Millis, playhead: Instant) -> Option<Ra
     })?;
 
     let (previous, timeout) = (&scenes[index - 1], &scenes[index]);
-    // Retries and steady traffic extend the previous scene up to the timeout, so only their beginning is played.
+    // Retries and steady traffic extend the previous scene up to the timeout, so only their
+    // beginning is played.
     let last_action = timeout.start.at.since(timeout.pause).max(after);
     let start = previous
         .end
@@ -81,7 +84,8 @@ fn first_wait(result: &RunResult, after: Millis, playhead: Instant) -> Option<Ra
     Some(start..timeout.start)
 }
 
-/// A run can end by waiting for a timeout that opens no scene, such as that of a replaced leader's followers.
+/// A run can end by waiting for a timeout that opens no scene, such as that of a replaced leader's
+/// followers.
 fn wait_after_last_scene(
     result: &RunResult,
     after: Millis,
@@ -114,7 +118,8 @@ fn opens_with_session_expiry(result: &RunResult, scene: &Scene) -> bool {
     )
 }
 
-/// Whether a timer opens the scene, other than by electing a leader or adding a follower to the ISR.
+/// Whether a timer opens the scene, other than by electing a leader or adding a follower to the
+/// ISR.
 fn opens_with_timeout(result: &RunResult, scene: &Scene) -> bool {
     match timer_event(result, scene) {
         Some(EventKind::PartitionChanged { before, after, .. }) => {

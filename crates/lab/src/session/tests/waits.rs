@@ -135,7 +135,8 @@ fn no_click_lets_a_followers_or_a_clients_timeout_pass() {
                     .clone(),
             );
             finish(&mut session);
-            // The limit allows for a broker's session of 9 s, and is below the clients' and followers' 30 s.
+            // The limit allows for a broker's session of 9 s, and is below the clients' and
+            // followers' 30 s.
             let passed = session.playhead().at.since(before);
             assert!(passed < Millis(20_000), "{passed} in\n{}", session.text());
             waits += usize::from(session.time_to_timeout().is_some());

@@ -132,7 +132,8 @@ fn host_requests_change_the_session() {
     assert_eq!(session.result().verdict.acknowledged_lost().count(), 1);
 }
 
-/// For a longer run: `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater-lab fuzzed_messages`.
+/// For a longer run:
+/// `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater-lab fuzzed_messages`.
 #[test]
 fn fuzzed_messages_are_obeyed_or_ignored() {
     let count = Mutator::count(20_000);

@@ -67,7 +67,8 @@ fn a_cluster_shows_the_marked_moment_unless_the_user_chose_another() {
         alt.contains("Broker 1 LEO 6, HW 4; Broker 2 LEO 4, HW 4; Broker 3 LEO 5, HW 4."),
         "{alt}"
     );
-    // The end is the lab's default, which its links omit. A widget would go to the marked moment instead.
+    // The end is the lab's default, which its links omit. A widget would go to the marked moment
+    // instead.
     let (last, _) = kind::playhead_choices(&text, &session)
         .pop()
         .expect("a scene");

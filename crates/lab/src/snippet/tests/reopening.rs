@@ -1,4 +1,5 @@
-//! A published figure comes back from its link, its snippet and its picture, and outlasts an edit of its run.
+//! A published figure comes back from its link, its snippet and its picture, and outlasts an edit
+//! of its run.
 
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::every_language;
@@ -77,7 +78,8 @@ prop_compose! {
     }
 }
 
-/// Opens `command` in a lab that has the `other` figure as a draft of every run, and returns what Share then shows.
+/// Opens `command` in a lab that has the `other` figure as a draft of every run, and returns what
+/// Share then shows.
 fn reopen(command: Command, other: &EmbedForm, page: &Text) -> (Session, EmbedForm) {
     let mut drafts = Drafts::default();
     let mut session = Session::default();
@@ -146,7 +148,8 @@ proptest! {
             if is_exact {
                 prop_assert_eq!(again.code(), embed.code());
             } else {
-                // The widget's link spells out the defaults that the widget chose, such as a question's moment.
+                // The widget's link spells out the defaults that the widget chose, such as a
+                // question's moment.
                 prop_assert_eq!(link_in_widget(&again.own_page_query(), form.locale), in_widget.clone());
             }
         }

@@ -47,7 +47,8 @@ impl<'a> LineWriter<'a> {
         )))
     }
 
-    /// The cause has the ISR and ELR from before the whole change, so the sets that the election saw come from `after`.
+    /// The cause has the ISR and ELR from before the whole change, so the sets that the election
+    /// saw come from `after`.
     pub(super) fn election(self, after: &PartitionState) -> Option<Decision> {
         let text = self.text;
         let is_available = |id: &BrokerId| {
@@ -96,7 +97,8 @@ impl<'a> LineWriter<'a> {
         }
     }
 
-    /// An election that changes nothing has no event, so this line belongs to the return of the broker that is passed over.
+    /// An election that changes nothing has no event, so this line belongs to the return of the
+    /// broker that is passed over.
     pub(super) fn still_no_leader(self) -> Option<Decision> {
         let state = self.state();
         let controller = &state.cluster().controller;
@@ -132,7 +134,8 @@ impl<'a> LineWriter<'a> {
         }
     }
 
-    /// A removal that the controller makes by itself. One that the leader proposes is the leader's decision.
+    /// A removal that the controller makes by itself. One that the leader proposes is the leader's
+    /// decision.
     pub(super) fn isr_removal(self) -> Option<Decision> {
         let (before, after, reason) = self.partition_change()?;
 
@@ -164,7 +167,8 @@ impl<'a> LineWriter<'a> {
             return None;
         }
 
-        // The ELR is updated before the election, so a leader that is elected from it does not count.
+        // The ELR is updated before the election, so a leader that is elected from it does not
+        // count.
         let n = after.isr.minus(&before.elr).len();
         let min = self.count(Quantity::MinIsr)?;
         Some(of_controller(say!(

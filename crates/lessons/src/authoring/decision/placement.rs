@@ -215,7 +215,8 @@ impl Entry<'_> {
     }
 }
 
-/// The last event called `name` that the picture at `moment` shows. A name with `#2` means just that event.
+/// The last event called `name` that the picture at `moment` shows. A name with `#2` means just
+/// that event.
 fn latest_event<'a>(
     result: &'a RunResult,
     name: &str,

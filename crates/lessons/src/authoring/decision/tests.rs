@@ -1,4 +1,5 @@
-//! Reads every line of every lesson's runs as a learner would, and works out its result from the printed values.
+//! Reads every line of every lesson's runs as a learner would, and works out its result from the
+//! printed values.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -30,7 +31,8 @@ then await-fenced 1
 then start 2
 then elect unclean";
 
-/// A phrase that identifies a template, and whether such a line is right. The first phrase that matches applies.
+/// A phrase that identifies a template, and whether such a line is right. The first phrase that
+/// matches applies.
 type Check = (&'static str, fn(&Line<'_>) -> bool);
 
 const CHECKS: &[Check] = &[
@@ -232,7 +234,8 @@ impl<'a> Line<'a> {
         !available.is_empty() && !trusted.any(|id| available.contains(id))
     }
 
-    /// Works forwards from the state before the change, whereas the writer works backwards from the state after it.
+    /// Works forwards from the state before the change, whereas the writer works backwards from the
+    /// state after it.
     fn candidates(&self) -> Candidates {
         let state = self.writer.state();
         let controller = &state.cluster().controller;

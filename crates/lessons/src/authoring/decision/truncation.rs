@@ -61,7 +61,8 @@ impl LineWriter<'_> {
         ))
     }
 
-    /// A truncation to the HW that removes nothing has no event, so this line belongs to the change of role.
+    /// A truncation to the HW that removes nothing has no event, so this line belongs to the change
+    /// of role.
     pub(super) fn nothing_above_hw(self, follower: BrokerId) -> Option<Decision> {
         if self.run.scenario.settings.rules.truncation != Truncation::HighWatermark {
             return None;

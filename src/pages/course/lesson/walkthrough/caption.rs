@@ -1,4 +1,5 @@
-//! The caption under a walkthrough's cluster: the current sentence, a dot for each sentence, and the buttons.
+//! The caption under a walkthrough's cluster: the current sentence, a dot for each sentence, and
+//! the buttons.
 
 use highwater_i18n::say;
 use leptos::prelude::*;

@@ -22,9 +22,11 @@ pub struct WalkthroughPlayer {
     pub marked: Memo<Option<usize>>,
     /// Whether the question is still to appear.
     pub is_leading_up: RwSignal<bool>,
-    /// Whether the reader is taking the sentences one by one, and has neither skipped them nor reopened the step.
+    /// Whether the reader is taking the sentences one by one, and has neither skipped them nor
+    /// reopened the step.
     pub is_stepping: RwSignal<bool>,
-    /// The number of sentences that are listed with the step's text, because the reader skipped them or reopened the step.
+    /// The number of sentences that are listed with the step's text, because the reader skipped
+    /// them or reopened the step.
     pub listed: RwSignal<usize>,
     /// Whether the step has a question without an answer.
     pub unanswered: Signal<bool>,

@@ -1,7 +1,7 @@
 //! The text of a walkthrough.
 //!
-//! Text that is not on screen yet has the class `walk-later`. It is rendered anyway, for print, for a page without the
-//! app, and to keep a frame's height.
+//! Text that is not on screen yet has the class `walk-later`. It is rendered anyway, for print, for
+//! a page without the app, and to keep a frame's height.
 
 use highwater_i18n::say;
 use highwater_lessons::clip::LessonClip;
@@ -65,7 +65,8 @@ pub fn Sentences(
     }
 }
 
-/// The decision lines of the sentence at `index`. In a comparison, each begins with the letter of its run.
+/// The decision lines of the sentence at `index`. In a comparison, each begins with the letter of
+/// its run.
 fn decision_texts(clip: &LessonClip, index: usize) -> Vec<String> {
     clip.decisions
         .of_sentence(index)

@@ -12,7 +12,8 @@ use crate::pages::course::has_one_column;
 
 /// The room in px that scrolling leaves around an element.
 const MARGIN: f64 = 4.0;
-/// Growing lanes may gain a row of labels, of at most this many px. That is not worth moving the caption.
+/// Growing lanes may gain a row of labels, of at most this many px. That is not worth moving the
+/// caption.
 const LANE_GROWTH: f64 = 32.0;
 
 type Selectors = &'static [&'static str];
@@ -60,7 +61,8 @@ pub fn follow_walkthrough(player: WalkthroughPlayer, number: usize) {
     );
 }
 
-/// Moves the focus on from Continue, which is gone. A hidden button refuses the focus, so the last visible one keeps it.
+/// Moves the focus on from Continue, which is gone. A hidden button refuses the focus, so the last
+/// visible one keeps it.
 fn focus_after_last_sentence(index: usize, number: usize) {
     focus::without_scrolling(&number_id(index));
     focus::without_scrolling(&dot_id(index));
@@ -72,7 +74,8 @@ fn focus_after_last_sentence(index: usize, number: usize) {
     });
 }
 
-/// Returns a [`scroll::to_each`] that scrolls again once the host page has fitted this page's frame to new content.
+/// Returns a [`scroll::to_each`] that scrolls again once the host page has fitted this page's frame
+/// to new content.
 fn use_reveal() -> impl Fn(Selectors) + Copy + 'static {
     let pending = StoredValue::<Selectors>::new(&[]);
     on_window(ev::resize, move |_| {

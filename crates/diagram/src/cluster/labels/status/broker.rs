@@ -197,7 +197,8 @@ fn reported_leo_label(
     Some(Tone::Quiet.label(words).term("leo"))
 }
 
-/// The leader's labels for `acks=all` writes, such as "writes need ISR ≥ 2" and "ack waits for broker 3".
+/// The leader's labels for `acks=all` writes, such as "writes need ISR ≥ 2" and "ack waits for
+/// broker 3".
 fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
     let mut labels = Vec::new();
     if snapshot.acks == Acks::All {
@@ -211,7 +212,8 @@ fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
     labels
 }
 
-/// The unreachable nodes that `replica` names. A cut between two drawn brokers is named once, by the one that is worse off.
+/// The unreachable nodes that `replica` names. A cut between two drawn brokers is named once, by
+/// the one that is worse off.
 fn cuts_to_name(snapshot: &ClusterSnapshot, replica: &Replica, parts: Parts) -> Vec<Node> {
     if replica.isolated || !replica.is_up() {
         return Vec::new();

@@ -10,7 +10,8 @@ use crate::cluster::labels::{Label, MASKED, Tone, records};
 use crate::cluster::{ClusterSnapshot, Records, SendState, Sent};
 use crate::part::{FigurePart, Mask, Parts};
 
-/// The producer's status. `detail` can add words to the label of a send, such as the name of its error.
+/// The producer's status. `detail` can add words to the label of a send, such as the name of its
+/// error.
 pub fn send_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,

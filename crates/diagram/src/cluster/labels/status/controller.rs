@@ -59,7 +59,8 @@ pub(super) fn controller_status_labels(
 ) -> Vec<Label> {
     let mut labels = Vec::new();
 
-    // A controller that is down decides nothing, and "down leader 1" would read as if the leader were down.
+    // A controller that is down decides nothing, and "down leader 1" would read as if the leader
+    // were down.
     if !snapshot.controller_up {
         let state = if snapshot.zones.is_electing {
             say!(text, ClusterNoActiveVoter)
@@ -72,7 +73,8 @@ pub(super) fn controller_status_labels(
     }
     labels.extend(quorum_label(text, snapshot));
 
-    // A timer's label takes most of the line, so omit the election reason and the epoch while a timer is shown.
+    // A timer's label takes most of the line, so omit the election reason and the epoch while a
+    // timer is shown.
     let has_room = snapshot.timer_shown_on(Node::Controller, parts).is_none();
     let with_reason = has_room && !parts.masks(Mask::ControllerReasons);
     labels.push(elected_leader_label(text, snapshot, with_reason).term("leader"));
@@ -88,7 +90,8 @@ pub(super) fn controller_status_labels(
     labels
 }
 
-/// A label such as "leader 2" or "no leader". `with_reason` gives the longer "elected broker 2 from the ISR".
+/// A label such as "leader 2" or "no leader". `with_reason` gives the longer "elected broker 2 from
+/// the ISR".
 fn elected_leader_label(text: &Text, snapshot: &ClusterSnapshot, with_reason: bool) -> Label {
     let Some(broker) = snapshot.partition.leader else {
         return Tone::Warning.label(say!(text, ClusterNoLeader));
@@ -110,7 +113,8 @@ fn elected_leader_label(text: &Text, snapshot: &ClusterSnapshot, with_reason: bo
     })
 }
 
-/// "2 of 3 voters" or, for a controller that is down, "✓✕✕ 1 of 3 up, 2 needed". `None` if the script declares no voters.
+/// "2 of 3 voters" or, for a controller that is down, "✓✕✕ 1 of 3 up, 2 needed". `None` if the
+/// script declares no voters.
 fn quorum_label(text: &Text, snapshot: &ClusterSnapshot) -> Option<Label> {
     let voters = &snapshot.zones.voters;
     if voters.is_empty() {
