@@ -63,6 +63,7 @@ impl Simulation {
                 is_reversible: true,
                 trigger,
             });
+            // This wake-up, which transaction deadlines also use, calls `finish_failover_if_due`.
             self.agenda.add(ends, Due::Coordinator(Coordinated));
         } else if let Some(failover) = &mut self.failover {
             failover.is_reversible = false;

@@ -60,6 +60,7 @@ pub fn resolve<'a>(
             let omission = Problem::ControllerOmits(worst.name.to_owned());
             worst.layer.is_uncertain || parsed.problems.iter().any(|(_, other)| *other == omission)
         };
+        // No warning if the safest value is below `Static`: a guess or a built-in default.
         if safety_rank(worst) != safety_rank(best)
             && best.layer.scope >= Scope::Static
             && !is_explained()
@@ -132,12 +133,16 @@ fn profile_may_be_active(entry: &Entry, parsed: &ParsedInput) -> bool {
 fn keep_highest_scope(entries: &mut Vec<&Entry>, parsed: &ParsedInput) {
     let scopes: BTreeSet<&Scope> = entries.iter().map(|entry| &entry.layer.scope).collect();
     let has_own_value = |id: &u32| scopes.contains(&Scope::Broker(*id));
+    // Scopes ascend: `Inferred`, `ServiceDefault`, `SoftwareDefault`, `Static`, `ClusterDefault`,
+    // `Broker`, `Topic`.
     let lowest = match scopes.last() {
         // `Broker(0)` is the lowest broker scope, so it keeps the value of every broker.
         Some(Scope::Broker(_)) if parsed.brokers.iter().all(has_own_value) => Scope::Broker(0),
         _ if scopes.contains(&Scope::ClusterDefault) => Scope::ClusterDefault,
         Some(Scope::Inferred) => Scope::Inferred,
         Some(Scope::ServiceDefault) => Scope::ServiceDefault,
+        // A software default stays beside a static value, which may configure something else.
+        // `keep_last_merged` decides between them.
         _ => Scope::SoftwareDefault,
     };
     entries.retain(|entry| entry.layer.scope >= lowest);
@@ -200,21 +205,22 @@ fn merge_order(entry: &Entry) -> (bool, Option<u8>, bool) {
 
 /// For each producer, keeps the value that its framework merges last.
 fn keep_last_merged<'a>(entries: &mut Vec<&'a Entry>, parsed: &ParsedInput) {
-    let is_decided = parsed.profiles.active().is_some();
+    let are_profiles_known = parsed.profiles.active().is_some();
     // An active profile's file, such as `application-prod.yml`, overrides the base file, so treat
     // all Spring sections as one application.
-    let has_active = is_decided && entries.iter().any(|entry| entry.layer.profile.is_some());
+    let has_active_profile_value =
+        are_profiles_known && entries.iter().any(|entry| entry.layer.profile.is_some());
     let producer_of = |entry: &'a Entry| {
         let layer = &entry.layer;
         let is_spring = layer.spring_rank.is_some();
-        let spans_sections = is_spring && has_active;
+        let spans_sections = is_spring && has_active_profile_value;
         Producer {
             application: Application {
                 is_spring,
                 section: (!spans_sections).then_some(layer.section),
             },
             channel: layer.channel.as_deref(),
-            profile: if is_decided {
+            profile: if are_profiles_known {
                 None
             } else {
                 layer.profile.as_deref()

@@ -114,6 +114,8 @@ impl Iterator for Differences<'_> {
     fn next(&mut self) -> Option<Range<Offset>> {
         while self.at < self.end {
             let at = self.at;
+            // `None` if `at` is in a gap between batches, as in a compacted log. A gap differs from
+            // a record, but not from another gap.
             let begun = |batches: &[Batch]| batches.first().copied().filter(|b| b.base <= at);
             // Within a batch, record and sequence numbers increase with the offset. Two overlapping
             // batches therefore agree at either all or none of their shared offsets, so comparing

@@ -27,6 +27,8 @@ const STORY_COLUMN_WEIGHT: u32 = 6;
 /// The space reserved for the vertical status line at the left edge of a table column.
 const INDENT: u32 = 12;
 const GAP: u32 = 4;
+const PANEL_CORNER_RADIUS: u32 = 6;
+const LABEL_CORNER_RADIUS: u32 = 4;
 
 /// The SVG definition of the hatching for [`Fill::Stalled`] and [`Fill::StalledLag`] cells.
 pub(super) const HATCH_PATTERN: &str = r#"<defs><pattern id="hw-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="x-hatch" d="M3 0V6"/></pattern></defs>"#;
@@ -67,6 +69,7 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
         let left = if has_times { TIME_COLUMN_WIDTH } else { 0 };
 
         let available = width - left;
+        // Whether a broker's share of `available` reaches its preferred width, cross-multiplied.
         let side_by_side =
             available * BROKER_COLUMN_WEIGHT >= total_weight * PREFERRED_BROKER_COLUMN_WIDTH;
         for sides in sides.chunks(if side_by_side { 2 } else { 1 }) {
@@ -83,6 +86,7 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
 
 fn column_weights(heading: &StepsHeading) -> impl Iterator<Item = u32> {
     heading.panels.iter().flat_map(|panel| {
+        // The lanes of the `Lag` panel are the brokers.
         let weight = if panel.panel == Panel::Lag {
             BROKER_COLUMN_WEIGHT
         } else {
@@ -104,6 +108,7 @@ struct Columns {
 impl Columns {
     fn new(heading: &StepsHeading, side: usize, left: u32, width: u32) -> Columns {
         let lanes_weight: u32 = column_weights(heading).sum();
+        // Whether the brokers keep their preferred width beside a story column.
         let has_story = width * BROKER_COLUMN_WEIGHT
             >= (lanes_weight + STORY_COLUMN_WEIGHT) * PREFERRED_BROKER_COLUMN_WIDTH;
         let story_weight = if has_story { STORY_COLUMN_WEIGHT } else { 0 };
@@ -233,7 +238,7 @@ impl<'a> TableLayout<'a> {
             ..Figure::default()
         };
         for (x, width) in panels {
-            table.rect("x-panel", [x, 0, width, table.height], 6);
+            table.rect("x-panel", [x, 0, width, table.height], PANEL_CORNER_RADIUS);
         }
         table.place(&content, 0, 0);
         Figure::column(GAP, [names, table])
@@ -249,7 +254,11 @@ impl<'a> TableLayout<'a> {
                 &gap.text,
                 self.width - TIME_COLUMN_WIDTH - GAP,
             );
-            figure.rect("x-gap", [0, 1, self.width - GAP, label.height], 4);
+            figure.rect(
+                "x-gap",
+                [0, 1, self.width - GAP, label.height],
+                LABEL_CORNER_RADIUS,
+            );
             figure.place(&label, TIME_COLUMN_WIDTH, 1);
             figure.height += 2;
         }
@@ -335,7 +344,11 @@ impl<'a> TableLayout<'a> {
             if let (Some(records), Some(selected)) = (label.records, self.highlight.record)
                 && records.contains(selected)
             {
-                figure.rect("x-selected", [0, 0, width, content.height], 4);
+                figure.rect(
+                    "x-selected",
+                    [0, 0, width, content.height],
+                    LABEL_CORNER_RADIUS,
+                );
             }
             figure.place(&content, 0, 0);
             figure

@@ -67,6 +67,8 @@ pub fn add_mirror_maker_defaults(source: &str, lines: &[Line], parsed: &mut Pars
         keys.any(|key| key == REPLICATION_FACTOR)
     };
 
+    // Without its first letter, the word matches both `MirrorSourceConnector` and
+    // `sourceConnector`.
     if !source.contains("ourceConnector") && !MIRROR_MAKER.matches_markers(source) {
         return;
     }
@@ -179,6 +181,7 @@ pub fn read_literal_acks(
             rest.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "-.".contains(c));
         let value = &rest[..rest.len() - after.len()];
         let after = after.trim_start_matches(['"', '\'', ' ']);
+        // The value must not begin a longer expression. `--` starts a command's next flag.
         let is_whole =
             after.is_empty() || after.starts_with([',', ';', ')', '}']) || after.starts_with("--");
         let is_literal = is_whole && keys::validate(ACKS, value).is_ok();
@@ -308,7 +311,8 @@ fn read_spring_key(path: &str, layer: &mut Layer) -> ImpliedDefault {
         layer.channel = Some("streams".into());
         false
     } else if let Some((_, rest)) = path.split_once(".bindings.") {
-        // Only an output binding has a producer. Inputs have names such as `orders-in-0`.
+        // Only an output binding has a producer. Inputs have names such as `orders-in-0`,
+        // which is `orders.in.0` in `path`.
         let output = rest.strip_suffix(".destination").filter(|name| {
             !name.contains(".in.") && !name.contains("input") || name.contains("out")
         });

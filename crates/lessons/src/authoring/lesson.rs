@@ -45,6 +45,7 @@ impl Lesson {
         if spec.runs.is_empty() {
             source.error("there is no run; expected `A = \"scenario.hw\"` under `[runs]`");
         }
+        // `source` collects errors. Stop here if a run has one, because the rest needs the runs.
         source.check()?;
 
         let facts = Facts {
@@ -93,6 +94,7 @@ impl Lesson {
     /// Returns the scripts of a step's runs with the lesson's title as their `title` line, so that
     /// the lab names the lesson.
     pub(super) fn titled_scripts(&self, step: &Step, locale: Locale) -> Vec<String> {
+        // Only the first line is wanted: the title in script syntax.
         let printed = print(&Scenario {
             title: self.prose[&locale].title.replace('`', ""),
             ..Scenario::default()
@@ -165,7 +167,8 @@ fn annotated_names(step: &Step, kind: AnnotationKind) -> Vec<String> {
         &[]
     };
     let runs = letters.iter().map(ToString::to_string);
-    let has_button = step.question.is_some() || step.clip.pause != step.clip.outcome;
+    let has_playback = step.clip.pause != step.clip.outcome;
+    let has_button = step.question.is_some() || has_playback;
     let button = has_button.then(|| annotation::BUTTON.to_owned());
 
     match kind {

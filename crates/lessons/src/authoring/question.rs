@@ -101,11 +101,13 @@ pub struct Candidate {
 /// A question's choices and solution, in no particular language.
 pub struct AnswerKey {
     pub kind: QuestionKind,
+    /// The name in `[runs]` of the run that the question is about.
     pub run: String,
     /// The instant that the question is about.
     pub at: Instant,
     /// The last instant of the run that the reader can see after answering.
     pub reveal: Instant,
+    /// The events that explain the answer, each with the name of its run.
     pub because: Vec<(String, EventId)>,
     pub choices: Vec<Candidate>,
 }
@@ -418,7 +420,9 @@ impl Builder<'_> {
         let mut sorted = ids.clone();
         sorted.sort();
         sorted.dedup();
-        if sorted.len() < ids.len().max(3) || sorted == ids {
+        let has_repeats = sorted.len() < ids.len();
+        let is_shuffled = sorted != ids;
+        if ids.len() < 3 || has_repeats || !is_shuffled {
             return Err(Mismatch::new(
                 names.join(", "),
                 "three or more different events, shuffled",

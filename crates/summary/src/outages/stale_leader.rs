@@ -27,6 +27,7 @@ pub fn serving_writes(facts: Facts<'_>) -> Vec<Interval> {
     serving(facts, Service::Writes, &|record, _| {
         let done = match facts.acks(record)? {
             Acks::All => record.acknowledged,
+            // A send with weaker `acks` does not show whether `acks=all` sends are served.
             _ if waits_for_isr => return None,
             Acks::None => record.appended.first().map(|append| append.since),
             Acks::Leader => record.acknowledged,
@@ -49,6 +50,7 @@ pub fn serving_reads(facts: Facts<'_>) -> Vec<Interval> {
         let read = record
             .visible
             .and_then(|since| reads.get(reads.partition_point(|at| *at < since.at)));
+        // Any read during the term counts, and so does one that arrives just after its end.
         Some(read.is_some_and(|at| at.since(term.end_or_forever()) <= max_response_time(facts)))
     })
 }

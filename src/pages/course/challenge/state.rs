@@ -62,7 +62,7 @@ impl Game {
             {
                 goals_at_playhead(&challenge.read_value(), lab, shown, at_end)
             } else {
-                // The first run has not read this signal yet.
+                // The memo's first evaluation has no `shown`, so it has not read this signal yet.
                 is_playing_move.track();
                 at_end.get()
             }
@@ -74,6 +74,7 @@ impl Game {
             if goals.read().iter().all(Option::is_none) {
                 return Some(attempt.moves);
             }
+            // A reset gives the default attempt, and forgets even a solution without moves.
             let is_kept = |moves: &Vec<String>| {
                 *moves == attempt.moves && attempt != Attempt::default() && !is_playing_move.get()
             };
@@ -208,6 +209,7 @@ impl Game {
             session.apply(Command::Last);
         });
 
+        // If a goal is already missed, show the moment that decided it instead of the end.
         if let Some((_, moment)) = self.decided.get_untracked() {
             self.is_playing_move.set(false);
             self.lab.dispatch(Command::Seek(moment));

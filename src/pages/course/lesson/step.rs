@@ -70,11 +70,9 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
 
     let clip = StoredValue::new(clip);
     let is_answered = answer.is_some() && !unanswered.get_untracked();
-    let player = StepPlayer::new(
-        clip,
-        Memo::new(move |_| unanswered.get() || !started.get()).into(),
-        is_answered || navigator.opens_at_question(),
-    );
+    let waits_for_reader = Memo::new(move |_| unanswered.get() || !started.get());
+    let skips_walkthrough = is_answered || navigator.opens_at_question();
+    let player = StepPlayer::new(clip, waits_for_reader.into(), skips_walkthrough);
     let StepPlayer {
         finished,
         walkthrough,
@@ -200,6 +198,7 @@ fn next_button(
     is_question_open: Memo<bool>,
     is_optional: bool,
 ) -> ViewFn {
+    // The static page cannot play a step to its end, so it always shows the link.
     let can_skip =
         Signal::derive(move || !IS_IN_BROWSER || (is_optional && is_question_open.get()));
     let cue = Signal::derive(move || {

@@ -1,5 +1,8 @@
 //! Checks the durations that Story, Steps and Charts print against the simulator's events and
 //! states.
+//!
+//! A follower's *period* of lag lasts until its HW is level with the leader's. A *wait* lasts until
+//! it learns one particular HW, so a period may contain several.
 
 use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};
@@ -317,7 +320,8 @@ fn chart_labels(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Vec<Stri
 
 /// Whether a broker's label in Charts is one like "down for 9 s", which Steps must have too.
 fn is_fault_with_duration(state: &str) -> bool {
-    // A duration ends in "s" or "ms".
+    // A duration ends in "s" or "ms", but so does a count of records. "holds the HW back" and
+    // "shutting down" are not counted as faults.
     state.ends_with('s')
         && !state.ends_with("records")
         && !state.starts_with("holds")
