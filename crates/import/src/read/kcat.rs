@@ -14,7 +14,7 @@ use crate::transcript::{Filter, OutputKind};
 /// announced mean that the output is incomplete.
 #[derive(Default)]
 struct Listing<'a> {
-    /// The line that counts the brokers.
+    /// The line that counts the brokers, or the start of a JSON document.
     start: Option<Location>,
     live: BTreeSet<u32>,
     announced_brokers: Option<usize>,
@@ -149,7 +149,10 @@ pub fn is_json(root: &Node) -> bool {
 }
 
 pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, parsed: &mut ParsedInput) {
-    let mut listing = Listing::default();
+    let mut listing = Listing {
+        start: Some(locate(root)),
+        ..Listing::default()
+    };
     for broker in root.items("brokers") {
         listing.add_broker(broker.text("id").unwrap_or_default(), parsed);
         listing.announced_brokers = Some(root.items("brokers").len());
@@ -186,6 +189,7 @@ pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, parsed: &mut P
             listing.add_partition(locate(partition), &Fields(fields.collect()), parsed);
         }
     }
+    listing.finish(parsed);
 }
 
 /// The list at `key` as text: `[{"id": 1}, {"id": 2}]` and `[1, 2]` both give `1,2`.

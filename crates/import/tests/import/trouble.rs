@@ -391,3 +391,25 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_broker_that_kcats_json_omits_counts_as_down_in_other_output() {
+    let cluster = Cluster {
+        voters: QUORUMS[0],
+        replicas: vec![1, 2, 3],
+        min_isr: 2,
+    };
+    let answer = |live: &[u32]| {
+        let brokers: Vec<_> = live.iter().map(|id| format!(r#"{{"id":{id}}}"#)).collect();
+        let partition = r#"{"partition":0,"leader":2,"replicas":[2],"isrs":[2]}"#;
+        let kcat = format!(
+            r#"{{"brokers":[{}],"topics":[{{"topic":"other","partitions":[{partition}]}}]}}"#,
+            brokers.join(",")
+        );
+        let inputs = [cluster.healthy(&[Tool::Features]).concat(), kcat];
+        assess_shutdown(&report(&inputs), &[1]).assessment.answer()
+    };
+
+    assert_eq!(answer(BROKERS), ImportAnswer::Safe);
+    assert_eq!(answer(&[1, 2, 4]), ImportAnswer::Risk);
+}
