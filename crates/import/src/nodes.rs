@@ -20,7 +20,7 @@ pub enum NodeTrouble {
     /// A connection to it failed.
     Unreachable,
     /// It last fetched from the quorum's leader this many seconds ago.
-    NotFetching(u64),
+    Silent(u64),
     /// It has not caught up with the quorum's leader.
     Lagging,
     /// A list of the running nodes omits it.
@@ -32,7 +32,7 @@ pub enum NodeTrouble {
 impl NodeTrouble {
     /// Whether the node is behind the controller quorum's leader.
     pub(crate) fn is_lag(self) -> bool {
-        matches!(self, NodeTrouble::NotFetching(_) | NodeTrouble::Lagging)
+        matches!(self, NodeTrouble::Silent(_) | NodeTrouble::Lagging)
     }
 }
 

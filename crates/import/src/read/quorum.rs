@@ -188,7 +188,7 @@ fn read_replication(header: &Line, rows: &[Line], parsed: &mut ParsedInput) {
         let delay = age(times.last_caught_up);
         let trouble = match age(times.last_fetch) {
             Some(ms) if ms > QUORUM_FETCH_TIMEOUT_MS => {
-                NodeTrouble::NotFetching(ms.unsigned_abs() / 1_000)
+                NodeTrouble::Silent(ms.unsigned_abs() / 1_000)
             }
             _ if role != "Leader" && is_follower_behind(lag, delay) => NodeTrouble::Lagging,
             _ => {

@@ -85,7 +85,7 @@ fn describe_trouble(text: &Text, broker: u32, trouble: NodeTrouble) -> String {
         NodeTrouble::Down => say!(text, ImportNodeDown, broker),
         NodeTrouble::Fenced => say!(text, ImportNodeFenced, broker),
         NodeTrouble::Unreachable => say!(text, ImportNodeUnreachable, broker),
-        NodeTrouble::NotFetching(n) => say!(text, ImportNodeNotFetching, broker, n),
+        NodeTrouble::Silent(n) => say!(text, ImportNodeNotFetching, broker, n),
         NodeTrouble::Lagging => say!(text, ImportNodeLagging, broker),
         NodeTrouble::Unlisted => say!(text, ImportNodeUnlisted, broker),
         NodeTrouble::OutOfSync => say!(text, ImportNodeOutOfSync, broker),
