@@ -477,8 +477,7 @@ test("an order that was entered before the app arrived is kept, also if its rows
 
   release();
   await ready(page);
-  await page.getByRole("button", { name: "Check answer" }).click();
-  await expect(page.getByText("Correct.")).toBeVisible();
+  for (const [row, name] of events.entries()) await expect(button(page, /^Move later/).nth(row)).toHaveAccessibleName(name);
 });
 
 test("nothing moves or is forgotten when the app arrives @phone", async ({ page }) => {
