@@ -3,6 +3,7 @@ import { readdirSync } from "node:fs";
 import type { FrameLocator, Page } from "@playwright/test";
 import { expect, fits, height, test, widget } from "../helpers/blog";
 import { clippedText } from "../helpers/clipping";
+import { expectItemFits } from "../helpers/gallery";
 import { box, button, LAB, story, timelines, verdict } from "../helpers/lab";
 import { coveredClusterText } from "../helpers/labels";
 import { open } from "../helpers/page";
@@ -138,7 +139,7 @@ for (const lang of LANGUAGES) {
       if (!process.env.HIGHWATER_FULL && !(await figure.evaluate((lab) => lab.outerHTML.includes("cluster")))) continue;
       await figure.scrollIntoViewIfNeeded();
       await figure.hover();
-      await fits(page, index);
+      await expectItemFits(page, index);
       await expectWhole(widget(page, index), `figure ${index + 1}`);
       await expect(widget(page, index).locator("[data-cut]")).toHaveCount(0);
     }
