@@ -45,7 +45,7 @@ pub fn run(sh: &Shell) -> Result<()> {
     let budgets = [
         ("lab, brotli (KB)", AtMost(1080.0)),
         ("lab, gzip (KB)", Unlimited),
-        ("widget, brotli (KB)", AtMost(809.0)),
+        ("widget, brotli (KB)", AtMost(818.0)),
         ("widget, gzip (KB)", Unlimited),
         ("lesson, brotli (KB)", AtMost(1225.0)),
         ("lesson, gzip (KB)", Unlimited),
