@@ -190,10 +190,10 @@ test("a wrong choice gets its author's sentence, and an order is corrected in pl
 
   await open(page, "lessons/en/the-first-fetch/?step=3");
   const events = page.locator(".question fieldset").getByRole("listitem");
-  const offered = await events.locator("> span").allInnerTexts();
+  await expect(events).toContainText(["deletes m2", "the logs diverge", "copies m3"]);
   await submit(page);
-  await expect(events).toContainText(offered.toReversed());
-  await expect(events.first()).toContainText("You put it in position 3.");
+  await expect(events).toContainText(["the logs diverge", "deletes m2", "copies m3"]);
+  await expect(events.first()).toContainText("You put it in position 2.");
   await expect(status(page).getByRole("list")).toHaveCount(0);
 });
 
