@@ -1,12 +1,9 @@
 // What visitors see before the wasm has loaded.
 import { expect, open, ready, test } from "../helpers/page";
+import { holdWasm } from "../helpers/wasm";
 
-async function holdWasm(page) {
-  let release = () => {};
-  const held = new Promise((resolve) => {
-    release = resolve;
-  });
-  await page.route("**/*.wasm", (route) => held.then(() => route.continue()));
+async function holdApp(page) {
+  const release = await holdWasm(page);
   return () => {
     release();
     return ready(page);
@@ -37,7 +34,7 @@ for (const [locale, word] of [
   test.describe(locale, () => {
     test.use({ locale });
     test("the bare address is readable without the wasm, and nothing moves when it starts @phone", async ({ page }) => {
-      const start = await holdWasm(page);
+      const start = await holdApp(page);
       await openStyled(page, "./");
       await expect(page.getByRole("main").getByRole("status").filter({ hasText: word }).first()).toBeInViewport();
       const acks = page.getByRole("radio", { name: "all", exact: true });
@@ -53,7 +50,7 @@ for (const [locale, word] of [
 }
 
 test("a link never shows the default scenario, and its language loads beside the wasm", async ({ page }) => {
-  const start = await holdWasm(page);
+  const start = await holdApp(page);
   const language = page.waitForResponse(/ko-\w+\.txt/);
   await openStyled(page, "./?scenario=state-e&lang=ko&v=1");
   await language;
