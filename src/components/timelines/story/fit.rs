@@ -13,6 +13,9 @@ use crate::browser::fit::{select_all, shrink_to_fit};
 /// The minimum height in px of the line that replaces a group of folded rows.
 const FOLDED_ROWS_LINE_HEIGHT: i32 = 17;
 
+/// Padding is less than a story's height divided by this, even on a phone, where it is largest.
+const PADDING_SHARE_DIVISOR: i32 = 4;
+
 /// For each row of the story, whether it is folded: hidden to save height.
 #[derive(Clone, Copy)]
 pub struct FoldedRows {
@@ -32,7 +35,7 @@ impl FoldedRows {
     ) -> FoldedRows {
         let count = RwSignal::new(0);
         let is_tight = RwSignal::new(false);
-        let has_tried_tight = StoredValue::new(false);
+        let is_first_step = StoredValue::new(true);
 
         let restore = move || {
             story.track();
@@ -43,16 +46,18 @@ impl FoldedRows {
             }
             count.set(0);
             is_tight.set(false);
-            has_tried_tight.set_value(false);
+            is_first_step.set_value(true);
             compact.get()
         };
 
         shrink_to_fit(scroller, restore, move |element, excess| {
             // Try without padding first. If that is not enough, restore the padding and fold rows.
-            if !has_tried_tight.get_value() {
-                has_tried_tight.set_value(true);
-                is_tight.set(true);
-                return true;
+            if is_first_step.get_value() {
+                is_first_step.set_value(false);
+                if may_fit_without_padding(element, excess as i32) {
+                    is_tight.set(true);
+                    return true;
+                }
             }
             if is_tight.get_untracked() {
                 is_tight.set(false);
@@ -95,6 +100,11 @@ impl FoldedRows {
     pub fn is_folded(self, index: usize) -> bool {
         self.folded.read().get(index) == Some(&true)
     }
+}
+
+/// Whether tight rows are worth trying. A failed attempt costs two layouts of the whole story.
+fn may_fit_without_padding(scroller: &Element, excess: i32) -> bool {
+    excess <= scroller.scroll_height() / PADDING_SHARE_DIVISOR
 }
 
 /// The height of each scene's row, in px.
