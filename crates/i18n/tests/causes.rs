@@ -166,3 +166,13 @@ fn a_replica_that_never_joined_the_isr_is_not_said_to_be_removed() {
          No retries were left for m1–m3 (retries=0).",
     );
 }
+
+#[test]
+fn an_ack_is_explained_by_the_min_isr_that_the_leader_knew() {
+    assert_cause(
+        "set replicas=1,2 min.insync.replicas=1 / at 2s fence 2 / after 17ms hold-metadata 1 / \
+         after 0 produce / after 0 config min.insync.replicas=2",
+        "acks=all waits only for the ISR, and min.insync.replicas=1 let the leader acknowledge m1 \
+         with 1 copy.",
+    );
+}

@@ -1,7 +1,7 @@
 //! Counts the replicas that held each batch when the leader sent its ack.
 
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::{BrokerId, LeaderEpoch, Millis, Offset};
+use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Offset};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Acks;
@@ -35,8 +35,9 @@ impl Copies {
 pub(super) struct WeakestAck {
     pub record: u64,
     pub acks: Acks,
-    /// When the leader sent the ack.
-    pub at: Millis,
+    pub leader: BrokerId,
+    /// The event in which the leader sent the ack.
+    pub sent: EventId,
     pub copies: Copies,
 }
 
@@ -47,7 +48,8 @@ impl WeakestAck {
         Some(WeakestAck {
             record: ack.first_record,
             acks: ack.acks,
-            at: ack.sent.at,
+            leader: ack.broker,
+            sent: ack.sent.event,
             copies: Copies { fewest, replicas },
         })
     }

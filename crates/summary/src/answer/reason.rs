@@ -272,32 +272,34 @@ fn second_reason(facts: Facts<'_>, only: &WaitCause, other: &ServiceDelays<'_>) 
 /// reason.
 fn fallback_reason(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
     let risk = weakest.filter(|ack| ack.copies.is_at_risk());
-    risk.map(|ack| explain_weakest_ack(facts, ack))
+    risk.and_then(|ack| explain_weakest_ack(facts, ack))
         .or_else(|| notes::stuck_reassignment_finding(facts))
         .or_else(|| notes::aborted_records_finding(facts))
         .or_else(|| handover_finding(facts))
         .or_else(|| notes::smallest_isr_commit_finding(facts))
         .or_else(|| notes::acks_zero_finding(facts))
-        .or_else(|| weakest.map(|ack| explain_weakest_ack(facts, ack)))
+        .or_else(|| weakest.and_then(|ack| explain_weakest_ack(facts, ack)))
         .or(facts.has_no_records().then_some(Finding::SendHint))
 }
 
 /// Explains why the leader did not wait for more copies before it sent `ack`.
-fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Finding {
+fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Option<Finding> {
     let WeakestAck { record, copies, .. } = ack;
-    match ack.acks {
+    Some(match ack.acks {
         Acks::All if copies.fewest == copies.replicas => Finding::AckedByAll,
         Acks::All => {
-            let state = facts.state_at(ack.at);
+            // The leader applies the value that it knows, which can be older than the controller's.
+            let state = facts.run.at(facts.run.after(ack.sent));
+            let leader = state.cluster().broker(ack.leader)?;
             Finding::AckedWithFewer {
                 record,
                 copies: copies.fewest,
-                min: state.cluster().controller.config.min_insync_replicas,
+                min: leader.metadata.min_insync_replicas,
             }
         }
         _ => Finding::EarlyAck {
             records: vec![record],
             crashed: false,
         },
-    }
+    })
 }
