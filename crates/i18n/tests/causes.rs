@@ -176,3 +176,15 @@ fn an_ack_is_explained_by_the_min_isr_that_the_leader_knew() {
          with 1 copy.",
     );
 }
+
+#[test]
+fn a_leader_that_had_the_records_until_its_disk_was_wiped_did_not_lack_them() {
+    assert_cause(
+        "set replicas=1,2,3,4 min.insync.replicas=1 broker.heartbeat.interval.ms=200 \
+         broker.session.timeout.ms=1000 isolation.level=read_committed / then kill 1 / \
+         after 0 hold 4 controller / after 1.674s power-loss 3 keep=0 / \
+         after 207ms begin-transaction / after 318ms produce 2 acks=0 transactional / \
+         after 10ms kill 2 / then start 2 / after 15s wipe 2",
+        "The controller waited for broker 2, because no other replica could be elected.",
+    );
+}

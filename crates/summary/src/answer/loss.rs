@@ -62,18 +62,8 @@ fn explain_unacknowledged_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Find
         }
     }
 
-    let last_takeover = facts
-        .run
-        .events
-        .iter()
-        .rfind(is_takeover)
-        .map(|event| event.id);
-    let unreplicated = facts.records(&|r| {
-        let has_next_leader = r
-            .appended
-            .last()
-            .is_some_and(|append| Some(append.since.event) < last_takeover);
-        has_vanished(r) && has_next_leader && replaced_appender(facts, r).is_none()
+    let unreplicated = records_that_last_leader_lacked(facts, &|r| {
+        has_vanished(r) && replaced_appender(facts, r).is_none()
     });
     causes.extend(unreplicated.map(Finding::UnconfirmedNotReplicated));
 
@@ -86,6 +76,27 @@ fn explain_unacknowledged_losses(facts: Facts<'_>, vanished: &[u64]) -> Vec<Find
         causes.extend(records.map(|records| Finding::StaleLeaderAppend { broker, records }));
     }
     causes
+}
+
+/// The matching records that were appended before the last takeover, and that the new leader did
+/// not have then.
+fn records_that_last_leader_lacked(
+    facts: Facts<'_>,
+    matches: &dyn Fn(&RecordVerdict) -> bool,
+) -> Option<Records> {
+    let takeover = facts.run.events.iter().rfind(is_takeover)?;
+    let EventKind::BecameLeader { broker, .. } = takeover.kind else {
+        return None;
+    };
+    let mut records = facts.records(&|record| {
+        let append = record.appended.last();
+        matches(record) && append.is_some_and(|append| append.since.event < takeover.id)
+    })?;
+
+    let state = facts.run.at(facts.run.after(takeover.id));
+    let log = &state.cluster().broker(broker)?.log;
+    records.retain(|record| log.contains_record(*record).is_none());
+    (!records.is_empty()).then_some(records)
 }
 
 /// Whether each of `records` was rejected by a broker that another had replaced as leader.
