@@ -372,3 +372,13 @@ fn sends_that_expire_for_lack_of_batching_are_charged_to_the_model() {
         "{line}"
     );
 }
+
+#[test]
+fn a_trade_off_that_also_lowers_min_isr_hides_no_records() {
+    assert_lines(&[(
+        "set replicas=2,1 enable.idempotence=true retries=1 producer.metadata=fresh / \
+         at 12.909s cut 2 1 / after 0 produce / then produce 2 lose=request",
+        "Highwater found no safeguard that prevents this outage. / \
+         To keep writing at a risk: min.insync.replicas=1 + acks=1 (a record may then have one copy)",
+    )]);
+}

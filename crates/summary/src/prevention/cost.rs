@@ -1,9 +1,10 @@
 //! The side effects of a change of settings that prevents a [`Problem`].
 
 use highwater_core::clients::Client;
-use highwater_core::kafka::settings::{Acks, Settings};
+use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Script;
 use highwater_core::sim::impact::Delivery;
+use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use super::problem::{Problem, has_unreadable_records, is_lesser_loss};
@@ -79,7 +80,6 @@ impl Problem {
     pub fn prevention_costs(&self, runs: [AnalyzedRun<'_>; 2]) -> Vec<ChangeCost> {
         let [original, rerun] = runs;
         let [before, after] = runs.map(AnalyzedRun::answer);
-        let settings = runs.map(|run| run.script.settings());
 
         let mut costs = self.unsaved_record_costs(runs);
         let failed = costs.iter().map(|cost| cost.failed_records().len() as u64);
@@ -99,7 +99,7 @@ impl Problem {
         if after.failed > known_failures {
             costs.push(ChangeCost::FailedSends(after.failed - known_failures));
         }
-        if self.leaves_hw_blocked(settings, original) && !has_unreadable_records(after) {
+        if self.leaves_hw_blocked(runs) && !has_unreadable_records(after) {
             costs.push(ChangeCost::NewRecordsHidden);
         }
 
@@ -162,24 +162,34 @@ impl Problem {
     }
 
     /// Whether an outage of writes ends only because the producer no longer waits for the HW. In a
-    /// partition that was available, a follower holds the HW back. Otherwise min ISR does, but only
-    /// since Kafka 3.7.
-    fn leaves_hw_blocked(
-        &self,
-        [before, after]: [&Settings; 2],
-        original: AnalyzedRun<'_>,
-    ) -> bool {
-        let is_hw_blocked = if original.verdict.unavailable.is_some() {
-            after.rules.hw_gated_by_min_isr
-        } else {
+    /// partition that was available, a follower holds the HW back. Otherwise min ISR does.
+    fn leaves_hw_blocked(&self, runs @ [original, rerun]: [AnalyzedRun<'_>; 2]) -> bool {
+        let [before, after] = runs.map(|run| run.script.settings());
+        let added_replicas = after.replicas.len().saturating_sub(before.replicas.len()) as u32;
+        let is_hw_blocked = match original.verdict.unavailable {
+            Some(Unavailable::BelowMinIsr { isr, .. }) => {
+                min_isr_blocks_hw(rerun.script, isr + added_replicas)
+            }
+            // The change gave the partition a leader, which starts alone in the ISR.
+            Some(_) => min_isr_blocks_hw(rerun.script, 1),
             // An outage without a blocker is due to the producer's sequence numbers.
-            original.answer().writes_blocked_by.is_some()
+            None => original.answer().writes_blocked_by.is_some(),
         };
+
         matches!(self, Problem::Stall { writes: true, .. })
             && before.acks == Acks::All
             && after.acks != Acks::All
             && is_hw_blocked
     }
+}
+
+/// Whether the script's last `min.insync.replicas` stops the HW of an ISR of this size, as it can
+/// since Kafka 3.7.
+fn min_isr_blocks_hw(script: &Script, isr_size: u32) -> bool {
+    let settings = script.settings();
+    let min = config_steps::min_isr_values(script).last();
+    settings.rules.hw_gated_by_min_isr
+        && min.is_some_and(|min| isr_size < settings.effective_min_isr(min))
 }
 
 fn fewer_copies(before: &Answer, after: &Answer) -> Option<ChangeCost> {
