@@ -225,6 +225,7 @@ pub(super) fn too_slow_followers(facts: Facts<'_>) -> impl Iterator<Item = Broke
         .final_cluster()
         .brokers
         .iter()
+        .filter(|broker| broker.fetch_delay > Millis(0))
         .filter(move |broker| timeout.is_some_and(|timeout| broker.fetch_delay >= timeout))
         .map(|broker| broker.id)
         .filter(move |id| status.leader_isr.contains(*id) && status.partition.leader != Some(*id))
