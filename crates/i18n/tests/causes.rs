@@ -188,3 +188,12 @@ fn a_leader_that_had_the_records_until_its_disk_was_wiped_did_not_lack_them() {
         "The controller waited for broker 2, because no other replica could be elected.",
     );
 }
+
+#[test]
+fn the_back_off_setting_does_not_decide_when_a_send_expires() {
+    assert_cause(
+        "set version=2.1 enable.idempotence=true retries=2147483647 / at 1s produce timeout=0ms",
+        "The producer backed off before its next retry. m1 failed with TimeoutException after \
+         120 s (delivery.timeout.ms).",
+    );
+}

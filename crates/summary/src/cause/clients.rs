@@ -5,7 +5,7 @@ use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
-use highwater_core::sim::impact::Blocker;
+use highwater_core::sim::impact::{Blocker, Delivery};
 
 use super::{WaitCause, WaitReason, explain};
 use crate::facts::Facts;
@@ -56,20 +56,30 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
     // The back-off that ends with the interval may have begun before it.
     let since =
         interval.starting_earlier_by(settings.retry_backoff.max(settings.retry_backoff_max));
-    let backoff = facts.events_during(&since).iter().rev().find_map(|event| {
-        let EventKind::ProduceAnswered { retry: true, .. } = event.kind else {
+    let retry = facts.events_during(&since).iter().rev().find_map(|event| {
+        let EventKind::ProduceAnswered {
+            send, retry: true, ..
+        } = event.kind
+        else {
             return None;
         };
         let backoff = recorded_duration(event, Quantity::Backoff)?;
-        (Some(event.at.plus(backoff)) == interval.end).then_some(backoff)
+        (Some(event.at.plus(backoff)) == interval.end).then_some((send, backoff))
     });
+    let Some((send, backoff)) = retry else {
+        return WaitReason::ProducerQueue.into();
+    };
 
-    let timeout = match backoff {
-        None => return WaitReason::ProducerQueue.into(),
-        Some(time) if time == settings.retry_backoff_max && time != settings.retry_backoff => {
-            Timeout::new("retry.backoff.max.ms", time)
-        }
-        Some(_) => Timeout::new("retry.backoff.ms", settings.retry_backoff),
+    // A send that expires waits for its delivery timeout, however long each back-off is.
+    let mut writes = facts.impact.writes.iter();
+    if writes.any(|write| write.send == send && write.delivery == Delivery::TimedOut) {
+        return WaitReason::RetryBackoff.into();
+    }
+
+    let timeout = if backoff == settings.retry_backoff_max && backoff != settings.retry_backoff {
+        Timeout::new("retry.backoff.max.ms", backoff)
+    } else {
+        Timeout::new("retry.backoff.ms", settings.retry_backoff)
     };
     WaitReason::RetryBackoff.with_timeout(timeout)
 }
