@@ -2,6 +2,8 @@
 //! fault.
 
 use highwater_core::check::{Property, PropertySet};
+use highwater_core::scenario::parse;
+use random_runs::views::records::check_record_marks;
 use random_runs::{EXPERIMENTS, Experiment, Tally, run_seeds};
 
 /// `cargo xtask test --full` runs the optimized build.
@@ -44,6 +46,17 @@ fn random_runs_keep_what_any_run_must() {
     .collect();
     assert_eq!(never, by_construction);
     leave(&total);
+}
+
+#[test]
+fn entries_before_a_committed_one_are_not_marked_as_committed_and_lost() {
+    // Of broker 3's entries, only offsets 3 to 6 match those below broker 2's HW.
+    let script = "start leader=1 epoch=4 isr=1,3 elr=2
+  broker 3 log=1:8
+  broker 2 log=0:3,1:4,2:5,3:8 hw=19
+then reassign 3,2";
+    let scenario = parse(script).expect("a valid script");
+    assert!(check_record_marks(&scenario).expect("the right marks") > 0);
 }
 
 /// Writes the results in the JSON format of the conformance report (`docs/evidence.md`).

@@ -65,18 +65,20 @@ impl<'a> LogMarks<'a> {
     }
 
     /// The offsets of the entries that were committed, but that the `elected` leader lacks.
-    fn committed_past_end_of(&self, elected: &Broker) -> Option<Range<Offset>> {
+    fn committed_past_end_of(&self, elected: &Broker) -> Vec<Range<Offset>> {
         // A crashed leader's log may have lost its end. That loses nothing if a follower is elected
         // next.
         if elected.leader().is_none() && self.broker.leader().is_none() {
-            return None;
+            return Vec::new();
         }
 
-        let ends = self.committed.iter().map(|range| range.end);
-        let end = ends
-            .fold(self.broker.hw(), Offset::max)
-            .min(self.broker.leo());
-        (elected.leo() < end).then(|| elected.leo()..end)
+        let below_hw = Offset(0)..self.broker.hw().min(self.broker.leo());
+        self.committed
+            .iter()
+            .chain([&below_hw])
+            .map(|range| range.start.max(elected.leo())..range.end)
+            .filter(|range| !range.is_empty())
+            .collect()
     }
 
     /// The state of the entry at `offset`. Ignores transactions.
