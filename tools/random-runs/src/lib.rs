@@ -10,6 +10,7 @@ pub mod views;
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use highwater_core::check::{Property, random, same_again, shrink, trial};
 use highwater_core::scenario::{Scenario, print};
@@ -389,10 +390,13 @@ fn shrink_failure(failure: FailedSeed) -> FailedSeed {
 /// Runs the seeds `first..first + runs` on `threads` threads. Calls `progress` periodically with
 /// the approximate number of completed runs.
 pub fn run_seeds(first: u64, runs: u64, threads: u64, progress: &(dyn Fn(u64) + Sync)) -> Tally {
-    let threads = threads.max(1);
-    let run_worker = |worker: u64| {
+    // The threads share a counter, because the slow experiments fall mostly on even seeds.
+    let next = AtomicU64::new(0);
+    let run_worker = || {
         let mut tally = Tally::default();
-        for index in (worker..runs).step_by(usize::try_from(threads).unwrap_or(1)) {
+        while let index = next.fetch_add(1, Ordering::Relaxed)
+            && index < runs
+        {
             run_seed(first.wrapping_add(index), &mut tally);
             if index.is_multiple_of(1_000) {
                 progress(index);
@@ -406,8 +410,8 @@ pub fn run_seeds(first: u64, runs: u64, threads: u64, progress: &(dyn Fn(u64) + 
 
     let mut total = Tally::default();
     std::thread::scope(|scope| {
-        let workers: Vec<_> = (0..threads)
-            .map(|worker| scope.spawn(move || run_worker(worker)))
+        let workers: Vec<_> = (0..threads.max(1))
+            .map(|_| scope.spawn(run_worker))
             .collect();
         for worker in workers {
             total.add(worker.join().unwrap_or_else(|panic| resume_unwind(panic)));
