@@ -143,6 +143,7 @@
     lessonAddress(lang) {
       const query = new URLSearchParams({ embed: "", theme: this.fixed ?? theme(this) });
       for (const part of ["step", "question"]) if (this.hasAttribute(part)) query.set("only", `${part}-${this.getAttribute(part)}`);
+      if (this.fitted) query.set("height", this.getAttribute("height"));
       const language = /^(en|ko|zh)\b/i.exec(lang)?.[1].toLowerCase() ?? "en";
       return new URL(`lessons/${language}/${encodeURIComponent(this.getAttribute("lesson"))}/?${query}`, this.home);
     }

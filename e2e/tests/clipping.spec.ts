@@ -3,7 +3,6 @@ import { readdirSync } from "node:fs";
 import type { FrameLocator, Page } from "@playwright/test";
 import { expect, fits, height, test, widget } from "../helpers/blog";
 import { clippedText } from "../helpers/clipping";
-import { expectItemFits } from "../helpers/gallery";
 import { box, button, LAB, story, timelines, verdict } from "../helpers/lab";
 import { coveredClusterText } from "../helpers/labels";
 import { open } from "../helpers/page";
@@ -139,7 +138,7 @@ for (const lang of LANGUAGES) {
       if (!process.env.HIGHWATER_FULL && !(await figure.evaluate((lab) => lab.outerHTML.includes("cluster")))) continue;
       await figure.scrollIntoViewIfNeeded();
       await figure.hover();
-      await expectItemFits(page, index);
+      await fits(page, index);
       await expectWhole(widget(page, index), `figure ${index + 1}`);
       await expect(widget(page, index).locator("[data-cut]")).toHaveCount(0);
     }

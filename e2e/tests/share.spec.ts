@@ -3,7 +3,6 @@ import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { expect, fits, post, test, verdict, widget } from "../helpers/blog";
-import { expectItemFits } from "../helpers/gallery";
 import { fits as fitsWindow, open } from "../helpers/page";
 import { button, openBuilder, snippetOf } from "../helpers/share";
 import { shiftOfLateLoad } from "../helpers/shift";
@@ -265,7 +264,7 @@ for (const language of ["en", "ko", "zh"]) {
     for (const [nth, figure] of figures.entries()) {
       const reserved = await figure.evaluate((element) => element.clientHeight);
       await figure.scrollIntoViewIfNeeded();
-      await expectItemFits(page, nth);
+      await fits(page, nth);
       await expect(widget(page, nth).getByRole("alert")).toHaveCount(0);
       // A story of eight scenes would fill two phone screens, so it folds those that are not causes.
       const mayFold = await figure.evaluate((element) => element.closest("section")?.id === "acks-all-loses");

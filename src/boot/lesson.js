@@ -15,6 +15,13 @@
     sheet.replaceSync(`.lesson-static:has(#${kind ?? "step"}-${step}) .lesson-step:not(#step-${step}) { display: none }`);
   }
 
+  // An embedded lesson fills the height that its snippet reserves, as a widget does.
+  const [wide, narrow] = (query.get("height") ?? "").split(",").map(Number);
+  if (wide && narrow) {
+    root.style.setProperty("--wide", `${wide}px`);
+    root.style.setProperty("--narrow", `${Math.max(wide, narrow)}px`);
+  }
+
   if (kind) root.dataset.only = kind;
   addEventListener("DOMContentLoaded", () => document.getElementById(`${kind}-${only}`) ?? root.removeAttribute("data-only"));
   addEventListener("hashchange", ({ newURL }) => {
