@@ -3,6 +3,10 @@ import type { Locator } from "@playwright/test";
 
 export const overlappingText = (scope: Locator): Promise<string[]> =>
   scope.evaluate((root) => {
+    // A tall picture scrolls under its sticky caption, so measure the caption where it comes to rest.
+    const caption = root.querySelector<HTMLElement>(".walk-caption");
+    caption?.style.setProperty("position", "static");
+
     const lines: { text: string; box: DOMRect; node: Node }[] = [];
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
@@ -12,6 +16,8 @@ export const overlappingText = (scope: Locator): Promise<string[]> =>
       range.selectNode(node);
       for (const box of range.getClientRects()) lines.push({ text, box, node });
     }
+    caption?.style.removeProperty("position");
+
     if (lines.length === 0) return ["nothing is drawn"];
     return lines.flatMap((a, index) =>
       lines.slice(0, index).flatMap((b) => {
