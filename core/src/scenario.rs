@@ -60,6 +60,7 @@ mod step_line;
 pub mod time;
 #[cfg(feature = "json")]
 pub mod trace;
+mod traffic;
 pub mod unmodelled;
 pub mod value;
 mod verbs;
@@ -72,6 +73,7 @@ pub use parser::{Parsed, parse, parse_bytes, parse_with_lines};
 pub use placement::{Placement, Voter};
 pub use printer::{print, print_action, print_step, print_when};
 pub use script::{Script, Statement, StepOrigin};
+pub use traffic::Traffic;
 pub use value::{
     Action, ConfigChange, ElectionKind, Produce, Scenario, Start, StartReplica, Step, When,
 };

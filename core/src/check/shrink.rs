@@ -4,7 +4,7 @@ use crate::kafka::ids::{Millis, Offset};
 use crate::kafka::settings::Settings;
 use crate::scenario::check::check;
 use crate::scenario::names;
-use crate::scenario::{Action, Produce, Scenario, Step, When};
+use crate::scenario::{Action, Produce, Scenario, Step, Traffic, When};
 
 /// The smallest scenario found that is valid and still `fails`; at most `budget` scenarios are
 /// tried.
@@ -130,6 +130,10 @@ fn simpler_steps(step: &Step) -> Vec<Step> {
 
 fn simpler_actions(action: &Action) -> Vec<Action> {
     match action {
+        _ if let Some(traffic) = action.traffic() => {
+            let half = Millis(traffic.duration().0 / 2).max(traffic.interval());
+            vec![Traffic::new(traffic.interval(), half).into()]
+        }
         Action::Produce(call) => simpler_calls(call)
             .into_iter()
             .map(Action::Produce)

@@ -23,7 +23,7 @@ pub enum CallState {
 pub struct Call {
     /// The id of the produce call.
     pub send: SendId,
-    /// When the batch was passed to the producer.
+    /// When the batch's first record was passed to the producer.
     pub called_at: Millis,
     /// The batch to send. The leader assigns its base offset and epoch.
     pub batch: Batch,
@@ -51,6 +51,8 @@ pub struct Call {
     /// Whether this produce call has its own queue and connection, instead of sharing them with the
     /// producer's other calls.
     pub(crate) standalone: bool,
+    /// Whether later sends of a `traffic` step may join the batch.
+    pub(crate) is_traffic: bool,
     /// Whether the batch's sequence number has been assigned.
     pub(crate) sequenced: bool,
     /// Whether the batch's sequence number changed after the last attempt was sent.
@@ -115,6 +117,11 @@ impl Call {
     /// Whether this produce call is still queued or in flight.
     pub fn is_open(&self) -> bool {
         !matches!(self.state, CallState::Done(_))
+    }
+
+    /// Whether the batch collects the sends of a `traffic` step, each with one record.
+    pub fn is_traffic(&self) -> bool {
+        self.is_traffic
     }
 
     pub(super) fn client(&self) -> ClientKey {

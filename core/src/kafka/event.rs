@@ -320,7 +320,8 @@ pub enum EventKind {
     },
 
     // --- producer ---
-    /// The script passed a batch to the producer.
+    /// The script passed records to the producer. A send of a `traffic` step can join a queued
+    /// batch, and then repeats that batch's `send`.
     ProduceCalled {
         /// The id of the produce call.
         send: SendId,

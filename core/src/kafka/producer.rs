@@ -5,6 +5,7 @@
 //! target broker. An *identity* is the id, epoch and next sequence number of an idempotent
 //! producer.
 
+mod batching;
 mod client;
 mod responses;
 mod sequences;
@@ -84,6 +85,22 @@ fn is_raw(context: &Context<'_>) -> bool {
     context.settings.producer_metadata == ProducerMetadata::Fresh
 }
 
+fn report_call<S: Sink>(send: SendId, spec: &CallSpec, sink: &mut S) {
+    sink.event(|| {
+        (
+            EventKind::ProduceCalled {
+                send,
+                first_record: spec.first_record,
+                count: spec.count,
+                acks: spec.acks,
+            },
+            Cause::of(Rule::Script)
+                .number(Quantity::Records, spec.count)
+                .number(Quantity::Acks, spec.acks),
+        )
+    });
+}
+
 impl Producer {
     /// Queues a batch, sends it if possible, and returns the id of the new produce call.
     pub fn call<S: Sink>(
@@ -144,6 +161,7 @@ impl Producer {
             state: CallState::Waiting,
             identity,
             standalone: raw || spec.own_sequence,
+            is_traffic: false,
             sequenced: spec.own_sequence && spec.stamp.is_some(),
             renumbered: false,
             expires_at: context.now.plus(expiry),
@@ -151,19 +169,7 @@ impl Producer {
             request: None,
         };
 
-        sink.event(|| {
-            (
-                EventKind::ProduceCalled {
-                    send,
-                    first_record: spec.first_record,
-                    count: spec.count,
-                    acks: spec.acks,
-                },
-                Cause::of(Rule::Script)
-                    .number(Quantity::Records, spec.count)
-                    .number(Quantity::Acks, spec.acks),
-            )
-        });
+        report_call(send, spec, sink);
 
         if !raw {
             sink.timer(call.expires_at, Timer::ProducerDeliveryTimeout { send });

@@ -12,7 +12,7 @@ use super::words::nearest;
 pub(super) fn option_words(verb: &Verb) -> Expected {
     let options = verb.params.iter();
     let words: Vec<&'static str> = options
-        .filter(|p| matches!(p.syntax, Syntax::OptionalNamed | Syntax::RequiredNamed))
+        .filter(|p| !p.syntax.is_positional())
         .map(|p| p.name)
         .collect();
     if words.is_empty() {
@@ -34,13 +34,20 @@ pub(super) fn arguments(
 ) -> Result<Arguments, ScriptError> {
     let mut form = Form::default();
     let mut marks: Vec<(&'static str, Mark)> = Vec::new();
-    let mut positions = verb
-        .params
-        .iter()
-        .filter(|p| matches!(p.syntax, Syntax::Required | Syntax::Optional));
+    let mut positions = verb.params.iter().filter(|p| p.syntax.is_positional());
 
-    for token in tokens {
-        let (param, value, mark) = read_argument(verb, token, &mut positions)?;
+    let mut tokens = tokens.iter();
+    while let Some(token) = tokens.next() {
+        let is_keyword = |p: &&Param| p.syntax == Syntax::Keyword && p.name == token.text;
+        let (param, value, mark) = match verb.params.iter().find(is_keyword) {
+            Some(param) => {
+                let (text, mark) = tokens
+                    .next()
+                    .map_or(("", end), |next| (next.text, next.mark));
+                (param, read_value(param, text, mark)?, mark)
+            }
+            None => read_argument(verb, token, &mut positions)?,
+        };
         if form.get(param.name).is_some() {
             return Err(token.mark.error(token.text, Expected::Once));
         }
@@ -48,9 +55,10 @@ pub(super) fn arguments(
         marks.push((param.name, mark));
     }
 
-    let missing = verb.params.iter().find(|p| {
-        matches!(p.syntax, Syntax::Required | Syntax::RequiredNamed) && form.get(p.name).is_none()
-    });
+    let missing = verb
+        .params
+        .iter()
+        .find(|p| p.syntax.is_required() && form.get(p.name).is_none());
     match missing {
         Some(param) => Err(end.error("", missing_argument(param))),
         None => Ok((form, marks)),
@@ -78,17 +86,19 @@ fn read_argument(
         None => (positions.next(), token.mark),
     };
     let param = param.ok_or_else(|| unknown_option(verb, token))?;
+    Ok((param, read_value(param, &token.value, mark)?, mark))
+}
 
-    let value = param
+fn read_value(param: &Param, text: &str, mark: Mark) -> Result<Value, ScriptError> {
+    param
         .kind
-        .read(&token.value)
-        .map_err(|expected| mark.error(&token.value, expected))?;
-    Ok((param, value, mark))
+        .read(text)
+        .map_err(|expected| mark.error(text, expected))
 }
 
 fn missing_argument(param: &Param) -> Expected {
     match param.syntax {
-        Syntax::RequiredNamed => Expected::Argument(param.name),
+        Syntax::RequiredNamed | Syntax::Keyword => Expected::Argument(param.name),
         _ => param.kind.expected(),
     }
 }

@@ -4,13 +4,14 @@ use crate::kafka::map::Map;
 
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 use crate::kafka::message::Node;
-use crate::kafka::settings::Settings;
+use crate::kafka::settings::{ProducerMetadata, Settings};
 
 use super::convert::{form_of, form_of_replica, form_of_start};
 use super::error::{Counted, Expected, shorten};
 use super::form::{Form, MAX_RANGES, OFFSET_MAX, PairList, Value, valid_name};
 use super::names::MAX_REPLICAS;
 use super::time;
+use super::traffic::Traffic;
 use super::value::{Action, ElectionKind, Produce, Scenario, Start, StartReplica, When};
 use super::verbs::{self, BROKER_LINE, MAX_RECORDS, START, Verb};
 
@@ -79,6 +80,7 @@ pub fn check(scenario: &Scenario) -> Vec<Fault> {
     checker.replicas = scenario.all_replicas();
     checker.check_times(scenario);
     checker.check_calls(scenario);
+    checker.check_traffic(scenario);
     for (index, step) in scenario.steps.iter().enumerate() {
         checker.check_step(index, &step.action);
     }
@@ -257,13 +259,15 @@ impl Checker<'_> {
                 total = total.plus(time);
             }
 
+            // Traffic delays no step, but it lengthens the run.
+            let end = total.plus(step.action.traffic().map_or(Millis(0), Traffic::duration));
             // A single time beyond the limit was already reported above.
-            if total > time::LONGEST && time <= time::LONGEST {
+            if end > time::LONGEST && time <= time::LONGEST {
                 let expected = Expected::AtMost {
                     what: Counted::Duration,
                     max: time::LONGEST.0,
                 };
-                self.report(place, &time::print(total), expected);
+                self.report(place, &time::print(end), expected);
                 return;
             }
         }
@@ -280,6 +284,10 @@ impl Checker<'_> {
 
         for (index, step) in scenario.steps.iter().enumerate() {
             match &step.action {
+                // `check_traffic` applies the limit of traffic.
+                action if let Some(traffic) = action.traffic() => {
+                    longest = longest.saturating_add(traffic.sends());
+                }
                 Action::Produce(call) => {
                     self.check_call(index, call, &records_by_id);
                     sent = sent.saturating_add(call.records);
@@ -310,6 +318,40 @@ impl Checker<'_> {
                     self.report(place, &keep.to_string(), Expected::OffsetUpTo(longest));
                 }
                 _ => {}
+            }
+        }
+    }
+
+    /// Checks that each `traffic` step sends something, through a producer that has a queue, and
+    /// that their sends together are within the limit.
+    fn check_traffic(&mut self, scenario: &Scenario) {
+        let mut sends = 0;
+        for (index, step) in scenario.steps.iter().enumerate() {
+            let Some(traffic) = step.action.traffic() else {
+                continue;
+            };
+
+            if self.settings.producer_metadata == ProducerMetadata::Fresh {
+                let expected = Expected::OneOf(&["producer.metadata=cached"]);
+                self.report(
+                    Place::Step(index, "do"),
+                    "producer.metadata=fresh",
+                    expected,
+                );
+            }
+
+            let place = Place::Step(index, "for");
+            if traffic.duration() < traffic.interval() {
+                let expected = Expected::Time {
+                    min: traffic.interval(),
+                    max: time::LONGEST,
+                };
+                self.report(place, &time::print(traffic.duration()), expected);
+            }
+
+            sends += traffic.sends();
+            if sends > Traffic::MAX_SENDS {
+                return self.report(place, &sends.to_string(), Expected::TRAFFIC_LIMIT);
             }
         }
     }

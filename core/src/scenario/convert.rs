@@ -7,6 +7,7 @@ use crate::kafka::settings::{Acks, Isolation};
 
 use super::error::Expected;
 use super::form::{Form, Value};
+use super::traffic::Traffic;
 use super::value::{Action, ConfigChange, ElectionKind, Produce, Start, StartReplica};
 
 fn acks_word(acks: Acks) -> Value {
@@ -93,6 +94,12 @@ pub(crate) fn form_of(action: &Action) -> (&'static str, Form) {
     };
 
     match action {
+        _ if let Some(traffic) = action.traffic() => (
+            "traffic",
+            none()
+                .with("every", Value::Time(traffic.interval()))
+                .with("for", Value::Time(traffic.duration())),
+        ),
         Action::Produce(produce) => ("produce", produce_form(produce)),
         Action::Fetch {
             broker,
@@ -257,6 +264,10 @@ pub(crate) fn action_of(word: &str, form: &Form) -> Result<Action, Expected> {
     let (from, to) = (form.node("from"), form.node("to"));
     Ok(match word {
         "produce" => Action::Produce(produce(form)),
+        "traffic" => Action::from(Traffic::new(
+            form.time("every").unwrap_or_default(),
+            form.time("for").unwrap_or_default(),
+        )),
         "fetch" => Action::Fetch {
             broker,
             rounds: form.number_u32("rounds").unwrap_or(1),

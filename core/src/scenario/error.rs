@@ -8,6 +8,7 @@ use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 use crate::kafka::release::Release;
 
 use super::time;
+use super::traffic::Traffic;
 use super::unmodelled::{self, Unmodelled};
 
 /// The input that the parser expected at the position of an error.
@@ -124,6 +125,12 @@ pub enum Expected {
 }
 
 impl Expected {
+    /// At most [`Traffic::MAX_SENDS`] sends in all of a script's `traffic` steps.
+    pub const TRAFFIC_LIMIT: Expected = Expected::AtMost {
+        what: Counted::Records,
+        max: Traffic::MAX_SENDS,
+    };
+
     /// If a setting's name was expected, looks up `found` among the Kafka settings that are not
     /// modelled.
     pub fn unmodelled(&self, found: &str) -> Option<Unmodelled> {
@@ -298,6 +305,9 @@ impl fmt::Display for Expected {
             ),
             Expected::OffsetUpTo(max) => {
                 write!(f, "an offset up to {max}: no log of this script is longer")
+            }
+            &Expected::TRAFFIC_LIMIT => {
+                write!(f, "at most {} sends in all traffic steps", Traffic::MAX_SENDS)
             }
             Expected::AtMost { what, max } => match what {
                 Counted::Bytes => write!(f, "a text of at most {max} bytes"),

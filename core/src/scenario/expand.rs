@@ -18,7 +18,7 @@ use crate::kafka::broker::Process;
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
-use crate::sim::{self, Instant, State};
+use crate::sim::{self, State};
 
 /// Limits the cost of parsing: how often an [`Expander`] may simulate the script to learn the
 /// voters' state. Past the limit, the expander assumes that no failover is cancelled, and that
@@ -435,13 +435,12 @@ impl Expander {
             return None;
         }
 
-        let run = sim::run(&probe);
-        let Some(at) = run.steps.last().and_then(|step| step.began) else {
+        let state = sim::state_at_last_step(probe);
+        if state.is_none() {
             // The run ended before this step, so it would not reach a later one either.
             self.simulation_count = MAX_SIMULATIONS;
-            return None;
-        };
-        Some(run.at(Instant::end_of(at)))
+        }
+        state
     }
 
     /// With KRaft, simulates the script up to `when` to learn which `unconfirmed` voters are

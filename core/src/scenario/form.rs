@@ -80,6 +80,18 @@ pub(crate) enum Syntax {
     RequiredNamed,
     /// Written as `name=value`, and optional.
     OptionalNamed,
+    /// Written as `name value`, and required.
+    Keyword,
+}
+
+impl Syntax {
+    pub(crate) fn is_required(self) -> bool {
+        !matches!(self, Syntax::Optional | Syntax::OptionalNamed)
+    }
+
+    pub(crate) fn is_positional(self) -> bool {
+        matches!(self, Syntax::Required | Syntax::Optional)
+    }
 }
 
 /// A parameter of a script action, such as the broker in `kill 1`.

@@ -4,7 +4,7 @@
 //! Every character keeps its original column, so errors point at what the user wrote.
 
 use super::error::{Expected, ScriptError};
-use super::form::{Kind, Syntax};
+use super::form::Kind;
 use super::placement::ZONE_PREFIX;
 use super::verbs::{self, Verb};
 use super::{lists, names, normalize, time};
@@ -331,9 +331,7 @@ fn normalize_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> 
 
 fn normalize_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
     let params = verb.map_or(&[][..], |verb| verb.params);
-    let positional = params
-        .iter()
-        .find(|param| matches!(param.syntax, Syntax::Required | Syntax::Optional));
+    let positional = params.iter().find(|param| param.syntax.is_positional());
 
     let mut normalized = Vec::new();
     for word in words {

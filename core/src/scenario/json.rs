@@ -17,7 +17,7 @@
 use super::check::{MAX_STEPS, Place, check};
 use super::convert::{action_of, form_of, form_of_replica, form_of_start, replica_of, start_of};
 use super::error::{Counted, Expected, ScriptError};
-use super::form::{Form, Kind, Syntax, Value};
+use super::form::{Form, Kind, Value};
 use super::json_item::{Item, JsonError, Read, Segment, as_text, document};
 use super::parser::{MAX_BYTES, MAX_ERRORS, with_records};
 use super::value::{Scenario, Start, Step, When};
@@ -159,7 +159,7 @@ fn arguments(verb: &'static Verb, item: &Item<'_>, others: &[&'static str]) -> R
                 form = form.with_flag(param.name, item.boolean()?);
             }
             Some(item) => form = form.with(param.name, item.value(param.kind)?),
-            None if matches!(param.syntax, Syntax::Required | Syntax::RequiredNamed) => {
+            None if param.syntax.is_required() => {
                 // The field is absent, so this returns the error for a missing argument.
                 item.required_field(param.name)?;
             }

@@ -4,7 +4,7 @@ use super::form::Kind;
 use super::informal::{self, Word};
 use super::value::Scenario;
 use super::{shorthand, verbs};
-use crate::sim::{self, Instant};
+use crate::sim;
 
 /// How often a script may write `leader` in place of a broker id. Each use runs a simulation to
 /// find the leader. Uses beyond this limit are reported as invalid broker ids.
@@ -50,7 +50,6 @@ pub(super) fn resolve(words: &[Word], scenario: &Scenario) -> Option<String> {
         return None;
     }
 
-    let run = sim::run(scenario);
-    let state = run.at(Instant::end_of(run.steps.last()?.began?));
+    let state = sim::state_at_last_step(scenario.clone())?;
     Some(state.cluster().controller.partition.leader?.to_string())
 }

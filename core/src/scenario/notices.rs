@@ -177,7 +177,8 @@ fn missing_for_settings(
         || scenario
             .steps
             .iter()
-            .any(|step| matches!(&step.action, Action::Produce(call) if call.producer.is_some()));
+            .filter_map(|step| step.action.plain_send())
+            .any(|call| call.producer.is_some());
 
     let of_settings = [
         (

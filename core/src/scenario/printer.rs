@@ -16,6 +16,7 @@ fn print_form(out: &mut String, verb: &Verb, form: &Form) {
         match param.map(|p| (p.kind, p.syntax)) {
             Some((Kind::Flag, _)) => out.push_str(name),
             Some((_, Syntax::Required | Syntax::Optional)) => out.push_str(&value.print()),
+            Some((_, Syntax::Keyword)) => out.extend([*name, " ", &value.print()]),
             _ => {
                 out.push_str(name);
                 out.push('=');

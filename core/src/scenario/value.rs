@@ -169,7 +169,8 @@ pub struct Produce {
 /// An action in a script: a client call, a fault, an admin request or a wait.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// A producer sends one batch.
+    /// A producer sends one batch. A `traffic` step is stored in this variant too: tell them apart
+    /// with [`Action::plain_send`] and [`Action::traffic`].
     Produce(Produce),
     /// Lets a paused follower fetch `rounds` times. If the follower is not paused, waits until it
     /// has fetched that often.

@@ -55,6 +55,14 @@ const fn required_named(name: &'static str, kind: Kind) -> Param {
     }
 }
 
+const fn keyword(name: &'static str, kind: Kind) -> Param {
+    Param {
+        name,
+        kind,
+        syntax: Syntax::Keyword,
+    }
+}
+
 const BROKER: Param = required("broker", Kind::Broker);
 const FROM: Param = required("from", Kind::Node);
 const TO: Param = required("to", Kind::Node);
@@ -71,6 +79,7 @@ pub(crate) static VERBS: &[Verb] = verbs! {
         named("timeout", Kind::Time(0)), named("id", Kind::Name), named("producer", Kind::Name),
         named("seq", Kind::Number(0, INT_MAX)), named("retry-of", Kind::Name), named("lose", LOSE),
         named("transactional", Kind::Flag);
+    "traffic": keyword("every", Kind::Time(1)), keyword("for", Kind::Time(1));
     "fetch": BROKER, named("rounds", ROUNDS), named("lose", Kind::Word(&["response"]));
     "pause-fetch": BROKER;
     "resume-fetch": BROKER;

@@ -179,6 +179,15 @@ impl Wait {
         }
     }
 
+    /// The part of the wait from `start` on.
+    pub(super) fn part_from(&self, start: Millis) -> Wait {
+        let mut part = Wait::starting(start);
+        for hold in &self.holds {
+            part.extend(hold.end.unwrap_or(FOREVER), &hold.by);
+        }
+        part
+    }
+
     /// The wait's current end time, or [`FOREVER`] if it never ends.
     pub(super) fn reached(&self) -> Millis {
         self.end.unwrap_or(FOREVER)

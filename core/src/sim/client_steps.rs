@@ -87,7 +87,7 @@ impl Simulation {
     }
 
     /// Describes a call with new records, and returns it with its index in `Producer::identities`.
-    fn new_call(&mut self, produce: &Produce) -> (CallSpec, Option<usize>) {
+    pub(super) fn new_call(&mut self, produce: &Produce) -> (CallSpec, Option<usize>) {
         let settings = &self.cluster.settings;
         let acks = produce.acks.unwrap_or(settings.acks);
         let timeout = produce.timeout.unwrap_or(settings.request_timeout);

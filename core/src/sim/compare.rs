@@ -16,7 +16,7 @@ use crate::kafka::map::Map;
 pub enum Subject {
     /// The result of one produce attempt.
     Answer {
-        /// The produce call that made the attempt.
+        /// The produce call that made the attempt in run A. [`send_in_b`] finds that of run B.
         send: SendId,
         /// The attempt, counted from 1.
         attempt: u32,
@@ -139,7 +139,7 @@ pub fn compare(a: (&Run, &Verdict), b: (&Run, &Verdict)) -> Comparison {
     let mut differences = Vec::new();
     compare_unique(
         &produce_results(run_a),
-        &produce_results(run_b),
+        &produce_results_of_b(run_a, run_b),
         &mut differences,
     );
     compare_unique(
@@ -253,6 +253,50 @@ fn produce_results(run: &Run) -> Moments {
     moments
 }
 
+/// The results of run B's attempts, under the ids that their sends have in run A.
+fn produce_results_of_b(a: &Run, b: &Run) -> Moments {
+    let own = produce_results(b);
+    let calls = &b.last().cluster().producer.calls;
+
+    let mut moments = Moments::new();
+    for (in_b, in_a) in matching_sends(a, b).into_iter().zip(0..) {
+        for attempt in 0..=calls[in_b.0 as usize].attempt {
+            let subject = |send| Subject::Answer { send, attempt };
+            if let Some(moment) = own.get(&subject(in_b)) {
+                moments.insert(subject(SendId(in_a)), moment.clone());
+            }
+        }
+    }
+    moments
+}
+
+/// Returns the produce call of run B that has the first record of run A's call `send`. The ids
+/// differ only if the runs batch their traffic differently.
+pub fn send_in_b(a: &Run, b: &Run, send: SendId) -> Option<SendId> {
+    matching_sends(a, b).get(send.0 as usize).copied()
+}
+
+/// The [`send_in_b`] of each call of run A, followed by the calls that only run B made.
+fn matching_sends(a: &Run, b: &Run) -> Vec<SendId> {
+    let called = |event: &Event| match event.kind {
+        EventKind::ProduceCalled { send, .. } => Some(send),
+        _ => None,
+    };
+
+    let mut sends_of_a = a.events.iter().filter_map(called);
+    let mut matching = Vec::new();
+    for in_b in b.events.iter().filter_map(called) {
+        let starts_batch = match sends_of_a.next() {
+            Some(in_a) => in_a.0 as usize == matching.len(),
+            None => matching.last() != Some(&in_b),
+        };
+        if starts_batch {
+            matching.push(in_b);
+        }
+    }
+    matching
+}
+
 fn record_outcomes(verdict: &Verdict) -> Moments {
     let mut moments = Moments::new();
     let mut add = |subject, since: Option<Since>| {
@@ -348,7 +392,10 @@ fn moment(event: &Event, value: Told) -> Moment {
 /// an offset.
 type Identity = (&'static str, u64, u64);
 
-fn identity(kind: &EventKind) -> Option<Identity> {
+/// `sends` has the number of sends before each batch. That identifies a batch, whereas its id
+/// depends on how earlier traffic was batched.
+fn identity(kind: &EventKind, sends: &Map<SendId, u64>) -> Option<Identity> {
+    let batch = |send: &SendId| sends.get(send).copied().unwrap_or_default();
     let of = |broker: &BrokerId| u64::from(broker.0);
     Some(match kind {
         EventKind::Step { step } => ("step", u64::from(*step), 0),
@@ -357,17 +404,15 @@ fn identity(kind: &EventKind) -> Option<Identity> {
         EventKind::BrokerFenced { broker, .. } => ("fenced", of(broker), 0),
         EventKind::BrokerUnfenced { broker } => ("unfenced", of(broker), 0),
         EventKind::BrokerRegistered { broker, .. } => ("registered", of(broker), 0),
-        EventKind::ProduceCalled { send, .. } => ("called", u64::from(send.0), 0),
-        EventKind::ProduceSent { send, attempt, .. } => {
-            ("sent", u64::from(send.0), u64::from(*attempt))
-        }
+        EventKind::ProduceCalled { .. } => ("called", 0, 0),
+        EventKind::ProduceSent { send, attempt, .. } => ("sent", batch(send), u64::from(*attempt)),
         EventKind::ProduceAnswered { send, attempt, .. } => {
-            ("answered", u64::from(send.0), u64::from(*attempt))
+            ("answered", batch(send), u64::from(*attempt))
         }
         EventKind::Appended { broker, batch, .. } => ("appended", of(broker), batch.base.0),
         EventKind::Truncated { broker, to, .. } => ("truncated", of(broker), to.0),
         EventKind::HwChanged { broker, to, .. } => ("hw", of(broker), to.0),
-        EventKind::AppendRefused { send, .. } => ("refused", u64::from(send.0), 0),
+        EventKind::AppendRefused { send, .. } => ("refused", batch(send), 0),
         EventKind::BecameLeader { broker, epoch, .. } => ("leader", of(broker), u64::from(epoch.0)),
         EventKind::BecameFollower { broker, epoch, .. } => {
             ("follower", of(broker), u64::from(epoch.0))
@@ -386,8 +431,14 @@ pub fn pairs(a: &Run, b: &Run) -> Vec<(EventId, EventId)> {
     let keyed = |run: &Run| {
         let mut seen: Map<Identity, u32> = Map::new();
         let mut keys = Map::new();
+        let mut sends = Map::new();
+        let mut sent = 0;
         for event in run.events.iter().filter(|e| !e.idle) {
-            if let Some(identity) = identity(&event.kind) {
+            if let EventKind::ProduceCalled { send, .. } = event.kind {
+                sends.entry(send).or_insert(sent);
+                sent += 1;
+            }
+            if let Some(identity) = identity(&event.kind, &sends) {
                 let ordinal = seen.entry(identity).or_default();
                 keys.insert((identity, *ordinal), event.id);
                 *ordinal += 1;

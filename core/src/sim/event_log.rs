@@ -77,6 +77,8 @@ pub struct Recorder {
     trigger: Option<EventId>,
     /// The time of the last event other than idle polling and heartbeats.
     pub last_significant: Millis,
+    /// The time of the last `PartitionChanged` event.
+    pub(super) last_partition_change: Millis,
     /// Reusable buffers for the messages and timers that the cluster produces.
     lists: Lists,
 }
@@ -95,6 +97,7 @@ impl Recorder {
             now: self.now,
             sequence: self.sequence,
             last_significant: self.last_significant,
+            last_partition_change: self.last_partition_change,
             ..Recorder::default()
         }
     }
@@ -160,6 +163,9 @@ impl Recorder {
     /// Records an event.
     pub fn event(&mut self, make: impl FnOnce() -> (EventKind, Cause)) -> EventId {
         let (kind, cause) = make();
+        if matches!(kind, EventKind::PartitionChanged { .. }) {
+            self.last_partition_change = self.now;
+        }
         let idle = self.is_idle(&kind);
         self.push(kind, cause, idle)
     }

@@ -163,10 +163,11 @@ impl<'a> Judge<'a> {
     fn called(&mut self, send: SendId, first: u64, count: u64, acks: Acks, since: Since) {
         let batch = SentBatch {
             first_record: first,
-            count,
+            count: 0,
             acks,
         };
-        self.sends.insert(send, batch);
+        // A send of traffic can join an earlier batch.
+        self.sends.entry(send).or_insert(batch).count += count;
 
         for number in first..first.saturating_add(count) {
             if self.record(number).is_some() {
@@ -259,8 +260,14 @@ impl<'a> Judge<'a> {
 
         // One truncation does not lose a record while another replica, which may be elected, still
         // has it.
+        let logs = self.logs.values();
+        let copies: Vec<_> = logs
+            .map(|log| count_copies(&self.records, log, Offset(0)))
+            .collect();
         for number in gone {
-            if self.logs.values().all(|log| copies_of(log, number) == 0) {
+            if let Ok(index) = self.records.binary_search_by_key(&number, |r| r.record)
+                && copies.iter().all(|counts| counts[index] == 0)
+            {
                 self.missing_since.entry(number).or_insert(since);
             }
         }
@@ -518,16 +525,6 @@ fn count_copies(records: &[RecordVerdict], log: &[Batch], start: Offset) -> Vec<
         }
     }
     counts
-}
-
-/// The number of copies of a record in a log.
-fn copies_of(log: &[Batch], number: u64) -> usize {
-    log.iter()
-        .filter(|batch| match batch.payload {
-            Payload::Records { first } => number >= first && number - first < batch.count,
-            _ => false,
-        })
-        .count()
 }
 
 /// The replicas that may still be elected when there is no leader.

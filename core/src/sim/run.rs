@@ -11,7 +11,8 @@ use crate::kafka::cluster::Cluster;
 use crate::kafka::event::Event;
 use crate::kafka::ids::{EventId, Millis};
 use crate::kafka::settings::Acks;
-use crate::scenario::value::{Scenario, StepOutcome};
+use crate::scenario::Traffic;
+use crate::scenario::value::{Scenario, Step, StepOutcome, When};
 use std::sync::OnceLock;
 
 /// The minimum number of events between saved copies of the simulation state. [`Run::at`] replays
@@ -126,6 +127,33 @@ pub fn run_watched(
     record(scenario, Recorder::default(), most_events, watch)
 }
 
+/// Returns the state at the end of the millisecond in which the last step begins, or `None` if the
+/// run ends earlier.
+pub(crate) fn state_at_last_step(mut scenario: Scenario) -> Option<State> {
+    let last = scenario.steps.len().checked_sub(1)?;
+    if scenario.has_traffic() {
+        // Traffic without sends replaces the running one, whose rest need not be simulated.
+        scenario.steps.push(Step {
+            when: When::After(Millis(1)),
+            action: Traffic::new(Millis(1), Millis(0)).into(),
+        });
+    }
+
+    let run = run(&scenario);
+    Some(run.at(Instant::end_of(run.steps[last].began?)))
+}
+
+/// The number of events from one checkpoint to the next. A checkpoint copies every pending input,
+/// and every batch in the producer and the logs. Spacing checkpoints by that size keeps their total
+/// linear in the length of the run.
+fn checkpoint_spacing(simulation: &Simulation) -> u32 {
+    let batches = simulation.cluster.producer.calls.len();
+    let size = simulation.stalls.deferred.len().max(2 * batches);
+    CHECKPOINT_EVENTS
+        .max(simulation.agenda.len())
+        .max(u32::try_from(size).unwrap_or(u32::MAX))
+}
+
 /// Simulates a scenario to its end, saving checkpoints and the history of its [`Conditions`].
 fn record(
     scenario: &Scenario,
@@ -177,14 +205,10 @@ fn record(
             break simulation.now;
         }
 
-        // A checkpoint copies every pending message and timer, so space checkpoints further apart
-        // when there are many.
-        let deferred = u32::try_from(simulation.stalls.deferred.len()).unwrap_or(u32::MAX);
-        let spacing = CHECKPOINT_EVENTS.max(simulation.agenda.len()).max(deferred);
         // `Run::at` finds checkpoints by event count, so save one only right after an input that
         // produced events.
         if recorder.event_count() > events_before
-            && recorder.event_count() - events_at_checkpoint >= spacing
+            && recorder.event_count() - events_at_checkpoint >= checkpoint_spacing(&simulation)
         {
             events_at_checkpoint = recorder.event_count();
             checkpoints.extend(Checkpoint::of(&simulation, &recorder));

@@ -37,6 +37,9 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
     if progress.next < simulation.scenario.steps.len() || progress.active.is_some() {
         return RunStatus::Until(Millis(u64::MAX));
     }
+    if let Some(at) = simulation.next_traffic_at() {
+        return RunStatus::Until(at);
+    }
     if let Some(failover) = simulation.failover {
         return RunStatus::Until(failover.ends);
     }

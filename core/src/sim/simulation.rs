@@ -9,6 +9,7 @@ use super::isr_order::IsrOrder;
 use super::network::{Fate, Network, Waiting, is_request};
 use super::progress::Progress;
 use super::start::{controller_start, establish_leader, load};
+use super::traffic::RunningTraffic;
 use super::transaction_state::Transactions;
 use crate::kafka::broker::{Broker, Process};
 use crate::kafka::cause::{Cause, Rule};
@@ -39,6 +40,8 @@ pub struct Simulation {
     pub agenda: Agenda,
     /// How far the script has run.
     pub progress: Progress,
+    /// The latest `traffic` step, even if it has ended.
+    pub(super) traffic: Option<RunningTraffic>,
     /// The current simulated time.
     pub now: Millis,
     /// The earliest time at which brokers can reconnect to a restarted controller.
@@ -159,6 +162,7 @@ impl Simulation {
             cluster,
             agenda: Agenda::default(),
             progress,
+            traffic: None,
             now: Millis(0),
             controller_found_at: Millis(0),
             failover: None,
@@ -235,12 +239,22 @@ impl Simulation {
         });
     }
 
-    /// Processes the next script step or scheduled input; a step wins a tie. Returns false if
-    /// nothing is due at or before `until`.
+    /// Processes the next script step, scheduled input or send of traffic, in that order if they
+    /// tie. Returns false if nothing is due at or before `until`.
     pub fn advance(&mut self, until: Millis, recorder: &mut Recorder) -> bool {
         self.finish_active(recorder);
         let due = self.agenda.next_at();
-        let step = self.next_step_at(recorder.last_significant);
+        let step = self.next_step_at(recorder);
+
+        if let Some(at) = self.next_traffic_at()
+            && at <= until
+            && step.is_none_or(|step| at < step)
+            && due.is_none_or(|due| at < due)
+        {
+            self.send_traffic(recorder);
+            self.resume_clients(recorder);
+            return true;
+        }
 
         match (step, due) {
             (Some(at), due) if at <= until && due.is_none_or(|due| at <= due) => {

@@ -38,7 +38,7 @@ fn time_limit(action: &Action) -> Millis {
 impl Simulation {
     /// Returns when the script's next step is due, or `None` if there is none or it must wait for
     /// the step in progress.
-    pub(super) fn next_step_at(&self, last_significant: Millis) -> Option<Millis> {
+    pub(super) fn next_step_at(&self, recorder: &Recorder) -> Option<Millis> {
         let step = self.scenario.steps.get(self.progress.next)?;
         match step.when {
             When::At(at) => Some(at.max(self.now)),
@@ -46,7 +46,13 @@ impl Simulation {
             When::After(wait) => Some(self.progress.done_at.plus(wait).max(self.now)),
             When::Settled if self.progress.next == 0 => Some(self.now),
             When::Settled => {
-                let quiet_since = self.progress.done_at.max(last_significant);
+                // A cluster under traffic is never quiet, so only the partition has to settle.
+                let last_change = if self.next_traffic_at().is_some() {
+                    recorder.last_partition_change
+                } else {
+                    recorder.last_significant
+                };
+                let quiet_since = self.progress.done_at.max(last_change);
                 let settled = quiet_since.plus(self.cluster.settings.settle);
                 // Limit the wait, because the cluster may never settle. The extra millisecond lets
                 // events at the limit happen before the step: a send with the default
@@ -71,7 +77,10 @@ impl Simulation {
         // deadline.
         let next_at = self.agenda.next_at().unwrap_or(Millis(u64::MAX));
         let done = self.is_done(&action);
-        let timed_out = next_at > active.deadline;
+        let timed_out = next_at > active.deadline
+            && self
+                .next_traffic_at()
+                .is_none_or(|at| at >= active.deadline);
         if !done && !timed_out {
             return;
         }
@@ -199,6 +208,10 @@ impl Simulation {
             return StepOutcome::Impossible(reason);
         }
         match action {
+            _ if let Some(traffic) = action.traffic() => {
+                self.start_traffic(traffic, event);
+                StepOutcome::Done
+            }
             Action::Produce(produce) => self.perform_produce(produce, event, recorder),
             Action::Fetch {
                 broker,

@@ -5,10 +5,11 @@ use highwater_core::kafka::ids::{
 };
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::Recovery;
-use highwater_core::kafka::settings::{Acks, Isolation, Settings};
+use highwater_core::kafka::settings::{Acks, Isolation, ProducerMetadata, Settings};
 use highwater_core::scenario::error::Expected;
 use highwater_core::scenario::{
-    Action, ConfigChange, ElectionKind, Produce, Scenario, Start, StartReplica, Step, When, names,
+    Action, ConfigChange, ElectionKind, Produce, Scenario, Start, StartReplica, Step, Traffic,
+    When, names,
 };
 
 /// A stream of mostly small numbers. It yields 0 once it is exhausted.
@@ -315,6 +316,11 @@ impl Choices<'_> {
         let broker = self.broker();
         let (from, to) = self.link();
         match self.below(46) {
+            2 if self.settings.producer_metadata == ProducerMetadata::Cached => {
+                let interval = 1 + self.below(2_000);
+                let duration = interval + self.below(5 * interval);
+                Traffic::new(Millis(interval), Millis(duration)).into()
+            }
             0..=2 => Action::Produce(self.produce()),
             3 => Action::Fetch {
                 broker,

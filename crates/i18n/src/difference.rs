@@ -3,7 +3,7 @@
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::SendId;
 use highwater_core::sim::Run;
-use highwater_core::sim::compare::{Difference, Moment, Subject, Told};
+use highwater_core::sim::compare::{Difference, Moment, Subject, Told, send_in_b};
 
 use super::Text;
 use super::arg::{Arg, millis, set};
@@ -13,17 +13,25 @@ use crate::say;
 /// Describes a difference between runs A and B in one sentence.
 pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String {
     let [run_a, run_b] = runs;
-    let subject = subject_name(text, difference.subject, run_a);
-    let a = describe_side(text, difference, difference.a.as_ref(), run_a);
-    let b = describe_side(text, difference, difference.b.as_ref(), run_b);
+    let subject = subject_name(text, difference.subject, runs);
+    let (a, b) = match difference.subject {
+        Subject::Answer { send, attempt } => (
+            attempt_result(text, run_a, Some(send), attempt),
+            attempt_result(text, run_b, send_in_b(run_a, run_b, send), attempt),
+        ),
+        _ => (
+            describe_side(text, difference, difference.a.as_ref(), run_a),
+            describe_side(text, difference, difference.b.as_ref(), run_b),
+        ),
+    };
     say!(text, DifferenceOf, subject, a, b)
 }
 
-fn subject_name(text: &Text, subject: Subject, run: &Run) -> String {
+fn subject_name(text: &Text, subject: Subject, runs: [&Run; 2]) -> String {
     let one = |first| Arg::Records { first, count: 1 };
     match subject {
         Subject::Answer { send, .. } => {
-            say!(text, DifferenceAnswer, records = sent_records(run, send))
+            say!(text, DifferenceAnswer, records = common_records(runs, send))
         }
         Subject::Leader => say!(text, DifferenceLeader),
         Subject::Isr => "ISR".to_owned(),
@@ -40,6 +48,25 @@ fn subject_name(text: &Text, subject: Subject, run: &Run) -> String {
     }
 }
 
+/// The records of run A's batch `send` that run B also has in one batch.
+fn common_records([a, b]: [&Run; 2], send: SendId) -> Arg<'static> {
+    let in_b = send_in_b(a, b, send).map(|send| sent_records(b, send));
+    match (sent_records(a, send), in_b) {
+        (
+            Arg::Records { first, count },
+            Some(Arg::Records {
+                first: start,
+                count: length,
+            }),
+        ) if (start..start + length).contains(&first) => Arg::Records {
+            first,
+            count: count.min(start + length - first),
+        },
+        (Arg::Unnamed(_), Some(only_in_b)) => only_in_b,
+        (in_a, _) => in_a,
+    }
+}
+
 /// Describes one run's side of a difference. It has no `moment` if the change did not happen in it.
 fn describe_side(
     text: &Text,
@@ -48,7 +75,6 @@ fn describe_side(
     run: &Run,
 ) -> String {
     match (difference.subject, moment) {
-        (Subject::Answer { send, attempt }, _) => attempt_result(text, run, send, attempt),
         (Subject::Reordered(_) | Subject::Skipped(_) | Subject::LostInitial, Some(_)) => {
             say!(text, CellYes)
         }
@@ -70,14 +96,14 @@ fn describe_side(
 }
 
 /// The result of attempt `up_to` of a send, or of its last attempt if this run needed fewer.
-fn attempt_result(text: &Text, run: &Run, of: SendId, up_to: u32) -> String {
+fn attempt_result(text: &Text, run: &Run, of: Option<SendId>, up_to: u32) -> String {
     let last = run.events.iter().rev().find_map(|event| match event.kind {
         EventKind::ProduceAnswered {
             send,
             attempt,
             outcome,
             ..
-        } if send == of && attempt <= up_to => Some((event.at, attempt, outcome)),
+        } if Some(send) == of && attempt <= up_to => Some((event.at, attempt, outcome)),
         _ => None,
     });
 

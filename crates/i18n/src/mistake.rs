@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::release::Release;
-use highwater_core::scenario::{Counted, Expected, ScriptError};
+use highwater_core::scenario::{Counted, Expected, ScriptError, Traffic};
 
 use super::Text;
 use super::arg::either;
@@ -65,6 +65,7 @@ pub fn expected(text: &Text, expected: &Expected) -> String {
         Expected::Utf8 => "UTF-8".to_owned(),
         Expected::Json(kind) => say!(text, ExpectJson, kind),
         Expected::JsonSyntax(words) => say!(text, ExpectJsonSyntax, words),
+        &Expected::TRAFFIC_LIMIT => say!(text, ExpectTrafficSends, n = Traffic::MAX_SENDS),
         Expected::AtMost { what, max } => match what {
             Counted::Bytes => say!(text, ExpectBytes, n = max),
             Counted::Steps => say!(text, ExpectSteps, n = max),
@@ -163,6 +164,7 @@ mod tests {
             at_most(Counted::Bytes),
             at_most(Counted::Steps),
             at_most(Counted::Records),
+            Expected::TRAFFIC_LIMIT,
             at_most(Counted::Duration),
             at_most(Counted::Characters),
             Expected::LeaderInIsr,

@@ -1,6 +1,7 @@
 //! Describes script steps and their outcomes.
 
 use highwater_core::kafka::error::KafkaError;
+use highwater_core::kafka::event::EventKind;
 use highwater_core::scenario::value::{Produce, StepOutcome};
 use highwater_core::scenario::{Action, ConfigChange, ElectionKind, Scenario, Step};
 use highwater_core::sim::Run;
@@ -11,13 +12,13 @@ use crate::say;
 
 /// A short label for each step of a scenario, such as `send m3` or `crash broker 1`.
 pub fn steps(text: &Text, scenario: &Scenario) -> Vec<String> {
-    let mut next_record = 1;
+    let mut next_record = Some(1);
     scenario
         .steps
         .iter()
         .map(|step| {
             let words = describe_step(text, &scenario.steps, step, next_record);
-            next_record = next_record.saturating_add(new_records(step));
+            next_record = next_record.and_then(|first| record_after_step(first, step));
             words
         })
         .collect()
@@ -29,12 +30,30 @@ pub fn step_of_run(text: &Text, run: &Run, index: u32) -> String {
     let Some(step) = steps.get(index as usize) else {
         return format!("#{index}");
     };
-    describe_step(text, steps, step, record_after(&steps[..index as usize]))
+    match step.action.plain_send() {
+        Some(call) if let Some(records) = sent_by_step(run, index) => {
+            describe_produce(text, call, Some(records))
+        }
+        _ => describe_step(text, steps, step, record_after(&steps[..index as usize])),
+    }
+}
+
+/// The first record and the number of records that a `produce` step sent, if it ran.
+fn sent_by_step(run: &Run, index: u32) -> Option<(u64, u64)> {
+    let began = run.steps.get(index as usize)?.event?;
+    match run.events.get(began.0 as usize + 1)?.kind {
+        EventKind::ProduceCalled {
+            first_record,
+            count,
+            ..
+        } => Some((first_record, count)),
+        _ => None,
+    }
 }
 
 /// Describes one of `steps`. A send begins at `next_record`, unless it resends the records of an
 /// earlier step.
-fn describe_step(text: &Text, steps: &[Step], step: &Step, next_record: u64) -> String {
+fn describe_step(text: &Text, steps: &[Step], step: &Step, next_record: Option<u64>) -> String {
     match &step.action {
         Action::Produce(
             call @ Produce {
@@ -42,7 +61,7 @@ fn describe_step(text: &Text, steps: &[Step], step: &Step, next_record: u64) -> 
                 ..
             },
         ) => describe_produce(text, call, batch_records(steps, name)),
-        action => describe_action(text, action, Some(next_record)),
+        action => describe_action(text, action, next_record),
     }
 }
 
@@ -55,7 +74,7 @@ fn batch_records<'a>(steps: &'a [Step], mut name: &'a str) -> Option<(u64, u64)>
         {
             match &call.retry_of {
                 Some(earlier) => name = earlier,
-                None => return Some((record_after(&steps[..index]), call.records)),
+                None => return Some((record_after(&steps[..index])?, call.records)),
             }
         }
     }
@@ -63,15 +82,19 @@ fn batch_records<'a>(steps: &'a [Step], mut name: &'a str) -> Option<(u64, u64)>
 }
 
 /// The number of the first record that is sent after `steps`.
-fn record_after(steps: &[Step]) -> u64 {
-    steps.iter().map(new_records).fold(1, u64::saturating_add)
+fn record_after(steps: &[Step]) -> Option<u64> {
+    steps.iter().try_fold(1, record_after_step)
 }
 
-/// The number of new records that a step sends. A resent batch adds none.
-fn new_records(step: &Step) -> u64 {
+/// The number of the next record after a step that begins at record `first`. Once traffic has
+/// started, only a run can tell.
+fn record_after_step(first: u64, step: &Step) -> Option<u64> {
     match &step.action {
-        Action::Produce(produce) if produce.retry_of.is_none() => produce.records,
-        _ => 0,
+        action if action.traffic().is_some() => None,
+        Action::Produce(call) if call.retry_of.is_none() => {
+            Some(first.saturating_add(call.records))
+        }
+        _ => Some(first),
     }
 }
 
@@ -79,6 +102,12 @@ fn new_records(step: &Step) -> u64 {
 /// counts them (`2 records`).
 pub fn describe_action(text: &Text, action: &Action, first_record: Option<u64>) -> String {
     match action {
+        _ if let Some(traffic) = action.traffic() => say!(
+            text,
+            StepTraffic,
+            delay = traffic.interval(),
+            wait = traffic.duration()
+        ),
         Action::Produce(call) => {
             describe_produce(text, call, first_record.map(|first| (first, call.records)))
         }

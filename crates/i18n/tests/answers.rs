@@ -563,7 +563,7 @@ fn a_wait_behind_earlier_batches_is_called_the_models() {
     assert_answer(
         &slow("60 after 50ms"),
         "",
-        "Writes: acks took up to … s in this model (a real producer batches queued sends)",
+        "Writes: acks took up to … s in this model (a real producer batches queued sends, as the “traffic” step does)",
     );
     // Batching shortens neither a wait for requests in flight nor an election.
     for script in [

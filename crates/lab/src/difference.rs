@@ -1,7 +1,7 @@
 //! Describes the first difference between runs A and B.
 
 use highwater_core::kafka::event::EventKind;
-use highwater_core::sim::compare::{Kind, Moment, Subject};
+use highwater_core::sim::compare::{Kind, Moment, Subject, send_in_b};
 use highwater_i18n::because::because;
 use highwater_i18n::difference::sentence;
 use highwater_i18n::impact::blocker;
@@ -39,7 +39,13 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> ComparisonSumma
     };
 
     let in_a = cause(text, a, first.subject, first.a.as_ref());
-    let in_b = cause(text, &b.result, first.subject, first.b.as_ref());
+    let subject_in_b = match first.subject {
+        Subject::Answer { send, attempt } => {
+            send_in_b(&a.run, &b.result.run, send).map(|send| Subject::Answer { send, attempt })
+        }
+        subject => Some(subject),
+    };
+    let in_b = subject_in_b.and_then(|subject| cause(text, &b.result, subject, first.b.as_ref()));
     let causes = if in_a == in_b {
         [in_a, None]
     } else {

@@ -194,8 +194,13 @@ impl RecordWait<'_> {
 
     /// Whether this wait for an ack would be shorter if the model batched sends. A real producer
     /// merges what it has queued, so a send waits only for the requests in flight and then for its
-    /// own.
+    /// own. The model does that only for a `traffic` step.
     pub fn is_due_to_no_batching(&self, facts: Facts<'_>) -> bool {
+        let write = facts.impact.record(self.record);
+        if write.is_some_and(|write| facts.calls()[write.send.0 as usize].is_traffic()) {
+            return false;
+        }
+
         let was_queued = self
             .wait
             .holds

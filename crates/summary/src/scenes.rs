@@ -22,11 +22,12 @@ use crate::{Prominence, Service, Summary};
 /// surrounding scenes.
 const MAX_SENDS_WITH_OWN_SCENES: usize = 20;
 
-/// Whether a run has so many sends that they join the current scene instead of opening their own.
+/// Whether a run has a `traffic` step or many sends. Its sends then join the current scene instead
+/// of opening their own.
 pub fn has_steady_traffic(run: &Run) -> bool {
     let steps = run.scenario.steps.iter();
     let sends = steps.filter(|step| matches!(step.action, Action::Produce(_)));
-    sends.count() > MAX_SENDS_WITH_OWN_SCENES
+    run.scenario.has_traffic() || sends.count() > MAX_SENDS_WITH_OWN_SCENES
 }
 
 /// A gap of at least this length counts as a long pause. Story and playback point it out, and a

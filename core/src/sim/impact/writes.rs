@@ -41,7 +41,7 @@ impl Delivery {
 }
 
 /// Consecutive records of one send that waited equally long for the same reasons. This is usually
-/// the whole batch.
+/// the whole batch of a `produce` step, or one record of a `traffic` step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Write {
@@ -179,6 +179,8 @@ fn sends(run: &Run) -> Vec<SendProgress> {
     let pending = |send: &&mut SendProgress| send.delivery == Delivery::Pending;
     for event in &run.events {
         match event.kind {
+            // A send that joins a batch shares its progress.
+            EventKind::ProduceCalled { send, .. } if (send.0 as usize) < sends.len() => {}
             EventKind::ProduceCalled { send, acks, .. } => sends.push(SendProgress {
                 acks,
                 identity: calls.get(send.0 as usize).and_then(|call| call.identity),
@@ -214,22 +216,23 @@ pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
     let elections: Vec<&Event> = run.events.iter().filter(is_election).collect();
 
     let mut writes: Vec<Write> = Vec::new();
+    let mut last_sent = None;
     for record in &verdict.records {
         let Some(send) = sends.get(record.send.0 as usize) else {
             continue;
         };
         let aborted_at = aborted_at(run, record);
         let hidden = hidden_wait(run, record, aborted_at, &elections);
+        let is_same_send = last_sent.replace(record.sent) == Some(record.sent);
         match writes.last_mut() {
-            Some(last) if last.send == record.send && last.hidden == hidden => {
-                last.records.end += 1
-            }
+            Some(last) if is_same_send && last.hidden == hidden => last.records.end += 1,
             _ => writes.push(Write {
                 records: record.record..record.record + 1,
                 send: record.send,
                 delivery: send.delivery,
                 attempts: send.attempts,
-                ack: (send.delivery != Delivery::Unconfirmed).then(|| send.wait.clone()),
+                ack: (send.delivery != Delivery::Unconfirmed)
+                    .then(|| send.wait.part_from(record.sent.at)),
                 hidden,
                 aborted: aborted_at.is_some(),
             }),

@@ -107,19 +107,17 @@ fn all_sends(events: &[Event]) -> Map<SendId, Sent> {
                 count,
                 ..
             } => {
-                let records = Records {
-                    first: Some(first_record),
-                    count,
-                };
-                sends.insert(
-                    send,
-                    Sent {
-                        records,
-                        state: SendState::Waiting,
-                        outcome: None,
-                        expired: false,
+                // A send of traffic can join an earlier batch.
+                let sent = sends.entry(send).or_insert(Sent {
+                    records: Records {
+                        first: Some(first_record),
+                        count: 0,
                     },
-                );
+                    state: SendState::Waiting,
+                    outcome: None,
+                    expired: false,
+                });
+                sent.records.count += count;
             }
             EventKind::ProduceAnswered { send, outcome, .. } => {
                 if let Some(sent) = sends.get_mut(&send) {

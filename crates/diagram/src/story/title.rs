@@ -63,7 +63,7 @@ fn steps_in_title(run: &Run, scene: &Scene, first: u32, until: Instant) -> Vec<u
         .find(is_written)
         .unwrap_or(first);
 
-    let is_send = |step: u32| matches!(action(step), Action::Produce(_));
+    let is_send = |step: u32| action(step).plain_send().is_some();
     let has_begun = |step: u32| {
         run.steps[step as usize]
             .event
@@ -90,9 +90,9 @@ fn title_of_sends(
     steps: &[u32],
     until: Instant,
 ) -> Option<String> {
-    let Action::Produce(call) = &run.scenario.steps[*steps.first()? as usize].action else {
-        return None;
-    };
+    let call = run.scenario.steps[*steps.first()? as usize]
+        .action
+        .plain_send()?;
     if steps.len() <= 2 && (call.to.is_some() || call.acks.is_some()) {
         return None;
     }

@@ -40,6 +40,10 @@ pub(super) fn add_record_visibility(
         else {
             continue;
         };
+        // The record may join its batch after the visible part of the run.
+        if record.record >= call.records.first + call.records.count {
+            continue;
+        }
         let records = RecordRange {
             first: record.record,
             count: group.len() as u64,
@@ -70,9 +74,9 @@ pub(super) fn add_record_visibility(
 
         timeline.sends.push(SendLatency {
             records,
-            at: call.at,
-            ack: call.ack,
-            readable: readable.map(|at| at.since(call.at)),
+            at: record.sent.at,
+            ack: call.ack.map(|at| at.since(record.sent.at)),
+            readable: readable.map(|at| at.since(record.sent.at)),
             ended_without_ack: call.ended_without_ack,
             discarded: write
                 .discarded_at()

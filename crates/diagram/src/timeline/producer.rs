@@ -9,11 +9,13 @@ use super::{Lane, Mark, MarkKind, NoLatency, RecordRange, Span, SpanKind, Timeli
 
 /// A produce call and its result so far.
 pub(super) struct ProduceCall {
-    pub at: Millis,
-    /// The time from the call to its ack, or why there is none.
+    /// The times of the first and the last send in the batch. They differ only under traffic.
+    first_sent: Millis,
+    last_sent: Millis,
+    /// When the ack arrived, or why there is none.
     pub ack: Result<Millis, NoLatency>,
     pub ended_without_ack: Option<Millis>,
-    records: RecordRange,
+    pub records: RecordRange,
     /// The index of the call's `Wait` interval in `Timeline::spans`.
     span: usize,
     /// The errors that were retried, each with its index in `Timeline::marks`.
@@ -24,19 +26,24 @@ pub(super) struct ProduceCall {
 /// by `SendId`.
 pub(super) fn add_sends(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ProduceCall> {
     let failures = SendFailure::of_sends(visible_run.events);
-    let mut calls = Vec::new();
+    let mut calls: Vec<ProduceCall> = Vec::new();
     for event in visible_run.events {
         let (send, outcome, retry) = match event.kind {
             EventKind::ProduceCalled {
+                send,
                 first_record: first,
                 count,
                 ..
             } => {
-                calls.push(ProduceCall::begin(
-                    timeline,
-                    event,
-                    RecordRange { first, count },
-                ));
+                let records = RecordRange { first, count };
+                let mark = Mark::from_event(Lane::Producer, event, MarkKind::Sent, Some(records));
+                timeline.marks.push(mark);
+                if let Some(joined) = calls.get_mut(send.0 as usize) {
+                    joined.records.count += count;
+                    joined.last_sent = event.at;
+                } else {
+                    calls.push(ProduceCall::begin(timeline, event.at, records));
+                }
                 continue;
             }
             EventKind::ProduceAnswered {
@@ -64,17 +71,15 @@ pub(super) fn add_sends(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -
 }
 
 impl ProduceCall {
-    fn begin(timeline: &mut Timeline, event: &Event, records: RecordRange) -> ProduceCall {
-        let lane = Lane::Producer;
-        let at = event.at;
+    fn begin(timeline: &mut Timeline, at: Millis, records: RecordRange) -> ProduceCall {
         let span = timeline.spans.len();
         timeline
-            .marks
-            .push(Mark::from_event(lane, event, MarkKind::Sent, Some(records)));
-        timeline.spans.push(Span::open(lane, at, SpanKind::Wait));
+            .spans
+            .push(Span::open(Lane::Producer, at, SpanKind::Wait));
 
         ProduceCall {
-            at,
+            first_sent: at,
+            last_sent: at,
             ack: Err(NoLatency::Pending),
             ended_without_ack: None,
             records,
@@ -105,9 +110,12 @@ impl ProduceCall {
         event: &Event,
         outcome: Option<Outcome>,
     ) {
-        let wait = event.at.since(self.at);
+        let waits = (
+            event.at.since(self.last_sent),
+            event.at.since(self.first_sent),
+        );
         let (ack, kind) = match outcome {
-            Some(Outcome::Ok(_)) => (Ok(wait), MarkKind::Acked((wait, wait))),
+            Some(Outcome::Ok(_)) => (Ok(event.at), MarkKind::Acked(waits)),
             _ => {
                 let why = match failure {
                     Some(SendFailure::NotDelivered) => NoLatency::NotDelivered,
@@ -115,7 +123,7 @@ impl ProduceCall {
                     Some(SendFailure::Unknown) => NoLatency::Unknown,
                     None => NoLatency::NotRequested,
                 };
-                (Err(why), MarkKind::NotAcked(why, outcome, (wait, wait)))
+                (Err(why), MarkKind::NotAcked(why, outcome, waits))
             }
         };
         self.ack = ack;

@@ -7,8 +7,8 @@ use highwater_core::kafka::event::{Event, EventKind, HwHold, LinkState, Outcome,
 use super::numbers::recorded_value;
 use super::{Narrator, payload_arg};
 use crate::describe::config_value;
-use crate::say;
 use crate::step::step_of_run;
+use crate::{Arg, say};
 
 /// Whether an [`EventKind::Appended`] is the leader's own append rather than a follower's copy.
 fn is_leader_append(event: &Event) -> bool {
@@ -201,13 +201,17 @@ impl Narrator<'_> {
     fn producer_caption(&self, kind: &EventKind) -> Option<String> {
         let text = self.text;
         Some(match kind {
-            EventKind::ProduceCalled { send, acks, .. } => {
-                say!(
-                    text,
-                    ProduceCalled,
-                    records = self.sent_records(*send),
-                    acks
-                )
+            EventKind::ProduceCalled {
+                first_record,
+                count,
+                acks,
+                ..
+            } => {
+                let records = Arg::Records {
+                    first: *first_record,
+                    count: *count,
+                };
+                say!(text, ProduceCalled, records, acks)
             }
             EventKind::ProduceSent { send, attempt, to } if *attempt > 1 => say!(
                 text,

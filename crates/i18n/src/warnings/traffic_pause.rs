@@ -1,4 +1,4 @@
-//! Warns about a script that pauses its own traffic.
+//! Warns about a script that pauses its own `produce` steps.
 //!
 //! `stop`, `start` and `restart` hold back the next step until they finish, so a restart under load
 //! can look harmless.
@@ -22,14 +22,14 @@ struct Pause<'a> {
 /// Describes the first statement that delays repeated sends by a second or more, and how to avoid
 /// that.
 pub fn traffic_pause(text: &Text, script: &Script, run: &Run) -> Option<String> {
+    // This script already sends in the background, which is what the warning would suggest.
+    if run.scenario.has_traffic() {
+        return None;
+    }
+
     let Pause { statement, length } = first_pause(script, run)?;
     let step = statement.action.to_string();
 
-    let remedy = match step.split(' ').next() {
-        Some("stop") => say!(text, TrafficPauseAvoidStop),
-        Some("start") => say!(text, TrafficPauseAvoidStart),
-        _ => say!(text, TrafficPauseAvoidRestart),
-    };
     let warning = say!(
         text,
         WarningTrafficPause,
@@ -37,7 +37,7 @@ pub fn traffic_pause(text: &Text, script: &Script, run: &Run) -> Option<String> 
         step,
         time = duration(length)
     );
-    Some(text.sentences([warning, remedy]))
+    Some(text.sentences([warning, say!(text, TrafficPauseAvoid)]))
 }
 
 fn first_pause<'a>(script: &'a Script, run: &Run) -> Option<Pause<'a>> {
@@ -70,7 +70,7 @@ fn first_pause<'a>(script: &'a Script, run: &Run) -> Option<Pause<'a>> {
 }
 
 fn is_send(step: &Step) -> bool {
-    matches!(step.action, Action::Produce(_))
+    step.action.plain_send().is_some()
 }
 
 /// Looks at the steps, because a link or an edit may have written out a `repeat`. A `then` send
@@ -112,28 +112,19 @@ mod tests {
 
     #[test]
     fn the_warning_names_the_line_the_pause_and_the_remedy() {
-        for (steps, start, remedy) in [
+        for (steps, start) in [
             (
                 "after 50ms stop 1",
                 "Line 2 (stop 1) delays the following sends by 3 s",
-                "“at”",
             ),
-            (
-                "after 0 kill 1\nafter 0 start 1",
-                "Line 3 (start 1)",
-                "“no-wait”",
-            ),
-            (
-                "then restart 1,2\nafter 0 check",
-                "Line 2 (restart 1,2)",
-                "split",
-            ),
-            ("after 50ms restart 1 no-wait", "Line 2", "split"),
-            ("after 50ms restart 1\nat 1150ms produce", "Line 2", "split"),
+            ("after 0 kill 1\nafter 0 start 1", "Line 3 (start 1)"),
+            ("then restart 1,2\nafter 0 check", "Line 2 (restart 1,2)"),
+            ("after 50ms restart 1 no-wait", "Line 2"),
+            ("after 50ms restart 1\nat 1150ms produce", "Line 2"),
         ] {
             let warning = warning(steps).expect(steps);
             assert!(
-                warning.starts_with(start) && warning.contains(remedy),
+                warning.starts_with(start) && warning.contains("traffic every"),
                 "{warning}"
             );
         }
@@ -147,6 +138,7 @@ mod tests {
             "after 50ms stop 1\nat 1150ms produce\nrepeat 40 after 100ms produce\nafter 0 start 1 no-wait",
             "after 50ms stop 1\nthen produce",
             "after 0 wait 5s",
+            "after 0 traffic every 100ms for 9s\nafter 50ms restart 1",
         ] {
             assert_eq!(warning(steps), None, "{steps}");
         }

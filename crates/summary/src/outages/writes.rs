@@ -55,7 +55,10 @@ fn send_period(facts: Facts<'_>, write: &Write) -> Period {
     if let Some(wait) = &write.ack {
         return wait.into();
     }
-    let start = facts.calls()[write.send.0 as usize].called_at;
+    // Records are numbered from 1, without gaps.
+    let start = facts.verdict.records[write.records.start as usize - 1]
+        .sent
+        .at;
     let end = Some(start.plus(Millis(1)));
     Period { start, end }
 }

@@ -82,6 +82,7 @@ fn is_lossy_or_repeated_send(action: &Action) -> bool {
 /// are queries, because a scene reports only one response.
 fn are_similar_steps(a: &Action, b: &Action) -> bool {
     match (a, b) {
+        _ if a.traffic().is_some() || b.traffic().is_some() => false,
         (Action::Produce(a), Action::Produce(b)) => a.acks == b.acks,
         (Action::Consume { .. } | Action::ListOffset { .. } | Action::EpochEnd { .. }, _) => false,
         _ => discriminant(a) == discriminant(b),
@@ -210,7 +211,7 @@ impl<'a> SceneBuilder<'a> {
             return;
         }
 
-        let is_send = matches!(action, Action::Produce(_));
+        let is_send = action.plain_send().is_some();
         let continues = self.continues_scene(step, event.at, zone.is_some());
         if !continues {
             if !is_send {
@@ -242,7 +243,7 @@ impl<'a> SceneBuilder<'a> {
         let scene = &self.scenes[self.scenes.len() - 1];
         let action = self.action(step);
         let statement = self.statement(step);
-        let is_send = matches!(action, Action::Produce(_));
+        let is_send = action.plain_send().is_some();
 
         match scene.opening {
             Opening::Start => false,
