@@ -14,8 +14,8 @@ use highwater_i18n::Text;
 use highwater_lab::session::{Session, library};
 use highwater_lab::toggle::Toggle;
 
-/// The front page's scenario, whose snapshot has every combination of the toggles.
-const FRONT_PAGE: &str = "four-toggles";
+/// The scenarios whose snapshots have every combination of the toggles.
+const FULLY_COMBINED: [&str; 2] = ["four-toggles", "four-toggles-traffic"];
 
 /// The toggles that differ from the scenario's own values, each as `name=value`.
 type Flips = Vec<String>;
@@ -43,7 +43,7 @@ fn describe_scenario(id: &str) -> String {
     let (story, own_answer) = story_and_answer(id, &[]);
     let verdict = session.result().headline(&Text::english());
 
-    let most_flips = if id == FRONT_PAGE {
+    let most_flips = if FULLY_COMBINED.contains(&id) {
         Toggle::ALL.len()
     } else {
         1

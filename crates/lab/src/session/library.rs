@@ -1,6 +1,7 @@
 //! The built-in scenarios from `scenarios/`.
 
-use highwater_core::scenario::{Script, names};
+use highwater_core::kafka::settings::ProducerMetadata;
+use highwater_core::scenario::{Script, names, parse};
 use highwater_i18n::Key;
 use highwater_summary::trial::SettingsChange;
 
@@ -54,7 +55,14 @@ impl LibraryEntry {
     /// Returns the script with the settings of `wanted`. Lines that mention a broker missing from
     /// them are removed.
     pub fn script(&self, wanted: &Script) -> String {
-        lines::without_invalid(rewrite::with_settings(self.text, wanted))
+        let text = rewrite::with_settings(self.text, wanted);
+        // Keep traffic that this producer cannot send, so that its error explains the conflict.
+        if wanted.settings().producer_metadata == ProducerMetadata::Fresh
+            && parse(self.text).is_ok_and(|own| own.has_traffic())
+        {
+            return text;
+        }
+        lines::without_invalid(text)
     }
 }
 
@@ -138,6 +146,11 @@ static ENTRIES: &[LibraryEntry] = &[
         "rolling-restart-traffic",
         ScenarioRollingTraffic,
         ScenarioRollingTrafficAbout
+    ),
+    entry!(
+        "four-toggles-traffic",
+        ScenarioTogglesTraffic,
+        ScenarioTogglesTrafficAbout
     ),
     entry!("leo-6-4-5", ScenarioLeo, ScenarioLeoAbout),
     entry!("hw-6-4-5", Scenario645, Scenario645About),
