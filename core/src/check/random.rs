@@ -9,8 +9,8 @@ mod start;
 mod step;
 
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
-use crate::kafka::settings::Settings;
-use crate::scenario::{Action, Scenario, Step, When};
+use crate::kafka::settings::{ProducerMetadata, Settings};
+use crate::scenario::{Action, Scenario, Step, Traffic, When};
 
 /// The SplitMix64 pseudorandom generator (Steele, Lea and Flood, 2014).
 #[derive(Clone, Debug)]
@@ -178,4 +178,23 @@ pub fn scenario(seed: u64) -> Scenario {
         start,
         steps,
     }
+}
+
+/// Adds one or two `traffic` steps to the [`scenario`] for `seed`. The result is always valid.
+pub fn scenario_with_traffic(seed: u64) -> Scenario {
+    let mut scenario = scenario(seed);
+    scenario.settings.producer_metadata = ProducerMetadata::Cached;
+
+    let mut random = Random::new(!seed);
+    for _ in 0..=random.below(2) {
+        let interval = random.one_of(&[1, 20, 250, 500, 2_000]);
+        let duration = interval + random.below(40 * interval);
+        let place = random.below(scenario.steps.len() as u64 / 2) as usize;
+        let step = Step {
+            when: When::After(Millis(0)),
+            action: Traffic::new(Millis(interval), Millis(duration)).into(),
+        };
+        scenario.steps.insert(place, step);
+    }
+    scenario
 }

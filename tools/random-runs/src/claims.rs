@@ -67,6 +67,14 @@ impl SummarizedRun {
     /// Whether the script itself tested writes after its last fault, by ending with a send like
     /// those of [`Self::probe_send_step`]. Trailing checks and waits are ignored.
     fn ends_with_ordinary_send(&self) -> bool {
+        let last_step = self.run.steps.last().and_then(|step| step.began);
+        if let Some(call) = self.run.last().cluster().producer.calls.last()
+            && call.is_traffic()
+            && Some(call.called_at) > last_step
+        {
+            return call.acks == self.acks_setting_for_write_outage();
+        }
+
         let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
         let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
         let is_ordinary = |send: &Produce| {

@@ -6,9 +6,9 @@
 
 use std::fmt::Write;
 
-use highwater_core::check::random::Random;
+use highwater_core::check::random::{self, Random};
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::{Scenario, parse};
+use highwater_core::scenario::{Scenario, Step, Traffic, When, parse};
 
 /// The time between `produce` steps in [`scenario_with_steady_sends`].
 pub const SEND_INTERVAL: Millis = Millis(250);
@@ -91,6 +91,59 @@ pub fn scenario_with_steady_sends(seed: u64) -> Scenario {
 
     for (at, step) in steps {
         let _ = writeln!(text, "at {at} {step}");
+    }
+    parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
+}
+
+/// Like [`scenario_with_steady_sends`], with one `traffic` step in place of the sends.
+pub fn scenario_with_steady_traffic(seed: u64) -> Scenario {
+    let mut scenario = scenario_with_steady_sends(seed);
+    scenario
+        .steps
+        .retain(|step| step.action.plain_send().is_none());
+    let traffic = Step {
+        when: When::At(Millis(0)),
+        action: Traffic::new(SEND_INTERVAL, Millis(60_000)).into(),
+    };
+    scenario.steps.insert(0, traffic);
+    scenario
+}
+
+/// A script with a `traffic` step. Half of them are the core's random scenarios. The others have a
+/// few faults and repairs, and sometimes a slow follower, which makes the sends queue up.
+pub fn scenario_with_traffic(seed: u64) -> Scenario {
+    let random = &mut Random::new(seed.rotate_left(32));
+    if random.once_in(2) {
+        return random::scenario_with_traffic(seed);
+    }
+
+    let acks = pick(random, &["all", "all", "1", "0"]);
+    let mut text = random_settings_text(random, acks);
+    let producer = [
+        "retries=0",
+        "enable.idempotence=false",
+        "request.timeout.ms=3s delivery.timeout.ms=8s",
+    ];
+    if random.once_in(2) {
+        let _ = writeln!(text, "set {}", pick(random, &producer));
+    }
+    let rate = pick(random, &["100ms for 6s", "500ms for 30s", "1s for 60s"]);
+    let _ = writeln!(text, "traffic every {rate}");
+    if random.once_in(4) {
+        let _ = writeln!(text, "then slow 3 1 {}ms", 200 + random.below(2_000));
+    }
+
+    let mut repairs = Vec::new();
+    for _ in 0..=random.below(5) {
+        let step = if !repairs.is_empty() && random.once_in(2) {
+            repairs.remove(0)
+        } else {
+            let (fault, repair) = random_fault_and_repair(random);
+            repairs.push(repair);
+            fault
+        };
+        let when = pick(random, &["then", "after 1s", "after 4.2s", "after 12s"]);
+        let _ = writeln!(text, "{when} {step}");
     }
     parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
 }

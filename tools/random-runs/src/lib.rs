@@ -80,6 +80,10 @@ const fn experiment(
     }
 }
 
+const fn under_traffic(name: &'static str, every: u64, check: ClaimCheck) -> Experiment {
+    experiment(name, every, incidents::scenario_with_traffic, check)
+}
+
 pub const EXPERIMENTS: &[Experiment] = &[
     experiment(
         "ends of outages",
@@ -216,6 +220,52 @@ pub const EXPERIMENTS: &[Experiment] = &[
         incidents::scenario_with_any_send_rate,
         prevention::check_prevention_advice,
     ),
+    experiment(
+        "lengths of outages under traffic",
+        59,
+        incidents::scenario_with_steady_traffic,
+        claims::check_outage_lengths,
+    ),
+    under_traffic("the simulator under traffic", 7, check_simulator_twice),
+    under_traffic(
+        "ends of outages under traffic",
+        43,
+        claims::check_recovery_claims,
+    ),
+    under_traffic(
+        "named settings under traffic",
+        37,
+        claims::check_settings_named_as_cause,
+    ),
+    under_traffic(
+        "prevented under traffic",
+        53,
+        prevention::check_prevention_advice,
+    ),
+    under_traffic(
+        "pauses under traffic",
+        17,
+        steady_sends::check_pauses_between_sends,
+    ),
+    under_traffic("findings under traffic", 5, findings::check_findings),
+    under_traffic("roles under traffic", 41, views::check_broker_roles),
+    under_traffic("stories under traffic", 13, views::check_story_completeness),
+    under_traffic(
+        "durations under traffic",
+        23,
+        views::durations::check_durations,
+    ),
+    under_traffic("bars under traffic", 29, views::bars::check_bars),
+    under_traffic(
+        "record marks under traffic",
+        31,
+        views::records::check_record_marks,
+    ),
+    under_traffic(
+        "rejections under traffic",
+        11,
+        views::records::check_rejections,
+    ),
 ];
 
 #[derive(Clone, Debug)]
@@ -282,6 +332,11 @@ fn check_simulator(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Resul
         *tally.findings.entry(finding.property).or_default() += 1;
     }
     Ok(())
+}
+
+/// [`check_simulator`] as an experiment, for the scenarios of another generator.
+fn check_simulator_twice(scenario: &Scenario) -> Result<u64, String> {
+    check_simulator(scenario, true, &mut Tally::default()).map(|()| 1)
 }
 
 /// Runs the experiment with this index, or [`check_simulator`] for `None`. Returns the failure or

@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 
 use highwater_core::kafka::event::{EventKind, Outcome};
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::{Scenario, When};
+use highwater_core::scenario::{Action, Produce, Scenario, Step, When};
 use highwater_core::sim::{self, Run};
 use highwater_summary::ServiceOutage;
 use highwater_summary::answer::Period;
@@ -18,7 +18,9 @@ const PROMPT: Millis = Millis(100);
 
 /// A send, as the run's events show it.
 struct ObservedSend {
+    /// The last step that had begun, which is the send's own unless it is traffic.
     step: u32,
+    is_traffic: bool,
     acks: Acks,
     at: Millis,
     broker: Option<BrokerId>,
@@ -31,8 +33,8 @@ impl ObservedSend {
     }
 }
 
-/// Checks each two sends of consecutive steps, with the run's strongest `acks`, that one broker
-/// acknowledged at once. Returns the number of such pairs.
+/// Checks each two sends with no step between them, with the run's strongest `acks`, that one
+/// broker acknowledged at once. Returns the number of such pairs.
 ///
 /// # Errors
 ///
@@ -54,7 +56,7 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
 
     let sends = observe_sends(&run);
     let strongest = sends
-        .iter()
+        .values()
         .map(|send| send.acks)
         .fold(scenario.settings.acks, Acks::max);
     let SummarizedRun {
@@ -63,11 +65,12 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
 
     let mut checked = 0;
     for records in verdict.records.windows(2) {
-        let pair @ [first, second] = [0, 1].map(|index| &sends[records[index].send.0 as usize]);
+        let pair @ [first, second] = [0, 1].map(|index| &sends[&records[index].sent.event]);
         let are_acked = pair
             .iter()
             .all(|send| send.acks == strongest && send.is_prompt(send.acked_at));
-        if !are_acked || first.step + 1 != second.step || first.broker != second.broker {
+        let are_consecutive = first.step + u32::from(!second.is_traffic) == second.step;
+        if !are_acked || !are_consecutive || first.broker != second.broker {
             continue;
         }
 
@@ -125,35 +128,64 @@ fn holds_up_sends(
     times.into_iter().all(|at| {
         let mut probe = scenario.clone();
         probe.steps.truncate(second.step as usize + 1);
-        probe.steps[second.step as usize].when = When::At(at);
+        if second.is_traffic {
+            let action = Action::Produce(Produce {
+                records: 1,
+                ..Produce::default()
+            });
+            probe.steps.push(Step {
+                when: When::At(at),
+                action,
+            });
+        } else {
+            probe.steps[second.step as usize].when = When::At(at);
+        }
 
         let sends = observe_sends(&sim::run(&probe));
-        sends.last().is_some_and(|moved| {
-            moved.step == second.step && moved.acked_at.is_none_or(|acked| acked >= end)
-        })
+        let moved = sends
+            .values()
+            .find(|send| send.step as usize + 1 == probe.steps.len());
+        moved.is_some_and(|moved| moved.acked_at.is_none_or(|acked| acked >= end))
     })
 }
 
-/// The run's sends, indexed by their ids.
-fn observe_sends(run: &Run) -> Vec<ObservedSend> {
-    let mut sends = Vec::new();
-    let mut last_step = 0;
+/// The run's sends, by their `ProduceCalled` events.
+fn observe_sends(run: &Run) -> BTreeMap<EventId, ObservedSend> {
+    let mut brokers = BTreeMap::new();
+    let mut acks_at = BTreeMap::new();
     for event in &run.events {
         match event.kind {
-            EventKind::Step { step } => last_step = step,
-            EventKind::ProduceCalled { acks, .. } => sends.push(ObservedSend {
-                step: last_step,
-                acks,
-                at: event.at,
-                broker: None,
-                acked_at: None,
-            }),
-            EventKind::ProduceSent { send, to, .. } => sends[send.0 as usize].broker = Some(to),
+            EventKind::ProduceSent { send, to, .. } => {
+                brokers.insert(send, to);
+            }
             EventKind::ProduceAnswered {
                 send,
                 outcome: Outcome::Ok(_),
                 ..
-            } => sends[send.0 as usize].acked_at = Some(event.at),
+            } => {
+                acks_at.insert(send, event.at);
+            }
+            _ => {}
+        }
+    }
+
+    let calls = &run.last().cluster().producer.calls;
+    let mut sends = BTreeMap::new();
+    let mut last_step = 0;
+    for event in &run.events {
+        match event.kind {
+            EventKind::Step { step } => last_step = step,
+            EventKind::ProduceCalled { send, acks, .. } => {
+                let observed = ObservedSend {
+                    step: last_step,
+                    is_traffic: calls[send.0 as usize].is_traffic(),
+                    acks,
+                    at: event.at,
+                    broker: brokers.get(&send).copied(),
+                    acked_at: acks_at.get(&send).copied(),
+                };
+                sends.insert(event.id, observed);
+            }
             _ => {}
         }
     }

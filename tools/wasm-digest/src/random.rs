@@ -9,8 +9,11 @@ use highwater_core::check::random;
 use highwater_core::scenario::print;
 use highwater_core::sim::{Run, json, message_is_idle, run_watched};
 
-/// The number of runs in one digest.
+/// The number of seeds in one digest.
 pub const CHUNK: u64 = 100;
+
+/// One in this many seeds is run a second time, with traffic.
+const SEEDS_PER_TRAFFIC_RUN: usize = 5;
 
 /// The event limit for one random run. Most events are idle polling, such as empty fetches and
 /// heartbeats.
@@ -22,13 +25,19 @@ const MAX_EVENTS: u32 = 2_000;
 pub fn digest_of_chunk(chunk: u64) -> u64 {
     let mut digest = DigestWriter::default();
     let first = 1 + chunk * CHUNK;
-    for seed in first..first + CHUNK {
-        let scenario = random::scenario(seed);
+    let seeds = first..first + CHUNK;
+    let with_traffic = seeds
+        .clone()
+        .step_by(SEEDS_PER_TRAFFIC_RUN)
+        .map(random::scenario_with_traffic);
+    let scenarios = seeds.map(random::scenario).chain(with_traffic);
+
+    for (index, scenario) in scenarios.enumerate() {
         let run = run_watched(&scenario, MAX_EVENTS, &mut |_, _| {});
         // Writing to a `DigestWriter` never fails.
         let _ = digest.write_str(&print(&scenario));
         let _ = hash_run(&run, &mut digest);
-        if seed == first {
+        if index == 0 {
             let _ = digest.write_str(&json::to_json(&run));
         }
     }

@@ -81,7 +81,9 @@ impl<'a> History<'a> {
             .map_or(0..0, |(first, count)| first..first + count);
         match event.kind {
             EventKind::ProduceCalled { send, acks, .. } => {
-                self.sends.insert(send, (records, acks));
+                // A send of traffic can join an earlier batch.
+                let (batch, _) = self.sends.entry(send).or_insert((records.clone(), acks));
+                batch.end = records.end;
             }
             EventKind::ProduceAnswered {
                 send,

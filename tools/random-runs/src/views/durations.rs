@@ -4,6 +4,8 @@
 //! A follower's *period* of lag lasts until its HW is level with the leader's. A *wait* lasts until
 //! it learns one particular HW, so a period may contain several.
 
+use std::collections::BTreeMap;
+
 use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
@@ -165,16 +167,25 @@ fn truncates_after(run: &Run, follower: BrokerId, since: Millis) -> bool {
 
 /// The time and the latency of each ack that the producer received.
 fn ack_latencies(run: &Run) -> Vec<(Millis, Millis)> {
-    let calls = &run.last().cluster().producer.calls;
-    let latency = |event: &Event| match event.kind {
-        EventKind::ProduceAnswered {
-            send,
-            outcome: Outcome::Ok(_),
-            ..
-        } => Some((event.at, event.at.since(calls[send.0 as usize].called_at))),
-        _ => None,
-    };
-    run.events.iter().filter_map(latency).collect()
+    let mut sent_at: BTreeMap<_, Vec<Millis>> = BTreeMap::new();
+    let mut latencies = Vec::new();
+    for event in &run.events {
+        match event.kind {
+            EventKind::ProduceCalled { send, .. } => {
+                sent_at.entry(send).or_default().push(event.at)
+            }
+            EventKind::ProduceAnswered {
+                send,
+                outcome: Outcome::Ok(_),
+                ..
+            } => {
+                let sends = sent_at[&send].iter();
+                latencies.extend(sends.map(|at| (event.at, event.at.since(*at))));
+            }
+            _ => {}
+        }
+    }
+    latencies
 }
 
 /// Checks that "acked in 4 ms" holds for every ack of a row, and that "acked within 4 ms" gives the
