@@ -14,6 +14,7 @@ mod replay;
 mod reports;
 mod shorthand;
 mod support;
+mod traffic;
 mod verdicts;
 mod zones;
 mod zookeeper;

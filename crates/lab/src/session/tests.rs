@@ -11,6 +11,7 @@ mod matrix;
 mod named_settings;
 mod playback;
 mod scenarios;
+mod traffic;
 mod waits;
 mod zones;
 
