@@ -222,6 +222,16 @@ impl Broker {
         }
     }
 
+    /// Whether a fetch starts beyond its read limit, in a release that responds to it at once.
+    pub(super) fn is_too_far_ahead_to_wait(
+        &self,
+        fetch: &FetchRequest,
+        context: &Context<'_>,
+    ) -> bool {
+        fetch.fetch_offset > self.read_limit(fetch)
+            && context.settings.release().completes_fetch_past_read_limit()
+    }
+
     /// Checks the request's leader epoch, if it has one (`Partition.checkCurrentLeaderEpoch`).
     pub(super) fn check_epoch(&self, requested: Option<LeaderEpoch>) -> Result<(), KafkaError> {
         let local = match &self.role {
@@ -426,7 +436,7 @@ impl Broker {
                 Ok(found) => {
                     found.diverging.is_some()
                         || self.has_new_hw_for(&wait.fetch, context)
-                        || wait.fetch.fetch_offset > self.read_limit(&wait.fetch)
+                        || self.is_too_far_ahead_to_wait(&wait.fetch, context)
                         || bytes(&found.batches, context) >= wait.fetch.min_bytes
                 }
             };

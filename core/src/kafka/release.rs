@@ -168,6 +168,12 @@ impl Release {
         self.has(Feature::ReadReplicaInIsr)
     }
 
+    /// Whether a fetch from beyond the HW or LSO gets an empty response at once. Earlier releases compare only the
+    /// segments of the two offsets, so the fetch waits (`DelayedFetch.tryComplete`).
+    pub(crate) fn completes_fetch_past_read_limit(self) -> bool {
+        self.version >= Version::V3_8
+    }
+
     /// Whether clients have `socket.connection.setup.timeout.ms` (KIP-601).
     pub(crate) fn has_connection_setup_timeout(self) -> bool {
         self.version >= Version::V2_7

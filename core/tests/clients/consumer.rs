@@ -1,6 +1,7 @@
 //! Position validation, offset resets and timeouts.
 
 use super::*;
+use highwater_core::kafka::message::Node;
 
 #[test]
 fn the_consumer_returns_to_where_the_logs_diverge() {
@@ -71,4 +72,38 @@ fn before_follower_reads_the_consumer_falls_back_to_the_leader() {
         fetched(&of("set version=2.0 consumer.reads.from=2\nat 1s produce")),
         [0]
     );
+}
+
+/// The consumer is at offset 1 from 3 s on, while a paused follower holds the HW at 0.
+const AHEAD_OF_HW: &str = "at 1s pause-fetch 3\nat 2s produce 2 acks=1\nat 3s restart-consumer 1";
+
+/// The number of responses to the consumer's fetches from offset 1.
+fn responses_at_offset_1(run: &Run) -> usize {
+    let is_response = |kind: &&EventKind| {
+        matches!(
+            kind,
+            EventKind::FetchServed {
+                by: Node::Consumer,
+                offset: Offset(1),
+                ..
+            }
+        )
+    };
+    run.events
+        .iter()
+        .map(|event| &event.kind)
+        .filter(is_response)
+        .count()
+}
+
+#[test]
+fn a_fetch_ahead_of_the_hw_waits_before_3_8() {
+    for (version, expected) in [("0.10", 4..6), ("3.7", 4..6), ("3.8", 990..1_010)] {
+        let run = of(&format!(
+            "set version={version}\n{AHEAD_OF_HW}\nat 5s resume-fetch 3"
+        ));
+        let responses = responses_at_offset_1(&run);
+        assert!(expected.contains(&responses), "{version}: {responses}");
+        assert_eq!(fetched(&run), [1], "{version}");
+    }
 }
