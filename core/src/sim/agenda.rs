@@ -29,7 +29,8 @@ pub enum Due {
         /// Whether a response was sent and then lost.
         response_lost: bool,
     },
-    /// A transaction's deadline or the end of a controller election may have been reached.
+    /// A transaction's deadline or the end of a controller election may have been reached, or the
+    /// producer may have a closed connection to notice.
     Coordinator(Coordinated),
     /// A timer fires.
     Timer {
@@ -40,8 +41,8 @@ pub enum Due {
     },
 }
 
-/// A wake-up call to check the deadlines of transactions and of a pending controller election. It
-/// carries no data, because the deadlines are stored with the transactions and the election.
+/// A wake-up call at the end of a millisecond. It carries no data, because the simulation stores
+/// what is due, such as the deadlines of transactions and of a pending controller election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Coordinated;
 

@@ -91,3 +91,37 @@ fn a_metadata_request_that_no_broker_answered_stays_pending() {
         );
     }
 }
+
+/// Every order of three replicas. The first one leads.
+const REPLICA_ORDERS: [[u32; 3]; 6] = [
+    [1, 2, 3],
+    [1, 3, 2],
+    [2, 1, 3],
+    [2, 3, 1],
+    [3, 1, 2],
+    [3, 2, 1],
+];
+
+#[test]
+fn an_idle_producer_follows_a_clean_handover_whatever_the_ids() {
+    for version in ["0.10", "2.8", "3.9 rule.controller=zookeeper", "4.4"] {
+        for [a, b, c] in REPLICA_ORDERS {
+            let run = of(&format!(
+                "set version={version} acks=0 replicas={a},{b},{c}\n\
+                 at 0 produce\nat 1s stop {a}\nat 10s start {a}\nat 30s produce"
+            ));
+            assert_eq!(log(&run), "m1 m2", "{version}: {a},{b},{c}");
+        }
+    }
+}
+
+#[test]
+fn brokers_that_crash_together_answer_no_metadata_request_whatever_the_ids() {
+    for [a, b, c] in REPLICA_ORDERS {
+        let run = of(&format!(
+            "set version=2.8 acks=0 replicas={a},{b},{c}\n\
+             at 0 produce\nat 1s kill 1,2,3\nat 20s start {b}\nat 25s start {a},{c}\nat 30s produce"
+        ));
+        assert_eq!(log(&run), "m1 m2", "{a},{b},{c}");
+    }
+}
