@@ -1,5 +1,6 @@
 //! The Java consumer's fetch loop (`AbstractFetch`, `FetchCollector`).
 
+mod pacing;
 mod position;
 
 use super::cause::{Cause, Quantity, Rule};
@@ -70,6 +71,10 @@ pub struct Consumer {
     pub(crate) leader_epoch: Option<LeaderEpoch>,
     /// The broker that the consumer sent its last request to.
     pub(crate) connected_to: Option<BrokerId>,
+    /// Whether the consumer pauses between fetches that can only be empty. See [`pacing`].
+    pub(crate) paces_empty_fetches: bool,
+    /// Whether it is in such a pause.
+    is_pausing: bool,
     request_expires: Millis,
     /// Whether a request timeout timer is pending. All requests share one timer, which keeps idle
     /// polling cheap.
@@ -102,6 +107,7 @@ impl Consumer {
         is_up: impl Fn(BrokerId) -> bool,
         sink: &mut S,
     ) {
+        self.is_pausing = false;
         if self.in_flight.is_some() || self.state == PositionState::Failed {
             return;
         }

@@ -82,16 +82,22 @@ impl Simulation {
         }
     }
 
-    /// Lets a pending metadata request and pending transactions proceed, and lets brokers read any
-    /// queued produce requests that are no longer blocked.
+    /// Lets a pending metadata request, pending transactions and a pausing consumer proceed, and
+    /// lets brokers read any queued produce requests that are no longer blocked.
     pub(super) fn resume_clients(&mut self, recorder: &mut Recorder) {
         self.cluster.answer_pending_metadata();
         loop {
             self.advance_transactions(recorder);
             let Some((id, message)) = self.connections.readable.pop_front() else {
-                return;
+                break;
             };
             self.read_produce(id, &message, recorder);
+        }
+
+        if self.cluster.should_wake_consumer(self.now) {
+            self.with_outputs(recorder, None, |simulation, outputs| {
+                simulation.cluster.poll(simulation.now, outputs)
+            });
         }
     }
 

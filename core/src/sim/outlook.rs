@@ -98,6 +98,9 @@ pub(super) fn look_ahead(mut simulation: Simulation, recorder: Recorder, acks: A
 /// Makes the clients poll less often, which saves work but does not decide whether they recover. A
 /// consumer that is ahead of the HW would otherwise fetch in a busy loop.
 fn slow_down_polling(simulation: &mut Simulation) {
+    // `watch_reads` takes a pause between two fetches for a failure.
+    simulation.cluster.consumer.paces_empty_fetches = false;
+
     let settings = &mut simulation.cluster.settings;
     settings.retry_backoff = settings.retry_backoff.max(POLL_PAUSE);
 

@@ -20,6 +20,7 @@ pub(super) struct RunningTraffic {
 impl Simulation {
     /// Starts `traffic`, in place of any that is running.
     pub(super) fn start_traffic(&mut self, traffic: Traffic, step: EventId) {
+        self.cluster.consumer.paces_empty_fetches = true;
         self.traffic = Some(RunningTraffic {
             step,
             interval: traffic.interval(),

@@ -107,3 +107,22 @@ fn a_fetch_ahead_of_the_hw_waits_before_3_8() {
         assert_eq!(fetched(&run), [1], "{version}");
     }
 }
+
+#[test]
+fn traffic_spaces_out_empty_fetches_without_delaying_a_read() {
+    let first_read = |run: &Run| {
+        let mut events = run.events.iter();
+        events
+            .find(|event| matches!(event.kind, EventKind::Consumed { .. }))
+            .unwrap()
+            .at
+            .0
+    };
+    for end in ["resume-fetch 3", "stop 3", "kill 1", "freeze 1"] {
+        let steps = format!("{AHEAD_OF_HW}\nat 5.2s {end}\nat 6s resume-fetch 3");
+        let busy = of(&steps);
+        let paced = of(&format!("at 0 traffic every 40s for 40s\n{steps}"));
+        assert!(responses_at_offset_1(&paced) < 12, "{end}");
+        assert!(first_read(&paced).abs_diff(first_read(&busy)) <= 2, "{end}");
+    }
+}

@@ -182,7 +182,7 @@ impl Cluster {
             }
             _ => false,
         };
-        if polls_again {
+        if polls_again && !self.try_pause_consumer(now, &message.body, sink) {
             self.poll(now, sink);
         }
     }

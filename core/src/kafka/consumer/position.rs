@@ -35,6 +35,7 @@ impl Consumer {
             reachability: std::mem::take(&mut self.reachability),
             received: std::mem::take(&mut self.received),
             timeout_scheduled: self.timeout_scheduled,
+            paces_empty_fetches: self.paces_empty_fetches,
             ..Consumer::default()
         };
         sink.event(|| (kind, Cause::of(Rule::ConsumerCommittedOffset)));
