@@ -10,7 +10,20 @@ use crate::scenario::json_item::{Item, JsonError, Read};
 use crate::scenario::{Scenario, parse, print_action};
 
 pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
-    root.allow_only(&["id", "title", "kafka", "script", "start", "steps"])?;
+    root.allow_only(&[
+        "id",
+        "title",
+        "kafka",
+        "script",
+        "start",
+        "steps",
+        "longest_ack_ms",
+    ])?;
+    // A replay compares no durations, so only the recorder uses this one.
+    if let Some(duration) = root.field("longest_ack_ms") {
+        duration.number(OFFSET_MAX)?;
+    }
+
     let scenario = script(&root.required_field("script")?)?;
     let start = observation(&root.required_field("start")?)?;
     let list = root.required_field("steps")?;

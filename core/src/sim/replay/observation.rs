@@ -77,6 +77,7 @@ pub fn observe(simulation: &Simulation) -> Observation {
             .named
             .keys()
             .filter_map(|id| Some((id.clone(), ack(simulation, id)?)))
+            .chain(traffic_acks(simulation))
             .collect(),
     }
 }
@@ -103,10 +104,33 @@ fn readable_end(simulation: &Simulation, isolation: Isolation) -> End {
 pub(super) fn ack(simulation: &Simulation, id: &str) -> Option<Ack> {
     let send = simulation.progress.named.get(id)?;
     let call = simulation.cluster.producer.calls.get(send.0 as usize)?;
-    Some(match call.state {
+    Some(record_ack(call.state, 0))
+}
+
+/// The result so far of each send of a `traffic` step, under a name such as `traffic m3`.
+fn traffic_acks(simulation: &Simulation) -> Vec<(String, Ack)> {
+    let mut acks = Vec::new();
+    for call in &simulation.cluster.producer.calls {
+        if call.is_traffic()
+            && let Payload::Records { first } = call.batch.payload
+        {
+            for index in 0..call.batch.count {
+                acks.push((
+                    format!("traffic m{}", first + index),
+                    record_ack(call.state, index),
+                ));
+            }
+        }
+    }
+    acks
+}
+
+/// The result for the record at `index` of a batch.
+fn record_ack(batch: CallState, index: u64) -> Ack {
+    match batch {
         CallState::Waiting | CallState::InFlight(_) => Ack::Pending,
         CallState::Done(outcome) => match outcome {
-            Outcome::Ok(base) => Ack::Success(base),
+            Outcome::Ok(base) => Ack::Success(base.plus(index)),
             Outcome::Refused(error) => Ack::Error(as_recorded(error)),
             Outcome::NoAnswer | Outcome::ResponseLost => Ack::NoAnswer,
             Outcome::ConnectionClosed => Ack::ConnectionClosed,
@@ -114,7 +138,7 @@ pub(super) fn ack(simulation: &Simulation, id: &str) -> Option<Ack> {
             Outcome::NoLeader => Ack::NoLeader,
             Outcome::NoAnswerExpected => Ack::NoneExpected,
         },
-    })
+    }
 }
 
 /// The maximum number of records listed for one batch. A script's initial state can declare
