@@ -4,6 +4,7 @@
 
 use std::path::Path;
 
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::verdict::Verdict;
 use highwater_diagram::view::TimelineView;
@@ -21,6 +22,7 @@ const R5091A75D: &str = include_str!("released/5091a75d/links.txt");
 const R2F23872F: &str = include_str!("released/2f23872f/links.txt");
 const R653CA528: &str = include_str!("released/653ca528/links.txt");
 const R13D9045A: &str = include_str!("released/13d9045a/links.txt");
+const C8D69F6C: &str = include_str!("released/c8d69f6c/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as
 /// the application experiences it, and the full verdict gives the answer's figure. The other
@@ -407,4 +409,41 @@ fn files_of_13d9045a_open() {
         "13d9045a/messages.svg",
         "?scenario=lost-ack&view=messages&v=1",
     );
+}
+
+#[test]
+fn links_of_c8d69f6c_keep_their_outcome() {
+    assert_opens_as(
+        "c8d69f6c/saved.hw",
+        link(C8D69F6C, "plain sends behind a slow link"),
+    );
+
+    let (pair, _) = open_listed(C8D69F6C, "a comparison in Charts");
+    assert_eq!(views::timeline_view(&pair), TimelineView::Charts);
+    assert_stops_for_11_s_without_loss(&pair);
+    assert_eq!(pair.compared().unwrap().result.answer().writes.delay().0, 0);
+
+    let (restarted, _) = open_listed(C8D69F6C, "Charts in a widget");
+    assert_eq!(views::timeline_view(&restarted), TimelineView::Charts);
+    assert_eq!(outcome(&restarted.result().verdict), "104 survived");
+}
+
+#[test]
+fn files_of_c8d69f6c_open() {
+    let saved = open_saved_file("c8d69f6c/saved.hw");
+    assert_eq!(outcome(&saved.result().verdict), "30 survived");
+    let events = saved.result().run.events.iter();
+    let batches = events.filter(|event| matches!(event.kind, EventKind::ProduceCompleted { .. }));
+    assert_eq!(batches.count(), 30);
+    assert_eq!(
+        open_saved_file("c8d69f6c/charts.png").scenario(),
+        saved.scenario()
+    );
+
+    assert_opens_as(
+        "c8d69f6c/comparison.svg",
+        link(C8D69F6C, "a comparison in Charts"),
+    );
+    let pair = open_saved_file("c8d69f6c/comparison.svg");
+    assert_eq!(pair.compared().unwrap().result.answer().writes.delay().0, 0);
 }

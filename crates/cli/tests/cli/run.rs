@@ -142,6 +142,10 @@ fn the_answer_keeps_its_released_keys_and_types() {
             "crates/lab/tests/released/13d9045a/saved.hw",
             include_str!("answer-13d9045a.json"),
         ),
+        (
+            "crates/lab/tests/released/c8d69f6c/saved.hw",
+            include_str!("answer-c8d69f6c.json"),
+        ),
     ] {
         let script = crate::support::repository().join(scenario);
         let run: serde_json::Value =

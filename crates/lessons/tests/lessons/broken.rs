@@ -267,6 +267,20 @@ fn a_folder_of_13d9045a_keeps_its_walkthroughs() {
 }
 
 #[test]
+fn a_folder_of_c8d69f6c_keeps_its_decision_lines_and_its_setting() {
+    let recordings = [
+        "not-enough-replicas-before-append.elr",
+        "rf2-min-isr-3-capped",
+    ];
+    let course = load_released("c8d69f6c", "min-isr-is-a-threshold", &recordings);
+    let pages = course.pages(&Text::english());
+    let steps = &lessons(&pages).next().unwrap().steps;
+    assert_eq!(steps[0].sentences_html.len(), 4);
+    assert!(steps.iter().all(|step| !step.clip.decisions.0.is_empty()));
+    assert_eq!(steps[5].setting.as_ref().unwrap().values.len(), 3);
+}
+
+#[test]
 fn a_folder_of_653ca528_loads_without_warnings() {
     let recordings = [
         "retry-with-idempotence",

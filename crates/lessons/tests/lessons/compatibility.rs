@@ -152,6 +152,15 @@ fn progress_of_13d9045a_opens_whole() {
 }
 
 #[test]
+fn progress_of_c8d69f6c_opens_whole() {
+    let storage = include_str!("released/storage-c8d69f6c.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert_eq!(resume(&progress).0, "first-ten-minutes");
+    assert_answers(&progress, [("first-ten-minutes", 5, "HW 2", true)]);
+}
+
+#[test]
 fn released_lesson_links_show_one_step() {
     for (slug, search, step) in [
         ("leader-epochs", "?only=step-3", 3),
