@@ -8,10 +8,8 @@ use xshell::{Cmd, Shell, cmd};
 
 use crate::figures::Budget::{self, AtLeast, AtMost, TimesBaseline};
 use crate::figures::{self, Samples};
-use crate::{browser, build, import_bench, paths, tools};
+use crate::{LAST_RELEASE_COMMIT, browser, build, import_bench, paths, tools};
 
-/// `TimesBaseline` budgets are multiples of this commit's measurements.
-const BASELINE_COMMIT: &str = "13d9045a";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 
@@ -136,9 +134,9 @@ fn import(sh: &Shell, baseline: &Path) -> Result<()> {
 }
 
 fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {
-    let folder = paths::target().join(format!("baseline-{BASELINE_COMMIT}"));
+    let folder = paths::target().join(format!("baseline-{LAST_RELEASE_COMMIT}"));
     if !folder.join("Cargo.toml").is_file() {
-        let archive = cmd!(sh, "git archive {BASELINE_COMMIT}")
+        let archive = cmd!(sh, "git archive {LAST_RELEASE_COMMIT}")
             .output()
             .context("the benchmarks need the full git history")?;
         sh.create_dir(&folder)?;

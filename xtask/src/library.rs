@@ -4,9 +4,7 @@ use anyhow::{Context, Result, ensure};
 use xshell::{Shell, cmd};
 
 use crate::report::Counts;
-use crate::{paths, tools};
-
-const LAST_RELEASE_COMMIT: &str = "13d9045a";
+use crate::{LAST_RELEASE_COMMIT, paths, tools};
 
 /// Runs the checks of `cargo semver-checks`. One fails if a program written against the last
 /// release could stop compiling.

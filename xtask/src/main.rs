@@ -28,6 +28,9 @@ use anyhow::Result;
 use clap::{Args, Parser, Subcommand};
 use xshell::Shell;
 
+/// The baseline of the API check and of the benchmark.
+const LAST_RELEASE_COMMIT: &str = "c8d69f6c";
+
 /// Builds, serves, tests and measures Highwater.
 ///
 /// Exit status: 0 success, 1 failure, 2 invalid arguments or input. See CONTRIBUTING.md.
