@@ -2,19 +2,16 @@
 //! counterexamples.
 //!
 //! `tests/conformance` checks every row, using symmetry reduction for the large ones. The ignored
-//! tests take minutes: `cargo test --release -p highwater-core --test checker_golden -- --ignored`.
+//! tests take minutes: `cargo test --release -p highwater-core checker_golden -- --ignored`.
 
-#[allow(dead_code, reason = "other test files use the rest")]
-#[path = "support/golden.rs"]
-mod golden;
-
-use golden::{Row, replayed};
 use highwater_core::check::{Answer, Budget, Checker, Fault, Progress, Property, Question};
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::rules::Truncation;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::{Action, StepOutcome};
+
+use crate::support::golden::{self, Row, replayed};
 
 /// Rows with at most this many states are searched in every test run.
 const SMALL: u64 = 35_000;

@@ -2,15 +2,12 @@
 //! `checker-golden.json` names changes both the checker's result and the lab's run of the
 //! counterexample.
 
-#[allow(dead_code, reason = "other test files use the rest")]
-#[path = "support/golden.rs"]
-mod golden;
-
-use golden::replayed;
 use highwater_core::check::{Answer, Bounds, Budget, Checker, Fault, Property, Question};
 use highwater_core::kafka::rules::{LastKnownLeader, Truncation};
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::sim::run;
+
+use crate::support::golden::{self, replayed};
 
 /// The question of the row `id`.
 fn row(id: &str) -> Question {

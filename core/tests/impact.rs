@@ -1,5 +1,4 @@
 //! Checks the outages and waits of random runs against their replayed states and verdicts.
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use highwater_core::check::random;
 use highwater_core::kafka::context::Context;

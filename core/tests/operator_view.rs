@@ -3,10 +3,6 @@
     deprecated,
     reason = "the strict parser splits the output under test into fields"
 )]
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
-
-#[allow(dead_code, reason = "other test files use the rest")]
-mod support;
 
 use highwater_core::kafka::context::Context;
 use highwater_core::kafka::ids::{BrokerId, Millis};
@@ -15,7 +11,8 @@ use highwater_core::operator::{Described, Section, Topic, sections, view};
 use highwater_core::scenario::{Scenario, parse};
 use highwater_core::sim::{Instant, Run, run};
 use proptest::prelude::*;
-use support::arbitrary;
+
+use crate::support::arbitrary;
 
 /// Compares every section of the view at an instant with the state.
 fn look(run: &Run, instant: Instant) -> Vec<Section> {

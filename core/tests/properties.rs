@@ -1,9 +1,5 @@
 //! Each named property can be violated, and holds where it is guaranteed. The properties are also
 //! checked at every step of every recording, scenario and user case.
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
-#![allow(dead_code)] // Other test files use the rest of the support.
-
-mod support;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -356,7 +352,7 @@ fn every_user_case_keeps_what_it_must() {
     let mut unchecked = Vec::new();
     let cases = file["cases"].as_array().unwrap().iter();
     for case in cases.filter(|case| case["sim"].is_object() && case["sim"]["run"] != "special") {
-        let mut runs = support::notation::runs(case).unwrap();
+        let mut runs = crate::support::notation::runs(case).unwrap();
         // `conformance/user_cases/long.rs` runs the loops that exceed the step limit.
         runs.retain(|run| run.scenario.steps.len() <= MAX_STEPS);
         if runs.is_empty() {

@@ -1,5 +1,4 @@
 //! The documentation of a run's JSON has correct examples, and lists every key, event and message.
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use highwater_core::check::trial;
 use highwater_core::scenario::parse;

@@ -1,5 +1,4 @@
 //! The reference of the scenario language has valid examples, and lists every word and setting.
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use highwater_core::check::trial;
 use highwater_core::scenario::{check, from_json, names, parse, print};

@@ -1,10 +1,5 @@
 //! The script language: round trips of generated scenarios, and exact error messages.
 
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
-#![allow(dead_code)] // Other test files use the rest of the support.
-
-mod support;
-
 use std::collections::BTreeSet;
 
 use highwater_core::scenario::normalize;
@@ -14,7 +9,8 @@ use highwater_core::scenario::{
 };
 use proptest::collection::vec;
 use proptest::prelude::*;
-use support::arbitrary;
+
+use crate::support::arbitrary;
 
 fn choices() -> impl Strategy<Value = Vec<u32>> {
     vec(any::<u32>(), 0..300)

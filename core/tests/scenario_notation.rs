@@ -1,15 +1,12 @@
 //! Every user case converts to scenarios, and every action of the checker can be written as script
 //! steps.
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
-#![allow(dead_code)] // Other test files use the rest of the support.
-
-mod support;
 
 use std::collections::BTreeSet;
 
 use highwater_core::scenario::{check, from_json, parse, print, print_action, to_json};
 use serde_json::{Value, json};
-use support::notation::{NotationRun, runs};
+
+use crate::support::notation::{NotationRun, runs};
 
 fn cases() -> Vec<Value> {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/cases/user-cases.json");

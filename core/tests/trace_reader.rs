@@ -1,6 +1,5 @@
 //! Every recorded trace can be read and converted, and an invalid one is rejected with the error's
 //! position.
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

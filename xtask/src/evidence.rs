@@ -76,7 +76,7 @@ pub fn run_full_suites(sh: &Shell, report: &mut TestReport) {
 pub fn cases(sh: &Shell) -> Result<Counts> {
     let command = cmd!(
         sh,
-        "cargo test --locked --profile fuzz --package highwater-core --test conformance every_case"
+        "cargo test --locked --profile fuzz --package highwater-core --test model conformance::every_case"
     );
     Counts::of(command, |line| line.contains(".json: "))
 }

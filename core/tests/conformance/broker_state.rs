@@ -7,10 +7,10 @@ use highwater_core::kafka::message::HeartbeatRequest;
 use highwater_core::kafka::settings::Settings;
 use serde_json::{Map, json};
 
-use crate::case::Fields;
-use crate::controller::Outbox;
-use crate::properties;
-use crate::{Answer, Machine};
+use crate::conformance::case::Fields;
+use crate::conformance::controller::Outbox;
+use crate::conformance::properties;
+use crate::conformance::{Answer, Machine};
 
 struct Runner {
     settings: Settings,

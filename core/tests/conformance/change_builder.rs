@@ -9,10 +9,10 @@ use highwater_core::kafka::rules::{LastKnownLeader, Rules, Version};
 use highwater_core::kafka::settings::Settings;
 use serde_json::{Map, Value, json};
 
-use crate::case::Fields;
-use crate::partition;
-use crate::properties;
-use crate::{Answer, Machine};
+use crate::conformance::case::Fields;
+use crate::conformance::partition;
+use crate::conformance::properties;
+use crate::conformance::{Answer, Machine};
 
 struct Runner {
     partition: PartitionState,

@@ -4,8 +4,8 @@
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use super::golden::{self, Row, Searched};
 use super::report::Report;
+use crate::support::golden::{self, Row, Searched};
 
 /// Rows with more states are searched with symmetry reduction. `checker_golden.rs` compares both
 /// methods.

@@ -16,10 +16,10 @@ use highwater_core::kafka::sink::{Sink, Timer};
 use highwater_core::kafka::topic::{ConfigChange, ElectionKind};
 use serde_json::json;
 
-use crate::case::Fields;
-use crate::partition;
-use crate::properties;
-use crate::{Answer, Machine};
+use crate::conformance::case::Fields;
+use crate::conformance::partition;
+use crate::conformance::properties;
+use crate::conformance::{Answer, Machine};
 
 /// Keeps only the messages, which is all that the runner reads.
 #[derive(Default)]

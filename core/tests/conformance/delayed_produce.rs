@@ -6,8 +6,8 @@ use highwater_core::kafka::delayed_produce::{EnoughReplicas, PartitionStatus};
 use highwater_core::kafka::error::KafkaError;
 use serde_json::{Map, Value, json};
 
-use crate::case::Fields;
-use crate::{Answer, Machine};
+use crate::conformance::case::Fields;
+use crate::conformance::{Answer, Machine};
 
 struct Runner(BTreeMap<String, PartitionStatus>);
 

@@ -4,8 +4,8 @@ use highwater_core::kafka::epoch_cache::EpochCache;
 use highwater_core::kafka::ids::{LeaderEpoch, Offset};
 use serde_json::{Map, Value, json};
 
-use crate::case::{Fields, or_minus_one};
-use crate::{Answer, Machine};
+use crate::conformance::case::{Fields, or_minus_one};
+use crate::conformance::{Answer, Machine};
 
 struct Runner(EpochCache);
 

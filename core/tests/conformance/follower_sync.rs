@@ -16,10 +16,10 @@ use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Settings;
 use serde_json::{Map, Value, json};
 
-use crate::case::{Fields, or_minus_one};
-use crate::outbox::Outbox;
-use crate::properties;
-use crate::{Answer, Machine};
+use crate::conformance::case::{Fields, or_minus_one};
+use crate::conformance::outbox::Outbox;
+use crate::conformance::properties;
+use crate::conformance::{Answer, Machine};
 
 const LEADER: BrokerId = BrokerId(1);
 const FOLLOWER: BrokerId = BrokerId(2);

@@ -23,12 +23,12 @@ use highwater_core::kafka::settings::Settings;
 use highwater_core::kafka::sink::Timer;
 use serde_json::{Map, Value, json};
 
-use crate::case::Fields;
-use crate::delayed_produce;
-use crate::outbox::Outbox;
-use crate::partition;
-use crate::properties;
-use crate::{Answer, Machine};
+use crate::conformance::case::Fields;
+use crate::conformance::delayed_produce;
+use crate::conformance::outbox::Outbox;
+use crate::conformance::partition;
+use crate::conformance::properties;
+use crate::conformance::{Answer, Machine};
 
 /// The broker and the case's progress.
 pub struct Runner {

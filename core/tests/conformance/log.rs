@@ -11,10 +11,10 @@ use highwater_core::kafka::record::{Batch, Payload, ProducerStamp};
 use highwater_core::kafka::settings::Settings;
 use serde_json::{Map, Value, json};
 
-use crate::case::Fields;
-use crate::epoch_cache::entries;
-use crate::properties;
-use crate::{Answer, Machine};
+use crate::conformance::case::Fields;
+use crate::conformance::epoch_cache::entries;
+use crate::conformance::properties;
+use crate::conformance::{Answer, Machine};
 
 struct Runner {
     log: Log,

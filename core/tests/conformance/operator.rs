@@ -18,8 +18,8 @@ use highwater_core::operator::{Journal, Topic};
 use highwater_core::scenario::trace::{self, Trace};
 use highwater_core::sim::replay::{TICK_PHASES, replay_watched};
 
-use crate::report::Report;
-use crate::traces;
+use crate::conformance::report::Report;
+use crate::conformance::traces;
 use recording::OperatorStep;
 
 pub const FOLDER: &str = "operator-output";

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, PartitionEpoc
 use highwater_core::kafka::partition::{PartitionState, Recovery};
 use serde_json::{Map, Value, json};
 
-use crate::case::{Fields, or_minus_one};
+use crate::conformance::case::{Fields, or_minus_one};
 
 /// Broker ids in the order of the file.
 pub fn brokers(fields: &Fields, name: &str) -> Result<Vec<BrokerId>, String> {

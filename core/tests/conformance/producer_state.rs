@@ -5,8 +5,8 @@ use highwater_core::kafka::producer_state::ProducerStates;
 use highwater_core::kafka::record::{Batch, Payload, ProducerStamp};
 use serde_json::{Map, json};
 
-use crate::case::Fields;
-use crate::{Answer, Machine};
+use crate::conformance::case::Fields;
+use crate::conformance::{Answer, Machine};
 
 /// The producer of every batch.
 const PRODUCER: ProducerId = ProducerId(1);

@@ -4,8 +4,8 @@ use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
 use highwater_core::kafka::read_replica::{ReplicaView, rack_aware};
 use serde_json::{Value, json};
 
-use crate::case::Fields;
-use crate::{Answer, Machine};
+use crate::conformance::case::Fields;
+use crate::conformance::{Answer, Machine};
 
 struct Runner {
     leader: BrokerId,

@@ -4,9 +4,9 @@ use highwater_core::kafka::ids::{BrokerEpoch, Millis, Offset};
 use highwater_core::kafka::leader::{FetchPosition, FollowerState};
 use serde_json::{Map, Value, json};
 
-use crate::case::{Fields, or_minus_one};
-use crate::delayed_produce::name;
-use crate::{Answer, Machine};
+use crate::conformance::case::{Fields, or_minus_one};
+use crate::conformance::delayed_produce::name;
+use crate::conformance::{Answer, Machine};
 
 struct Runner {
     state: FollowerState,

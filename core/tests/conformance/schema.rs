@@ -3,7 +3,7 @@
 //!
 //! An unknown word fails the case before it runs, so that a runner cannot overlook it.
 
-use crate::case::{Case, Fields};
+use crate::conformance::case::{Case, Fields};
 
 /// The schema of one kind of case.
 struct Kind {

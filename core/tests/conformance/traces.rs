@@ -12,7 +12,7 @@ use highwater_core::scenario::trace;
 use highwater_core::sim::Simulation;
 use highwater_core::sim::replay::{replay_best, report_with};
 
-use crate::report::Report;
+use crate::conformance::report::Report;
 
 pub const FOLDER: &str = "cluster-traces";
 

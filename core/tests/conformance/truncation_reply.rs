@@ -5,8 +5,8 @@ use highwater_core::kafka::message::DivergingEpoch;
 use highwater_core::kafka::truncation::decide;
 use serde_json::{Map, json};
 
-use crate::case::Fields;
-use crate::{Answer, Machine};
+use crate::conformance::case::Fields;
+use crate::conformance::{Answer, Machine};
 
 struct Runner {
     fetch_offset: Offset,

@@ -7,10 +7,10 @@ use highwater_core::check::PropertySet;
 use highwater_core::kafka::cluster::Cluster;
 use serde_json::{Map, Value};
 
-use crate::case::{Case, Fields};
-use crate::properties::Held;
-use crate::report::Report;
-use crate::{
+use crate::conformance::case::{Case, Fields};
+use crate::conformance::properties::Held;
+use crate::conformance::report::Report;
+use crate::conformance::{
     broker_state, change_builder, compare, controller, delayed_produce, elr_config, epoch_cache,
     follower_sync, leader, log, producer_state, read_replica, replica_state, schema,
     truncation_reply,

@@ -16,7 +16,7 @@ use highwater_core::scenario::check::MAX_STEPS;
 use highwater_core::sim::{EVENT_LIMIT, Run};
 use serde_json::Value;
 
-use crate::report::Report;
+use crate::conformance::report::Report;
 use crate::support::notation::{NotationRun, runs};
 use labels::Labels;
 use moment::Moment;

@@ -1,6 +1,6 @@
 //! Kafka's defaults, and the combinations it rejects.
 
-use crate::support::*;
+use crate::engine::support::*;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::notices::{differing_defaults, invalid_configs, missing_features};

@@ -1,6 +1,6 @@
 //! Elections that depend on the release: absent leaders, rebalancing and replaced disks.
 
-use crate::support::{leadership, run, script};
+use crate::engine::support::{leadership, run, script};
 
 #[test]
 fn a_new_zookeeper_controller_clears_an_absent_leader_from_2_3() {

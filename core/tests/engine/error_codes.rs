@@ -4,7 +4,7 @@
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::release::{Release, Version};
 
-use crate::support::run;
+use crate::engine::support::run;
 
 /// The release in whose `Errors.java` each name first appears. The model's other codes are in
 /// 0.10.2.

@@ -1,6 +1,6 @@
 //! The incident steps and their library scenarios.
 
-use crate::support::*;
+use crate::engine::support::*;
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Offset};

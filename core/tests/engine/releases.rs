@@ -1,6 +1,6 @@
 //! Every row of the release table, on both sides of its boundary.
 
-use crate::support::*;
+use crate::engine::support::*;
 
 use highwater_core::kafka::release::{Feature, Release, Version};
 use highwater_core::scenario::{Scenario, names};

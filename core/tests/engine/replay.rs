@@ -7,7 +7,7 @@ use highwater_core::scenario::trace;
 use highwater_core::sim::replay::{Omission, Report, report_with};
 use serde_json::{Value, json};
 
-use crate::support::read;
+use crate::engine::support::read;
 
 fn compare(recording: &Value) -> Report {
     let trace = trace::read(&recording.to_string()).unwrap();

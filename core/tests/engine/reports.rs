@@ -1,6 +1,6 @@
 //! Situations from bug reports and questions, with the outcomes that Kafka gives.
 
-use crate::support::*;
+use crate::engine::support::*;
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Offset};

@@ -7,7 +7,7 @@ use highwater_core::scenario::{
     from_json, names, parse, parse_with_lines, print, to_json, unmodelled,
 };
 
-use crate::support::{leadership, run, scenario};
+use crate::engine::support::{leadership, run, scenario};
 
 fn errors(script: &str) -> String {
     let errors = parse(&script.replace(" / ", "\n")).unwrap_err();

@@ -10,7 +10,7 @@ use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, Run, impact, verdict};
 
-use crate::support::{records, report, run, scenario, times};
+use crate::engine::support::{records, report, run, scenario, times};
 
 fn send_times(run: &Run) -> Vec<u64> {
     times(run, |kind| matches!(kind, EventKind::ProduceCalled { .. }))

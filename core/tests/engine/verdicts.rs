@@ -1,6 +1,6 @@
 //! Reordering, lost initial records and runs that hit the simulation limit.
 
-use crate::support::*;
+use crate::engine::support::*;
 use highwater_core::kafka::ids::Offset;
 use highwater_core::sim::compare::compare;
 use highwater_core::sim::matrix::{Toggles, Worst, cell};

@@ -1,6 +1,6 @@
 //! Zones and voters in scripts.
 
-use crate::support::*;
+use crate::engine::support::*;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;

@@ -1,6 +1,6 @@
 //! Rules that depend on the controller and not only on the release.
 
-use crate::support::*;
+use crate::engine::support::*;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::message::Body;
 use highwater_core::kafka::partition::Recovery;

@@ -1,6 +1,5 @@
 //! The answers of reported incidents and of random scripts. The CLI's snapshots have those of the
 //! built-in scenarios.
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use highwater_core::check::random;
 use highwater_core::kafka::event::EventKind;

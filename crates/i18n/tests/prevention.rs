@@ -1,5 +1,4 @@
 //! The "Prevented by" line of built-in scenarios and reported incidents.
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use highwater_core::scenario::Script;
 use highwater_core::sim;

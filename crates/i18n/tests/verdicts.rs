@@ -1,5 +1,4 @@
 //! The verdicts of reported incidents and of random scripts.
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use highwater_core::check::random;
 use highwater_core::kafka::rules::ControllerKind;

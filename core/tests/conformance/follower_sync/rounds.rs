@@ -9,7 +9,7 @@ use highwater_core::kafka::message::{
 use highwater_core::kafka::sink::Timer;
 
 use super::{FOLLOWER, LEADER, Runner, batches, partition};
-use crate::case::Fields;
+use crate::conformance::case::Fields;
 
 /// An upper bound on the rounds that any case needs.
 const MOST_ROUNDS: usize = 10_000;

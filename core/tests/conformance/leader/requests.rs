@@ -13,9 +13,9 @@ use highwater_core::kafka::settings::{Acks, Isolation};
 use serde_json::{Map, Value, json};
 
 use super::Runner;
-use crate::case::{Fields, or_minus_one};
-use crate::delayed_produce::name;
-use crate::log::{records, stamp};
+use crate::conformance::case::{Fields, or_minus_one};
+use crate::conformance::delayed_produce::name;
+use crate::conformance::log::{records, stamp};
 
 type Told<'a> = &'a mut Map<String, Value>;
 

@@ -8,10 +8,10 @@ use highwater_core::kafka::message::AlterPartitionRequest;
 use serde_json::{Map, Value, json};
 
 use super::Runner;
-use crate::case::or_minus_one;
-use crate::epoch_cache::entries;
-use crate::partition::set;
-use crate::replica_state::broker_epoch;
+use crate::conformance::case::or_minus_one;
+use crate::conformance::epoch_cache::entries;
+use crate::conformance::partition::set;
+use crate::conformance::replica_state::broker_epoch;
 
 impl Runner {
     pub(super) fn tell(&self, told: &mut Map<String, Value>) {

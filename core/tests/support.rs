@@ -1,4 +1,5 @@
 //! Helpers shared by several test files.
 
 pub mod arbitrary;
+pub mod golden;
 pub mod notation;

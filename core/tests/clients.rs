@@ -1,5 +1,4 @@
 //! The producer, the consumer and transactions, against the behaviour of Kafka's Java clients.
-#![allow(clippy::unwrap_used)]
 
 mod consumer;
 mod producer;

@@ -2,7 +2,6 @@
 //! situations.
 //!
 //! The header of each file in `scripts/` gives Kafka's outcome and its source.
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 mod configs;
 mod elections;

@@ -4,7 +4,6 @@
 //! folder must have at least one of the files. Every listed value is compared, and an unknown
 //! operation or key is a failure. The results for the repository's own cases are written to
 //! `target/checked.json` (see `docs/evidence.md`).
-#![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 mod broker_state;
 mod case;
@@ -16,8 +15,6 @@ mod delayed_produce;
 mod elr_config;
 mod epoch_cache;
 mod follower_sync;
-#[path = "../support/golden.rs"]
-mod golden;
 mod leader;
 mod log;
 mod operator;
@@ -29,9 +26,6 @@ mod read_replica;
 mod replica_state;
 mod report;
 mod schema;
-#[allow(dead_code, reason = "other test files use the rest")]
-#[path = "../support/mod.rs"]
-mod support;
 mod traces;
 mod truncation_reply;
 mod unit_cases;
@@ -39,6 +33,7 @@ mod user_cases;
 
 use std::path::{Path, PathBuf};
 
+use crate::support::golden;
 use report::Report;
 use unit_cases::{Answer, Machine};
 

@@ -1,0 +1,22 @@
+//! The integration tests. They are one program, so that shared code is compiled and linked once.
+#![allow(clippy::unwrap_used)] // A test that fails may panic.
+
+mod checker_golden;
+mod checker_switches;
+mod clients;
+mod conformance;
+mod controller_history;
+mod engine;
+mod follower_reads;
+mod impact;
+mod operator_view;
+mod properties;
+mod released_api;
+mod released_programs;
+mod run_json_docs;
+mod scenario_docs;
+mod scenario_language;
+mod scenario_notation;
+mod support;
+mod trace_reader;
+mod typed_input;
