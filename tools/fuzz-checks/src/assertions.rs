@@ -4,7 +4,7 @@ use highwater_core::scenario::{Scenario, ScriptError, check, from_json, parse, p
 use highwater_core::sim::{EVENT_LIMIT, run_watched};
 
 /// The event limit for simulating a parsed scenario. It is enough for a failover.
-pub const MOST_EVENTS: u32 = 300;
+const MOST_EVENTS: u32 = 300;
 
 /// Only one in this many parsed scenarios is simulated, because these targets test the parsers and
 /// a simulation costs about a hundred parses. `cargo xtask fuzz --runs` tests the simulator itself.
