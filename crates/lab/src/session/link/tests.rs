@@ -411,9 +411,7 @@ fn published_links_keep_their_meaning() {
             expected
         };
         write!(file, "\n{link}\n{kept}").unwrap();
-        if !update {
-            assert_eq!(now, **expected, "{link}");
-        }
+        assert_eq!(now, *kept, "{link}");
     }
     if update {
         std::fs::write("src/link/corpus.txt", file).unwrap();
