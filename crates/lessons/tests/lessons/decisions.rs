@@ -1,8 +1,8 @@
 //! The decision lines and settings of the course, and the mistakes that an author can make in them.
 
 use std::fmt::Write;
-use std::{env, fs};
 
+use expect_test::expect_file;
 use highwater_core::sim::Instant;
 use highwater_i18n::Text;
 use highwater_lab::session::Command;
@@ -72,18 +72,11 @@ fn the_lines_of_each_lesson_match_its_snapshot() {
             lesson.entry.slug
         );
         let path = root().join(&file);
-        let expected = fs::read_to_string(&path).unwrap_or_default();
         let actual = listing(lesson).unwrap();
 
-        if env::var_os("UPDATE_EXPECT").is_none() {
-            assert_eq!(
-                actual, expected,
-                "{file} differs; UPDATE_EXPECT=1 rewrites it"
-            );
-        } else if !actual.is_empty() {
-            fs::write(path, actual).unwrap();
-        } else if path.exists() {
-            fs::remove_file(path).unwrap();
+        // A lesson without decision lines needs no file.
+        if !actual.is_empty() || path.exists() {
+            expect_file![path].assert_eq(&actual);
         }
     }
 }
