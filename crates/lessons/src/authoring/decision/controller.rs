@@ -127,7 +127,14 @@ impl<'a> LineWriter<'a> {
             say!(text, DecisionIsrEmpty)
         };
 
-        if has_other_replica {
+        // KRaft before 3.9 elects no leader here even if the setting is on.
+        let is_unclean_on = self
+            .state()
+            .cluster()
+            .controller
+            .config
+            .unclean_leader_election;
+        if has_other_replica && !is_unclean_on {
             say!(text, DecisionNoCleanLeader, candidates)
         } else {
             say!(text, DecisionNoLeader, candidates)

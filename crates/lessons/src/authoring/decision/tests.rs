@@ -359,6 +359,28 @@ fn the_result_of_every_line_follows_from_its_values_in_every_language() {
 }
 
 #[test]
+fn unclean_election_is_called_off_only_if_the_setting_is_off() {
+    let text = &highwater_i18n::Text::english();
+    for is_on in [false, true] {
+        let script = format!("set version=3.6 unclean={is_on}\n{FORCED_ELECTION}");
+        let run = &highwater_core::sim::run(&scenario::parse(&script).unwrap());
+        let last_line = run
+            .events
+            .iter()
+            .rev()
+            .filter(|event| matches!(event.kind, EventKind::BrokerUnfenced { .. }))
+            .find_map(|event| LineWriter { run, event, text }.still_no_leader())
+            .unwrap()
+            .line;
+        assert_eq!(
+            last_line.contains("unclean election"),
+            !is_on,
+            "{last_line}"
+        );
+    }
+}
+
+#[test]
 fn rounding_never_makes_a_time_equal_to_the_limit_that_it_exceeds() {
     assert_eq!(
         time_and_limit(Millis(10_125), Millis(9_000)),
