@@ -40,7 +40,8 @@ jobs:
       - uses: Swatinem/rust-cache@v2
         with:
           cache-on-failure: true
-      - run: cargo xtask test
+      - run: cargo xtask build
+      - run: cargo xtask test --as-built # Tests the release build, which is the one that is published.
       - name: Keep the screenshots of failed tests
         if: ${{ failure() }}
         uses: actions/upload-artifact@v7

@@ -1,10 +1,8 @@
 //! Skips wasm-bindgen for a wasm module that has not changed.
 //!
 //! Trunk runs wasm-bindgen on every module after every edit, even a CSS edit, which is slow for
-//! large debug modules. Under `--watch`, a copy of this program takes wasm-bindgen's place on
-//! Trunk's PATH.
+//! large debug modules. Under `--watch`, [`crate::wrapper`] sends those calls here.
 
-use std::env;
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,35 +10,12 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-const BINDGEN_NAME: &str = "wasm-bindgen";
-/// The environment variable that tells the copy made by [`install`] where the real wasm-bindgen is.
-pub const REAL_BINDGEN_VARIABLE: &str = "HIGHWATER_WASM_BINDGEN";
-
-/// Copies this program into `folder` under wasm-bindgen's name.
-pub fn install(folder: &Path) -> Result<()> {
-    fs::create_dir_all(folder)?;
-    let copy = folder
-        .join(BINDGEN_NAME)
-        .with_extension(env::consts::EXE_EXTENSION);
-    fs::copy(env::current_exe()?, copy)?;
-    Ok(())
-}
-
-/// The path of the real wasm-bindgen, if this process is the copy that [`install`] made.
-pub fn real_bindgen_path() -> Option<PathBuf> {
-    let is_copy = env::current_exe().ok()?.file_stem()? == BINDGEN_NAME;
-    if !is_copy {
-        return None;
-    }
-    env::var_os(REAL_BINDGEN_VARIABLE).map(PathBuf::from)
-}
-
 /// Runs the real wasm-bindgen (`program`), unless its existing output was generated from an
 /// identical input module.
 pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
     let bind = || {
         let status = Command::new(program).args(arguments).status()?;
-        ensure!(status.success(), "{BINDGEN_NAME} ended with {status}");
+        ensure!(status.success(), "wasm-bindgen ended with {status}");
         Ok(())
     };
     let Some((input, output)) = input_and_output_paths(arguments) else {

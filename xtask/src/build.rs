@@ -1,4 +1,4 @@
-//! `cargo xtask build`.
+//! Builds the site into `dist/`.
 
 use std::io::{BufRead, BufReader};
 use std::panic::resume_unwind;
@@ -17,11 +17,36 @@ use crate::tools::{self, Trunk, WASM_TARGET};
 const IGNORED_MINIFIER_WARNING: &str =
     "Failed to minify JS: RequiredTokenNotFound(Identifier) [token=Some(KeywordDefault)]";
 
-/// Selects the app as Trunk does, without `--package`. Another selection has other features, and
-/// Trunk would compile again.
-const APP_BINARIES: &[&str] = &["--bin=lab", "--bin=widget", "--bin=pages"];
-/// Trunk builds the worker from its own manifest, which selects only that package.
-const WORKER_BINARY: &[&str] = &["--package=highwater-worker", "--bin=worker"];
+/// One Cargo build of wasm programs.
+struct WasmBuild {
+    phase: &'static str,
+    /// Selects the same packages as Trunk does. Another selection has other features, and Trunk
+    /// would compile again.
+    selection: &'static [&'static str],
+    profile: &'static str,
+}
+
+const PREVIEW: WasmBuild = WasmBuild {
+    phase: "Compile the app and the worker to wasm",
+    selection: &[
+        "--workspace",
+        "--bin=lab",
+        "--bin=widget",
+        "--bin=pages",
+        "--bin=worker",
+    ],
+    profile: "wasm-preview",
+};
+const RELEASE_APP: WasmBuild = WasmBuild {
+    phase: "Compile the app to wasm",
+    selection: &["--bin=lab", "--bin=widget", "--bin=pages"],
+    profile: "wasm-release",
+};
+const RELEASE_WORKER: WasmBuild = WasmBuild {
+    phase: "Compile the worker",
+    selection: &["--package=highwater-worker", "--bin=worker"],
+    profile: "wasm-worker",
+};
 
 /// Keeps `--cfg=erase_components` in effect when the user sets `RUSTFLAGS` or
 /// `CARGO_ENCODED_RUSTFLAGS`. Either variable makes Cargo ignore the flags in `.cargo/config.toml`.
@@ -37,30 +62,53 @@ pub fn add_erase_components_to_rustflags(sh: &Shell) {
     }
 }
 
-/// Builds the release site into `dist/`.
+/// Builds the site for publishing, with the smallest downloads.
+pub fn release(sh: &Shell) -> Result<()> {
+    build_site(sh, &[RELEASE_APP, RELEASE_WORKER], |trunk| {
+        run_trunk(sh, &trunk, &["--release"])
+    })
+}
+
+/// Builds the site for local use and tests. It is optimized, but compiles faster than [`release`].
+pub fn preview(sh: &Shell) -> Result<()> {
+    build_site(sh, &[PREVIEW], |trunk| {
+        let trunk = trunk.wrapping("cargo", which::which("cargo")?)?;
+        // With `--release`, the profiles that index.html names would take precedence.
+        run_trunk(
+            sh,
+            &trunk,
+            &["--minify", "--cargo-profile", PREVIEW.profile],
+        )
+    })
+}
+
+/// Compiles everything that the site needs, and then calls `bundle`.
 ///
 /// Trunk would compile the wasm binaries one at a time, leaving cores idle during each link. To
 /// save time, Cargo compiles them beforehand, in parallel with installing Trunk and compiling the
 /// page renderer.
-pub fn release(sh: &Shell) -> Result<()> {
+fn build_site(
+    sh: &Shell,
+    builds: &[WasmBuild],
+    bundle: impl FnOnce(Trunk) -> Result<()>,
+) -> Result<()> {
     tools::ensure_wasm_target(sh)?;
-    let phases = &Phases::new(5);
+    let phases = &Phases::new(builds.len() + 3);
     let trunk = thread::scope(|scope| {
-        // Each profile has its own folder, so neither build waits for the other's lock.
-        let wasm = [
-            (1, "Compile the app to wasm", APP_BINARIES, "wasm-release"),
-            (2, "Compile the worker", WORKER_BINARY, "wasm-worker"),
-        ]
-        .map(|(number, name, selection, profile)| {
-            let sh = shell_without_progress_bar(sh);
-            scope.spawn(move || phases.run(number, name, || compile_wasm(&sh, selection, profile)))
-        });
+        // Each profile has its own folder, so no build waits for another's lock.
+        let wasm: Vec<_> = (1..)
+            .zip(builds)
+            .map(|(number, build)| {
+                let sh = shell_without_progress_bar(sh);
+                scope.spawn(move || phases.run(number, build.phase, || compile_wasm(&sh, build)))
+            })
+            .collect();
 
         let sh = &shell_without_progress_bar(sh);
-        let trunk = phases.run(3, "Set up Trunk and wasm-bindgen", || {
+        let trunk = phases.run(builds.len() + 1, "Set up Trunk and wasm-bindgen", || {
             Trunk::find_or_install(sh)
         })?;
-        phases.run(4, "Compile the page renderer", || {
+        phases.run(builds.len() + 2, "Compile the page renderer", || {
             Ok(cmd!(sh, "cargo build --locked --bin highwater-site").run()?)
         })?;
 
@@ -70,7 +118,9 @@ pub fn release(sh: &Shell) -> Result<()> {
         anyhow::Ok(trunk)
     })?;
 
-    phases.run(5, "Bundle and render the pages", || bundle(sh, &trunk))?;
+    phases.run(builds.len() + 3, "Bundle and render the pages", || {
+        bundle(trunk)
+    })?;
     println!("{}", phases.summary());
     Ok(())
 }
@@ -82,7 +132,10 @@ fn shell_without_progress_bar(sh: &Shell) -> Shell {
     sh
 }
 
-fn compile_wasm(sh: &Shell, selection: &[&str], profile: &str) -> Result<()> {
+fn compile_wasm(sh: &Shell, build: &WasmBuild) -> Result<()> {
+    let WasmBuild {
+        selection, profile, ..
+    } = *build;
     Ok(cmd!(
         sh,
         "cargo build --locked {selection...} --profile {profile} --target {WASM_TARGET}"
@@ -90,8 +143,8 @@ fn compile_wasm(sh: &Shell, selection: &[&str], profile: &str) -> Result<()> {
     .run()?)
 }
 
-fn bundle(sh: &Shell, trunk: &Trunk) -> Result<()> {
-    let command = trunk.command(sh).args(["build", "--release", "--locked"]);
+fn run_trunk(sh: &Shell, trunk: &Trunk, options: &[&str]) -> Result<()> {
+    let command = trunk.command(sh).args(["build", "--locked"]).args(options);
     let mut child = Command::from(command).stdout(Stdio::piped()).spawn()?;
     for line in BufReader::new(child.stdout.take().context("no output pipe")?).split(b'\n') {
         let line = String::from_utf8_lossy(&line?).into_owned();

@@ -20,6 +20,7 @@ mod server;
 mod size;
 mod test;
 mod tools;
+mod wrapper;
 
 use std::ffi::OsString;
 use std::process::{self, ExitCode};
@@ -96,15 +97,7 @@ struct Forwarded {
 }
 
 fn main() -> ExitCode {
-    // Under `serve --watch`, Trunk runs a copy of this program in place of wasm-bindgen.
-    let result = match bindgen_cache::real_bindgen_path() {
-        Some(program) => {
-            let arguments: Vec<_> = std::env::args_os().skip(1).collect();
-            bindgen_cache::run(&program, &arguments)
-        }
-        None => run(Command::parse()),
-    };
-    match result {
+    match wrapper::run().unwrap_or_else(|| run(Command::parse())) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("error: {error:#}");

@@ -21,7 +21,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     let pngquant = tools::system_program(sh, "HIGHWATER_PNGQUANT", &["pngquant"], &["pngquant"])?;
     browser::prepare(sh)?;
     if !options.as_built {
-        build::release(sh)?;
+        build::preview(sh)?;
     }
 
     let originals = sh.create_temp_dir()?;

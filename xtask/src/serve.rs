@@ -28,7 +28,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         return watch(sh, &options.port, "");
     }
 
-    build::release(sh)?;
+    build::preview(sh)?;
     let url = server::spawn(&paths::dist(), options.port.port, "")?;
     println!(
         "To work on the site, use `cargo xtask serve --watch`, which rebuilds on every change."
@@ -40,7 +40,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     }
 }
 
-/// Runs `trunk serve`, leaving the release build in `dist/` alone.
+/// Runs `trunk serve`, leaving the build in `dist/` alone.
 pub fn watch(sh: &Shell, port: &Port, page: &str) -> Result<()> {
     tools::ensure_wasm_target(sh)?;
     let trunk = Trunk::find_or_install_for_watch(sh)?;

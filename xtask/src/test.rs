@@ -176,9 +176,9 @@ fn run_browser_tests(sh: &Shell, report: &mut TestReport, options: &Options) {
     let build = if options.full {
         build::compressed
     } else {
-        build::release
+        build::preview
     };
-    if !options.as_built && !report.check("release build", || build(sh)) {
+    if !options.as_built && !report.check("site build", || build(sh)) {
         return;
     }
     if options.full {

@@ -1,14 +1,14 @@
 //! Finds or installs the tools that builds and tests need.
 
 use std::env;
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::path::PathBuf;
 
 use anyhow::{Context, Result, bail};
 use xshell::{Cmd, Shell, cmd};
 
 use crate::install::Tool;
-use crate::{bindgen_cache, paths};
+use crate::wrapper;
 
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 const TRUNK_VERSION: &str = "0.21.14";
@@ -21,6 +21,8 @@ pub struct Trunk {
     /// The PATH that Trunk runs with. It starts with wasm-bindgen's folder, so that Trunk does not
     /// download its own copy.
     path: OsString,
+    /// The real tool behind the [`wrapper`] on `path`, if there is one.
+    wrapped: Option<PathBuf>,
 }
 
 impl Trunk {
@@ -31,14 +33,21 @@ impl Trunk {
     }
 
     /// Finds or installs Trunk and wasm-bindgen for `--watch`, where rebuild speed matters more
-    /// than install time. A wasm-bindgen built from source is optimized, and [`bindgen_cache`]
+    /// than install time. A wasm-bindgen built from source is optimized, and its wrapper
     /// skips unchanged modules.
     pub fn find_or_install_for_watch(sh: &Shell) -> Result<Trunk> {
         let trunk = Trunk::find_or_install_tools(sh, true)?;
-        let folder = paths::target().join("watch-tools");
-        bindgen_cache::install(&folder)?;
-        let path = prepend_to_path(sh, folder)?;
-        Ok(Trunk { path, ..trunk })
+        let bindgen = trunk.bindgen.clone();
+        trunk.wrapping("wasm-bindgen", bindgen)
+    }
+
+    /// Makes Trunk call a [`wrapper`] in place of the tool `name`, which is at `real`.
+    pub fn wrapping(self, name: &str, real: PathBuf) -> Result<Trunk> {
+        Ok(Trunk {
+            path: prepend_to_path(&self.path, wrapper::install(name)?)?,
+            wrapped: Some(real),
+            ..self
+        })
     }
 
     fn find_or_install_tools(sh: &Shell, optimize_bindgen: bool) -> Result<Trunk> {
@@ -63,12 +72,13 @@ impl Trunk {
             optimize_bindgen,
         )
         .find_or_install(sh)?;
-        let path = prepend_to_path(sh, bindgen.with_file_name(""))?;
+        let path = prepend_to_path(sh.var("PATH")?.as_ref(), bindgen.with_file_name(""))?;
         let program = tool("trunk", "trunk", TRUNK_VERSION, false).find_or_install(sh)?;
         Ok(Trunk {
             program,
             bindgen,
             path,
+            wrapped: None,
         })
     }
 
@@ -76,16 +86,19 @@ impl Trunk {
         sh.cmd(&self.program)
             .arg("--skip-version-check")
             .env("PATH", &self.path)
-            .env(bindgen_cache::REAL_BINDGEN_VARIABLE, &self.bindgen)
+            .envs(
+                self.wrapped
+                    .iter()
+                    .map(|tool| (wrapper::REAL_TOOL_VARIABLE, tool)),
+            )
             // Trunk rejects the usual NO_COLOR=1.
             .env_remove("NO_COLOR")
     }
 }
 
-fn prepend_to_path(sh: &Shell, first: PathBuf) -> Result<OsString> {
-    let path = sh.var("PATH")?;
+fn prepend_to_path(path: &OsStr, first: PathBuf) -> Result<OsString> {
     Ok(env::join_paths(
-        [first].into_iter().chain(env::split_paths(&path)),
+        [first].into_iter().chain(env::split_paths(path)),
     )?)
 }
 
