@@ -12,7 +12,7 @@ use highwater_diagram::steps::Steps;
 use highwater_diagram::story::Story;
 use highwater_diagram::timeline::Lane;
 use highwater_diagram::view::TimelineOptions;
-use highwater_i18n::Text;
+use highwater_i18n::{Text, say};
 
 use super::ViewInputs;
 use crate::MOST_EVENTS;
@@ -62,6 +62,9 @@ fn state_at(samples: &[Sample], at: Millis) -> &BrokerStates {
 
 fn check_story(views: &ViewInputs, story: &Story) -> Result<(), String> {
     let run = &views.run;
+    let text = &Text::english();
+    // A row omits a label that has not changed, so the last one above it applies.
+    let mut labels = vec![""; story.brokers.len()];
     // A limit can stop a run partway through its last millisecond. Skip rows there, because
     // `Run::at` would replay all of it.
     for row in story
@@ -69,8 +72,9 @@ fn check_story(views: &ViewInputs, story: &Story) -> Result<(), String> {
         .iter()
         .filter(|row| !run.cut_off || row.end.at < run.end)
     {
-        let state = BrokerStates::of(&run.at(row.end).simulation);
-        for (&id, cell) in story.brokers.iter().zip(&row.replicas) {
+        let replayed = run.at(row.end);
+        let state = BrokerStates::of(&replayed.simulation);
+        for ((&id, cell), label) in story.brokers.iter().zip(&row.replicas).zip(&mut labels) {
             let shown = (
                 cell.fill == Some(Fill::Down),
                 cell.line == Some(Line::Leader),
@@ -78,17 +82,23 @@ fn check_story(views: &ViewInputs, story: &Story) -> Result<(), String> {
             let (is_down, leads) = state.is_down_and_is_leader(id);
             check_shown_role("Story", id, row.end.at, shown, (is_down, leads))?;
 
+            if !cell.role.is_empty() {
+                *label = &cell.role;
+            }
+
             // A stale leader has a leader's line, so only its label tells it from the elected one.
-            let is_stale = leads && state.elected != Some(id);
-            let wrong_label = if is_stale {
-                "leader"
+            let says_leader = label.starts_with(&say!(text, TimelineLeader));
+            let says_stale = label.starts_with(&say!(text, StoryStaleLeader));
+            let is_right = if *label == say!(text, StoryUnreachable) {
+                replayed.simulation.is_blackholed(id)
             } else {
-                "thinks it still leads"
+                let is_elected = state.elected == Some(id);
+                says_leader == (leads && is_elected) && says_stale == (leads && !is_elected)
             };
-            if cell.role.starts_with(wrong_label) {
+            if !is_right {
                 return Err(format!(
-                    "Story calls broker {id} \"{}\" at {}",
-                    cell.role, row.end.at
+                    "Story calls broker {id} \"{label}\" at {}",
+                    row.end.at
                 ));
             }
         }
