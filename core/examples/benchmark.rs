@@ -12,14 +12,14 @@ const RUNS: u32 = 200;
 
 fn main() {
     let script = scenario::parse(include_str!("long-run.hw")).expect("the script is valid");
-    let start = Instant::now();
     for _ in 0..RUNS {
+        let start = Instant::now();
         assert!(sim::run(black_box(&script)).events.len() >= 10_000);
+        println!(
+            "engine, long run (ms): {}",
+            start.elapsed().as_secs_f64() * 1e3
+        );
     }
-    println!(
-        "engine, long run (ms): {}",
-        (start.elapsed() / RUNS).as_secs_f64() * 1e3
-    );
 
     let question = Question {
         faults: Budget::NONE.with(Fault::PowerLoss, 1).with(Fault::Fence, 1),

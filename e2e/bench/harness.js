@@ -64,12 +64,12 @@ export async function timeOf(page, selector) {
 }
 
 /**
- * Runs in the page: drags across a range input or across charts, and returns the 95th percentile of main-thread time per frame.
+ * Runs in the page: drags across a range input or across charts and back, and returns the 95th percentile of main-thread time per frame.
  * @param {HTMLElement} slider
  * @returns {Promise<number>}
  */
 export function frameTime(slider) {
-  const FRAMES = 240;
+  const FRAMES = 480;
   const { left, width } = slider.getBoundingClientRect();
   /** @param {number} fraction */
   function dragTo(fraction) {
@@ -88,7 +88,7 @@ export function frameTime(slider) {
       requestAnimationFrame(frame);
       const start = performance.now();
       setTimeout(() => times.push(performance.now() - start));
-      dragTo(times.length / FRAMES);
+      dragTo(1 - Math.abs(1 - (2 * times.length) / FRAMES));
     };
     requestAnimationFrame(frame);
   });

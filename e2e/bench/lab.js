@@ -6,6 +6,19 @@ import { frameTime, report, timeOf, withPage } from "./harness.js";
 
 const LINK = "./?scenario=state-e&unclean.leader.election.enable=true&lang=en&v=1";
 const WIDGET = LINK.replace("?", "embed.html?");
+/** Each click reaches settings that have not run yet, so none finds its run in the cache. */
+const CLICKS = [
+  ["acks", "1"],
+  ["acks", "0"],
+  ["min.insync.replicas", "1"],
+  ["acks", "1"],
+  ["acks", "all"],
+  ["min.insync.replicas", "3"],
+  ["acks", "1"],
+  ["acks", "0"],
+];
+/** The time between a paint and the next click, in which the page searches for fixes. */
+const REST_MS = 700;
 
 /** @returns {Promise<void>} */
 export async function load() {
@@ -34,35 +47,50 @@ async function timeToPaint(radio) {
 }
 
 /**
- * Waits until the page is idle, then chooses a value of `acks` that has not run yet.
+ * Chooses a toggle's value.
  * @param {Page} page
- * @param {string} acks
- * @returns {Promise<{ paint: number, mainThread: number }>} The time to paint, and the busy time in the next two seconds.
+ * @param {string[]} click The toggle's name and the value.
+ * @returns {Promise<{ paint: number, mainThread: number }>} The time to paint, and the busy time until the next click.
  */
-async function toggle(page, acks) {
-  await page.locator("html[data-app=ready]").waitFor();
-  const radio = await page.getByRole("radio", { name: acks, exact: true, checked: false }).first().elementHandle();
+async function toggle(page, [name, value]) {
+  const group = page.getByRole("radiogroup", { name, exact: true }).first();
+  const radio = await group.getByRole("radio", { name: value, exact: true, checked: false }).elementHandle();
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Performance.enable");
   const busyTime = async () => {
     const { metrics } = await devtools.send("Performance.getMetrics");
     return 1000 * (metrics.find(({ name }) => name === "TaskDuration")?.value ?? Number.NaN);
   };
-  await page.waitForTimeout(1000);
   const before = await busyTime();
   const paint = (await radio?.evaluate(timeToPaint)) ?? Number.NaN;
-  await page.waitForTimeout(2000);
+  await page.waitForTimeout(REST_MS);
   return { paint, mainThread: (await busyTime()) - before };
+}
+
+/**
+ * Opens a link, and makes every click of `CLICKS` once the page is idle.
+ * @param {Page} page
+ * @param {string} link
+ * @returns {Promise<{ paint: number, mainThread: number }[]>}
+ */
+async function toggleAll(page, link) {
+  await page.goto(link);
+  await page.locator("html[data-app=ready]").waitFor();
+  await page.waitForTimeout(1000);
+  const times = [];
+  for (const click of CLICKS) times.push(await toggle(page, click));
+  return times;
 }
 
 /** @returns {Promise<void>} */
 export function toggleInLab() {
   return withPage({}, async (page) => {
-    await page.goto(LINK);
-    report("first toggle to paint, lab link (ms)", (await toggle(page, "1")).paint);
-    const { paint, mainThread } = await toggle(page, "0");
-    report("later toggle to paint, lab link (ms)", paint);
-    report("main thread after a toggle (ms)", mainThread);
+    const [first, ...later] = await toggleAll(page, LINK);
+    report("first toggle to paint, lab link (ms)", first.paint);
+    for (const { paint, mainThread } of later) {
+      report("later toggle to paint, lab link (ms)", paint);
+      report("main thread after a toggle (ms)", mainThread);
+    }
   });
 }
 
@@ -70,9 +98,8 @@ export function toggleInLab() {
 export function toggleInWidget() {
   return withPage({}, async (page) => {
     await page.setViewportSize({ width: 700, height: 600 });
-    await page.goto(WIDGET);
-    await toggle(page, "1");
-    report("later toggle to paint, widget (ms)", (await toggle(page, "0")).paint);
+    const [, ...later] = await toggleAll(page, WIDGET);
+    for (const { paint } of later) report("later toggle to paint, widget (ms)", paint);
   });
 }
 

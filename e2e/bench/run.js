@@ -1,9 +1,18 @@
-// One round of the browser benchmarks.
+// Runs the browser benchmark that the argument names. Without an argument, lists the benchmarks of one round.
 import { galleryFigure } from "./gallery.js";
 import { load, longRun, toggleInLab, toggleInWidget } from "./lab.js";
 import { checker, clusterImport, lesson, lessonLanes, walkthrough } from "./pages.js";
 import { post } from "./widgets.js";
 
-for (const benchmark of [galleryFigure, load, toggleInLab, toggleInWidget, lesson, lessonLanes, walkthrough, longRun, post, checker, clusterImport]) {
+const BENCHMARKS = [galleryFigure, load, toggleInLab, toggleInWidget, lesson, lessonLanes, walkthrough, longRun, post, checker, clusterImport];
+// A page has only one first click or first answer, so these open several pages in a round.
+const REPEATED = [toggleInLab, checker, clusterImport, toggleInLab];
+
+const wanted = process.argv[2];
+if (wanted === undefined) {
+  for (const { name } of [...BENCHMARKS, ...REPEATED]) console.log(name);
+} else {
+  const benchmark = BENCHMARKS.find(({ name }) => name === wanted);
+  if (!benchmark) throw new Error(`found ${wanted}, expected one of ${BENCHMARKS.map(({ name }) => name).join(", ")}`);
   await benchmark();
 }

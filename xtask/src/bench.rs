@@ -12,11 +12,12 @@ use crate::{LAST_RELEASE_COMMIT, browser, build, import_bench, paths, tools};
 
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
+const PAGE_BENCHMARKS: &str = "e2e/bench/run.js";
 
-/// The budget of a measurement that must not get worse than the baseline. Five rounds cannot settle
-/// a smaller difference.
+/// The budget of a measurement that must not get worse than the baseline. It leaves room for the
+/// noise that `--against-itself` shows.
 const NO_REGRESSION: Budget = TimesBaseline(1.25);
-/// The same for frame times, which vary by half between rounds.
+/// The same for frame times, whose 95th percentiles vary more than medians do.
 const NO_SLOWER_FRAMES: Budget = TimesBaseline(1.5);
 const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_REGRESSION);
 const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_REGRESSION);
@@ -32,7 +33,7 @@ const PAGE_BUDGETS: &[(&str, Budget)] = &[
     ("scrubbing Steps, p95 frame (ms)", NO_SLOWER_FRAMES),
     ("scrubbing Charts, p95 frame (ms)", NO_SLOWER_FRAMES),
     ("dragging lanes, p95 frame (ms)", NO_SLOWER_FRAMES),
-    ("walkthrough, p95 frame (ms)", Budget::Unlimited),
+    ("walkthrough, p95 frame (ms)", NO_SLOWER_FRAMES),
     ("long run, wasm memory (MB)", NO_REGRESSION),
     ("six widgets, renderer memory (MB)", NO_REGRESSION),
     ("What if, every duration (ms)", NO_REGRESSION),
@@ -55,13 +56,20 @@ pub struct Options {
     /// Only the Lighthouse scores
     #[arg(long)]
     lighthouse: bool,
+    /// Use this build as the baseline too, which shows how noisy the machine is
+    #[arg(long)]
+    against_itself: bool,
 }
 
 pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     if options.lighthouse {
         return lighthouse(sh);
     }
-    let checkout = check_out_baseline(sh)?;
+    let checkout = if options.against_itself {
+        paths::root()
+    } else {
+        check_out_baseline(sh)?
+    };
     if options.import {
         return import(sh, &checkout);
     }
@@ -86,10 +94,12 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
                 .run()?;
         }
         budgets.extend(PAGE_BUDGETS);
-        pairs.push((
-            page_benchmark_command(sh, &paths::dist())?,
-            page_benchmark_command(sh, &checkout.join("dist"))?,
-        ));
+        for name in cmd!(sh, "node {PAGE_BENCHMARKS}").read()?.lines() {
+            pairs.push((
+                page_benchmark_command(sh, &paths::dist(), name)?,
+                page_benchmark_command(sh, &checkout.join("dist"), name)?,
+            ));
+        }
     }
 
     compare(&budgets, &pairs, |command| Ok(command.read()?))
@@ -163,8 +173,8 @@ fn model_benchmark_command<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
     .env_remove("CARGO_TARGET_DIR")
 }
 
-fn page_benchmark_command<'a>(sh: &'a Shell, site: &Path) -> Result<Cmd<'a>> {
-    Ok(browser::node(sh, site)?.arg("e2e/bench/run.js"))
+fn page_benchmark_command<'a>(sh: &'a Shell, site: &Path, name: &str) -> Result<Cmd<'a>> {
+    Ok(browser::node(sh, site)?.args([PAGE_BENCHMARKS, name]))
 }
 
 fn lighthouse(sh: &Shell) -> Result<()> {
