@@ -2,7 +2,7 @@
 //! counterexamples.
 //!
 //! `tests/conformance` checks every row, using symmetry reduction for the large ones. The ignored
-//! tests take minutes: `cargo test --release -p highwater-core checker_golden -- --ignored`.
+//! tests take minutes: `cargo test --release --test model checker_golden -- --ignored`.
 
 use highwater_core::check::{Answer, Budget, Checker, Fault, Progress, Property, Question};
 use highwater_core::kafka::cause::Rule;

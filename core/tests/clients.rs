@@ -12,16 +12,14 @@ use highwater_core::kafka::record::Payload;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{Run, run};
 
+use crate::support::CORE_DIR;
+
 fn of(script: &str) -> Run {
     run(&parse(script).unwrap())
 }
 
 fn script(name: &str) -> String {
-    std::fs::read_to_string(format!(
-        "{}/cases/clients/{name}.hw",
-        env!("CARGO_MANIFEST_DIR")
-    ))
-    .unwrap()
+    std::fs::read_to_string(format!("{CORE_DIR}/cases/clients/{name}.hw")).unwrap()
 }
 
 fn case(name: &str) -> Run {

@@ -33,13 +33,14 @@ mod user_cases;
 
 use std::path::{Path, PathBuf};
 
+use crate::support::CORE_DIR;
 use crate::support::golden;
 use report::Report;
 use unit_cases::{Answer, Machine};
 
 /// The folder of the cases, and whether it is the repository's own.
 fn folder() -> (PathBuf, bool) {
-    let core = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let core = Path::new(CORE_DIR);
     match std::env::var_os("HIGHWATER_CASES") {
         Some(named) => (core.join("..").join(named), false),
         None => (core.join("cases"), true),
@@ -85,7 +86,7 @@ fn check(folder: &Path) -> [Report; 5] {
 /// never uses.
 #[test]
 fn more_cases_hold() {
-    check(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/more-cases"));
+    check(&Path::new(CORE_DIR).join("tests/more-cases"));
 }
 
 #[test]

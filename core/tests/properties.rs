@@ -14,6 +14,8 @@ use highwater_core::scenario::check::MAX_STEPS;
 use highwater_core::scenario::{Scenario, Script, parse, trace};
 use highwater_core::sim::{EVENT_LIMIT, run, run_watched};
 
+use crate::support::CORE_DIR;
+
 /// The properties that a script violates, and those that it was guaranteed to keep.
 fn outcome(script: &str) -> (PropertySet, PropertySet) {
     let scenario = parse(script).unwrap();
@@ -253,7 +255,7 @@ fn what_holds_by_construction_is_seen_when_it_does_not() {
 }
 
 fn files(folder: &str, ending: &str) -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
+    let folder = Path::new(CORE_DIR).join(folder);
     let mut files: Vec<PathBuf> = std::fs::read_dir(folder)
         .unwrap()
         .map(|entry| entry.unwrap().path())
@@ -333,7 +335,7 @@ fn lesson_runs(folder: &Path) -> Vec<(String, Scenario)> {
 
 #[test]
 fn every_lesson_keeps_what_it_must() {
-    let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");
+    let lessons = Path::new(CORE_DIR).join("../lessons");
     let folders = std::fs::read_dir(lessons).unwrap();
     let mut folders: Vec<PathBuf> = folders.map(|entry| entry.unwrap().path()).collect();
     folders.retain(|folder| folder.join("lesson.toml").exists());

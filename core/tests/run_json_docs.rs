@@ -5,8 +5,10 @@ use highwater_core::scenario::parse;
 use highwater_core::sim::{EVENT_LIMIT, json, run};
 use serde_json::Value;
 
+use crate::support::CORE_DIR;
+
 fn description() -> String {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/run-json.md");
+    let path = format!("{CORE_DIR}/../docs/run-json.md");
     std::fs::read_to_string(path).unwrap()
 }
 

@@ -4,8 +4,10 @@ use highwater_core::check::trial;
 use highwater_core::scenario::{check, from_json, names, parse, print};
 use highwater_core::sim::EVENT_LIMIT;
 
+use crate::support::CORE_DIR;
+
 fn reference() -> String {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/scenario-language.md");
+    let path = format!("{CORE_DIR}/../docs/scenario-language.md");
     std::fs::read_to_string(path).unwrap()
 }
 

@@ -6,10 +6,11 @@ use std::collections::BTreeSet;
 use highwater_core::scenario::{check, from_json, parse, print, print_action, to_json};
 use serde_json::{Value, json};
 
+use crate::support::CORE_DIR;
 use crate::support::notation::{NotationRun, runs};
 
 fn cases() -> Vec<Value> {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/cases/user-cases.json");
+    let path = format!("{CORE_DIR}/cases/user-cases.json");
     let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     file["cases"].as_array().unwrap().clone()
 }

@@ -3,3 +3,6 @@
 pub mod arbitrary;
 pub mod golden;
 pub mod notation;
+
+/// The folder of `highwater-core`.
+pub const CORE_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");

@@ -11,8 +11,10 @@ use highwater_core::scenario::{Action, Scenario, from_json, parse, print, to_jso
 use highwater_core::sim::replay::replay;
 use highwater_core::sim::{run, verdict};
 
+use crate::support::CORE_DIR;
+
 fn texts() -> BTreeMap<String, String> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("cases/cluster-traces");
+    let folder = PathBuf::from(CORE_DIR).join("cases/cluster-traces");
     let mut texts = BTreeMap::new();
     for file in std::fs::read_dir(folder).unwrap() {
         let path = file.unwrap().path();

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 #[test]
 fn every_variant_reads_as_the_clean_script() {
     let clean = file::read(include_bytes!("typed/clean.hw")).unwrap();
-    let files: Vec<_> = std::fs::read_dir("tests/typed")
+    let files: Vec<_> = std::fs::read_dir("typed")
         .unwrap()
         .map(|entry| entry.unwrap().path())
         .collect();

@@ -53,7 +53,7 @@ pub fn run_full_suites(sh: &Shell, report: &mut TestReport) {
         report.tests("random runs", || {
             let command = cmd!(
                 sh,
-                "cargo test --quiet --locked --profile fuzz --package random-runs"
+                "cargo test --quiet --locked --profile fuzz --test random_runs --test incidents"
             );
             Counts::of(command, |line| line.starts_with("test result:"))
         }),
@@ -76,7 +76,7 @@ pub fn run_full_suites(sh: &Shell, report: &mut TestReport) {
 pub fn cases(sh: &Shell) -> Result<Counts> {
     let command = cmd!(
         sh,
-        "cargo test --locked --profile fuzz --package highwater-core --test model conformance::every_case"
+        "cargo test --locked --profile fuzz --test model conformance::every_case"
     );
     Counts::of(command, |line| line.contains(".json: "))
 }

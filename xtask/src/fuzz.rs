@@ -48,7 +48,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         .map(|n| n.to_string());
     Ok(cmd!(
         sh,
-        "cargo run --quiet --locked --profile fuzz --package random-runs -- runs {numbers...}"
+        "cargo run --quiet --locked --profile fuzz --bin random-runs -- runs {numbers...}"
     )
     .run()?)
 }

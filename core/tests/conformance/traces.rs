@@ -13,6 +13,7 @@ use highwater_core::sim::Simulation;
 use highwater_core::sim::replay::{replay_best, report_with};
 
 use crate::conformance::report::Report;
+use crate::support::CORE_DIR;
 
 pub const FOLDER: &str = "cluster-traces";
 
@@ -67,7 +68,7 @@ fn pinned_phase(file: &Path) -> Option<Millis> {
     let phase = rows
         .find(|(id, _)| *id == name)
         .map_or(0, |(_, phase)| phase.parse().unwrap());
-    file.starts_with(concat!(env!("CARGO_MANIFEST_DIR"), "/cases"))
+    file.starts_with(format!("{CORE_DIR}/cases"))
         .then_some(Millis(phase))
 }
 

@@ -6,6 +6,8 @@ use highwater_core::kafka::ids::{BrokerId, LeaderEpoch, PartitionEpoch};
 use highwater_core::kafka::partition::{PartitionState, Recovery};
 use serde_json::Value;
 
+use crate::support::CORE_DIR;
+
 pub fn small(value: &Value) -> u32 {
     let number = value.as_u64().and_then(|n| u32::try_from(n).ok());
     number.unwrap_or(u32::MAX)
@@ -38,7 +40,7 @@ pub fn partition(record: &Value, replicas: &[BrokerId]) -> PartitionState {
 pub fn all() -> Vec<Value> {
     let cases = match std::env::var_os("HIGHWATER_CASES") {
         Some(named) => PathBuf::from(named),
-        None => PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("cases"),
+        None => PathBuf::from(CORE_DIR).join("cases"),
     };
     let directory = cases.join("cluster-traces");
     let mut files: Vec<_> = std::fs::read_dir(&directory)

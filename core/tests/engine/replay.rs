@@ -15,7 +15,7 @@ fn compare(recording: &Value) -> Report {
 }
 
 fn recordings() -> impl Iterator<Item = Value> {
-    let folder = std::fs::read_dir("cases/cluster-traces").unwrap();
+    let folder = std::fs::read_dir("../cases/cluster-traces").unwrap();
     let names: BTreeSet<_> = folder
         .map(|file| file.unwrap().file_name().into_string().unwrap())
         .collect();

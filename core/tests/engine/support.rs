@@ -9,6 +9,8 @@ use highwater_core::operator::{Topic, metrics, view};
 use highwater_core::scenario::{Scenario, parse};
 use highwater_core::sim::{EVENT_LIMIT, RecordVerdict, Run, verdict};
 
+use crate::support::CORE_DIR;
+
 /// Parses a script in which " / " separates lines.
 pub fn scenario(script: &str) -> Scenario {
     parse(&script.replace(" / ", "\n")).unwrap()
@@ -20,7 +22,7 @@ pub fn run(script: &str) -> Run {
 
 /// Reads a file relative to the repository.
 pub fn read(path: &str) -> String {
-    std::fs::read_to_string(format!("{}/../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    std::fs::read_to_string(format!("{CORE_DIR}/../{path}")).unwrap()
 }
 
 pub fn script(name: &str) -> String {
