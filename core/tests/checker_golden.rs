@@ -71,13 +71,13 @@ fn small_rows_have_the_same_lengths_with_truncation_by_queries() {
         row.size <= SMALL && row.question.settings.rules.truncation == Truncation::InFetch
     };
     let mut looked_at = 0;
-    for mut row in rows().into_iter().filter(wanted) {
+    for mut row in test_sample::of(rows().into_iter().filter(wanted)) {
         row.question.settings.rules.truncation = Truncation::LeaderEpochAndOffset;
         let searched = row.check(false, false).map(|s| s.answers);
         assert_eq!(searched, Ok(row.expect.len()), "{}", row.id);
         looked_at += 1;
     }
-    assert!(looked_at > 5, "{looked_at}");
+    assert!(looked_at > test_sample::floor(5), "{looked_at}");
 }
 
 #[test]
@@ -207,7 +207,7 @@ fn nothing_is_lost_without_faults() {
 #[test]
 fn what_happens_in_a_replay_has_a_cause() {
     let mut looked_at = 0;
-    for row in rows().into_iter().filter(|row| row.size <= SMALL) {
+    for row in test_sample::of(rows().into_iter().filter(|row| row.size <= SMALL)) {
         let checker = checker(row.question.clone());
         for found in checker.found() {
             let (scenario, run) = replayed(&checker, found).expect("a replay");
@@ -228,5 +228,5 @@ fn what_happens_in_a_replay_has_a_cause() {
             }
         }
     }
-    assert!(looked_at > 5_000, "{looked_at}");
+    assert!(looked_at > test_sample::floor(5_000), "{looked_at}");
 }

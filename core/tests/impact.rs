@@ -8,7 +8,7 @@ use highwater_core::sim::impact::{Blocker, Delivery, OutageKind, Wait};
 use highwater_core::sim::{self, Instant, Run, Simulation};
 
 fn random_runs() -> impl Iterator<Item = (u64, Run)> {
-    (0..150).map(|seed| (seed, sim::run(&random::scenario(seed))))
+    test_sample::of(0..150).map(|seed| (seed, sim::run(&random::scenario(seed))))
 }
 
 fn state_after(run: &Run, at: Millis) -> Simulation {
@@ -85,7 +85,7 @@ fn outages_match_the_states() {
             );
         }
     }
-    assert!(found > 50, "only {found} outages");
+    assert!(found > test_sample::floor(50), "only {found} outages");
 }
 
 #[test]
@@ -153,5 +153,8 @@ fn waits_match_the_verdict_and_the_states() {
             }
         }
     }
-    assert!(follower_holds > 50, "only {follower_holds} holds");
+    assert!(
+        follower_holds > test_sample::floor(50),
+        "only {follower_holds} holds"
+    );
 }

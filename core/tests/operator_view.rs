@@ -68,7 +68,7 @@ fn look(run: &Run, instant: Instant) -> Vec<Section> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(64))]
+    #![proptest_config(ProptestConfig::with_cases(test_sample::count(64)))]
 
     #[test]
     fn any_run_can_be_looked_at(choices in prop::collection::vec(any::<u32>(), 0..160), share in 0u64..=8) {

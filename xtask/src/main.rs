@@ -110,6 +110,7 @@ fn run(command: Command) -> Result<()> {
     let sh = &Shell::new()?;
     sh.change_dir(paths::root());
     build::add_erase_components_to_rustflags(sh);
+    sh.set_var(test_sample::ALL_CASES_VARIABLE, "1");
 
     let cli = |name, rest: Forwarded| forward("highwater", &[name], &rest.arguments);
     match command {

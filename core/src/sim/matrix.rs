@@ -256,7 +256,7 @@ mod tests {
 
     #[test]
     fn a_cell_matches_the_fully_recorded_run() {
-        for seed in 0..300 {
+        for seed in test_sample::of(0..300) {
             let scenario = random::scenario(seed);
             let toggles = Toggles::of(&scenario.settings);
             let whole = crate::sim::run(&scenario);
@@ -271,7 +271,7 @@ mod tests {
     #[test]
     fn where_there_is_always_a_leader_unclean_election_changes_nothing() {
         let mut same = 0;
-        for seed in 0..600 {
+        for seed in test_sample::of(0..600) {
             let scenario = random::scenario(seed);
             let off = Toggles {
                 unclean_leader_election: false,
@@ -282,7 +282,10 @@ mod tests {
                 assert_eq!(cell(&scenario, on.toggles), on, "seed {seed}");
             }
         }
-        assert!(same > 100, "only {same} of 600 scenarios");
+        assert!(
+            same > test_sample::floor(100),
+            "only {same} of 600 scenarios"
+        );
     }
 
     #[test]

@@ -79,7 +79,7 @@ fn a_late_write_leaves_a_hanging_transaction_before_kip_890() {
 #[test]
 fn the_next_marker_decides_a_hanging_transaction() {
     let ends = [("commit", true), ("abort", false)];
-    for version in ["2.0", "3.9", "4.4"] {
+    for version in test_sample::of(["2.0", "3.9", "4.4"]) {
         for ((lost, _), (next, commits)) in ends.into_iter().flat_map(|a| ends.map(|b| (a, b))) {
             let text =
                 script("next-transaction").replacen("commit-transaction", "LOST-transaction", 1);

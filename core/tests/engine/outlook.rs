@@ -86,7 +86,7 @@ fn nothing_is_known_of_a_run_that_hit_the_limit() {
 #[test]
 fn looking_ahead_leaves_the_run_as_it_was_and_seldom_reaches_its_limit() {
     let mut undecided = Vec::new();
-    for seed in 0..300 {
+    for seed in test_sample::of(0..300) {
         let run = sim::run_watched(&random::scenario(seed), 3_000, &mut |_, _| {});
         let before = run.clone();
         if run.outlook().records == Unknown && !run.cut_off {

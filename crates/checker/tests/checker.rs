@@ -50,7 +50,7 @@ fn outcome_marks(report: &LossReport) -> String {
 
 #[test]
 fn each_weak_setting_fails_its_check_and_gets_its_fix() {
-    for (settings, expected, fix) in [
+    for (settings, expected, fix) in test_sample::of([
         ("", "....x", ""),
         ("acks=1", "xxxxx", "acks=all"),
         ("acks=0", "xxxxx", "acks=all"),
@@ -85,7 +85,7 @@ fn each_weak_setting_fails_its_check_and_gets_its_fix() {
             "...xx",
             "rule.controller=kraft, kafka.version=4.1, eligible.leader.replicas=on",
         ),
-    ] {
+    ]) {
         let report = run_checks(settings);
         assert_eq!(outcome_marks(&report), expected, "{settings}");
         assert_eq!(report.approximate, settings.contains("2.8"));

@@ -357,7 +357,7 @@ fn data_and_copies_name_what_happened() {
 }
 
 fn random_runs() -> impl Iterator<Item = (u64, Run)> {
-    (0..300).map(|seed| (seed, sim::run(&random::scenario(seed))))
+    test_sample::of(0..300).map(|seed| (seed, sim::run(&random::scenario(seed))))
 }
 
 fn is_inside(outage: Option<Period>, at: Millis) -> bool {
@@ -397,7 +397,7 @@ fn random_answers_agree_with_their_runs() {
         acks += usize::from(answer.copies.is_some());
     }
     assert!(
-        outages > 30 && acks > 30,
+        outages > test_sample::floor(30) && acks > test_sample::floor(30),
         "only {outages} runs with stops and {acks} with acks"
     );
 }

@@ -274,7 +274,7 @@ fn a_wiped_log_is_not_intact() {
 #[test]
 fn random_verdicts_are_consistent_and_fit_their_release() {
     let languages = every_language();
-    for seed in 0..120 {
+    for seed in test_sample::of(0..120) {
         let run = sim::run(&random::scenario(seed));
         let (answer, verdict, impact) = (Answer::of(&run), sim::verdict(&run), sim::impact(&run));
         let lost = verdict.lost().next().is_some() || !verdict.lost_initial.is_empty();

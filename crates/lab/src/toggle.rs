@@ -142,7 +142,7 @@ mod tests {
 
     #[test]
     fn a_toggle_that_changes_the_answer_is_shown() {
-        let mut scenarios: Vec<_> = (0..200).map(random::scenario).collect();
+        let mut scenarios: Vec<_> = test_sample::of(0..200).map(random::scenario).collect();
         for version in ["2.8", "3.0", "3.6", "3.8", "3.9"] {
             let script = format!(
                 "set version={version} rule.controller=zookeeper unclean=true\nthen stop 2,3\n\
@@ -166,6 +166,6 @@ mod tests {
             }
         }
         assert_eq!(missing, []);
-        assert!(hidden > 50, "{hidden}");
+        assert!(hidden > test_sample::floor(50), "{hidden}");
     }
 }

@@ -20,7 +20,7 @@ fn every_recording_opens_matches_and_has_its_own_index_entry() {
         .collect();
     assert!(traces.len() > 100);
 
-    for trace in &traces {
+    for trace in test_sample::of(&traces) {
         let mut session = Session::default();
         session.apply(Command::LoadTrace {
             id: trace.id.clone(),

@@ -211,10 +211,10 @@ fn the_events_support_the_findings_of_rare_incidents() {
 #[test]
 fn seeds_that_once_refuted_a_claim_pass() {
     let mut tally = Tally::default();
-    for seed in [
+    for seed in test_sample::of([
         945_340, 946_105, 417_469, 1_244_166, 1_238_705, 560_142, 2_417_272, 2_428_965, 17_792,
         10_719, 17_649, 2_429_878, 1_944, 2_072, 7_008, 7_404, 7_588, 7_668, 7_964, 8_292, 8_516,
-    ] {
+    ]) {
         run_seed(seed, &mut tally);
     }
     assert!(tally.failed.is_empty(), "{:?}", tally.failed);

@@ -7,7 +7,7 @@ use random_runs::views::records::check_record_marks;
 use random_runs::{EXPERIMENTS, Experiment, Tally, run_seeds};
 
 /// `cargo xtask test --full` runs the optimized build.
-const RUNS: u64 = if cfg!(debug_assertions) {
+const RUNS: u32 = if cfg!(debug_assertions) {
     1_000
 } else {
     20_000
@@ -16,19 +16,29 @@ const RUNS: u64 = if cfg!(debug_assertions) {
 #[test]
 fn random_runs_keep_what_any_run_must() {
     let threads = std::thread::available_parallelism().map_or(1, |n| n.get() as u64);
-    let total = run_seeds(1, RUNS, threads, &|_| {});
+    let runs = test_sample::count(RUNS).into();
+    let total = run_seeds(1, runs, threads, &|_| {});
     let told: Vec<String> = total
         .failed
         .iter()
         .map(|f| format!("seed {}: {}\n{}", f.seed, f.why, f.text))
         .collect();
     assert!(told.is_empty(), "{}", told.join("\n"));
-    assert_eq!(total.runs, RUNS);
+    assert_eq!(total.runs, runs);
+
+    // A sample is too small to meet every kind of claim and violation.
+    if !test_sample::is_active() {
+        assert_coverage(&total);
+        leave(&total);
+    }
+}
+
+fn assert_coverage(total: &Tally) {
     // An experiment skips runs that make no claim of its kind, so require a minimum number of
     // checked claims.
     for Experiment { name, every, .. } in EXPERIMENTS {
         assert!(
-            total.claims[name] >= RUNS / every / 20,
+            total.claims[name] >= total.runs / every / 20,
             "{:?}",
             total.claims
         );
@@ -45,7 +55,6 @@ fn random_runs_keep_what_any_run_must() {
     .into_iter()
     .collect();
     assert_eq!(never, by_construction);
-    leave(&total);
 }
 
 #[test]

@@ -145,7 +145,7 @@ mod tests {
     #[test]
     fn no_case_is_refused_and_each_has_a_digest_of_its_own() {
         let mut digests = BTreeSet::new();
-        for case in cases() {
+        for case in test_sample::of(cases()) {
             let shown = case.output_to_hash();
             assert!(!shown.starts_with("refused"), "{}: {shown}", case.name);
             assert!(shown.len() > 10_000, "{}: {shown}", case.name);

@@ -296,7 +296,7 @@ fn a_new_duplicate_is_a_cost_in_a_release_without_idempotence() {
 
 #[test]
 fn an_upgrade_keeps_named_settings_and_another_clients_defaults() {
-    for (settings, kept) in [
+    for (settings, kept) in test_sample::of([
         (
             "version=2.4 rf=2 replica.lag.time.max.ms=10000",
             "replica.lag.time.max.ms",
@@ -307,7 +307,7 @@ fn an_upgrade_keeps_named_settings_and_another_clients_defaults() {
         ),
         ("version=2.8 rf=2 client=librdkafka", "enable.idempotence"),
         ("version=2.0 rf=2 client=sarama acks=all", "retries"),
-    ] {
+    ]) {
         let (given, change) = (query(settings), table(settings).advice.remove(0).change);
         assert!(change.has("kafka.version"), "{settings}");
         let [before, after] = [&given, &given.with(&change)]

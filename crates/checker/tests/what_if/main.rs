@@ -183,13 +183,13 @@ fn each_duration_follows_its_setting() {
 
 #[test]
 fn a_loss_is_retold_without_manual_steps() {
-    for settings in [
+    for settings in test_sample::of([
         "",
         "acks=1",
         "elr=off",
         "unclean=true min.isr=1",
         "version=2.8 rf=2 min.isr=1",
-    ] {
+    ]) {
         let table = table(settings);
         let mut losses = 0;
         for check in table.loss_report.checks.into_iter().chain([table.restart]) {

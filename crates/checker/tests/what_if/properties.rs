@@ -25,7 +25,7 @@ fn with_cases(cases: u32) -> Config {
         ..Config::default()
     };
     if std::env::var_os("PROPTEST_CASES").is_none() {
-        config.cases = cases;
+        config.cases = test_sample::count(cases);
     }
     config
 }

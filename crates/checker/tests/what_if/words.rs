@@ -179,7 +179,7 @@ fn reads_give_their_delay_while_writes_stay_rejected() {
         reads("version=3.6 rf=2")
     );
     assert_eq!(reads("rf=2"), "new records stay hidden");
-    for settings in ["version=3.6 rf=2", "rf=2"] {
+    for settings in test_sample::of(["version=3.6 rf=2", "rf=2"]) {
         let third_replica = table(settings).advice.pop().expect("advice");
         assert_eq!(third_replica.change, query("rf=3"));
         assert_eq!(third_replica.costs, [], "{settings}");
@@ -251,7 +251,7 @@ fn a_zone_without_advice_says_so() {
 #[test]
 fn the_headline_says_if_one_broker_stops_writes() {
     let words = |of| text::headline(&Text::english(), &cluster(of), &table(of));
-    for of in ["rf=2 version=3.9", "rf=1 acks=1"] {
+    for of in test_sample::of(["rf=2 version=3.9", "rf=1 acks=1"]) {
         assert!(words(of).contains("A restart or crash of any one"), "{of}");
         for broker in &cluster(of).settings().replicas {
             for fault in ["stop", "kill"] {

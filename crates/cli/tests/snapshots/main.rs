@@ -22,7 +22,7 @@ type Flips = Vec<String>;
 
 #[test]
 fn built_in_scenarios() {
-    for entry in library::entries() {
+    for entry in test_sample::of(library::entries()) {
         assert_snapshot(entry.id, &describe_scenario(entry.id));
     }
 }

@@ -542,7 +542,7 @@ fn expand(block: &LogBlock) -> Vec<String> {
 fn each_row_shows_the_logs_and_hws_at_the_end_of_its_scene() {
     use highwater_core::kafka::record::Payload;
     let (languages, mut compared) = (every_language(), 0);
-    for seed in 0..120 {
+    for seed in test_sample::of(0..120) {
         let run = sim::run(&random::scenario(seed));
         let text = &languages[seed as usize % 3];
         let story = story_in(text, &[&run], None);
@@ -604,7 +604,10 @@ fn each_row_shows_the_logs_and_hws_at_the_end_of_its_scene() {
             }
         }
     }
-    assert!(compared > 1_000, "only {compared} entries were compared");
+    assert!(
+        compared > test_sample::floor(1_000),
+        "only {compared} entries were compared"
+    );
 }
 
 #[test]
@@ -738,7 +741,7 @@ fn a_record_is_not_drawn_as_committed_in_the_row_that_loses_it() {
         .map(random::scenario)
         .chain([run("split-brain").scenario]);
     let mut losses = 0;
-    for (seed, scenario) in scenarios.enumerate() {
+    for (seed, scenario) in test_sample::of(scenarios.enumerate()) {
         let run = sim::run(&scenario);
         let story = story_in(&Text::english(), &[&run], None);
         for record in Analysis::of(&run).verdict.lost() {
@@ -770,7 +773,10 @@ fn a_record_is_not_drawn_as_committed_in_the_row_that_loses_it() {
             losses += 1;
         }
     }
-    assert!(losses > 10, "only {losses} losses were checked");
+    assert!(
+        losses > test_sample::floor(10),
+        "only {losses} losses were checked"
+    );
 }
 
 #[test]
@@ -832,7 +838,7 @@ fn a_delay_is_given_only_for_the_records_that_had_it() {
 #[test]
 fn the_legend_has_exactly_the_marks_of_the_rows_and_columns_that_are_drawn() {
     let (text, mut compared) = (Text::english(), 0);
-    for seed in 0..40 {
+    for seed in test_sample::of(0..40) {
         let story = story_in(&text, &[&sim::run(&random::scenario(seed))], None);
         for (index, row) in story.rows.iter().enumerate() {
             let mut drawn = Vec::new();
@@ -865,13 +871,16 @@ fn the_legend_has_exactly_the_marks_of_the_rows_and_columns_that_are_drawn() {
             compared += drawn.len();
         }
     }
-    assert!(compared > 500, "only {compared} marks were compared");
+    assert!(
+        compared > test_sample::floor(500),
+        "only {compared} marks were compared"
+    );
 }
 
 #[test]
 fn no_duration_can_break_across_lines() {
     let (languages, mut durations) = (every_language(), 0);
-    for seed in 0..60 {
+    for seed in test_sample::of(0..60) {
         let text = &languages[seed as usize % 3];
         let story = story_in(text, &[&sim::run(&random::scenario(seed))], None);
         for line in story
@@ -887,7 +896,10 @@ fn no_duration_can_break_across_lines() {
             durations += line.matches("\u{a0}s").count();
         }
     }
-    assert!(durations > 50, "only {durations} durations were seen");
+    assert!(
+        durations > test_sample::floor(50),
+        "only {durations} durations were seen"
+    );
 }
 
 #[test]

@@ -69,7 +69,7 @@ fn assert_says(lines: &[String], at: u64, phrase: &str) {
 }
 
 fn random_runs() -> impl Iterator<Item = (u64, Run)> {
-    (0..120).map(|seed| {
+    test_sample::of(0..120).map(|seed| {
         (
             seed,
             sim::run_watched(&random::scenario(seed), 3_000, &mut |_, _| {}),
@@ -151,7 +151,10 @@ fn lags_and_faults_match_the_simulators_states() {
             }
         }
     }
-    assert!(lagging > 100, "only {lagging} lags were checked");
+    assert!(
+        lagging > test_sample::floor(100),
+        "only {lagging} lags were checked"
+    );
 }
 
 #[test]
@@ -211,7 +214,10 @@ fn durations_match_the_events() {
         let (_, charts) = views(&[&run], None);
         assert!(charts.svg(0, 360).markup.contains("Follower HW lag"));
     }
-    assert!(checked > 100, "only {checked} records were checked");
+    assert!(
+        checked > test_sample::floor(100),
+        "only {checked} records were checked"
+    );
 }
 
 #[test]

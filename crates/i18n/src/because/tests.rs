@@ -24,7 +24,7 @@ fn every_event_by_every_rule_has_a_sentence_in_every_language() {
         let narrator = Narrator::new(&text, &run);
         for kind in kinds() {
             let mut event = event(kind, Rule::Script);
-            for rule in Rule::ALL {
+            for rule in test_sample::of(Rule::ALL) {
                 for cause in [Cause::of(*rule), cause_with_inputs(*rule)] {
                     event.cause = cause;
                     let said = narrator.because(&event).text;

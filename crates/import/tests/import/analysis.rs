@@ -167,7 +167,7 @@ fn an_eligible_replica_takes_over() {
 #[test]
 fn every_answer_has_a_script_that_shows_it() {
     for report in [samples::LAGGING_BROKER, samples::OUTAGE].map(import) {
-        for broker in &report.brokers {
+        for broker in test_sample::of(&report.brokers) {
             for (impact, index) in broker
                 .crash
                 .iter()

@@ -154,7 +154,7 @@ fn are_safe(lines: &[String]) -> [bool; 2] {
 #[test]
 fn the_first_query_does_not_continue_the_command_above_it() {
     let (query, output) = TOPICS;
-    for prompt in PROMPTS {
+    for prompt in test_sample::of(PROMPTS) {
         for wrapper in WRAPPERS {
             let above = wrapper.replace("{}", "virsh destroy kafka-3");
             let paste = [format!("{prompt}sudo {above}\n{prompt}{query}\n{output}")];
@@ -175,7 +175,7 @@ fn a_pipeline_that_root_may_have_run_after_a_harmless_command_is_not_safe() {
 #[test]
 fn a_kill_above_the_first_query_counts_with_any_prompt() {
     let (query, output) = TOPICS;
-    for prompt in PROMPTS {
+    for prompt in test_sample::of(PROMPTS) {
         for wrapper in ["", "sudo ", "docker exec -i kafka-1 ", "cd /opt && bin/"] {
             let paste = [format!(
                 "{prompt}podman kill kafka-3\n{prompt}{wrapper}{query}\n{output}"

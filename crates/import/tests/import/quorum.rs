@@ -230,7 +230,7 @@ fn the_zone_summary_agrees_with_stopping_the_zone() {
     });
     outcome.unwrap();
     assert!(
-        spared.get() >= 30 && harmed.get() >= 30,
+        spared.get() > test_sample::floor(29) && harmed.get() > test_sample::floor(29),
         "{spared:?} {harmed:?}"
     );
 }

@@ -10,7 +10,7 @@ use crate::support::{document, import, pastes, try_import};
 
 #[test]
 fn pastes_are_read_however_they_were_copied() {
-    for (text, expected) in pastes() {
+    for (text, expected) in test_sample::of(pastes()) {
         let prefixed = |prefix: &str| {
             text.lines()
                 .map(|line| [prefix, line, "\n"].concat())
@@ -41,10 +41,11 @@ fn pastes_are_read_however_they_were_copied() {
 #[test]
 fn any_two_pastes_can_be_combined() {
     let pastes = pastes();
-    for ((first, a), (second, b)) in pastes
-        .iter()
-        .flat_map(|a| pastes.iter().map(move |b| (a, b)))
-    {
+    for ((first, a), (second, b)) in test_sample::of(
+        pastes
+            .iter()
+            .flat_map(|a| pastes.iter().map(move |b| (a, b))),
+    ) {
         let text = format!(
             "{}\n{second}",
             first.replace("parcels", "a").replace("stock-moves", "b")

@@ -11,7 +11,7 @@ use serde_json::Value;
 pub fn seeded(cases: u32) -> Config {
     Config {
         failure_persistence: None,
-        ..Config::with_cases(cases)
+        ..Config::with_cases(test_sample::count(cases))
     }
 }
 

@@ -287,7 +287,7 @@ fn a_failed_broker_is_read_wherever_its_line_is_wrapped() {
     };
     let text = cluster.describe(&cluster.replicas)
         + &cluster.evidence(Sign::MarkedBy(Tool::ApiVersions), 3);
-    for width in 50..100 {
+    for width in test_sample::of(50..100) {
         let troubles = report(&[wrap_anywhere(&text, width)]).cluster.troubles;
         assert_eq!(
             troubles,

@@ -151,7 +151,7 @@ fn draws(export: &Export, phrase: &str) -> bool {
 
 #[test]
 fn every_label_is_drawn_within_the_requested_width() {
-    for text in every_language() {
+    for text in test_sample::of(every_language()) {
         for link in [
             "?scenario=four-toggles&view=steps",
             "?scenario=state-e&b.unclean=true&view=steps",
@@ -178,7 +178,7 @@ fn every_label_is_drawn_within_the_requested_width() {
 
 #[test]
 fn the_default_picture_has_the_answer_and_every_scene() {
-    for text in every_language() {
+    for text in test_sample::of(every_language()) {
         for link in [
             "?scenario=four-toggles",
             "?scenario=four-toggles&b.elr=on&replication.factor=6",
@@ -463,7 +463,7 @@ fn the_alt_text_is_a_short_summary() {
     assert!(loss.contains("Broker 1 crashes."), "{loss}");
     let lagging = alt_of(&english, "?scenario=stalled-follower&v=1");
     assert!(lagging.contains("is removed from the ISR"), "{lagging}");
-    for text in every_language() {
+    for text in test_sample::of(every_language()) {
         for link in links() {
             let alt = alt_of(&text, link);
             assert!(

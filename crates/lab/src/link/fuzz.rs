@@ -32,9 +32,11 @@ impl Mutator {
     }
 
     /// The number of inputs to try: `HIGHWATER_FUZZ`, or else `default`.
-    pub fn count(default: u64) -> u64 {
+    pub fn count(default: u32) -> u64 {
         let asked = std::env::var("HIGHWATER_FUZZ").ok();
-        asked.and_then(|n| n.parse().ok()).unwrap_or(default)
+        asked
+            .and_then(|n| n.parse().ok())
+            .unwrap_or(test_sample::count(default).into())
     }
 
     /// Advances the xorshift64 generator.

@@ -151,7 +151,7 @@ fn mangle(link: &str, how: u32) -> String {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(128))]
+    #![proptest_config(ProptestConfig::with_cases(test_sample::count(128)))]
 
     #[test]
     fn views_round_trip(view in any_view()) {

@@ -329,7 +329,7 @@ fn undo_and_redo_are_inverse() {
         |n| Command::Seek(at(n % 700)),
     ];
     let steps = proptest::collection::vec((0..edits.len(), 0..1_u64 << 31), 1..25);
-    proptest::proptest!(proptest::test_runner::Config::with_cases(16), |(steps in steps)| {
+    proptest::proptest!(proptest::test_runner::Config::with_cases(test_sample::count(16)), |(steps in steps)| {
         let mut session = Session::default();
         let mut stack: Vec<UndoPoint> = Vec::new();
         for (edit, argument) in steps {

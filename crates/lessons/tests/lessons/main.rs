@@ -99,7 +99,7 @@ fn the_opening_lesson_introduces_one_term_at_a_time() {
 #[test]
 fn a_run_opens_in_the_lab_with_a_translated_title_and_no_warning() {
     let text = &highwater_i18n::every_language()[1];
-    for lesson in lessons(&COURSE.pages(text)) {
+    for lesson in test_sample::of(lessons(&COURSE.pages(text))) {
         for step in &lesson.steps {
             let session = step.clip.sandbox();
             assert_eq!(

@@ -58,7 +58,7 @@ fn play(
 #[test]
 fn every_walkthrough_rests_at_each_moment_forwards_and_backwards() {
     assert!(walkthroughs().count() > 10);
-    for (step, walkthrough) in walkthroughs() {
+    for (step, walkthrough) in test_sample::of(walkthroughs()) {
         let (mut cursor, mut session) = (Cursor::default(), step.clip.session(false));
         session.apply(Command::Seek(walkthrough.opening.into()));
         for (index, moment) in walkthrough.moments.iter().enumerate() {

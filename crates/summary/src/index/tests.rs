@@ -73,7 +73,7 @@ fn an_isolated_leader_is_stale_until_it_is_healed() {
 
 #[test]
 fn the_index_agrees_with_the_simulator_after_every_input() {
-    for seed in 0..150 {
+    for seed in test_sample::of(0..150) {
         let mut expected = Vec::new();
         let run = sim::run_watched(&random::scenario(seed), 2_000, &mut |state, events| {
             let brokers = |has: &dyn Fn(&Broker) -> bool| -> BrokerSet {

@@ -214,7 +214,7 @@ fn a_consumer_that_is_cut_from_the_leader_reads_from_its_follower_for_five_minut
 #[test]
 fn outages_are_in_order_and_no_client_is_served_during_one() {
     let mut checked = 0;
-    for seed in 0..150 {
+    for seed in test_sample::of(0..150) {
         let run = sim::run_watched(&random::scenario(seed), 2_000, &mut |_, _| {});
         let (summary, verdict) = summarize(&run);
         let calls = &run.last().cluster().producer.calls;
@@ -240,7 +240,7 @@ fn outages_are_in_order_and_no_client_is_served_during_one() {
             }
         }
     }
-    assert!(checked > 100, "only {checked} stops");
+    assert!(checked > test_sample::floor(100), "only {checked} stops");
 }
 
 #[test]

@@ -18,7 +18,7 @@ fn scenes(run: &Run) -> Scenes {
 
 #[test]
 fn every_send_and_fault_is_in_exactly_one_scene() {
-    for seed in 0..150 {
+    for seed in test_sample::of(0..150) {
         let run = sim::run(&random::scenario(seed));
         let scenes = scenes(&run);
         let acts = |step: &u32| {
@@ -59,7 +59,7 @@ fn no_log_changes_between_the_end_of_a_scene_and_the_next() {
         let log = |broker: &Broker| (broker.log.batches().to_vec(), broker.hw());
         run.at(instant).cluster().brokers.iter().map(log).collect()
     };
-    for seed in 0..80 {
+    for seed in test_sample::of(0..80) {
         let run = sim::run(&random::scenario(seed));
         for scene in scenes(&run)
             .all()

@@ -68,7 +68,7 @@ fn the_rate_limit_resets_after_its_window() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(4_000))]
+    #![proptest_config(ProptestConfig::with_cases(test_sample::count(4_000)))]
     #[test]
     fn parsed_requests_are_in_range(
         rest in "((theme|lang|at|play|acks|elr|__proto__|min.isr|\\PC{0,3})(=|%3D|)(dark|ko|on|end|[0-9.]{0,22}|%[0-9a-f]{2}|\\PC{0,3})&?){0,6}",

@@ -46,7 +46,7 @@ fn every_scenario_of_the_library_has_a_short_link() {
 
 #[test]
 fn every_setting_of_every_scenario_comes_back_in_a_short_link() {
-    for entry in library::entries() {
+    for entry in test_sample::of(library::entries()) {
         for (name, value) in [
             ("acks", "0"),
             ("acks", "all"),

@@ -118,7 +118,7 @@ fn checked(run: &Run, instant: Instant) -> ClusterSnapshot {
 
 #[test]
 fn the_view_matches_the_engine_at_every_event_of_every_built_in_scenario() {
-    for entry in library::entries() {
+    for entry in test_sample::of(library::entries()) {
         let run = simulate(entry.text);
         let verdict = verdict(&run);
         // Steady traffic repeats itself, so a sample of its events is enough.

@@ -25,7 +25,7 @@ fn runs() -> impl Iterator<Item = Run> {
         .map(|entry| entry.text)
         .chain([DUPLICATE, SPLIT_BRAIN]);
     let written = scripts.map(|script| run(&parse(script).unwrap()));
-    written.chain((0..60).map(|seed| run(&random::scenario(seed))))
+    written.chain(test_sample::of(0..60).map(|seed| run(&random::scenario(seed))))
 }
 
 /// The end of the run, and a few instants before it.
@@ -114,7 +114,9 @@ fn an_arrow_points_at_the_broker_of_the_clients_open_request() {
         }
     }
     assert!(
-        past_the_leader.iter().all(|count| *count > 3),
+        past_the_leader
+            .iter()
+            .all(|count| *count > test_sample::floor(3)),
         "{past_the_leader:?}"
     );
 }
@@ -189,7 +191,10 @@ fn bands_agree_with_the_log() {
             }
         }
     }
-    assert!(epochs > 50 && copies > 5, "{epochs} {copies}");
+    assert!(
+        epochs > test_sample::floor(50) && copies > test_sample::floor(5),
+        "{epochs} {copies}"
+    );
 }
 
 #[test]

@@ -157,7 +157,7 @@ fn every_flip_matters_on_landing_and_in_the_offered_example() {
 #[test]
 fn every_flip_in_the_library_changes_the_verdict_or_says_why_not() {
     let text = Text::english();
-    for entry in library::entries() {
+    for entry in test_sample::of(library::entries()) {
         let session = Session::new(entry.id);
         let before = session.result().headline(&text);
         for toggle in Toggle::ALL {

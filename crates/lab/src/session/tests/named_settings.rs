@@ -105,6 +105,8 @@ fn settings_of_b(session: &Session) -> &Settings {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(test_sample::count(256)))]
+
     #[test]
     fn a_change_of_release_is_the_same_as_typing_it(mut settings in any_settings(), release in select(RELEASES)) {
         let script = changed(&Script::parse(&text_of(&settings)).unwrap(), &[("version", release)]);

@@ -328,7 +328,7 @@ fn pausing_the_followers_before_a_crash_loses_an_acknowledged_record() {
 
 #[test]
 fn every_offered_action_can_be_performed_and_keeps_the_past() {
-    for seed in 1..=12_usize {
+    for seed in test_sample::of(1..=12_usize) {
         let mut session = new_cluster();
         click(&mut session, Node::Producer, "Send a record");
         for turn in 1..=8 {

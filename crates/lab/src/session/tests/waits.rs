@@ -116,7 +116,7 @@ fn a_crash_plays_on_to_the_election_through_an_earlier_timeout() {
 #[test]
 fn no_click_lets_a_followers_or_a_clients_timeout_pass() {
     let mut waits = 0;
-    for seed in 1..=40_usize {
+    for seed in test_sample::of(1..=40_usize) {
         let mut session = new_cluster();
         session.apply(set("acks", ["1", "all"][seed % 2]));
         for turn in 1..=6 {
@@ -142,5 +142,5 @@ fn no_click_lets_a_followers_or_a_clients_timeout_pass() {
             waits += usize::from(session.time_to_timeout().is_some());
         }
     }
-    assert!(waits > 20, "{waits}");
+    assert!(waits > test_sample::floor(20), "{waits}");
 }

@@ -101,7 +101,7 @@ fn a_table_compares_the_deciding_toggle_or_runs_a_and_b() {
 fn a_narrow_picture_has_no_text_below_10_px_on_a_phone() {
     let texts = highwater_i18n::every_language();
     let entries = library::entries().enumerate();
-    for (place, entry) in entries.filter(|(place, _)| place % 2 == 1) {
+    for (place, entry) in test_sample::of(entries.filter(|(place, _)| place % 2 == 1)) {
         for kind in FigureKind::RUN_KINDS {
             let text = &texts[place % texts.len()];
             let (session, embed) = figure(&format!("?scenario={}", entry.id), kind, text);

@@ -115,7 +115,7 @@ fn link_in_widget(url: &str, locale: Locale) -> String {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(48))]
+    #![proptest_config(ProptestConfig::with_cases(test_sample::count(48)))]
 
     #[test]
     fn a_figure_comes_back_from_its_links_its_snippet_and_its_picture_and_after_an_edit(
