@@ -13,11 +13,20 @@ const RUNS: u32 = if cfg!(debug_assertions) {
     20_000
 };
 
+/// The optimized build starts at the seed of the property tests, so that `cargo xtask test --full`
+/// tries new scenarios as well as the fixed ones.
+fn first_seed() -> u64 {
+    if cfg!(debug_assertions) {
+        return 1;
+    }
+    std::env::var("PROPTEST_RNG_SEED").map_or(1, |seed| seed.parse().expect("a number"))
+}
+
 #[test]
 fn random_runs_keep_what_any_run_must() {
     let threads = std::thread::available_parallelism().map_or(1, |n| n.get() as u64);
     let runs = test_sample::count(RUNS).into();
-    let total = run_seeds(1, runs, threads, &|_| {});
+    let total = run_seeds(first_seed(), runs, threads, &|_| {});
     let told: Vec<String> = total
         .failed
         .iter()
