@@ -4,7 +4,7 @@
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::answer::{Availability, Data, Period};
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
-use highwater_summary::{HypotheticalSend, SendFailure, ServiceOutage};
+use highwater_summary::{SendFailure, ServiceOutage};
 
 use crate::arg::{Arg, broker_list, record_range};
 use crate::headline::{cause_clause, sentence};
@@ -105,10 +105,6 @@ fn reword_writes_for_table(text: &Text, answer: &Answer, words: &mut PartText) {
             words.value = say!(text, TableUnavailable);
             words.note = why.unwrap_or_default();
         }
-        // Beside rows that are "unavailable", the point is that writes resume.
-        _ if let Some(time) = idle_outage_length(answer.writes) => {
-            words.value = say!(text, TableResumed, time = duration(time));
-        }
         _ if why.is_some() => {
             words.note = join_notes(
                 text,
@@ -130,16 +126,6 @@ fn reword_writes_for_table(text: &Text, answer: &Answer, words: &mut PartText) {
     if answer.only_acks_all {
         words.value = say!(text, AnswerLine, name = words.name, value = words.value);
     }
-}
-
-/// The length of the longest outage, if nothing was sent during it and nothing worse happened to
-/// writes.
-fn idle_outage_length(writes: Availability) -> Option<Millis> {
-    let has_worse = writes.wait_longer_than_outage().is_some() || writes.has_outage_ahead();
-    if has_worse || writes.hypothetical != Some(HypotheticalSend::Waits) {
-        return None;
-    }
-    writes.longest_outage?.duration()
 }
 
 /// Formats a line such as "Writes: stopped for 10.1 s" for the grid that compares combinations of
@@ -389,12 +375,10 @@ fn describe_delays(
         let ends = of
             .ends_by_itself
             .then(|| say!(text, AnswerWaitEndsByItself));
-        let earlier = outage.map(|time| match of.hypothetical {
-            Some(send) => describe_hypothetical_send(text, send, time),
-            None if n > 1 => say!(text, AnswerAlsoOutages, n, time = duration(time)),
-            None => say!(text, AnswerAlsoOutage, time = duration(time)),
-        });
-        let notes = ends.into_iter().chain(earlier).collect();
+        let notes = ends
+            .into_iter()
+            .chain(describe_past_outages(text, of))
+            .collect();
         return (text.fill(messages.pending, &[]), notes);
     }
 
@@ -417,15 +401,26 @@ fn describe_delays(
         return (value, batching.into_iter().collect());
     };
 
-    let value = match (of.hypothetical, n) {
-        (Some(send), _) => describe_hypothetical_send(text, send, time),
-        (None, ..2) => say!(text, AnswerStopped, time = duration(time)),
-        (None, 2) => say!(text, AnswerStoppedTwice, time = duration(time)),
-        (None, _) => say!(text, AnswerStoppedOften, n, time = duration(time)),
+    let time = duration(time);
+    let value = match n {
+        _ if of.is_idle => say!(text, AnswerUnavailable, time),
+        ..2 => say!(text, AnswerStopped, time),
+        2 => say!(text, AnswerStoppedTwice, time),
+        _ => say!(text, AnswerStoppedOften, n, time),
     };
-    let others = (of.hypothetical.is_some() && n > 1).then(|| say!(text, AnswerLongestOutage, n));
-    let notes = [others, describe_wait(messages.late_note), batching];
+    let idle = of.is_idle.then(|| say!(text, AnswerNothingSentThen));
+    let others = (of.is_idle && n > 1).then(|| say!(text, AnswerLongestOutage, n));
+    let notes = [idle, others, describe_wait(messages.late_note), batching];
     (value, notes.into_iter().flatten().collect())
+}
+
+/// Mentions the outages that ended, as a note below a problem that has not.
+fn describe_past_outages(text: &Text, of: Availability) -> Option<String> {
+    let time = duration(of.longest_outage?.duration()?);
+    Some(match of.count {
+        ..2 => say!(text, AnswerAlsoOutage, time),
+        n => say!(text, AnswerAlsoOutages, n, time),
+    })
 }
 
 /// Says whether an outage that outlasts the run will end, and whether there were others before it.
@@ -438,19 +433,4 @@ fn describe_outlook(text: &Text, of: Availability) -> Option<String> {
         n if of.ends_by_itself => say!(text, AnswerLatestEndsByItself, n),
         n => say!(text, AnswerLatestOutage, n),
     })
-}
-
-/// Describes what would have happened to a send during a write outage in which the script sent
-/// nothing.
-pub(crate) fn describe_hypothetical_send(
-    text: &Text,
-    send: HypotheticalSend,
-    time: Millis,
-) -> String {
-    let time = duration(time);
-    match send {
-        HypotheticalSend::Waits => say!(text, AnswerWouldWait, time),
-        HypotheticalSend::WaitsLonger => say!(text, AnswerWouldWaitLonger, time),
-        HypotheticalSend::Rejected => say!(text, AnswerWouldBeRejected, time),
-    }
 }

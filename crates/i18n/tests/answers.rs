@@ -64,7 +64,7 @@ fn durations_are_those_of_the_application() {
         ),
         (
             "produce / after 1s kill 2 / then await-fenced 2",
-            "Writes: a send would have waited up to 9.1 s | Reads: never",
+            "Writes: unavailable for 9.1 s (nothing was sent then) | Reads: never",
         ),
         (
             "slow 1 2 400ms / repeat 9 after 500ms produce",
@@ -76,7 +76,7 @@ fn durations_are_those_of_the_application() {
 }
 
 #[test]
-fn an_outage_is_endless_hypothetical_or_repeated_where_that_is_so() {
+fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
     const NO_QUORUM: &str = "set client=java voters=1,2,3 / then produce";
     for fault in [
         "kill 2,3",
@@ -96,7 +96,7 @@ fn an_outage_is_endless_hypothetical_or_repeated_where_that_is_so() {
         // expires.
         (
             "at 1s kill 3 / at 2s start 3",
-            "Writes: a send would have waited up to 9 s … could not fetch",
+            "Writes: unavailable for 9 s … could not fetch",
         ),
         (
             "endless-stop",
@@ -108,15 +108,15 @@ fn an_outage_is_endless_hypothetical_or_repeated_where_that_is_so() {
         ),
         (
             "one-broker-missing",
-            "Writes: a send would have waited up to 18.9 s … Broker 3 was down",
+            "Writes: unavailable for 18.9 s … Broker 3 was down",
         ),
         (
             "at 1s blackhole 1",
-            "Writes: a send could have waited … or more",
+            "Writes: unavailable for … (nothing was sent then)",
         ),
         (
             "at 1s stop 2,3 / at 5s start 2",
-            "Writes: sends would have been rejected for",
+            "Writes: unavailable for … (nothing was sent then)",
         ),
         (
             "at 1s kill 1 / at 15s start 1 / at 20s kill 2 / at 21s produce",
@@ -666,10 +666,10 @@ fn a_record_that_the_consumer_never_received_is_hidden() {
 }
 
 #[test]
-fn a_table_says_that_writes_resumed() {
+fn a_table_gives_the_length_of_an_idle_outage() {
     let answer = Answer::of(&run("at 1s kill 1 / at 20s produce", ""));
     let cell = highwater_i18n::answer::format_table_cell(&Text::english(), &answer, Part::Writes);
-    assert_eq!(cell.value, "resumed after 9.1 s");
+    assert_eq!(cell.value, "unavailable for 9.1 s");
 }
 
 #[test]

@@ -48,7 +48,7 @@ fn with_unclean_election_any_replica_ends_an_outage() {
 fn a_crash_is_an_outage_and_a_clean_handover_is_not() {
     assert_verdict(
         "at 0 produce / at 10 kill 1",
-        "Nothing was lost. A send would have waited up to 10.1 s. … broker 1 was dead (broker.session.timeout.ms = 9 s",
+        "Nothing was lost. Writes were unavailable for 10.1 s (nothing was sent then). … broker 1 was dead (broker.session.timeout.ms = 9 s",
     );
     assert_verdict(
         "set version=2.2 / at 0 produce / at 10 kill 1",

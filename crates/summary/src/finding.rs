@@ -14,7 +14,6 @@ use crate::answer::{Data, Part};
 use crate::cause::{Exclusion, WaitCause};
 use crate::consumer_reset::ConsumerReset;
 use crate::interval::Period;
-use crate::outages::HypotheticalSend;
 use crate::prevention::Traffic;
 use crate::timeout::Timeout;
 
@@ -153,7 +152,7 @@ pub enum Finding {
     Outage {
         part: Part,
         period: Period,
-        hypothetical: Option<HypotheticalSend>,
+        is_idle: bool,
         is_longest: bool,
         /// Whether this is an outage of writes during which a send with weaker `acks` succeeded.
         only_acks_all: bool,

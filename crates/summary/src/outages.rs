@@ -44,28 +44,15 @@ pub struct ServiceOutage {
     pub period: Period,
     /// Whether the outage outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// What would have happened to a send during the outage. `None` for reads, or if a real send
-    /// was in progress. In a run with `acks=all`, a real send with weaker `acks` is ignored.
-    pub hypothetical: Option<HypotheticalSend>,
+    /// Whether this is an outage of writes during which no send was in progress. In a run with
+    /// `acks=all`, a send with weaker `acks` is ignored.
+    pub is_idle: bool,
     /// The condition that blocked the client longest without a break. `None` for a hanging
     /// transaction or a sequence gap.
     pub blocker: Option<Blocker>,
     /// The outage's causes, the most important first. An outage that outlasts the run has only the
     /// cause that applies at the end of the run.
     pub causes: Vec<WaitCause>,
-}
-
-/// The result that a send would have had during an outage of writes. See
-/// [`ServiceOutage::hypothetical`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum HypotheticalSend {
-    /// The send would have waited until the outage ended.
-    Waits,
-    /// The send could have waited beyond the outage: for an unresponsive or replaced leader, or for
-    /// a follower that is still stalled.
-    WaitsLonger,
-    /// The leader would have rejected the send.
-    Rejected,
 }
 
 impl ServiceOutages {
@@ -132,7 +119,7 @@ impl ServiceOutage {
         let longest = intervals.iter().max_by_key(|part| part.length());
         ServiceOutage {
             endless,
-            hypothetical: None,
+            is_idle: false,
             blocker: longest.map(|part| part.by.clone()),
             period,
             causes,
@@ -145,7 +132,7 @@ impl ServiceOutage {
         ServiceOutage {
             period: Period { start, end: None },
             endless: true,
-            hypothetical: None,
+            is_idle: false,
             blocker: None,
             causes: vec![cause],
         }

@@ -4,13 +4,15 @@
 //! Each experiment returns how many claims it compared with a measurement. Runs that hit the event
 //! limit, and scripts with manual fetches or manual ISR changes, are skipped.
 
+use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
-use highwater_core::sim::{self, RecordVerdict};
+use highwater_core::sim::{self, Instant, RecordVerdict};
 use highwater_summary::answer::{Availability, Period};
-use highwater_summary::{HypotheticalSend, LONG_WAIT, Timeout};
+use highwater_summary::{LONG_WAIT, Timeout};
 
 use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
@@ -62,6 +64,38 @@ impl SummarizedRun {
             ..Produce::default()
         });
         Step { when, action }
+    }
+
+    /// Whether a send could prolong the outage from `start` to `end`, by waiting for a silent or
+    /// replaced leader, or for a stalled follower that an idle partition keeps in its ISR.
+    fn can_hold_send_beyond(&self, start: Millis, end: Millis) -> bool {
+        let [first, last] = [start.plus(Millis(1)), end].map(|at| self.summary.index.at(at));
+        let is_silent = |id| first.frozen.contains(id) || first.blackholed.contains(id);
+        let mut holds = self.impact.outages.iter().flat_map(|it| &it.wait.holds);
+        let had_silent_leader = first.partition.leader.is_some_and(is_silent)
+            || holds.any(|hold| {
+                matches!(hold.by, Blocker::LeaderUnresponsive(_))
+                    && hold.start < end
+                    && hold.end.is_none_or(|until| start < until)
+            });
+        if had_silent_leader || last.leaders.iter().any(|id| last.replaced.contains(id)) {
+            return true;
+        }
+
+        let Some(leader) = last.partition.leader else {
+            return false;
+        };
+        let state = self.run.at(Instant::end_of(end));
+        let is_stalled = |id| {
+            last.fault_of(id).is_some()
+                || last.is_cut(Node::Broker(id), Node::Broker(leader))
+                || state
+                    .cluster()
+                    .broker(id)
+                    .is_some_and(|it| it.process == Process::Registering)
+        };
+        self.acks_setting_for_write_outage() == Acks::All
+            && last.leader_isr.without(leader).iter().any(is_stalled)
     }
 
     /// Whether the script itself tested writes after its last fault, by ending with a send like
@@ -261,7 +295,7 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
     Ok(u64::from(began_under_traffic && measured >= LONG_WAIT))
 }
 
-/// Checks a claim such as "a send would have waited up to 18.9 s" by adding a retrying send at the
+/// Checks a claim such as "unavailable for 18.9 s" by adding a retrying send at the
 /// start of the outage.
 ///
 /// # Errors
@@ -269,23 +303,23 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
 /// Fails if that send is acknowledged too long after the outage ends, or never. A send that runs
 /// out of retries or of `delivery.timeout.ms` before it is due proves nothing, and neither does one
 /// that meets a later fault.
-pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_idle_outages(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::simulate(scenario)
         .filter(|found| found.acks_setting_for_write_outage() != Acks::None)
     else {
         return Ok(0);
     };
     let writes = before.summary.answer.writes;
-    let (
-        Some(HypotheticalSend::Waits),
-        Some(Period {
-            start,
-            end: Some(end),
-        }),
-    ) = (writes.hypothetical, writes.longest_outage)
+    let Some(Period {
+        start,
+        end: Some(end),
+    }) = writes.longest_outage
     else {
         return Ok(0);
     };
+    if !writes.is_idle || before.can_hold_send_beyond(start, end) {
+        return Ok(0);
+    }
 
     // Give each step its original start time, so that the added send does not delay the later
     // steps.
@@ -327,12 +361,12 @@ pub fn check_hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
         Some(ack) if ack.at <= due => Ok(1),
         _ if meets_later_fault => Ok(0),
         Some(ack) => Err(format!(
-            "a send is said to wait until {end} ms, but one waits until {} ms",
+            "writes are said to be back at {end} ms, but a send waits until {} ms",
             ack.at
         )),
         None if gives_up_early => Ok(0),
         None => Err(format!(
-            "a send is said to wait until {end} ms, but one is never acknowledged"
+            "writes are said to be back at {end} ms, but a send is never acknowledged"
         )),
     }
 }

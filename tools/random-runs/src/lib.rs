@@ -104,10 +104,10 @@ pub const EXPERIMENTS: &[Experiment] = &[
         claims::check_outage_lengths,
     ),
     experiment(
-        "hypothetical waits",
+        "idle outages",
         7,
         incidents::scenario_with_occasional_sends,
-        claims::check_hypothetical_waits,
+        claims::check_idle_outages,
     ),
     experiment(
         "named settings",

@@ -5,7 +5,7 @@ use highwater_core::scenario::{Scenario, parse};
 use highwater_core::sim;
 use highwater_summary::{Answer, WaitReason};
 use random_runs::claims::{
-    check_hypothetical_waits, check_recovery_claims, check_settings_named_as_cause,
+    check_idle_outages, check_recovery_claims, check_settings_named_as_cause,
 };
 use random_runs::findings::check_findings;
 use random_runs::prevention::check_prevention_advice;
@@ -49,7 +49,7 @@ fn later_sends_confirm_the_outage_that_follows_a_fenced_leader() {
 }
 
 #[test]
-fn only_a_wait_with_a_known_end_is_given_as_the_longest() {
+fn a_send_confirms_an_idle_outage_unless_it_waits_for_a_former_leader() {
     for (fault, claims) in [
         ("kill 1", 1),
         ("kill 3", 1),
@@ -57,7 +57,7 @@ fn only_a_wait_with_a_known_end_is_given_as_the_longest() {
         ("isolate 1", 0),
     ] {
         let scenario = script(&format!("set client=java / at 1s {fault}"));
-        assert_eq!(check_hypothetical_waits(&scenario), Ok(claims), "{fault}");
+        assert_eq!(check_idle_outages(&scenario), Ok(claims), "{fault}");
     }
 }
 

@@ -42,10 +42,10 @@ pub fn outage_bars(
         .collect();
     let label = |index: usize| {
         let outage = outages[index];
-        // A write outage is hypothetical if no send was in progress: writes only "would" stop.
-        match (outage.period.duration().map(duration), outage.hypothetical) {
-            (Some(wait), None) => say!(text, StoryStopsFor, name, wait),
-            (Some(wait), Some(_)) => say!(text, StoryWouldStopFor, name, wait),
+        // If no send was in progress, writes only "would" stop.
+        match (outage.period.duration().map(duration), outage.is_idle) {
+            (Some(wait), false) => say!(text, StoryStopsFor, name, wait),
+            (Some(wait), true) => say!(text, StoryWouldStopFor, name, wait),
             (None, _) if outage.endless => say!(text, StoryStaysStopped, name),
             (None, _) => say!(text, StoryStillStopped, name),
         }

@@ -64,8 +64,8 @@ fn outage_label(
     };
     let begins = times.contains(&outage.period.start);
     let ends = outage.period.end.is_some_and(|end| end < times.end);
-    // A write outage is hypothetical if no send was in progress: writes only "would" stop.
-    let is_real = outage.hypothetical.is_none();
+    // If no send was in progress, writes only "would" stop.
+    let is_real = !outage.is_idle;
     let length = if ends { outage.period.duration() } else { None };
 
     let mut words = match (begins, length.map(duration)) {

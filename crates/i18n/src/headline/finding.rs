@@ -4,10 +4,9 @@ use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::verdict::CutOff;
 use highwater_summary::answer::{Data, Period};
-use highwater_summary::{Finding, HypotheticalSend, IsrShortfall, Part};
+use highwater_summary::{Finding, IsrShortfall, Part};
 
 use super::cause::{self, cause_clause, read_delay_clause};
-use crate::answer::describe_hypothetical_send;
 use crate::arg::{Arg, assignment, broker_list, list, record_range};
 use crate::impact::{blocker, duration};
 use crate::prevention::traffic_name;
@@ -157,11 +156,11 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         &Finding::Outage {
             part,
             period,
-            hypothetical,
+            is_idle,
             is_longest,
             only_acks_all,
         } => {
-            let statement = outage_sentence(text, part, period, hypothetical, only_acks_all);
+            let statement = outage_sentence(text, part, period, is_idle, only_acks_all);
             if is_longest {
                 statement
             } else {
@@ -367,7 +366,7 @@ fn outage_sentence(
     text: &Text,
     part: Part,
     period: Period,
-    send: Option<HypotheticalSend>,
+    is_idle: bool,
     only_acks_all: bool,
 ) -> String {
     let name = Arg::Said(if only_acks_all {
@@ -376,17 +375,11 @@ fn outage_sentence(
         Key::AnswerWrites
     });
     let at = duration(period.start);
-    match (part, period.duration(), send) {
+    match (part, period.duration(), is_idle) {
         (Part::Writes, None, _) if period.start.0 == 0 => say!(text, OutageWritesThroughout, name),
         (Part::Writes, None, _) => say!(text, OutageWritesSince, name, at),
         (_, None, _) => say!(text, OutageReadsSince, at),
-        (_, Some(time), Some(send)) => {
-            say!(
-                text,
-                CauseWhole,
-                cause = describe_hypothetical_send(text, send, time)
-            )
-        }
+        (_, Some(time), true) => say!(text, OutageWritesIdle, name, time = duration(time)),
         (Part::Writes, Some(time), _) => say!(text, OutageWrites, name, time = duration(time)),
         (_, Some(time), _) => say!(text, OutageReads, time = duration(time)),
     }

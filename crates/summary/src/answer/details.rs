@@ -150,7 +150,7 @@ fn service_outage_findings(
         findings.push(Finding::Outage {
             part: service.part,
             period: outage.period,
-            hypothetical: outage.hypothetical,
+            is_idle: outage.is_idle,
             is_longest,
             only_acks_all: service.part == Part::Writes && facts.has_ack_during(outage.period),
         });

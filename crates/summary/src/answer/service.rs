@@ -9,7 +9,7 @@ use crate::delay::{self, RecordWait};
 use crate::facts::{Facts, LONG_WAIT, SHORTEST_STALL};
 use crate::finding::Finding;
 use crate::interval::Period;
-use crate::outages::{self, HypotheticalSend, Service, ServiceOutage};
+use crate::outages::{self, Service, ServiceOutage};
 use crate::prevention::Traffic;
 use crate::timeout::Timeout;
 use crate::trial::RelativeOutcome;
@@ -28,9 +28,8 @@ pub struct Availability {
     /// The stale leader that still serves the client when the run ends, if the next metadata
     /// refresh begins an endless outage.
     pub stale_leader: Option<BrokerId>,
-    /// What would have happened to a send during the longest outage. `None` for reads, or if a real
-    /// send was in progress.
-    pub hypothetical: Option<HypotheticalSend>,
+    /// Whether nothing was sent during the longest outage. Always false for reads.
+    pub is_idle: bool,
     /// The number of outages of a second or more.
     pub count: usize,
     /// The longest wait of a record: from send to ack (failed sends excluded), or from append to
@@ -153,7 +152,7 @@ impl<'a> ServiceDelays<'a> {
             longest_outage: outage.map(|outage| outage.period),
             endless: outage.is_some_and(|outage| outage.endless),
             ends_by_itself: recovery == Some(Recovery::ByItself),
-            hypothetical: outage.and_then(|outage| outage.hypothetical),
+            is_idle: outage.is_some_and(|outage| outage.is_idle),
             count: outages
                 .iter()
                 .filter(|outage| outage.length() >= LONG_WAIT)

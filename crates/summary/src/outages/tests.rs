@@ -38,7 +38,7 @@ fn an_outage_of_writes_lasts_from_the_fault_to_the_next_ack() {
     assert_eq!(outage.period.start, Millis(1_000));
     let ack = verdict.records[0].acknowledged.unwrap().at;
     assert_eq!(outage.period.end, Some(ack));
-    assert_eq!((outage.endless, outage.hypothetical), (false, None));
+    assert_eq!((outage.endless, outage.is_idle), (false, false));
     assert_eq!(
         outage.causes[0].timeout.unwrap().setting,
         "broker.session.timeout.ms"
@@ -46,27 +46,17 @@ fn an_outage_of_writes_lasts_from_the_fault_to_the_next_ack() {
 }
 
 #[test]
-fn an_outage_that_no_send_met_says_what_a_send_would_have_got() {
-    for (faults, expected) in [
-        ("at 1s kill 1", HypotheticalSend::Waits),
-        ("at 1s freeze 1", HypotheticalSend::WaitsLonger),
-        (
-            "at 1s pause-fetch 3 / then freeze 2",
-            HypotheticalSend::WaitsLonger,
-        ),
-        (
-            "at 1s stop 2 / then stop 3 / after 5s start 3",
-            HypotheticalSend::Rejected,
-        ),
+fn an_outage_that_no_send_met_is_idle() {
+    for faults in [
+        "at 1s kill 1",
+        "at 1s freeze 1",
+        "at 1s pause-fetch 3 / then freeze 2",
+        "at 1s stop 2 / then stop 3 / after 5s start 3",
     ] {
         let (outages, _) = outages(&format!(
             "set min.insync.replicas=2 / at 0ms produce / {faults}"
         ));
-        assert_eq!(
-            only(&outages.writes).hypothetical,
-            Some(expected),
-            "{faults}"
-        );
+        assert!(only(&outages.writes).is_idle, "{faults}");
     }
 }
 
@@ -145,7 +135,7 @@ fn the_longest_outage_is_the_first_of_equals_or_the_one_without_an_end() {
             end: end.map(Millis),
         },
         endless: false,
-        hypothetical: None,
+        is_idle: false,
         blocker: None,
         causes: Vec::new(),
     };

@@ -8,7 +8,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode, ProducerMetadata};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
-use super::{HypotheticalSend, Service, ServiceOutage, push_endless, sequence_gap, stale_leader};
+use super::{Service, ServiceOutage, push_endless, sequence_gap, stale_leader};
 use crate::cause::explain;
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
 use crate::index::ClusterStatus;
@@ -35,7 +35,7 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
             .iter()
             .any(|send| period.overlap(*send) > Millis(0) || period.contains(send.start));
         ServiceOutage {
-            hypothetical: (!has_send).then(|| hypothetical_send(facts, gap, &stalls)),
+            is_idle: !has_send,
             ..ServiceOutage::new(facts, Service::Writes, gap, explain)
         }
     };
@@ -326,37 +326,4 @@ fn part_without_controller(
         _ => stall.end_or_forever(),
     };
     stall.clipped(outage.start, end)
-}
-
-/// The result that a send would have had during an outage of writes in which the script sent
-/// nothing. `stalls` are the [`stalled_follower_intervals`].
-fn hypothetical_send(facts: Facts<'_>, gap: &Gap, stalls: &[Interval]) -> HypotheticalSend {
-    let blockers = || gap.intervals().iter().map(|interval| &interval.by);
-    let end = gap.period().end_or_forever();
-    let status = facts.index.at(end);
-    let has_stalled_follower = stalls.iter().any(|stall| stall.period().contains(end));
-    // Require `replaced` too, to leave out a broker that has restarted since and claims to lead
-    // from outdated metadata.
-    let has_stale_leader = status
-        .stale_leaders()
-        .any(|id| status.replaced.contains(id));
-    // `blockers` names only the controller while it is down, so look up an unresponsive leader in
-    // the cluster status too.
-    let at_start = facts.index.at(gap.period().start.plus(Millis(1)));
-
-    if has_stale_leader
-        || at_start
-            .partition
-            .leader
-            .is_some_and(|id| at_start.is_unresponsive(id))
-        || blockers().any(|by| matches!(by, Blocker::LeaderUnresponsive(_)))
-    {
-        HypotheticalSend::WaitsLonger
-    } else if blockers().all(|by| matches!(by, Blocker::BelowMinIsr { .. })) {
-        HypotheticalSend::Rejected
-    } else if has_stalled_follower {
-        HypotheticalSend::WaitsLonger
-    } else {
-        HypotheticalSend::Waits
-    }
 }

@@ -22,7 +22,7 @@ pub fn build_scenes(script: &Script, run: &Run, outages: &ServiceOutages) -> Vec
     let ends = |service| {
         let with_sends = outages
             .long_outages(service)
-            .filter(|outage| outage.hypothetical.is_none());
+            .filter(|outage| !outage.is_idle);
         with_sends.filter_map(move |outage| Some((outage.period.end?, service)))
     };
     // Writes are inserted last, so they name the scene if both resume in the same millisecond.

@@ -37,10 +37,7 @@ fn each_cell_is_what_a_run_under_its_settings_comes_to() {
     assert_eq!(label.data, "m3 lost after its ack");
     assert_eq!(
         label.warnings[..2],
-        [
-            "Copies: 1 of 3",
-            "Writes: a send would have waited up to 9.6 s"
-        ]
+        ["Copies: 1 of 3", "Writes: unavailable for 9.6 s"]
     );
 }
 
