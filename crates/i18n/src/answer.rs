@@ -2,7 +2,7 @@
 //! translated text.
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
-use highwater_summary::answer::{Availability, Data, Period};
+use highwater_summary::answer::{Availability, Data, FrozenHw, Period};
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
 use highwater_summary::{SendFailure, ServiceOutage};
 
@@ -50,10 +50,7 @@ pub fn format_part(text: &Text, answer: &Answer, part: Part) -> PartText {
             describe_writes(text, answer),
         ),
         Part::Writes => (say!(text, AnswerWrites), describe_writes(text, answer)),
-        Part::Reads => (
-            say!(text, AnswerReads),
-            describe_availability(text, answer, answer.reads, &READ_WAIT),
-        ),
+        Part::Reads => (say!(text, AnswerReads), describe_reads(text, answer)),
     };
     PartText {
         name,
@@ -312,6 +309,27 @@ fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
             notes.extend(failed);
             (value, notes)
         }
+    }
+}
+
+fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
+    let reads = answer.reads;
+    let (value, mut notes) = describe_availability(text, answer, reads, &READ_WAIT);
+    let Some(FrozenHw { in_sync: n, min }) = reads.frozen_hw else {
+        return (value, notes);
+    };
+
+    let frozen = say!(text, AnswerNothingNewReadable);
+    let reason = say!(text, AnswerTooFewInSync, n, min);
+    if reads.has_ongoing_outage() {
+        notes.push(say!(text, AnswerLine, name = frozen, value = reason));
+        (value, notes)
+    } else if reads.longest_wait.is_some_and(|wait| wait.end.is_none()) {
+        notes.insert(0, reason);
+        (value, notes)
+    } else {
+        let notes = [Some(reason), describe_past_outages(text, reads)];
+        (frozen, notes.into_iter().flatten().collect())
     }
 }
 

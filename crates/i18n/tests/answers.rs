@@ -526,8 +526,29 @@ fn an_outage_below_hidden_records_is_told_apart_from_them() {
     assert_answer(
         "set acks=1 / at 1s kill 1 / at 15s stop 3 / at 20s produce",
         "",
-        "Reads: records still hidden (there was also an outage of",
+        "Reads: records still hidden (1 in sync, min.insync.replicas=2; there was also an outage of",
     );
+}
+
+#[test]
+fn reads_says_that_min_isr_holds_the_hw_although_no_record_waits() {
+    const SCRIPT: &str = "set acks=1 / then produce / then stop 2,3";
+    assert_answer(
+        SCRIPT,
+        "",
+        "Reads: nothing new becomes readable (1 in sync, min.insync.replicas=2)",
+    );
+    let answer = Answer::of(&run(SCRIPT, ""));
+    assert_eq!(answer.severity(Part::Reads), Severity::Warning);
+    assert_eq!(answer.reads.longest_outage, None);
+
+    for script in [
+        format!("set version=3.6 / {SCRIPT}"),
+        format!("{SCRIPT} / then start 2"),
+    ] {
+        assert_answer(&script, "", "Reads: never stopped");
+        assert!(answer.differs(&Answer::of(&run(&script, "")), Part::Reads));
+    }
 }
 
 #[test]

@@ -26,7 +26,7 @@ pub use copies::Copies;
 pub use data::Data;
 pub use details::Details;
 pub use json::AnswerJson;
-pub use service::Availability;
+pub use service::{Availability, FrozenHw};
 
 use copies::WeakestAck;
 use service::{Delays, ServiceDelays};
@@ -199,6 +199,7 @@ impl Answer {
             Part::Reads if self.reads.endless => Severity::Loss,
             Part::Writes if self.writes.has_outage_ahead() => Severity::Warning,
             Part::Reads if self.reads.has_outage_ahead() => Severity::Warning,
+            Part::Reads if self.reads.frozen_hw.is_some() => Severity::Warning,
             Part::Writes if self.failed > 0 || self.writes.delay() >= LONG_WAIT => {
                 Severity::Warning
             }

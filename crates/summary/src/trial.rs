@@ -72,18 +72,20 @@ impl RelativeOutcome {
 
     /// Compares the worst delays ([`Availability::delay`]), with the longest outage as the
     /// tie-breaker. Two outages that never end have no lengths to compare, so the one that starts
-    /// earlier is worse. An endless outage that begins after the run is worse than any that ends.
+    /// earlier is worse. An endless outage that begins after the run is worse than any that ends,
+    /// and so is a frozen HW.
     pub fn compare_availability(before: Availability, after: Availability) -> RelativeOutcome {
         if let (Some(old @ Period { end: None, .. }), Some(new @ Period { end: None, .. })) =
             (before.longest_outage, after.longest_outage)
         {
             return RelativeOutcome::compare_durations(new.start, old.start);
         }
+        let prospect = |of: Availability| (of.has_outage_ahead(), of.frozen_hw.is_some());
         if !before.has_ongoing_outage()
             && !after.has_ongoing_outage()
-            && before.has_outage_ahead() != after.has_outage_ahead()
+            && prospect(before) != prospect(after)
         {
-            return RelativeOutcome::of(before.has_outage_ahead(), after.has_outage_ahead());
+            return RelativeOutcome::of(prospect(before), prospect(after));
         }
 
         let outage = |of: Availability| of.longest_outage.map_or(Millis(0), Period::length);

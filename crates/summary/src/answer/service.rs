@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::Recovery;
+use highwater_core::sim::impact::Blocker;
 
 use super::Part;
 use crate::cause::WaitCause;
@@ -28,6 +29,9 @@ pub struct Availability {
     /// The stale leader that still serves the client when the run ends, if the next metadata
     /// refresh begins an endless outage.
     pub stale_leader: Option<BrokerId>,
+    /// Set for reads if min ISR holds the HW when the run ends. That is no outage, because the
+    /// leader still serves what is below its HW.
+    pub frozen_hw: Option<FrozenHw>,
     /// Whether nothing was sent during the longest outage. Always false for reads.
     pub is_idle: bool,
     /// The number of outages of a second or more.
@@ -40,6 +44,31 @@ pub struct Availability {
     /// The timeout behind the longest outage or, if there was no outage, behind
     /// [`Availability::wait_longer_than_outage`].
     pub timeout: Option<Timeout>,
+}
+
+/// An ISR that is too small for the HW to advance, as is possible since Kafka 3.7.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FrozenHw {
+    pub in_sync: usize,
+    /// The effective `min.insync.replicas`.
+    pub min: u32,
+}
+
+impl FrozenHw {
+    fn at_end(facts: Facts<'_>) -> Option<FrozenHw> {
+        if facts.run.cut_off || !facts.settings().rules.hw_gated_by_min_isr {
+            return None;
+        }
+
+        let hold = facts.impact.outages.last()?.wait.holds.last()?;
+        match &hold.by {
+            Blocker::BelowMinIsr { isr, min, .. } if hold.end.is_none() => Some(FrozenHw {
+                in_sync: isr.len(),
+                min: *min,
+            }),
+            _ => None,
+        }
+    }
 }
 
 impl Availability {
@@ -119,9 +148,11 @@ impl<'a> ServiceDelays<'a> {
 
     pub fn reads(facts: Facts<'a>, outages: &'a [ServiceOutage]) -> ServiceDelays<'a> {
         let waits = delay::read_waits(facts);
-        ServiceDelays::new(facts, Part::Reads, outages, waits, |wait| {
+        let mut reads = ServiceDelays::new(facts, Part::Reads, outages, waits, |wait| {
             wait.read_causes(facts, outages)
-        })
+        });
+        reads.availability.frozen_hw = FrozenHw::at_end(facts);
+        reads
     }
 
     fn new(
@@ -160,6 +191,7 @@ impl<'a> ServiceDelays<'a> {
             longest_wait: wait.map(|wait| wait.period),
             is_wait_unbatched: wait.is_some_and(|wait| wait.is_due_to_no_batching(facts)),
             stale_leader: None,
+            frozen_hw: None,
             timeout: None,
         };
         if !availability.has_ongoing_outage() {

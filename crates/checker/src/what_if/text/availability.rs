@@ -50,8 +50,14 @@ pub(super) fn availability_cell(
         // hidden.
         answer.reads.longest_wait = None;
     }
+    // Rows and advice compare durations, so a frozen HW is only the cell's note.
+    let is_hw_frozen = !is_writes && answer.reads.frozen_hw.take().is_some();
     let words = answer::format_part(text, &answer, part);
     let mut cell = CellText::new(words.value, words.note, words.severity);
+    if is_hw_frozen {
+        cell.note = say!(text, WhatIfNothingNewReadable);
+        cell.severity = Some(Severity::Warning);
+    }
     if is_writes && run.answer.failed > 0 {
         // Omit the number of failed sends, because it reflects the table's script and not an
         // application's traffic.
