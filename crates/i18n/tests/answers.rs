@@ -687,6 +687,57 @@ fn a_record_that_the_consumer_never_received_is_hidden() {
 }
 
 #[test]
+fn writes_do_not_resume_while_acks_are_too_slow() {
+    for retries in ["retries=0", "retries=3"] {
+        assert_answer(
+            "false-resume",
+            retries,
+            "Writes: still stopped … broker 3 in the ISR … 303 ms … request.timeout.ms = 100 ms",
+        );
+    }
+    assert_answer("false-resume", "", "followers outlasted request.timeout.ms");
+
+    let repaired = include_str!("reports/false-resume.hw").to_owned() + "at 20s slow 1 3 1ms";
+    assert_answer(
+        &repaired,
+        "",
+        "Writes: stopped for 18 s … broker 3 in the ISR",
+    );
+}
+
+#[test]
+fn a_slow_cluster_stops_writes_exactly_if_the_next_send_fails_too() {
+    for settings in [
+        "retries=0",
+        "retries=3",
+        "retries=3 acks=1",
+        "retries=3 enable.idempotence=true",
+        "retries=99 enable.idempotence=true delivery.timeout.ms=1500",
+        "producer.metadata=fresh",
+    ] {
+        for fault in [
+            "slow 1 3",
+            "slow 3 1",
+            "slow-fetch 3",
+            "slow producer 1",
+            "slow 1 producer",
+        ] {
+            for time in ["20ms", "300ms", "2s"] {
+                let script = format!(
+                    "set request.timeout.ms=100 {settings} / at 1s {fault} {time} / at 2s produce"
+                );
+                let next = sim::verdict(&run(&format!("{script} / at 20s produce"), ""));
+                assert_eq!(
+                    Answer::of(&run(&script, "")).writes.has_ongoing_outage(),
+                    next.records[1].acknowledged.is_none(),
+                    "{script}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
 fn a_table_gives_the_length_of_an_idle_outage() {
     let answer = Answer::of(&run("at 1s kill 1 / at 20s produce", ""));
     let cell = highwater_i18n::answer::format_table_cell(&Text::english(), &answer, Part::Writes);

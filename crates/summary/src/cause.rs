@@ -22,6 +22,7 @@ pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::Facts;
 use crate::interval::Interval;
+use crate::outages::SlowAck;
 use crate::timeout::Timeout;
 
 /// The condition that kept a client waiting.
@@ -85,6 +86,8 @@ pub enum WaitReason {
     /// The HW waited for these ISR members, which could not be removed while the controller was
     /// down.
     RemovalNeededController(BrokerSet),
+    /// No ack could arrive before the producer gave up.
+    SlowAck(SlowAck),
     /// A transaction held the LSO at `offset`.
     Transaction {
         number: u32,

@@ -33,7 +33,7 @@ pub use facts::{LONG_WAIT, NOTICEABLE};
 pub use finding::{Finding, IsrShortfall, Records, Severity};
 pub use index::{BrokerFault, ClusterStatus, ReplicaRole, RunIndex, StatusSpan};
 use losses::UnnamedLoss;
-pub use outages::{Service, ServiceOutage, ServiceOutages};
+pub use outages::{Service, ServiceOutage, ServiceOutages, SlowAck};
 pub use prominence::Prominence;
 pub use send_failure::SendFailure;
 pub use timeout::Timeout;

@@ -4,6 +4,7 @@
 
 mod reads;
 mod sequence_gap;
+mod slow_acks;
 mod stale_leader;
 #[cfg(test)]
 mod tests;
@@ -14,6 +15,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
 
+pub use slow_acks::SlowAck;
 pub(crate) use stale_leader::last_leader_before_outage;
 
 use crate::cause::{WaitCause, causes_of};
@@ -87,9 +89,7 @@ impl Service {
         match self {
             Service::Writes => match facts.run.outlook().writes {
                 // The look ahead waits longer for an ack than the run's producer does.
-                Recovery::ByItself if writes::too_slow_followers(facts).next().is_some() => {
-                    Recovery::Unknown
-                }
+                Recovery::ByItself if slow_acks::persist(facts) => Recovery::Unknown,
                 recovery => recovery,
             },
             Service::Reads => facts.run.outlook().reads,

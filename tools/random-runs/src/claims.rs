@@ -33,7 +33,7 @@ const MAX_ACK_DELAY_AFTER_OUTAGE: Millis = Millis(1_200);
 const UNFINISHED_DELAY: Millis = Millis(u64::MAX);
 
 impl SummarizedRun {
-    fn simulate(scenario: &Scenario) -> Option<SummarizedRun> {
+    pub(crate) fn simulate(scenario: &Scenario) -> Option<SummarizedRun> {
         SummarizedRun::simulate_with_event_limit(scenario, 5 * MOST_EVENTS)
     }
 
@@ -48,7 +48,7 @@ impl SummarizedRun {
 
     /// The `acks` level for which the summary reports write outages. A probe must use it to meet
     /// the same outage.
-    fn acks_setting_for_write_outage(&self) -> Acks {
+    pub(crate) fn acks_setting_for_write_outage(&self) -> Acks {
         let mut calls = self.run.last().cluster().producer.calls.iter();
         if calls.any(|call| call.acks == Acks::All) {
             Acks::All

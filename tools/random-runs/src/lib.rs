@@ -4,6 +4,7 @@
 pub mod claims;
 pub mod findings;
 pub mod incidents;
+pub mod next_send;
 pub mod prevention;
 pub mod steady_sends;
 pub mod views;
@@ -97,6 +98,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
         incidents::scenario_with_occasional_sends,
         claims::check_recovery_claims,
     ),
+    experiment("next send", 7, random::scenario, next_send::check_next_send),
     experiment(
         "lengths of outages",
         47,

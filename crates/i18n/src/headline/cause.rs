@@ -108,6 +108,20 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
         WaitReason::ImpossibleMinIsr { replicas, min } => {
             say!(text, CauseImpossibleMin, n = replicas, min)
         }
+        WaitReason::SlowAck(slow) => {
+            let time = duration(slow.needs);
+            let cause = if slow.followers.is_empty() {
+                say!(text, CauseLinkTooSlow, time)
+            } else {
+                say!(
+                    text,
+                    CauseFollowersTooSlow,
+                    brokers = broker_list(&slow.followers),
+                    time
+                )
+            };
+            with_timeout(text, cause, Some(slow.limit))
+        }
         WaitReason::HwFrozen { min } => say!(text, CauseHwFrozen, min),
         WaitReason::Followers {
             brokers,

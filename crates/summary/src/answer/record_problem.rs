@@ -126,20 +126,26 @@ fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
     ))
 }
 
-/// Whether a send mainly waited for followers, and was retried because `request.timeout.ms` ran
-/// out.
+/// Whether a send was retried because `request.timeout.ms` ran out while it waited for followers.
 fn timed_out_waiting_for_followers(facts: Facts<'_>, write: &Write) -> bool {
-    let blocker = write.ack.as_ref().and_then(|wait| wait.held_by());
     // A produce step can have a timeout of its own.
     let uses_setting =
         facts.calls()[write.send.0 as usize].timeout == facts.settings().request_timeout;
-    if !uses_setting || !matches!(blocker, Some(Blocker::Followers(_))) {
+    if !uses_setting {
         return false;
     }
 
+    let awaited_followers = |at| {
+        write.ack.iter().flat_map(|wait| &wait.holds).any(|hold| {
+            matches!(hold.by, Blocker::Followers(_))
+                && hold.start < at
+                && hold.end.is_none_or(|end| at <= end)
+        })
+    };
     facts.run.events.iter().any(|event| {
         event.cause.rule == Rule::ProducerRequestTimeout
             && matches!(event.kind, EventKind::ProduceAnswered { send, retry: true, .. } if send == write.send)
+            && awaited_followers(event.at)
     })
 }
 

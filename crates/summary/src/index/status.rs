@@ -1,8 +1,8 @@
 //! The faults, the roles and the ISR at one point in a run, and how each event changes them.
 
 use highwater_core::kafka::event::{EventKind, Incident, LinkState, Stop};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet};
-use highwater_core::kafka::map::Set;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::kafka::map::{Map, Set};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::scenario::Action;
@@ -42,6 +42,10 @@ pub struct ClusterStatus {
     cuts: Set<(Node, Node)>,
     /// The links, as (sender, receiver), on which the script holds messages back.
     held: Set<(Node, Node)>,
+    /// The latencies that `slow` steps have set, by (sender, receiver).
+    pub(crate) latencies: Map<(Node, Node), Millis>,
+    /// The pauses between fetches that `slow-fetch` steps have set.
+    pub(crate) fetch_delays: Map<BrokerId, Millis>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -205,6 +209,12 @@ impl ClusterStatus {
                 // A frozen process does not react to SIGTERM.
                 Some(&Action::Stop(id)) if !self.down.contains(id) && !self.frozen.contains(id) => {
                     self.stopping.insert(id);
+                }
+                Some(&Action::Slow { from, to, latency }) => {
+                    self.latencies.insert((from, to), latency);
+                }
+                Some(&Action::SlowFetch { broker, delay }) => {
+                    self.fetch_delays.insert(broker, delay);
                 }
                 Some(&Action::Hold { from, to }) => {
                     self.held.insert((from, to));

@@ -3,13 +3,12 @@
 //! A partition outage is only one cause. A follower can block every ack while the partition has a
 //! leader, and a producer can wait for an unresponsive broker long after it was replaced as leader.
 
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
-use highwater_core::kafka::settings::{Acks, FetchMode, ProducerMetadata};
+use highwater_core::kafka::settings::{Acks, FetchMode};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
-use super::{Service, ServiceOutage, push_endless, sequence_gap, stale_leader};
-use crate::cause::explain;
+use super::{Service, ServiceOutage, push_endless, sequence_gap, slow_acks, stale_leader};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
 use crate::index::ClusterStatus;
 use crate::interval::{
@@ -36,7 +35,7 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
             .any(|send| period.overlap(*send) > Millis(0) || period.contains(send.start));
         ServiceOutage {
             is_idle: !has_send,
-            ..ServiceOutage::new(facts, Service::Writes, gap, explain)
+            ..ServiceOutage::new(facts, Service::Writes, gap, slow_acks::explain)
         }
     };
 
@@ -67,12 +66,14 @@ fn send_period(facts: Facts<'_>, write: &Write) -> Period {
 /// [`stalled_follower_intervals`].
 fn outage_gaps(facts: Facts<'_>, writes: &[&Write], stalls: &[Interval]) -> Vec<Gap> {
     let unavailable = unavailable_partition_intervals(facts);
-    let blocked = blocked_producer_intervals(facts, writes, &unavailable, stalls);
+    let acks = ack_times(writes);
+    let too_slow = slow_acks::intervals(facts, writes, &acks);
+    let blocked = blocked_producer_intervals(facts, writes, &unavailable, stalls, &too_slow);
     let unserved = subtract_intervals(&blocked, &stale_leader::serving_writes(facts));
 
-    let acks = ack_times(writes);
     let mut gaps = Gap::from_intervals(&unserved, &acks);
-    gaps.retain(|gap| is_outage(gap, &acks, &unavailable, stalls));
+    let faults = [stalls, &too_slow].concat();
+    gaps.retain(|gap| is_outage(gap, &acks, &unavailable, &faults));
     gaps
 }
 
@@ -93,6 +94,7 @@ fn blocked_producer_intervals(
     writes: &[&Write],
     unavailable: &[Interval],
     stalls: &[Interval],
+    too_slow: &[Interval],
 ) -> Vec<Interval> {
     let (waits_with_fault, other_waits) = ack_waits(writes).into_iter().partition(names_fault);
     let by_priority = [
@@ -101,6 +103,7 @@ fn blocked_producer_intervals(
         stale_leader::sending_to_unresponsive_broker(facts),
         intervals_blocked_by_failed_sends(facts, writes),
         follower_faults_that_block_sends(facts, stalls),
+        too_slow.to_vec(),
         other_waits,
     ];
 
@@ -131,7 +134,7 @@ fn ack_times(writes: &[&Write]) -> Vec<Millis> {
 }
 
 /// Whether `gap` is an outage, and not a brief pause or an ack that is merely slow.
-fn is_outage(gap: &Gap, acks: &[Millis], unavailable: &[Interval], stalls: &[Interval]) -> bool {
+fn is_outage(gap: &Gap, acks: &[Millis], unavailable: &[Interval], faults: &[Interval]) -> bool {
     let period = gap.period();
     let overlaps = |intervals: &[Interval], min_overlap: Millis| {
         intervals
@@ -144,7 +147,7 @@ fn is_outage(gap: &Gap, acks: &[Millis], unavailable: &[Interval], stalls: &[Int
 
     // Without a fault, a slow follower or link makes acks late, but does not stop them.
     let has_fault = overlaps(unavailable, Millis(1))
-        || overlaps(stalls, Millis(1))
+        || overlaps(faults, Millis(1))
         || gap.intervals().iter().any(is_misdirected);
     let ends_with_ack = acks.binary_search(&period.end_or_forever()).is_ok();
     has_fault || (!ends_with_ack && period.length() >= LONG_WAIT)
@@ -205,54 +208,12 @@ fn intervals_blocked_by_failed_sends(facts: Facts<'_>, writes: &[&Write]) -> Vec
         .filter(|w| w.delivery != Delivery::Acknowledged);
     let mut held = intervals_of_waits(failed.flat_map(|write| &write.hidden));
     held.retain(|interval| matches!(interval.by, Blocker::Followers(_)));
-
-    // The record's commit ends nothing if the follower that it waited for is too slow for every
-    // later send as well.
-    let last_ack = ack_times(writes).pop();
-    if let Some(last) = held.last_mut()
-        && let Blocker::Followers(brokers) = &last.by
-        && last_ack < last.end
-        && too_slow_followers(facts).any(|id| brokers.contains(id))
-    {
-        last.end = None;
-    }
     held
-}
-
-/// The followers in the final ISR that pause between fetches for longer than the producer waits for
-/// an `acks=all` send.
-pub(super) fn too_slow_followers(facts: Facts<'_>) -> impl Iterator<Item = BrokerId> {
-    let status = facts.index.last();
-    let timeout = replication_timeout(facts);
-    facts
-        .final_cluster()
-        .brokers
-        .iter()
-        .filter(|broker| broker.fetch_delay > Millis(0))
-        .filter(move |broker| timeout.is_some_and(|timeout| broker.fetch_delay >= timeout))
-        .map(|broker| broker.id)
-        .filter(move |id| status.leader_isr.contains(*id) && status.partition.leader != Some(*id))
-}
-
-/// How long a send can wait for followers before it fails. `None` if there is no such bound.
-fn replication_timeout(facts: Facts<'_>) -> Option<Millis> {
-    if !waits_for_followers(facts) {
-        return None;
-    }
-
-    let settings = facts.settings();
-    // The client of `producer.metadata=fresh` has no delivery timeout, and ignores `retries`.
-    let is_low_level = settings.producer_metadata == ProducerMetadata::Fresh;
-    let timeouts = [
-        (!is_low_level && settings.rules.delivery_timeout).then_some(settings.delivery_timeout),
-        (is_low_level || settings.retries == 0).then_some(settings.request_timeout),
-    ];
-    timeouts.into_iter().flatten().min()
 }
 
 /// Whether the run uses `acks=all` and followers fetch automatically. With manual fetching, the
 /// script decides when a write completes.
-fn waits_for_followers(facts: Facts<'_>) -> bool {
+pub(super) fn waits_for_followers(facts: Facts<'_>) -> bool {
     facts.uses_acks_all() && facts.settings().fetch_mode != FetchMode::Manual
 }
 

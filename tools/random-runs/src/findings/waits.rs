@@ -86,6 +86,10 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
                 && (fault != FollowerFault::Down || was_down())
                 && (!removed || window.left_isr(broker))
         }),
+        WaitReason::SlowAck(ref slow) => {
+            slow.needs >= slow.limit.value
+                && slow.followers.iter().all(|id| window.was_follower(id))
+        }
         WaitReason::TooFarBehind(ref brokers) => {
             window.has_rule(Rule::LagMessages) && brokers.iter().all(|id| window.left_isr(id))
         }

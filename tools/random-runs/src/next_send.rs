@@ -1,0 +1,99 @@
+//! Checks what the answer implies for the next send after a run, by making that send.
+
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::{Action, Produce, Scenario, Step, When};
+use highwater_core::sim::impact::{Blocker, Delivery, Write};
+use highwater_summary::WaitReason;
+use highwater_summary::answer::FrozenHw;
+
+use crate::SummarizedRun;
+
+/// Checks "nothing new becomes readable", and that acks are too slow for the producer. Returns the
+/// number of claims checked.
+///
+/// # Errors
+///
+/// Fails if the send refutes a claim, or if min ISR hides its record and the answer does not say so.
+pub fn check_next_send(scenario: &Scenario) -> Result<u64, String> {
+    let Some(before) = SummarizedRun::simulate(scenario) else {
+        return Ok(0);
+    };
+    Ok(check_frozen_hw(&before)? + check_slow_acks(&before)?)
+}
+
+fn check_frozen_hw(before: &SummarizedRun) -> Result<u64, String> {
+    let claim = before.summary.answer.reads.frozen_hw;
+    let probe = send_next(before, Acks::Leader).filter(|it| it.discarded_at().is_none());
+    let Some(hidden) = probe.and_then(|write| write.hidden) else {
+        return Ok(0);
+    };
+
+    let is_right = match hidden.holds.last().map(|hold| &hold.by) {
+        _ if hidden.end.is_some() => claim.is_none(),
+        Some(Blocker::BelowMinIsr { isr, min, .. }) => {
+            claim
+                == Some(FrozenHw {
+                    in_sync: isr.len(),
+                    min: *min,
+                })
+        }
+        // Something else hides the record first, such as a stale leader.
+        _ => return Ok(0),
+    };
+    if !is_right {
+        return Err(format!(
+            "the next record contradicts what Reads says about the HW: {claim:?}, {hidden:?}"
+        ));
+    }
+    Ok(u64::from(claim.is_some()))
+}
+
+fn check_slow_acks(before: &SummarizedRun) -> Result<u64, String> {
+    let outages = before.summary.outages.writes.iter();
+    let mut causes = outages
+        .filter(|outage| outage.period.end.is_none())
+        .flat_map(|outage| &outage.causes);
+    if !causes.any(|found| matches!(found.cause, WaitReason::SlowAck(_))) {
+        return Ok(0);
+    }
+
+    match send_next(before, before.acks_setting_for_write_outage()) {
+        Some(write) if write.delivery == Delivery::Acknowledged => {
+            Err("acks are said to be too slow, but the next send gets one".to_owned())
+        }
+        probe => Ok(u64::from(probe.is_some())),
+    }
+}
+
+/// Sends a record after the run. Returns `None` if the leader or the ISR then changes, because the
+/// claims are about the state in which the run ended.
+fn send_next(before: &SummarizedRun, acks: Acks) -> Option<Write> {
+    let end = before.run.last().simulation.now;
+    let mut longer = before.run.scenario.clone();
+    longer.steps.push(Step {
+        when: When::At(end.plus(Millis(1))),
+        action: Action::Produce(Produce {
+            records: 1,
+            acks: Some(acks),
+            ..Produce::default()
+        }),
+    });
+    let after = SummarizedRun::simulate(&longer)?;
+
+    let has_changed = after.run.events.iter().any(|event| {
+        event.at >= end
+            && matches!(
+                event.kind,
+                EventKind::PartitionChanged { .. }
+                    | EventKind::BecameLeader { .. }
+                    | EventKind::IsrLearned { .. }
+                    | EventKind::IsrAnswered { result: Ok(_), .. }
+            )
+    });
+    if has_changed {
+        return None;
+    }
+    after.impact.writes.get(before.impact.writes.len()).cloned()
+}
