@@ -84,13 +84,15 @@ impl Remedy {
         self.answer.data.severity() == Severity::Loss
     }
 
-    fn causes_endless_outage(&self) -> bool {
-        self.costs.iter().any(|cost| {
-            matches!(
-                cost,
-                ChangeCost::Slower(_, Slowdown::Endless | Slowdown::EndlessAfterRun)
-            )
-        })
+    fn leaves_lasting_outage(&self) -> bool {
+        self.answer.writes.needs_repair() || self.answer.reads.needs_repair()
+    }
+
+    /// Whether records can be written and read in the end, without a repair.
+    fn leaves_partition_working(&self) -> bool {
+        !self.leaves_lasting_outage()
+            && !self.answer.records_stay_hidden
+            && self.answer.reads.frozen_hw.is_none()
     }
 }
 
@@ -193,10 +195,9 @@ impl PreventionSearch {
                 return true;
             }
 
-            // So is a pair of measures, if a single one works only by stopping the clients for
-            // good.
+            // It also is if the remedy leaves the clients stuck for good.
             next.must_stay_available = true;
-            found.is_single() && next.is_pair() && remedy.causes_endless_outage()
+            next.goes_beyond(found) && !remedy.leaves_partition_working()
         });
     }
 
@@ -236,7 +237,9 @@ impl PreventionSearch {
             answer: analysis.summary.answer,
             change,
         };
-        if candidate.must_stay_available && remedy.causes_endless_outage() {
+        if (candidate.must_stay_available && !remedy.leaves_partition_working())
+            || (self.found.problem.is_outage() && remedy.leaves_lasting_outage())
+        {
             return Err(TrialFailure::Refuted);
         }
 
@@ -276,11 +279,9 @@ impl PreventionSearch {
     ) -> Result<Analysis, TrialFailure> {
         let (run, verdict) = self.run_trial(script, candidate)?;
         let impact = Impact::new(&run, &verdict);
-        if candidate.must_stay_available
-            && impact
-                .outages
-                .iter()
-                .any(|outage| outage.wait.end.is_none())
+        let stays_degraded = impact.outages.iter().any(|it| it.wait.end.is_none());
+        if (candidate.must_stay_available && stays_degraded)
+            || self.found.problem.persists_in_partition(&verdict)
         {
             return Err(TrialFailure::Refuted);
         }

@@ -2,7 +2,6 @@
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Script, names};
-use highwater_core::sim::impact::OutageKind;
 
 use super::release::{self, is_upgrade};
 use super::{Problem, Safeguard, reassignment};
@@ -27,8 +26,8 @@ pub(super) struct Candidate {
     /// Whether the change is of no use unless it ends the whole problem, because a smaller one
     /// already lessens it.
     pub must_end_problem: bool,
-    /// Whether the change is of no use unless writes and reads go on, because a smaller one works
-    /// by stopping them for good.
+    /// Whether the change is of no use unless writes and reads go on, because a smaller one leaves
+    /// them stopped for good.
     pub must_stay_available: bool,
     /// Whether a first trial was undecided, so that this one gets a higher event limit.
     pub is_second_trial: bool,
@@ -42,24 +41,37 @@ impl Candidate {
         self.measures.len() == 1
     }
 
-    pub fn is_pair(&self) -> bool {
-        self.measures.len() == 2
+    fn adds_replicas(&self) -> bool {
+        self.change.get(REPLICATION_FACTOR).is_some()
+    }
+
+    /// Whether this goes further than `found`, with more measures or more replicas.
+    pub fn goes_beyond(&self, found: &Candidate) -> bool {
+        self.adds_replicas() || self.measures.len() > found.measures.len()
     }
 
     /// Whether this is still worth trying once `found` has worked. Only the smallest remedies are
     /// listed, so larger combinations are not, and neither is `min.insync.replicas=3` after 2.
+    /// More replicas are no alternative to a mere change of settings.
     pub fn is_alternative_to(&self, found: &Candidate) -> bool {
+        if self.adds_replicas() && !found.adds_replicas() && !is_upgrade(&found.change) {
+            return false;
+        }
         self.is_trade_off != found.is_trade_off
-            || (self.measures.len() == found.measures.len() && self.measures != found.measures)
+            || (self.measures.len() <= found.measures.len() && self.measures != found.measures)
     }
 }
 
-/// The safeguards against `problem`, alone and then together, followed by the trade-offs in the
-/// same order. If a `config` step would undo a change, the change is tried a second time with that
+/// The safeguards against `problem`, alone and then together, followed by more replicas and by the
+/// trade-offs. If a `config` step would undo a change, the change is tried a second time with that
 /// step edited.
 pub(super) fn against_problem(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Candidate> {
     let script = original.script;
-    let safeguards = combinations(&safeguards(original, problem));
+    let mut safeguards = combinations(&safeguards(original, problem));
+    // To limit the reruns, more replicas are combined with at most one other measure.
+    safeguards.retain(|it| !it.adds_replicas() || it.measures.len() <= 2);
+    safeguards.sort_by_key(Candidate::adds_replicas);
+
     let mut trade_offs = combinations(&trade_offs(script, problem));
     for candidate in &mut trade_offs {
         candidate.is_trade_off = true;
@@ -132,35 +144,39 @@ fn safeguards(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
         return vec![measure(script, [Safeguard::Idempotence])];
     }
 
-    let mut measures = vec![measure(script, [Safeguard::Elr])];
-    let affects_records = !matches!(problem, Problem::Stall { hidden: false, .. });
-    if affects_records {
-        measures.extend([
-            measure(script, [Safeguard::AcksAll]),
-            measure(script, [Safeguard::NoUncleanElection]),
-            measure(script, (1..).take(factor).map(Safeguard::MinIsr)),
-        ]);
-    }
+    let mut measures = vec![
+        measure(script, [Safeguard::Elr]),
+        measure(script, [Safeguard::AcksAll]),
+        measure(script, [Safeguard::NoUncleanElection]),
+        measure(script, (1..).take(factor).map(Safeguard::MinIsr)),
+    ];
     if matches!(
         problem,
         Problem::Skip(_) | Problem::Stall { hidden: true, .. }
     ) {
         measures.push(measure(script, [Safeguard::ResetToEarliest]));
     }
-
-    let is_below_min_isr = original
-        .impact
-        .outages
-        .last()
-        .is_some_and(|last| last.kind == OutageKind::BelowMinIsr && last.wait.end.is_none());
-    if problem.is_outage() || (matches!(problem, Problem::Stall { .. }) && is_below_min_isr) {
-        let more = (factor + 1..=names::MAX_REPLICAS).take(MAX_ADDED_REPLICAS);
-        measures.push(more.map(|more| reassignment(script, more, None)).collect());
-    }
+    measures.push(more_replicas(original, problem));
 
     let newer = release::newer_releases(script.settings());
     measures.push(newer.map(|to| release::upgrade(script, to)).collect());
     measures
+}
+
+/// More replicas help against an outage, and against records that min ISR hides.
+fn more_replicas(original: AnalyzedRun<'_>, problem: &Problem) -> Measure {
+    let is_hw_frozen = original.answer().reads.frozen_hw.is_some();
+    let can_help =
+        problem.is_outage() || (matches!(problem, Problem::Stall { .. }) && is_hw_frozen);
+    if !can_help {
+        return Vec::new();
+    }
+
+    let script = original.script;
+    (script.settings().replicas.len() + 1..=names::MAX_REPLICAS)
+        .take(MAX_ADDED_REPLICAS)
+        .map(|factor| reassignment(script, factor, None))
+        .collect()
 }
 
 /// The weaker settings that can end an outage at the risk of a loss. `acks=0` is not one, because
@@ -183,6 +199,13 @@ fn trade_offs(script: &Script, problem: &Problem) -> Vec<Measure> {
     if settings.acks == Acks::All {
         measures.push(vec![SettingsChange::of(ACKS, 1)]);
     }
+
+    // A weaker setting may lose records unless these accompany it. Without a weaker setting, the
+    // search rejects them as trade-offs before it runs them.
+    if settings.rules.elr_available {
+        measures.push(measure(script, [Safeguard::Elr]));
+    }
+    measures.push(measure(script, [Safeguard::AcksAll]));
     measures
 }
 

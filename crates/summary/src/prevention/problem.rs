@@ -108,16 +108,21 @@ impl Problem {
         }
     }
 
+    /// Whether this is an outage, and a finished rerun's partition is unavailable too. A fenced
+    /// leader may still serve the clients, but only until they refresh their metadata.
+    pub(super) fn persists_in_partition(&self, verdict: &Verdict) -> bool {
+        match verdict.unavailable {
+            Some(Unavailable::NoLeader { .. } | Unavailable::LeaderDown(_)) => self.is_outage(),
+            Some(_) => matches!(self, Problem::Stall { writes: true, .. }),
+            None => false,
+        }
+    }
+
     /// Whether the rerun with outcome `other` is certainly free of this damage. [`Answer::data`]
     /// reports only the worst problem, so a rerun that loses records, for example, does not prove
     /// that duplicates are gone.
     pub(super) fn is_absent_from(&self, other: &Answer, verdict: &Verdict) -> bool {
-        let lacks_leader = matches!(
-            verdict.unavailable,
-            Some(Unavailable::NoLeader { .. } | Unavailable::LeaderDown(_))
-        );
-        // A fenced leader may still serve the clients, but only until they refresh their metadata.
-        if other.hit_limit || (self.is_outage() && lacks_leader) {
+        if other.hit_limit || self.persists_in_partition(verdict) {
             return false;
         }
 
