@@ -44,16 +44,17 @@ pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     }
 }
 
-/// Formats a remedy's remaining delays and main side effects in brackets, to follow
+/// Formats a remedy's remaining delay and main side effects in brackets, to follow
 /// [`describe_remedy_settings`]. Empty if none was found.
 pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     let remaining = remedy
         .remaining
         .iter()
         .map(|delay| describe_remaining_delay(text, *delay));
-    let costs = main_costs(&remedy.costs)
+    let costs = remedy
+        .side_effects()
         .into_iter()
-        .map(|each| describe_side_effect(text, each));
+        .map(|each| describe_side_effect(text, &each));
 
     let notes = remaining
         .chain(costs)
@@ -65,16 +66,14 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
 
 fn describe_remaining_delay(text: &Text, delay: RemainingDelay) -> String {
     match delay {
-        RemainingDelay::Outage(traffic, Some(time)) => say!(
+        RemainingDelay::Outage(traffic, time) => say!(
             text,
             RemainingOutage,
             traffic = traffic_name(traffic),
             time = duration(time)
         ),
-        RemainingDelay::Outage(traffic, None) => {
-            describe_slowdown(text, traffic, Slowdown::Unfinished)
-        }
-        RemainingDelay::Hidden(time) => say!(text, RemainingHidden, time = duration(time)),
+        RemainingDelay::Hidden(None) => say!(text, RemainingHiddenAtEnd),
+        RemainingDelay::Hidden(Some(time)) => say!(text, RemainingHidden, time = duration(time)),
     }
 }
 

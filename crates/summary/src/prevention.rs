@@ -72,13 +72,30 @@ pub struct Remedy {
     /// The outcome of the rerun with the changed settings.
     pub answer: Answer,
     /// The side effects of the change, compared with the original run. Readers see the
-    /// [`main_costs`].
+    /// [`Remedy::side_effects`].
     pub costs: Vec<ChangeCost>,
     /// What is left of a [`Problem::Stall`], such as the outage of a failover.
-    pub remaining: Vec<RemainingDelay>,
+    pub remaining: Option<RemainingDelay>,
 }
 
 impl Remedy {
+    /// The side effects to show after `remaining`, with at most one duration between them. They
+    /// include every outage that outlasts the rerun, even one that the original run has too.
+    pub fn side_effects(&self) -> Vec<ChangeCost> {
+        let mut costs = self.costs.clone();
+        costs.retain(|cost| match cost {
+            ChangeCost::Slower(
+                _,
+                Slowdown::Endless | Slowdown::EndlessAfterRun | Slowdown::Unfinished,
+            ) => false,
+            _ => self.remaining.is_none() || ranking::delay_weight(cost).is_none(),
+        });
+
+        let lasting = slowdown::lasting_outages(&self.answer);
+        costs.extend(lasting.map(|(traffic, how)| ChangeCost::Slower(traffic, how)));
+        main_costs(&costs).into_iter().cloned().collect()
+    }
+
     /// Whether the rerun still loses a record, though one that was never acknowledged.
     fn leaves_loss(&self) -> bool {
         self.answer.data.severity() == Severity::Loss
@@ -230,7 +247,7 @@ impl PreventionSearch {
         let runs = [self.original(), AnalyzedRun::new(&script, &analysis)];
         let costs = self.found.problem.prevention_costs(runs);
         let remedy = Remedy {
-            remaining: remaining::find(&self.found.problem, &analysis.summary.answer, &costs),
+            remaining: remaining::find(&self.found.problem, &analysis.summary.answer),
             costs,
             edits_config_steps: candidate.edits_config_steps,
             is_trade_off: candidate.is_trade_off,

@@ -8,16 +8,23 @@ mod costs;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::{Action, ConfigChange, Scenario, Script, names, parse, print};
+use highwater_core::scenario::{
+    Action, ConfigChange, Scenario, Script, Step, When, names, parse, print,
+};
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::AnswerJson;
-use highwater_summary::prevention::{ChangeCost, Prevention, PreventionJson, Problem, Remedy};
+use highwater_summary::prevention::{
+    ChangeCost, Prevention, PreventionJson, Problem, RemainingDelay, Remedy,
+};
 use highwater_summary::trial::AnalyzedRun;
 use serde_json::{Value, json};
 
 use crate::{MOST_EVENTS, SummarizedRun};
+
+/// Enough time for several of Kafka's five-minute timers to fire one after another.
+const TIME_FOR_TIMERS: Millis = Millis(1_200_000);
 
 /// Reruns a scenario with each recommended settings change typed into its text. Returns the number
 /// of changes checked.
@@ -93,6 +100,8 @@ fn check_remedy(
     // A loss may remain only if the change turns a silent loss into one of unacknowledged records.
     let leaves_problem = if after.has_lost_record() {
         !before.has_silent_loss() || after.has_silent_loss()
+    } else if remedy.remaining == Some(RemainingDelay::Hidden(None)) {
+        run_until(&changed, Some(after.run.end.plus(TIME_FOR_TIMERS))).has_unreadable_record()
     } else {
         problem.is_none_or(|problem| after.has_problem(problem))
     };
@@ -117,10 +126,26 @@ fn check_remedy(
             remedy.remaining
         ));
     }
+    if !costs::shows_what_matters(&after, remedy) {
+        return Err(format!(
+            "a listed change shows the wrong side effects: {pairs:?}, {:?}",
+            remedy.side_effects()
+        ));
+    }
     if remedy.costs.contains(&ChangeCost::NewRecordsHidden) {
         check_new_record_stays_hidden(&changed, after.run.end)?;
     }
     Ok(())
+}
+
+/// Runs a script, at least until `end` if one is given.
+fn run_until(script: &Script, end: Option<Millis>) -> SummarizedRun {
+    let mut scenario = script.scenario().clone();
+    scenario.steps.extend(end.map(|at| Step {
+        when: When::At(at),
+        action: Action::Check,
+    }));
+    SummarizedRun::new(sim::run(&scenario))
 }
 
 /// Sends one more record at `end`, where the script's run ends, and fails if it becomes readable.

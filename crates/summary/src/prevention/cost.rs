@@ -4,7 +4,6 @@ use highwater_core::clients::Client;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Script;
 use highwater_core::sim::impact::Delivery;
-use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use super::problem::{Problem, has_unreadable_records, is_lesser_loss};
@@ -161,35 +160,21 @@ impl Problem {
         costs
     }
 
-    /// Whether an outage of writes ends only because the producer no longer waits for the HW. In a
-    /// partition that was available, a follower holds the HW back. Otherwise min ISR does.
+    /// Whether a change leaves the producer writing records that cannot become readable.
     fn leaves_hw_blocked(&self, runs @ [original, rerun]: [AnalyzedRun<'_>; 2]) -> bool {
-        let [before, after] = runs.map(|run| run.script.settings());
-        let added_replicas = after.replicas.len().saturating_sub(before.replicas.len()) as u32;
-        let is_hw_blocked = match original.verdict.unavailable {
-            Some(Unavailable::BelowMinIsr { isr, .. }) => {
-                min_isr_blocks_hw(rerun.script, isr + added_replicas)
-            }
-            // The change gave the partition a leader, which starts alone in the ISR.
-            Some(_) => min_isr_blocks_hw(rerun.script, 1),
-            // An outage without a blocker is due to the producer's sequence numbers.
-            None => original.answer().writes_blocked_by.is_some(),
-        };
+        if rerun.answer().reads.frozen_hw.is_some() {
+            return !rerun.answer().writes.has_ongoing_outage();
+        }
 
+        // A follower holds the HW back if writes to an available partition resume only because the
+        // producer no longer waits. An outage without a blocker is due to sequence numbers.
+        let [before, after] = runs.map(|run| run.script.settings().acks);
         matches!(self, Problem::Stall { writes: true, .. })
-            && before.acks == Acks::All
-            && after.acks != Acks::All
-            && is_hw_blocked
+            && before == Acks::All
+            && after != Acks::All
+            && original.verdict.unavailable.is_none()
+            && original.answer().writes_blocked_by.is_some()
     }
-}
-
-/// Whether the script's last `min.insync.replicas` stops the HW of an ISR of this size, as it can
-/// since Kafka 3.7.
-fn min_isr_blocks_hw(script: &Script, isr_size: u32) -> bool {
-    let settings = script.settings();
-    let min = config_steps::min_isr_values(script).last();
-    settings.rules.hw_gated_by_min_isr
-        && min.is_some_and(|min| isr_size < settings.effective_min_isr(min))
 }
 
 fn fewer_copies(before: &Answer, after: &Answer) -> Option<ChangeCost> {
@@ -198,8 +183,7 @@ fn fewer_copies(before: &Answer, after: &Answer) -> Option<ChangeCost> {
         return None;
     }
 
-    // Without an ack in the original run, two copies are the baseline, so that one copy is a cost.
-    let baseline = before.copies.map_or(2, |copies| copies.fewest);
+    let baseline = before.copies?.fewest;
     let copies = after.copies?;
     (copies.fewest < baseline.min(copies.replicas)).then_some(ChangeCost::FewerCopies(copies))
 }

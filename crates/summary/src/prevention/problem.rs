@@ -137,7 +137,7 @@ impl Problem {
             ) => {
                 !((writes && may_stay_stopped(other.writes, verdict))
                     || (reads && may_stay_stopped(other.reads, verdict))
-                    || (hidden && has_unreadable_records(other)))
+                    || (hidden && may_stay_hidden(other)))
             }
             // The rerun has the same problem, or a worse one that may hide it.
             (_, Data::Lost { .. })
@@ -164,6 +164,11 @@ impl Problem {
 fn may_stay_stopped(service: Availability, verdict: &Verdict) -> bool {
     let will_resume = service.ends_by_itself && verdict.unavailable.is_none();
     (service.has_ongoing_outage() && !will_resume) || service.has_outage_ahead()
+}
+
+/// Whether a record is unreadable at the end, and no timer is known to change that.
+fn may_stay_hidden(answer: &Answer) -> bool {
+    answer.records_stay_hidden || (has_unreadable_records(answer) && !answer.reads.ends_by_itself)
 }
 
 /// Whether `before` loses a record that the producer had reason to count as written, and `after`

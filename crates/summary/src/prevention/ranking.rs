@@ -4,9 +4,6 @@ use std::cmp::Reverse;
 
 use super::{ChangeCost, Slowdown, Traffic};
 
-/// The number of side effects to show for one change, unless more are essential.
-const SHOWN_COSTS: usize = 2;
-
 /// The kinds of side effect, from the mildest to the most serious.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
@@ -61,58 +58,38 @@ pub(super) fn sort_key(costs: &[ChangeCost]) -> impl Ord + use<> {
     weights
 }
 
-/// The side effects to show, in their original order: the essential ones, filled up to two with the
-/// most serious others.
+/// The side effects to show, in their original order. Of the delays that end, only the longest is.
 pub fn main_costs(costs: &[ChangeCost]) -> Vec<&ChangeCost> {
-    // A count of further failures adds least to a cost that already names failed records.
-    let names_failures = costs.iter().any(|cost| !cost.failed_records().is_empty());
-    let importance = |cost: &ChangeCost| match cost {
-        ChangeCost::FailedSends(_) if names_failures => None,
-        _ => Some(weight(cost)),
-    };
-
-    let mut shown: Vec<&ChangeCost> = costs
-        .iter()
-        .filter(|cost| !is_covered(cost, costs))
-        .collect();
-    while shown.len() > SHOWN_COSTS {
-        let optional = (0..shown.len()).filter(|index| !is_essential(shown[*index]));
-        let Some(mildest) = optional.min_by_key(|index| importance(shown[*index])) else {
-            break;
-        };
-        shown.remove(mildest);
-    }
-    shown
-}
-
-/// Whether `cost` is a delay of requests for which `costs` has a longer one.
-fn is_covered(cost: &ChangeCost, costs: &[ChangeCost]) -> bool {
-    let ChangeCost::Slower(traffic, how) = *cost else {
-        return false;
-    };
-    costs.iter().any(|other| match *other {
-        // This wait is shown without a duration, so it cannot stand in for an outage.
-        ChangeCost::Slower(_, Slowdown::Unbatched(_)) => false,
-        ChangeCost::Slower(of, other) => {
-            (of == traffic || of == Traffic::Both) && other.length() > how.length()
-        }
-        _ => false,
-    })
-}
-
-/// Whether a side effect harms records or puts them at risk, has no end, or rules the change out
-/// for the user's client. The note that sends fail only in this model is essential too.
-fn is_essential(cost: &ChangeCost) -> bool {
-    let (rank, _) = weight(cost);
-    rank >= Rank::NotSaved
-        || matches!(
+    let longest = costs.iter().rev().max_by_key(|cost| delay_weight(cost));
+    let stops_writes = costs.iter().any(|cost| {
+        matches!(
             cost,
-            ChangeCost::Slower(_, Slowdown::Unfinished | Slowdown::UnbatchedExpiry(_))
-                | ChangeCost::MayHaveCopies(_)
-                | ChangeCost::MayElectStaleReplica
-                | ChangeCost::WeakerDurability
-                | ChangeCost::AnotherClient(_)
+            ChangeCost::Slower(Traffic::Writes | Traffic::Both, Slowdown::Endless)
         )
+    });
+
+    let is_shown = |cost: &&ChangeCost| match cost {
+        // "Writes stay stopped" already says that sends fail.
+        ChangeCost::FailedSends(_) => !stops_writes,
+        _ => delay_weight(cost).is_none() || Some(*cost) == longest,
+    };
+    costs.iter().filter(is_shown).collect()
+}
+
+/// How much a delay that ends matters to a reader. `None` for any other side effect.
+pub(super) fn delay_weight(cost: &ChangeCost) -> Option<u64> {
+    use Slowdown::*;
+    let ChangeCost::Slower(_, how) = *cost else {
+        return None;
+    };
+    match how {
+        Endless | EndlessAfterRun | Unfinished | UnbatchedExpiry(_) => None,
+        Outage { .. } | MoreOutages { .. } => Some(how.length().0),
+        // An outage says more than a wait of about the same length.
+        Late(time) => Some(time.0 - time.0 / 10),
+        // These are shown without a duration.
+        Total(_) | Unbatched(_) => Some(0),
+    }
 }
 
 #[cfg(test)]
@@ -122,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_two_most_serious_side_effects_are_shown() {
+    fn only_the_longest_delay_is_shown() {
         let costs = [
             ChangeCost::Slower(Traffic::Writes, Slowdown::Late(Millis(900))),
             ChangeCost::Slower(Traffic::Reads, Slowdown::Late(Millis(5_000))),

@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::Millis;
 
-use crate::answer::{Availability, Period};
+use crate::answer::{Answer, Availability};
 use crate::facts::SHORTEST_STALL;
 use crate::interval::FOREVER;
 use crate::outages::ServiceOutage;
@@ -14,6 +14,17 @@ pub enum Traffic {
     Writes,
     Reads,
     Both,
+}
+
+impl Traffic {
+    pub(super) fn of(writes: bool, reads: bool) -> Option<Traffic> {
+        match (writes, reads) {
+            (true, true) => Some(Traffic::Both),
+            (true, false) => Some(Traffic::Writes),
+            (false, true) => Some(Traffic::Reads),
+            (false, false) => None,
+        }
+    }
 }
 
 /// A way in which a change of settings delays writes or reads.
@@ -105,6 +116,24 @@ pub(super) fn slowdowns(runs: [AnalyzedRun<'_>; 2]) -> Vec<(Traffic, Slowdown)> 
     all
 }
 
+/// The outages that outlast a run, or begin after it.
+pub(super) fn lasting_outages(answer: &Answer) -> impl Iterator<Item = (Traffic, Slowdown)> {
+    let find = |how, applies: fn(Availability) -> bool| {
+        Some((
+            Traffic::of(applies(answer.writes), applies(answer.reads))?,
+            how,
+        ))
+    };
+    let outages = [
+        find(Slowdown::Endless, |it| it.endless),
+        find(Slowdown::EndlessAfterRun, Availability::has_outage_ahead),
+        find(Slowdown::Unfinished, |it| {
+            it.has_ongoing_outage() && !it.endless
+        }),
+    ];
+    outages.into_iter().flatten()
+}
+
 /// The outages of either writes or reads in one run.
 struct Outages<'a> {
     /// The longest of the outages that ended.
@@ -189,10 +218,8 @@ fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
 }
 
 fn compare_waits([old, new]: &[Outages<'_>; 2], expiry: Option<Millis>) -> Option<Slowdown> {
-    let before = old
-        .availability
-        .longest_wait
-        .map_or(Millis(0), Period::length);
+    // A run without any such wait, as with `acks=0`, gives nothing to compare with.
+    let before = old.availability.longest_wait?.length();
     let wait = new.availability.longest_wait?.duration()?;
     if wait < SHORTEST_STALL || !grows(before, wait) {
         return None;

@@ -8,7 +8,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_summary::ServiceOutage;
 use highwater_summary::answer::Period;
 use highwater_summary::prevention::{
-    ChangeCost, Problem, RemainingDelay, Remedy, Slowdown, Traffic, main_costs,
+    ChangeCost, Problem, RemainingDelay, Remedy, Slowdown, Traffic,
 };
 
 use crate::SummarizedRun;
@@ -60,38 +60,63 @@ pub fn states_remaining_delays(problem: &Problem, rerun: &SummarizedRun, remedy:
     }
 
     let wait = Service::measure(rerun, Traffic::Reads).longest_wait;
-    if remedy.remaining.is_empty() {
-        !matches!(problem, Problem::Stall { .. }) || wait < NOTICEABLE_MS
-    } else {
-        remedy.remaining == [RemainingDelay::Hidden(Millis(wait))]
+    match remedy.remaining {
+        None => !matches!(problem, Problem::Stall { .. }) || wait < NOTICEABLE_MS,
+        Some(delay) => delay == RemainingDelay::Hidden((wait < u64::MAX).then_some(Millis(wait))),
     }
 }
 
 fn states_remaining_outage(rerun: &SummarizedRun, traffic: Traffic, remedy: &Remedy) -> bool {
     let service = Service::measure(rerun, traffic);
-    let applies = |of: Traffic| of == traffic || of == Traffic::Both;
-
-    for delay in &remedy.remaining {
-        match *delay {
-            RemainingDelay::Outage(of, None) if applies(of) => return service.is_stopped_at_end,
-            RemainingDelay::Outage(of, Some(Millis(time))) if applies(of) => {
-                return !service.is_stopped_at_end
-                    && !service.outages.is_empty()
-                    && service.longest() <= time;
-            }
-            _ => {}
+    match remedy.remaining {
+        Some(RemainingDelay::Outage(of, Millis(time))) if of == traffic || of == Traffic::Both => {
+            !service.is_stopped_at_end && !service.outages.is_empty() && service.longest() <= time
         }
+        // `shows_what_matters` checks an outage that outlasts the run.
+        _ => service.is_stopped_at_end || service.count() == 0,
     }
+}
 
-    let shown: Vec<Slowdown> = main_costs(&remedy.costs)
+/// Whether a reader sees all harm to records, exactly the lasting outages of `rerun`, and one delay
+/// if there is any.
+pub fn shows_what_matters(rerun: &SummarizedRun, remedy: &Remedy) -> bool {
+    use Slowdown::*;
+    let shown = remedy.side_effects();
+    let shows = |traffic, how| {
+        [traffic, Traffic::Both]
+            .into_iter()
+            .any(|of| shown.contains(&ChangeCost::Slower(of, how)))
+    };
+    let shows_lasting_outages = [Traffic::Writes, Traffic::Reads]
         .into_iter()
-        .filter_map(|cost| match *cost {
-            ChangeCost::Slower(of, how) if applies(of) => Some(how),
-            _ => None,
-        })
-        .collect();
-    let expected = Expectation::new(&shown, &service);
-    service.count() == 0 || expected.count > 0 || expected.longest > 0
+        .all(|traffic| {
+            let service = Service::measure(rerun, traffic);
+            shows(traffic, Endless) == service.is_endless
+                && shows(traffic, EndlessAfterRun) == service.has_outage_ahead
+                && shows(traffic, Unfinished) == (service.is_stopped_at_end && !service.is_endless)
+        });
+
+    let shows_harm = remedy.costs.iter().all(|cost| match cost {
+        ChangeCost::Slower(..) => true,
+        ChangeCost::FailedSends(_) if shows(Traffic::Writes, Endless) => true,
+        _ => shown.contains(cost),
+    });
+
+    let count_delays = |costs: &[ChangeCost]| {
+        let delays = costs.iter().filter(|cost| {
+            matches!(
+                cost,
+                ChangeCost::Slower(
+                    _,
+                    Outage { .. } | MoreOutages { .. } | Total(_) | Late(_) | Unbatched(_)
+                )
+            )
+        });
+        delays.count() + usize::from(remedy.remaining.is_some())
+    };
+    shows_lasting_outages
+        && shows_harm
+        && count_delays(&shown) == count_delays(&remedy.costs).min(1)
 }
 
 /// Writes or reads in one run, with times in milliseconds.
@@ -102,6 +127,8 @@ struct Service {
     is_stopped_at_end: bool,
     is_endless: bool,
     has_outage_ahead: bool,
+    /// Whether any record waited for an ack, or for the consumer.
+    has_waits: bool,
     longest_wait: u64,
     is_wait_unbatched: bool,
 }
@@ -119,6 +146,7 @@ impl Service {
             is_stopped_at_end: outages.iter().any(|outage| outage.period.end.is_none()),
             is_endless: outages.iter().any(|outage| outage.endless),
             has_outage_ahead: waits.has_outage_ahead(),
+            has_waits: waits.longest_wait.is_some(),
             longest_wait: waits.longest_wait.map_or(Millis(0), Period::length).0,
             is_wait_unbatched: waits.is_wait_unbatched,
         }
@@ -164,6 +192,7 @@ fn is_true(clause: Slowdown, [old, new]: &[Service; 2]) -> bool {
                 && is_about(total, new.total())
         }
         Total(total) => new.total() > old.total() && is_about(total, new.total()),
+        Late(_) | Unbatched(_) | UnbatchedExpiry(_) if !old.has_waits => false,
         Late(wait) => is_about(wait, new.longest_wait) && !new.is_wait_unbatched,
         Unbatched(wait) | UnbatchedExpiry(wait) => {
             is_about(wait, new.longest_wait) && new.is_wait_unbatched
@@ -262,7 +291,9 @@ fn find_unstated_delay(
         ),
         (
             "the longest wait",
-            new.longest_wait < u64::MAX && is_worse(old.longest_wait, new.longest_wait),
+            old.has_waits
+                && new.longest_wait < u64::MAX
+                && is_worse(old.longest_wait, new.longest_wait),
             covers(expected.wait.max(expected.total), new.longest_wait),
         ),
     ];
