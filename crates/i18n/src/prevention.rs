@@ -55,9 +55,11 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
         .side_effects()
         .into_iter()
         .map(|each| describe_side_effect(text, &each));
+    let prolonged = remedy.prolonged_to.map(|_| say!(text, PreventionProlonged));
 
     let notes = remaining
         .chain(costs)
+        .chain(prolonged)
         .reduce(|a, b| say!(text, AnswerNotes, a, b));
     notes.map_or_else(String::new, |note| {
         say!(text, AnswerWithNote, value = "", note)

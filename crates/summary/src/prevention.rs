@@ -12,13 +12,15 @@ mod problem;
 mod ranking;
 mod release;
 mod remaining;
+mod runner;
 mod safeguards;
 mod slowdown;
 
 use std::collections::VecDeque;
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
-use highwater_core::sim::{self, Impact, Run, Verdict};
+use highwater_core::sim::Impact;
 
 pub use candidates::against_any_loss;
 pub use cost::ChangeCost;
@@ -33,18 +35,7 @@ pub use slowdown::{Slowdown, Traffic};
 use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
 use crate::{Analysis, Answer, Severity, Summary};
 use candidates::Candidate;
-
-/// The event limit that trials begin with. After a loss, a consumer that is ahead of the HW can
-/// poll in a busy loop, which would use up any limit to no purpose.
-const SHORT_RUN_EVENTS: u32 = 10_000;
-/// The event limit for one run in the search for remedies. It is low because a run blocks the
-/// browser page.
-const MAX_RUN_EVENTS: u32 = 60_000;
-/// The event limit for the second trial of a single setting, if the first was undecided.
-const MAX_SECOND_TRIAL_EVENTS: u32 = 200_000;
-/// The search for remedies starts no further run once its runs have produced this many events in
-/// total.
-const MAX_SEARCH_EVENTS: usize = 600_000;
+use runner::{Trial, TrialFailure, TrialRunner};
 
 /// The changes of settings that prevent a run's worst lasting damage, such as lost records or a
 /// permanent outage.
@@ -71,6 +62,9 @@ pub struct Remedy {
     pub is_trade_off: bool,
     /// The outcome of the rerun with the changed settings.
     pub answer: Answer,
+    /// The time of a final `check` step that the rerun needed, because it was otherwise cut off
+    /// while a follower caught up.
+    pub prolonged_to: Option<Millis>,
     /// The side effects of the change, compared with the original run. Readers see the
     /// [`Remedy::side_effects`].
     pub costs: Vec<ChangeCost>,
@@ -113,14 +107,6 @@ impl Remedy {
     }
 }
 
-/// The reason that a trial yields no remedy.
-enum TrialFailure {
-    /// The change is invalid, or its run shows that it does not help.
-    Refuted,
-    /// The run hit the simulation limit before it showed the problem.
-    Undecided,
-}
-
 impl Prevention {
     /// Runs the whole search. `None` if the `original` run has no [`Problem`].
     pub fn of(original: AnalyzedRun<'_>) -> Option<Prevention> {
@@ -139,9 +125,7 @@ pub struct PreventionSearch {
     script: Script,
     analysis: Analysis,
     pending: VecDeque<Candidate>,
-    events_left: usize,
-    /// Whether [`SHORT_RUN_EVENTS`] has proved too few for this script.
-    has_long_runs: bool,
+    runner: TrialRunner,
     found: Prevention,
 }
 
@@ -157,8 +141,7 @@ impl PreventionSearch {
                 summary: original.summary.clone(),
             },
             pending: candidates::against_problem(original, &problem).into(),
-            has_long_runs: false,
-            events_left: MAX_SEARCH_EVENTS,
+            runner: TrialRunner::default(),
             found: Prevention {
                 problem,
                 remedies: Vec::new(),
@@ -192,7 +175,7 @@ impl PreventionSearch {
             Err(TrialFailure::Undecided) => self.found.is_complete = false,
         }
 
-        if self.events_left == 0 && !self.pending.is_empty() {
+        if self.runner.is_exhausted() && !self.pending.is_empty() {
             self.pending.clear();
             self.found.is_complete = false;
         }
@@ -243,7 +226,8 @@ impl PreventionSearch {
         }
 
         let accepts_lesser_loss = !candidate.must_end_problem;
-        let analysis = self.rerun_without_problem(&script, candidate, accepts_lesser_loss)?;
+        let (analysis, prolonged_to) =
+            self.rerun_without_problem(&script, candidate, accepts_lesser_loss)?;
         let runs = [self.original(), AnalyzedRun::new(&script, &analysis)];
         let costs = self.found.problem.prevention_costs(runs);
         let remedy = Remedy {
@@ -253,6 +237,7 @@ impl PreventionSearch {
             is_trade_off: candidate.is_trade_off,
             answer: analysis.summary.answer,
             change,
+            prolonged_to,
         };
         if (candidate.must_stay_available && !remedy.leaves_partition_working())
             || (self.found.problem.is_outage() && remedy.leaves_lasting_outage())
@@ -287,14 +272,22 @@ impl PreventionSearch {
 
     /// Runs `script`, and returns its analysis if that proves the problem gone and no record or
     /// marker is lost instead. With `accepts_lesser_loss`, records that were never acknowledged may
-    /// be lost in place of acknowledged ones.
+    /// be lost in place of acknowledged ones. Also returns [`Remedy::prolonged_to`].
     fn rerun_without_problem(
         &mut self,
         script: &Script,
         candidate: &Candidate,
         accepts_lesser_loss: bool,
-    ) -> Result<Analysis, TrialFailure> {
-        let (run, verdict) = self.run_trial(script, candidate)?;
+    ) -> Result<(Analysis, Option<Millis>), TrialFailure> {
+        let Trial {
+            run,
+            verdict,
+            prolonged_to,
+        } = self.runner.run(
+            script.scenario(),
+            &self.found.problem,
+            candidate.is_second_trial,
+        )?;
         let impact = Impact::new(&run, &verdict);
         let stays_degraded = impact.outages.iter().any(|it| it.wait.end.is_none());
         if (candidate.must_stay_available && stays_degraded)
@@ -318,47 +311,9 @@ impl PreventionSearch {
                 .is_absent_from(rerun.answer(), rerun.verdict);
         let is_lesser = accepts_lesser_loss && problem::is_lesser_loss([self.original(), rerun]);
         if is_harmless || is_lesser {
-            Ok(analysis)
+            Ok((analysis, prolonged_to))
         } else {
             Err(TrialFailure::Refuted)
-        }
-    }
-
-    fn run_trial(
-        &mut self,
-        script: &Script,
-        candidate: &Candidate,
-    ) -> Result<(Run, Verdict), TrialFailure> {
-        if !self.has_long_runs {
-            match self.run_up_to(script, SHORT_RUN_EVENTS) {
-                Err(TrialFailure::Undecided) => self.has_long_runs = true,
-                decided => return decided,
-            }
-        }
-
-        let limit = if candidate.is_second_trial {
-            MAX_SECOND_TRIAL_EVENTS
-        } else {
-            MAX_RUN_EVENTS
-        };
-        self.run_up_to(script, limit)
-    }
-
-    /// Runs `script` for at most `limit` events. Succeeds if the run finishes, and its records do
-    /// not show the problem.
-    fn run_up_to(&mut self, script: &Script, limit: u32) -> Result<(Run, Verdict), TrialFailure> {
-        let run = sim::run_watched(script.scenario(), limit, &mut |_, _| {});
-        self.events_left = self.events_left.saturating_sub(run.events.len());
-
-        let verdict = sim::verdict(&run);
-        // The next election could still bring a missing record back.
-        let awaits_election = run.cut_off && run.last().cluster().acting_leader().is_none();
-        if !awaits_election && self.found.problem.is_evident_in(&verdict) {
-            Err(TrialFailure::Refuted)
-        } else if run.cut_off {
-            Err(TrialFailure::Undecided)
-        } else {
-            Ok((run, verdict))
         }
     }
 }

@@ -96,7 +96,7 @@ fn check_remedy(
         ));
     }
 
-    let after = SummarizedRun::new(sim::run(changed.scenario()));
+    let after = run_until(&changed, remedy.prolonged_to);
     // A loss may remain only if the change turns a silent loss into one of unacknowledged records.
     let leaves_problem = if after.has_lost_record() {
         !before.has_silent_loss() || after.has_silent_loss()
