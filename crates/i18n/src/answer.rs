@@ -81,7 +81,9 @@ pub fn format_table_cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = format_part(text, answer, of);
     match of {
         Part::Data if matches!(answer.data, Data::Lost { .. }) => words.note.clear(),
-        Part::Reads if answer.reads.endless => words.note.clear(),
+        Part::Reads if answer.reads.endless || answer.reads.frozen_hw.is_some() => {
+            words.note.clear()
+        }
         Part::Writes => reword_writes_for_table(text, answer, &mut words),
         _ => {}
     }

@@ -74,19 +74,20 @@ fn costs_cover_every_outage_of_the_run() {
     assert_lines(&[
         (
             "second-stop-is-a-cost",
-            "Loss prevented by: Unclean election off (writes stop 2 times for up to 13.7 s each, reads stop for 5.8 s) · \
+            "Loss prevented by: Unclean election off (writes stop 2 times for up to 13.7 s each) · \
              min.insync.replicas=2 (m2 is readable and then lost without an ack, \
-             m3–m5 are refused instead)",
+             m3–m5 are refused instead, writes stop for 21.6 s instead of 13.7 s)",
         ),
         (
             &format!("{two_isolations} / at 65s heal 1 / at 66.9s heal 2"),
             "Loss prevented by: Unclean election off · \
-             min.insync.replicas=3 (writes stop for 67.2 s instead of 43.6 s, reads take up to 66.3 s)",
+             min.insync.replicas=3 (writes stop for 67.2 s instead of 43.6 s)",
         ),
         (
             two_isolations,
-            "Loss prevented by: Unclean election off (reads stay stopped) · \
-             min.insync.replicas=3 (m2–m4 fail with an error instead, writes stay stopped)",
+            "Loss prevented by: Unclean election off (writes and reads stay stopped) · \
+             min.insync.replicas=3 (m2–m4 fail with an error instead, writes stay stopped, \
+             reads are still stopped when the run ends)",
         ),
     ]);
 }
@@ -147,15 +148,15 @@ fn a_release_is_not_offered_for_its_defaults_or_for_what_it_lacks() {
     assert_lines(&[
         (
             "explicit-default-dropped",
-            "Loss prevented by: acks=all (writes and reads take up to 19.5 s)",
+            "Loss prevented by: acks=all (writes take up to 19.5 s)",
         ),
         (
             "upgrade-changes-the-client",
-            "Loss prevented by: acks=all (writes and reads take up to 19.5 s)",
+            "Loss prevented by: acks=all (writes take up to 19.5 s)",
         ),
         (
             "set version=2.8 defaults=kafka / then isolate 1 / then produce / then kill 1",
-            "Loss prevented by: acks=all (writes and reads take up to 19.5 s)",
+            "Loss prevented by: acks=all (writes take up to 19.5 s)",
         ),
         (
             "upgrade-to-a-missing-feature",
@@ -184,7 +185,7 @@ fn a_release_is_offered_for_a_fix_or_a_feature() {
 fn safeguards_are_combined_only_if_none_helps_alone() {
     assert_lines(&[(
         "set acks=1 min.isr=1 / then stop 2 / then stop 3 / then produce / then wipe 1 / then await-fenced 1 / then start 1",
-        "Loss prevented by: acks=all + min.insync.replicas=2 (m1 is refused instead, writes stay stopped)",
+        "Loss prevented by: acks=all + min.insync.replicas=2 (m1 is refused instead, writes and reads stay stopped)",
     )]);
 }
 
@@ -265,7 +266,7 @@ fn hidden_records_get_no_trade_off() {
     assert_lines(&[(
         "set acks=1 / then stop 2,3 / then produce",
         "Hidden records prevented by: replication factor 4 (1 more broker is needed) · \
-         acks=all (writes stay stopped, 1 more send fails)",
+         acks=all (writes stay stopped)",
     )]);
 }
 
@@ -275,7 +276,7 @@ fn each_problem_gets_its_standard_cure() {
         (
             "remedy-untried",
             "Hidden records prevented by: replication factor 3 (1 more broker is needed) · \
-             acks=all (writes stay stopped, 1 more send fails)",
+             acks=all (writes stay stopped)",
         ),
         (
             "set retries=5 / at 1s produce lose=request / after 0 produce",
@@ -380,4 +381,34 @@ fn a_trade_off_that_also_lowers_min_isr_hides_no_records() {
         "Highwater found no safeguard that prevents this outage. / \
          To keep writing at a risk: min.insync.replicas=1 + acks=1 (a record may then have one copy)",
     )]);
+}
+
+#[test]
+fn a_trial_gets_more_time_while_a_follower_catches_up() {
+    let found = search("remedy-cut-off").unwrap();
+    let line = prevention::format_remedy_lines(&Text::english(), &found).concat();
+    assert!(found.is_complete, "{line}");
+    assert!(
+        line.starts_with("Loss prevented by: Unclean election off ("),
+        "{line}"
+    );
+    assert!(line.contains("checked in a longer run"), "{line}");
+}
+
+#[test]
+fn a_remedy_for_hidden_records_says_when_they_arrive() {
+    assert_lines(&[
+        (
+            "stalled-read-replica",
+            "Hidden records prevented by: Kafka 3.4 (records arrive up to 39.1 s late)",
+        ),
+        (
+            "set acks=1 min.isr=3 / at 1s pause-fetch 3 / at 2s produce",
+            "Hidden records prevented by: replication factor 4 (records arrive up to 43 s late, 1 more broker is needed)",
+        ),
+        (
+            "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 0 produce / at 1s cut 1 3 / at 2s produce",
+            "Hidden records prevented by: Kafka 3.4 (records arrive late, after the run ends)",
+        ),
+    ]);
 }

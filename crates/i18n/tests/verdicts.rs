@@ -41,7 +41,7 @@ fn assert_verdict(script: &str, phrases: &str) {
 #[test]
 fn with_unclean_election_any_replica_ends_an_outage() {
     let script = read("crates/i18n/tests/reports/first-back-leads");
-    assert_verdict(&script, "waited up to 20 s … any of them to return");
+    assert_verdict(&script, "unavailable for 20 s … any of them to return");
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn the_session_timeout_is_blamed_only_if_it_decided_the_outage() {
     };
     assert_verdict(
         &script("12s"),
-        "s. The controller waited for broker 1, because no other replica",
+        "then). The controller waited for broker 1, because no other replica",
     );
     assert_verdict(&script("1s"), "broker.session.timeout.ms");
 }

@@ -82,6 +82,7 @@ impl Remedy {
                 _,
                 Slowdown::Endless | Slowdown::EndlessAfterRun | Slowdown::Unfinished,
             ) => false,
+            ChangeCost::Slower(_, Slowdown::UnbatchedExpiry(_)) => true,
             _ => self.remaining.is_none() || ranking::delay_weight(cost).is_none(),
         });
 

@@ -133,7 +133,7 @@ fn check_remedy(
         ));
     }
     if remedy.costs.contains(&ChangeCost::NewRecordsHidden) {
-        check_new_record_stays_hidden(&changed, after.run.end)?;
+        check_new_record_stays_hidden(&changed, after.run.last().simulation.now)?;
     }
     Ok(())
 }

@@ -126,13 +126,6 @@ impl ClusterStatus {
             .or(is_paused.then_some(BrokerFault::Paused))
     }
 
-    /// The brokers that still act as leader, although the controller has chosen another or none.
-    pub(crate) fn stale_leaders(&self) -> impl Iterator<Item = BrokerId> {
-        self.leaders
-            .iter()
-            .filter(|id| self.role_of(*id) == ReplicaRole::StaleLeader)
-    }
-
     /// Whether a broker is frozen or blackholed, so that requests to it time out.
     pub(crate) fn is_unresponsive(&self, broker: BrokerId) -> bool {
         self.frozen.contains(broker) || self.blackholed.contains(broker)

@@ -57,8 +57,11 @@ impl Candidate {
         if self.adds_replicas() && !found.adds_replicas() && !is_upgrade(&found.change) {
             return false;
         }
-        self.is_trade_off != found.is_trade_off
-            || (self.measures.len() <= found.measures.len() && self.measures != found.measures)
+        if self.is_trade_off != found.is_trade_off {
+            // A risk gains nothing on top of safeguards that work without it.
+            return self.change.with(&found.change) != self.change;
+        }
+        self.measures.len() <= found.measures.len() && self.measures != found.measures
     }
 }
 

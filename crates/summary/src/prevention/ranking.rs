@@ -83,7 +83,9 @@ pub(super) fn delay_weight(cost: &ChangeCost) -> Option<u64> {
         return None;
     };
     match how {
-        Endless | EndlessAfterRun | Unfinished | UnbatchedExpiry(_) => None,
+        Endless | EndlessAfterRun | Unfinished => None,
+        // Other delays of such a run are the model's too.
+        UnbatchedExpiry(_) => Some(u64::MAX),
         Outage { .. } | MoreOutages { .. } => Some(how.length().0),
         // An outage says more than a wait of about the same length.
         Late(time) => Some(time.0 - time.0 / 10),

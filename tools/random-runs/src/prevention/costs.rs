@@ -97,7 +97,7 @@ pub fn shows_what_matters(rerun: &SummarizedRun, remedy: &Remedy) -> bool {
         });
 
     let shows_harm = remedy.costs.iter().all(|cost| match cost {
-        ChangeCost::Slower(..) => true,
+        ChangeCost::Slower(_, how) if !matches!(how, UnbatchedExpiry(_)) => true,
         ChangeCost::FailedSends(_) if shows(Traffic::Writes, Endless) => true,
         _ => shown.contains(cost),
     });
@@ -114,9 +114,12 @@ pub fn shows_what_matters(rerun: &SummarizedRun, remedy: &Remedy) -> bool {
         });
         delays.count() + usize::from(remedy.remaining.is_some())
     };
-    shows_lasting_outages
-        && shows_harm
-        && count_delays(&shown) == count_delays(&remedy.costs).min(1)
+    // The note that sends expire only in this model takes the place of a delay.
+    let has_expiry = shown
+        .iter()
+        .any(|cost| matches!(cost, ChangeCost::Slower(_, UnbatchedExpiry(_))));
+    let delays = count_delays(if has_expiry { &[] } else { &remedy.costs });
+    shows_lasting_outages && shows_harm && count_delays(&shown) == delays.min(1)
 }
 
 /// Writes or reads in one run, with times in milliseconds.
