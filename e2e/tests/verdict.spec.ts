@@ -19,7 +19,7 @@ test("the answer gives the application's durations, and the full verdict unfolds
 
 test("a comparison marks the parts that differ, and names no winner", async ({ page }) => {
   await open(page, "?scenario=state-c&b.min.insync.replicas=1&v=1");
-  await expect(verdict(page).getByRole("term")).toHaveText([/alike/, /differs/, /differs/, /alike/]);
+  await expect(verdict(page).getByRole("term")).toHaveText([/alike/, /differs/, /differs/, /differs/]);
   await expect(verdict(page).getByText("1 of 3")).toBeInViewport();
   await expect(verdict(page)).not.toContainText(/better|worse/i);
   await showDetails(page, "All settings compared");

@@ -334,7 +334,7 @@ fn data_and_copies_name_what_happened() {
         (
             "timeout-duplicates",
             "",
-            "up to 4 copies … Writes: stopped … request.timeout.ms (1 s)",
+            "up to 4 copies … Writes: still stopped … request.timeout.ms (1 s)",
         ),
         (
             "wiped-last-isr",
@@ -638,7 +638,7 @@ fn a_stale_leader_hides_no_outage_that_it_did_not_prevent() {
     for (steps, phrases) in [
         (
             "at 1s produce / at 320s heal 1",
-            "Writes: a send … have waited",
+            "Writes: unavailable for 20 s",
         ),
         (
             "at 15s produce / at 16s kill 1",
@@ -700,7 +700,7 @@ fn writes_do_not_resume_while_acks_are_too_slow() {
     let repaired = include_str!("reports/false-resume.hw").to_owned() + "at 20s slow 1 3 1ms";
     assert_answer(
         &repaired,
-        "",
+        "retries=0",
         "Writes: stopped for 18 s … broker 3 in the ISR",
     );
 }

@@ -407,7 +407,7 @@ fn a_remedy_for_hidden_records_says_when_they_arrive() {
             "Hidden records prevented by: replication factor 4 (records arrive up to 43 s late, 1 more broker is needed)",
         ),
         (
-            "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 0 produce / at 1s cut 1 3 / at 2s produce",
+            "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s hold-metadata 3 / at 1s cut 1 3 / at 2s produce",
             "Hidden records prevented by: Kafka 3.4 (records arrive late, after the run ends)",
         ),
     ]);

@@ -58,7 +58,7 @@ pub(super) fn sort_key(costs: &[ChangeCost]) -> impl Ord + use<> {
     weights
 }
 
-/// The side effects to show, in their original order. Of the delays that end, only the longest is.
+/// The side effects to show, in their original order. Of the delays that end, only the worst is.
 pub fn main_costs(costs: &[ChangeCost]) -> Vec<&ChangeCost> {
     let longest = costs.iter().rev().max_by_key(|cost| delay_weight(cost));
     let stops_writes = costs.iter().any(|cost| {
@@ -87,8 +87,8 @@ pub(super) fn delay_weight(cost: &ChangeCost) -> Option<u64> {
         // Other delays of such a run are the model's too.
         UnbatchedExpiry(_) => Some(u64::MAX),
         Outage { .. } | MoreOutages { .. } => Some(how.length().0),
-        // An outage says more than a wait of about the same length.
-        Late(time) => Some(time.0 - time.0 / 10),
+        // An outage says more than the wait of one record, unless that is twice as long.
+        Late(time) => Some(time.0 / 2),
         // These are shown without a duration.
         Total(_) | Unbatched(_) => Some(0),
     }

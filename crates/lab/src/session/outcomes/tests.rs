@@ -144,10 +144,10 @@ fn a_table_has_the_isr_and_only_the_columns_that_differ() {
     assert_eq!(
         lines(&table(rows, "")),
         [
-            "Fewest copies at an ack | Writes",
-            "min.insync.replicas=2, ELR off, ISR {1} | nothing was acked | rejected; NOT_ENOUGH_REPLICAS",
-            "Two stop, min.insync.replicas=1 · ELR on, ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged; but one failure can lose them",
-            "Every run – Data: nothing lost; Reads: never stopped."
+            "Fewest copies at an ack | Writes | Reads",
+            "min.insync.replicas=2, ELR off, ISR {1} | nothing was acked | rejected; NOT_ENOUGH_REPLICAS | nothing new becomes readable",
+            "Two stop, min.insync.replicas=1 · ELR on, ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged; but one failure can lose them | never stopped",
+            "Every run – Data: nothing lost."
         ]
     );
 }
@@ -217,9 +217,9 @@ fn a_grid_tells_a_rejected_write_from_one_that_has_a_single_copy() {
         lines(&table),
         [
             "Healthy, ELR on, ISR {1, 2, 3} | Alone, ELR off, ISR {1}",
-            "Strict, min.insync.replicas=2 | Writes: acknowledged; Fewest copies at an ack: 3 of 3 | Writes: rejected; NOT_ENOUGH_REPLICAS",
-            "min.insync.replicas=1 | Writes: acknowledged; Fewest copies at an ack: 3 of 3 | Writes: acknowledged; but one failure can lose them; Fewest copies at an ack: 1 of 3",
-            "Every run – Data: nothing lost; Reads: never stopped."
+            "Strict, min.insync.replicas=2 | Writes: acknowledged; Reads: never stopped; Fewest copies at an ack: 3 of 3 | Writes: rejected; NOT_ENOUGH_REPLICAS; Reads: nothing new becomes readable",
+            "min.insync.replicas=1 | Writes: acknowledged; Reads: never stopped; Fewest copies at an ack: 3 of 3 | Writes: acknowledged; but one failure can lose them; Reads: never stopped; Fewest copies at an ack: 1 of 3",
+            "Every run – Data: nothing lost."
         ]
     );
     let cells = table.rows.iter().flat_map(|(_, cells)| cells);

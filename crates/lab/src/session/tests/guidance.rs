@@ -225,7 +225,7 @@ fn a_comparison_marks_the_parts_that_differ() {
         ("four-toggles&b.elr=on", vec![Part::Data]),
         (
             "state-c&b.min.insync.replicas=1",
-            vec![Part::Copies, Part::Writes],
+            vec![Part::Copies, Part::Writes, Part::Reads],
         ),
         ("state-a&b.min.insync.replicas=1", vec![]),
     ] {
