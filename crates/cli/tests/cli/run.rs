@@ -51,7 +51,8 @@ fn a_script_prints_its_transcript_and_then_its_verdict() {
     let m2 = "m2: sent at 520 ms, appended at offset 1 in epoch 0, acknowledged at 522 ms, never committed, \
               never visible, lost at 10.126 s";
     assert!(
-        lines.contains(&m2) && lines.contains(&"Reads: stopped for 9.6 s"),
+        lines.contains(&m2)
+            && lines.contains(&"Writes: unavailable for 9.6 s (nothing was sent then)"),
         "{out}"
     );
 }
@@ -69,7 +70,7 @@ fn story_prints_the_scenes_and_the_answer_in_any_language() {
     }
     assert!(out.contains("\nLoss prevented by: acks=all ("), "{out}");
     assert!(printed(&[&name, "--story", "--lang", "ko"]).contains("4. 브로커 1 비정상 종료"));
-    assert!(printed(&[&name, "--lang", "zh"]).contains("读取：中断 9.6 s"));
+    assert!(printed(&[&name, "--lang", "zh"]).contains("读取：新消息均不可读"));
 }
 
 #[test]
