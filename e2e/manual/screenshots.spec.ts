@@ -89,7 +89,7 @@ picture("story", 620, async (page) => {
 
 for (const { view, run, height } of [
   { view: "steps", run: "script=0_produce", height: 640 },
-  { view: "charts", run: "scenario=stalled-follower", height: 690 },
+  { view: "charts", run: "scenario=stalled-follower", height: 900 },
   { view: "messages", run: "script=0_produce", height: 1080 },
 ]) {
   picture(view, height, async (page) => {

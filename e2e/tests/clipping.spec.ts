@@ -74,17 +74,24 @@ test("sentences that do not fit are counted, and a click shows them @mobile", as
   await expectWhole(page, "unfolded");
 });
 
-test("on a short screen Charts folds its fault bars and keeps the three timelines, also in A/B", async ({ page }) => {
+test("on a short screen Charts keeps its strips and the three timelines, also in A/B", async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await open(page, `?${LOSS}&b.acks=all&view=charts&v=1`);
   for (const title of ["Producer acks", "Follower HW lag", "Consumer visibility", "100 s"]) {
     for (const side of [0, 1]) await expect(timelines(page).getByText(title, { exact: true }).nth(side)).toBeInViewport({ ratio: 0.99 });
   }
-  const bar = timelines(page).getByText(/^ISR shrinks/);
-  await expect(bar).toHaveCount(0);
-  await expect(timelines(page).getByText(/^Broker 1: crashed/).first()).toBeInViewport();
-  await button(page, /^Faults: \d+ more$/).first().click();
-  await expect(bar).toHaveCount(2);
+  await expect(timelines(page).getByText(/^crashed/).first()).toBeInViewport();
+});
+
+test("Charts folds the strips that do not fit, and a button shows them", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 540 });
+  await open(page, "?script=set_replicas=1,2,3,4,5,6~0_produce~1s_kill_1,2,3,4,5,6&view=charts&v=1");
+  const unfold = button(page, "Show the brokers' states");
+  const strip = timelines(page).getByText("Partition", { exact: true });
+  await expect(unfold).toBeVisible();
+  await expect(strip).toHaveCount(0);
+  await unfold.click();
+  await expect(strip).toBeVisible();
 });
 
 test("on a short screen the playback bar leaves the controller and the legend in view", async ({ page }) => {

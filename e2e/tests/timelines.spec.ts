@@ -93,6 +93,19 @@ test("traffic opens in Charts, and a link keeps the choice of view", async ({ pa
   await expect(timelines(page).getByRole("table").first()).toBeVisible();
 });
 
+test("Charts has a strip for each broker, and fills the height of its panel", async ({ page }) => {
+  await open(page, "?scenario=rolling-restart-traffic&v=1");
+  for (const name of ["Broker 1", "Broker 2", "Broker 3", "Partition"]) await expect(timelines(page).getByText(name, { exact: true })).toBeInViewport();
+  const misfit = async () => {
+    const [view, charts] = [await box(timelines(page)), await box(timelines(page).getByRole("slider"))];
+    return Math.abs(view.y + view.height - charts.y - charts.height);
+  };
+  for (const height of [900, 1100, 760]) {
+    await page.setViewportSize({ width: 1440, height });
+    await expect.poll(misfit).toBeLessThan(24);
+  }
+});
+
 test("a long run renders the rows near the viewport and follows the playhead", async ({ page }) => {
   await open(page, `?script=${"-10_produce~".repeat(120)}-10_kill_3&view=steps&at=0&v=1`);
   await expect(timelines(page)).toContainText("m1 sent");

@@ -12,6 +12,15 @@ pub fn excess_height(element: &Element) -> u32 {
     u32::try_from(element.scroll_height() - element.client_height() - 1).unwrap_or(0)
 }
 
+/// The height in px that is free below an element's children. One px is left for rounding.
+pub fn spare_height(element: &Element) -> u32 {
+    let bottom = |element: &Element| element.get_bounding_client_rect().bottom();
+    let children = select_all(element, ":scope > *");
+    let shown = children.iter().filter(|child| child.client_height() > 0);
+    let spare = shown.map(|child| (bottom(element) - bottom(child) - 1.0) as u32);
+    spare.min().unwrap_or(0)
+}
+
 /// Calls `shrink` with the [`excess_height`] of `node` until the content fits or `shrink` returns
 /// false.
 ///
@@ -21,6 +30,16 @@ pub fn shrink_to_fit(
     node: NodeRef<Div>,
     restore: impl Fn() -> bool + 'static,
     shrink: impl Fn(&Element, u32) -> bool + Copy + 'static,
+) {
+    fit(node, restore, shrink, |_| false);
+}
+
+/// Like [`shrink_to_fit`], but then calls `grow` once, which returns whether it enlarged the content.
+pub fn fit(
+    node: NodeRef<Div>,
+    restore: impl Fn() -> bool + 'static,
+    shrink: impl Fn(&Element, u32) -> bool + Copy + 'static,
+    grow: impl Fn(&Element) -> bool + Copy + 'static,
 ) {
     let size = use_size(move || node.get().map(Element::from));
     let parent_size = use_size(move || node.get()?.parent_element());
@@ -39,11 +58,21 @@ pub fn shrink_to_fit(
         // result.
         spawn_local(async move {
             tick().await;
+            let mut has_grown = false;
             while attempt.try_get_value() == Some(this_attempt)
                 && let Some(element) = node.get_untracked()
-                && let excess @ 1.. = excess_height(&element)
-                && shrink(&element, excess)
             {
+                let has_changed = match excess_height(&element) {
+                    0 if has_grown => false,
+                    0 => {
+                        has_grown = true;
+                        grow(&element)
+                    }
+                    excess => shrink(&element, excess),
+                };
+                if !has_changed {
+                    break;
+                }
                 tick().await;
             }
         });

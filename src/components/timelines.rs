@@ -43,7 +43,7 @@ pub fn use_timelines() -> RunTimelines {
 /// up to its question.
 ///
 /// If CSS limits the height of `.timelines`, the rows scroll under their headings and follow the
-/// playhead, and Charts shrink.
+/// playhead, and Charts shrink or grow to that height.
 #[component]
 pub fn Timelines(
     /// Selects which of the producer, broker and consumer timelines are shown. By default all three

@@ -1,15 +1,21 @@
-//! The Charts view: ack latency, follower lag and read latency on one linear time axis.
+//! The Charts view: the brokers' states, ack latency, follower lag and read latency on one linear
+//! time axis.
 //!
 //! The page and export both show [`Charts::svg`], which `style/charts.css` styles.
 
 mod draw;
 mod drawing;
+mod elections;
 mod incidents;
+mod lags;
 mod lanes;
+mod notes;
 mod outages;
 mod rows;
+mod sends;
 mod series;
 mod size;
+mod strips;
 #[cfg(test)]
 mod tests;
 mod waits;
@@ -20,13 +26,15 @@ use highwater_i18n::{Text, say};
 
 use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{SendLatency, SpanKind, Timeline};
-use crate::view::{Panel, Source, TimelineOptions};
+use crate::view::{Panel, Source, TimelineOptions, all_brokers};
 pub use drawing::ChartDrawing;
+use elections::{ElectionMark, election_marks};
 pub use incidents::IncidentKind;
-use incidents::{Incident, incident_bars};
+use incidents::{LabelledBar, incident_bars};
 pub use lanes::Lanes;
 use series::Chart;
 pub use size::{ChartSize, PlotSize};
+use strips::{Strip, strips};
 
 /// The latency and lag charts of one run, or of two compared runs on the same scales.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,10 +74,16 @@ impl Form {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct RunCharts {
     name: String,
-    incidents: Vec<Incident>,
+    /// The brokers' strips, then the partition's. Lanes have none.
+    strips: Vec<Strip>,
+    elections: Vec<ElectionMark>,
+    /// The incidents that no strip shows.
+    incidents: Vec<LabelledBar>,
+    /// The strips, elections and incidents as phrases, for screen readers.
+    history: Vec<String>,
     charts: Vec<Chart>,
 }
 
@@ -85,15 +99,28 @@ impl Charts {
         // The axis is at least 1 ms long, because `fraction` divides by its length.
         let range = (from, to.max(from.plus(Millis(1))));
 
+        let brokers = all_brokers(sources.iter().map(|source| source.timeline));
         let side = |source: &Source<'_>| {
+            let strips = strips(source, &brokers, range, text);
+            let elections = election_marks(source, range, text);
+
+            let incidents = incident_bars(source, Form::Full, range, &|_| true, text);
+            let mut history: Vec<String> = incidents.into_iter().map(|bar| bar.label).collect();
+            history.extend(strips.iter().flat_map(|strip| strip.describe(text)));
+            history.extend(elections.iter().map(|mark| mark.wordings[0].clone()));
+
+            let has_no_strip = |kind| kind == IncidentKind::Duplicate;
             let panels = Panel::ALL
                 .into_iter()
                 .filter(|panel| options.panels.has(*panel));
             RunCharts {
                 name: source.name.clone(),
-                incidents: incident_bars(source, Form::Full, range, &|_| true, text),
+                strips,
+                elections,
+                incidents: incident_bars(source, Form::Full, range, &has_no_strip, text),
+                history,
                 charts: panels
-                    .map(|panel| Chart::new(panel, source, range, Form::Full, text))
+                    .map(|panel| Chart::new(panel, source, &brokers, range, Form::Full, text))
                     .collect(),
             }
         };
@@ -115,11 +142,8 @@ impl Charts {
     /// and failures.
     pub fn describe(&self, side: usize) -> String {
         let parts = self.sides.get(side).into_iter().flat_map(|side| {
-            let incidents = side
-                .incidents
-                .iter()
-                .map(|incident| incident.bar.label.as_str());
-            incidents.chain(side.charts.iter().map(|chart| chart.summary.as_str()))
+            let history = side.history.iter().map(String::as_str);
+            history.chain(side.charts.iter().map(|chart| chart.summary.as_str()))
         });
         parts.collect::<Vec<_>>().join("; ")
     }

@@ -38,6 +38,8 @@ pub struct Timeline {
     pub outages: ServiceOutages,
     /// The end of the run, or the `until` time if the timeline was built to stop earlier.
     pub end: Millis,
+    /// The number of the run's events that the timeline shows.
+    pub(crate) event_count: usize,
 }
 
 /// A column of the timelines.
@@ -216,6 +218,8 @@ pub enum SpanKind {
     /// The follower's HW is this many records behind the leader's, possibly none. Its own ending
     /// event is that the follower catches up.
     HwLag(u64),
+    /// The replica is down, and its last HW is this many records behind the leader's.
+    HwLagWhileDown(u64),
     /// The follower's LEO is this many records behind the leader's, possibly none.
     LeoLag(u64),
 }
@@ -320,6 +324,7 @@ impl Timeline {
             brokers: run.scenario.all_replicas(),
             outages: summary.outages.clone(),
             end: until.map_or(run.end, |until| until.at.min(run.end)),
+            event_count: count,
             ..Timeline::default()
         };
         events::add_event_marks(&mut timeline, &visible_run);

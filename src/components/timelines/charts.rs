@@ -1,4 +1,4 @@
-//! The Charts view. The lines for the playhead and the pointer are elements behind the SVG, so
+//! The Charts view. The lines for the playhead and the pointer are elements outside the SVG, so
 //! moving them does not redraw it.
 
 mod input;
@@ -12,11 +12,12 @@ use highwater_i18n::{Text, say};
 use highwater_lab::session::views;
 use leptos::html::Div;
 use leptos::prelude::*;
+use web_sys::Element;
 
 use self::input::ChartInput;
 use super::RunTimelines;
 use super::run_choice::RunChoice;
-use crate::browser::fit::shrink_to_fit;
+use crate::browser::fit::{fit, spare_height};
 use crate::browser::observe::use_width;
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
@@ -44,7 +45,7 @@ pub fn ChartsView(
     let scroller = NodeRef::<Div>::new();
     let resized = Trigger::new();
     let size = RwSignal::new(ChartSize::default());
-    // Charts that do not fit shrink and leave out ("fold") incidents, until the user unfolds them.
+    // Charts that do not fit shrink and leave out ("fold") the strips, until the user unfolds them.
     let is_unfolded = RwSignal::new(false);
     let restore = move || {
         charts.track();
@@ -57,7 +58,7 @@ pub fn ChartsView(
         size.set(plots.into());
         !is_unfolded.get()
     };
-    shrink_to_fit(scroller, restore, move |_, excess| {
+    let shrink = move |_: &Element, excess| {
         let smaller = charts
             .get_untracked()
             .smaller_size(size.get_untracked(), excess);
@@ -65,7 +66,16 @@ pub fn ChartsView(
             size.set(smaller);
         }
         smaller.is_some()
-    });
+    };
+    let grow = move |element: &Element| {
+        let before = size.get_untracked();
+        let stretched = charts
+            .get_untracked()
+            .stretched_size(before, spare_height(element));
+        size.set(stretched);
+        stretched != before
+    };
+    fit(scroller, restore, shrink, grow);
 
     let size = Memo::new(move |_| size.get());
     let on_unfold = on_expand.unwrap_or_else(|| Callback::new(move |()| is_unfolded.set(true)));
@@ -104,7 +114,7 @@ pub fn RunCharts(
     /// Notified when the width changes, because labels then wrap differently.
     #[prop(default = Trigger::new())]
     resized: Trigger,
-    /// Shows the incidents that `size` leaves out.
+    /// Shows the strips if `size` leaves them out.
     #[prop(default = Callback::new(|()| {}))]
     on_unfold: Callback<()>,
     /// Makes the charts a plain picture.
@@ -187,14 +197,9 @@ pub fn RunCharts(
                 <b>{move || charts.read().name(side).to_owned()}</b>
                 <span hidden={move || size.get().plots >= PlotSize::Tight}>{values}</span>
             </p>
-            <div class="tl-folded" hidden=move || drawing.read().folded_incidents == 0>
-                <button
-                    type="button"
-                    class="link"
-                    style=move || format!("top:{}px", drawing.read().fold_top)
-                    on:click=move |_| on_unfold.run(())
-                >
-                    {move || say!(text, ChartFolded, n = drawing.read().folded_incidents)}
+            <div class="tl-folded" hidden=move || !drawing.read().is_folded>
+                <button type="button" class="link" on:click=move |_| on_unfold.run(())>
+                    {say!(text, ChartFolded)}
                 </button>
             </div>
             <div

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use crate::picture::Font;
 
+pub(super) const TEXT_HEIGHT: i32 = 15;
 const HANDLE_FONT: Font = Font {
     size: 12,
     bold: true,
@@ -27,10 +28,10 @@ pub struct ChartDrawing {
     pub axis: Range<i32>,
     /// The top and bottom of each plot, without its title and the labels of its time axis.
     pub plots: Vec<Range<i32>>,
-    /// The number of incidents that are left out.
-    pub folded_incidents: usize,
-    /// The top of the last row of incidents, whose right end then stays empty for a button.
-    pub fold_top: i32,
+    /// Whether the strips are left out. The first row then stays empty, for a button.
+    pub is_folded: bool,
+    /// The top of the strips, if there are any.
+    pub(super) strips_top: Option<i32>,
     pub(super) texts: Vec<TextBox>,
 }
 
@@ -65,8 +66,8 @@ impl ChartDrawing {
         self.plots.last().map_or(0, |plot| plot.end)
     }
 
-    /// The top and bottom of each piece of a vertical line at `x`. The line crosses every plot, and
-    /// breaks at every text.
+    /// The top and bottom of each piece of a vertical line at `x`. The line crosses the strips and
+    /// every plot, and breaks at every text.
     pub fn line_at(&self, x: i32) -> Vec<Range<i32>> {
         let mut gaps: Vec<_> = self
             .texts
@@ -75,7 +76,8 @@ impl ChartDrawing {
             .collect();
         gaps.sort_by_key(|text| text.y.start);
 
-        let mut top = self.plots.first().map_or(0, |plot| plot.start);
+        let plots_top = self.plots.first().map_or(0, |plot| plot.start);
+        let mut top = self.strips_top.unwrap_or(plots_top);
         let bottom = self.bottom_axis();
         let mut pieces = Vec::new();
         for gap in gaps {

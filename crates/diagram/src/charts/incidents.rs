@@ -1,5 +1,7 @@
-//! The incidents that are labelled above the charts: faults, partition outages, shutdowns, ISR
-//! changes and duplicated records.
+//! The incidents of a run: faults, partition outages, shutdowns, ISR changes and duplicates.
+//!
+//! Lanes draw them as labelled bars. The full view has strips for all but the duplicates, and gives
+//! the labels to screen readers.
 
 use std::cmp::Ordering;
 
@@ -156,15 +158,6 @@ impl LabelledBar {
     }
 }
 
-/// A labelled bar above the charts.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Incident {
-    pub bar: LabelledBar,
-    pub kind: IncidentKind,
-    /// Whether it begins in a scene that contributed to the run's result.
-    pub is_cause: bool,
-}
-
 /// All occurrences of one kind of incident.
 struct IncidentGroup {
     kind: IncidentKind,
@@ -174,7 +167,7 @@ struct IncidentGroup {
 }
 
 impl IncidentGroup {
-    fn incidents(&self, text: &Text) -> impl Iterator<Item = Incident> {
+    fn incidents(&self, text: &Text) -> Vec<LabelledBar> {
         let label = |index: usize| {
             let label = with_duration(text, self.name.clone(), self.occurrences[index].duration);
             match self.broker {
@@ -190,12 +183,7 @@ impl IncidentGroup {
             _ => "chart-quiet",
         };
 
-        let bars = LabelledBar::separate_or_merged(text, &self.occurrences, class, &label);
-        bars.into_iter().map(|bar| Incident {
-            bar,
-            kind: self.kind,
-            is_cause: false,
-        })
+        LabelledBar::separate_or_merged(text, &self.occurrences, class, &label)
     }
 }
 
@@ -223,7 +211,7 @@ impl IncidentGroups {
         }
     }
 
-    fn incidents(&self, text: &Text) -> Vec<Incident> {
+    fn incidents(&self, text: &Text) -> Vec<LabelledBar> {
         self.0
             .iter()
             .flat_map(|group| group.incidents(text))
@@ -239,7 +227,7 @@ pub(super) fn incident_bars(
     (from, to): (Millis, Millis),
     is_shown: &dyn Fn(IncidentKind) -> bool,
     text: &Text,
-) -> Vec<Incident> {
+) -> Vec<LabelledBar> {
     let mut groups = IncidentGroups::default();
 
     let marks = source

@@ -31,25 +31,30 @@ impl Lanes {
 
         let is_chosen = |kind| self.incidents.contains(&kind);
         let lane = |panel, source: &Source<'_>| {
-            let mut chart = Chart::new(panel, source, range, form, text);
+            let mut chart = Chart::new(panel, source, &source.timeline.brokers, range, form, text);
             if !is_chosen(IncidentKind::Outages) {
-                chart.outages.clear();
+                chart.bands.clear();
             }
             if !chart.rows.is_empty() {
-                let bars = chart.rows.iter().chain(&chart.outages);
+                let bars = chart.rows.iter().chain(&chart.bands);
                 let labels: Vec<_> = bars.map(|bar| bar.label.as_str()).collect();
                 chart.summary = say!(text, TimelineDetail, a = chart.title, b = labels.join(", "));
             }
             chart
         };
-        let side = |source: &Source<'_>| RunCharts {
-            name: source.name.clone(),
-            incidents: incident_bars(source, form, (from, now), &is_chosen, text),
-            charts: Panel::ALL
-                .into_iter()
-                .filter(|panel| self.panels.has(*panel))
-                .map(|panel| lane(panel, source))
-                .collect(),
+        let side = |source: &Source<'_>| {
+            let incidents = incident_bars(source, form, (from, now), &is_chosen, text);
+            RunCharts {
+                name: source.name.clone(),
+                history: incidents.iter().map(|bar| bar.label.clone()).collect(),
+                incidents,
+                charts: Panel::ALL
+                    .into_iter()
+                    .filter(|panel| self.panels.has(*panel))
+                    .map(|panel| lane(panel, source))
+                    .collect(),
+                ..RunCharts::default()
+            }
         };
 
         Charts {
@@ -84,10 +89,7 @@ impl Charts {
 
         let bars = self.sides.iter().flat_map(|side| {
             let rows = side.charts.iter().flat_map(|chart| &chart.rows);
-            side.incidents
-                .iter()
-                .map(|incident| &incident.bar)
-                .chain(rows)
+            side.incidents.iter().chain(rows)
         });
         bars.flat_map(|bar| &bar.intervals)
             .flat_map(|&(from, to)| [from, to])

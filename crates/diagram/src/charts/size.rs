@@ -1,28 +1,57 @@
-//! The sizes at which the charts can be drawn, for a view whose height is limited.
-
-use std::cmp::Reverse;
-
-use highwater_summary::scenes::{Role, Scenes};
+//! The sizes at which the charts can be drawn, to fill a view whose height is given.
 
 use super::Charts;
-use super::draw::ROW_HEIGHT;
-use super::incidents::{Incident, IncidentKind, LabelledBar};
+use super::series::MAX_SENDS_DRAWN_AS_BARS;
+
+/// The smaller limit that compact plots use instead of [`MAX_SENDS_DRAWN_AS_BARS`].
+const COMPACT_MAX_SENDS_DRAWN_AS_BARS: usize = 3;
+/// The heights in px of a plot's y axis at [`PlotSize::Full`]: without stretch, and at least.
+const FULL_HEIGHT: i32 = 88;
+const MIN_FULL_HEIGHT: i32 = 48;
+/// The height that a run's y axes divide equally at [`PlotSize::Compact`].
+const COMPACT_TOTAL_HEIGHT: i32 = 90;
+/// The limits of a y axis at any size. The lower one leaves room for two labels.
+const MIN_HEIGHT: i32 = 15;
+const MAX_HEIGHT: i32 = 320;
 
 /// How much height the charts take. The default draws everything at full size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ChartSize {
     pub plots: PlotSize,
-    /// How many of the last rows of incidents are left out. The first row always stays.
-    pub folded_rows: usize,
+    /// The px that are added to the height of each plot, or taken from it.
+    pub(super) stretch: i32,
+    pub(super) strips: ShownStrips,
 }
 
-/// The height of the plots. Below `Full`, only the bottom chart labels its time axis.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum ShownStrips {
+    #[default]
+    All,
+    /// Those in which something happens.
+    Eventful,
+    /// None. A button takes their place.
+    Folded,
+}
+
+/// The sizes in the order in which they are tried.
+const SIZES: [(PlotSize, ShownStrips); 7] = [
+    (PlotSize::Full, ShownStrips::All),
+    (PlotSize::Compact, ShownStrips::All),
+    (PlotSize::Tight, ShownStrips::All),
+    (PlotSize::Tight, ShownStrips::Eventful),
+    (PlotSize::Minimal, ShownStrips::Eventful),
+    (PlotSize::Tight, ShownStrips::Folded),
+    (PlotSize::Minimal, ShownStrips::Folded),
+];
+
+/// How densely the charts are drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd)]
 pub enum PlotSize {
     #[default]
     Full,
+    /// Thinner strips without a time axis of their own, and flatter plots.
     Compact,
-    /// The flattest plots, or thinner bars.
+    /// The flattest plots, or thinner bars. A heading has its unit only if that takes no line.
     Tight,
     /// The flattest plots, also in place of bars.
     Minimal,
@@ -32,71 +61,84 @@ impl From<PlotSize> for ChartSize {
     fn from(plots: PlotSize) -> ChartSize {
         ChartSize {
             plots,
-            folded_rows: 0,
+            ..ChartSize::default()
         }
-    }
-}
-
-impl ChartSize {
-    /// Returns the bars of the incidents in the order in which they take the top rows. When rows
-    /// are folded, the latest fault that caused the result comes first.
-    pub(super) fn order_incidents(self, incidents: &[Incident]) -> Vec<&LabelledBar> {
-        let mut ordered: Vec<_> = incidents.iter().collect();
-        if self.folded_rows > 0 {
-            ordered.sort_by_key(|incident| {
-                let rank = match (incident.kind, incident.is_cause) {
-                    (IncidentKind::Broker, true) => 0,
-                    (IncidentKind::Hold, _) => 1,
-                    (IncidentKind::Broker, false) => 2,
-                    (_, true) => 3,
-                    (_, false) => 4,
-                };
-                let start = incident.bar.intervals.last().map(|(from, _)| *from);
-                (rank, Reverse(start))
-            });
-        }
-        ordered.into_iter().map(|incident| &incident.bar).collect()
     }
 }
 
 impl Charts {
-    /// Notes which incidents caused each run's result, given its `scenes`, so that those are the
-    /// last to be folded.
-    pub fn with_causes<'a>(mut self, scenes: impl Iterator<Item = &'a Scenes>) -> Charts {
-        for (side, scenes) in self.sides.iter_mut().zip(scenes) {
-            let causes = || {
-                scenes
-                    .all()
-                    .iter()
-                    .filter(|scene| scene.role != Role::Context)
-            };
-            for incident in &mut side.incidents {
-                incident.is_cause = incident.bar.intervals.iter().any(|(from, _)| {
-                    causes().any(|scene| (scene.start.at..=scene.end.at).contains(from))
-                });
-            }
+    /// The next size to try if the charts are `excess` px too tall at `size`, or `None` after the
+    /// smallest. The strips are folded last, and a timeline never is.
+    pub fn smaller_size(&self, size: ChartSize, excess: u32) -> Option<ChartSize> {
+        let least = match size.plots {
+            PlotSize::Full if !self.has_bars(size) => MIN_FULL_HEIGHT - FULL_HEIGHT,
+            _ => 0,
+        };
+        if size.stretch > least {
+            let share = excess.div_ceil(self.chart_count()).max(1);
+            let stretch = size.stretch.saturating_sub_unsigned(share).max(least);
+            return Some(ChartSize { stretch, ..size });
         }
-        self
+
+        let index = SIZES
+            .iter()
+            .position(|it| *it == (size.plots, size.strips))?;
+        let &(plots, strips) = SIZES.get(index + 1)?;
+        Some(ChartSize {
+            plots,
+            stretch: 0,
+            strips,
+        })
     }
 
-    /// The next size to try if the charts are `excess` px too tall at `size`, or `None` after the
-    /// smallest. Incidents are folded, but a timeline never is.
-    pub fn smaller_size(&self, size: ChartSize, excess: u32) -> Option<ChartSize> {
-        let counts = self.sides.iter().map(|side| side.incidents.len());
-        let can_fold = size.folded_rows + 1 < counts.max().unwrap_or(0);
-
-        match size.plots {
-            PlotSize::Full => Some(PlotSize::Compact.into()),
-            _ if can_fold => {
-                let rows = excess.div_ceil(ROW_HEIGHT.unsigned_abs()).max(1);
-                Some(ChartSize {
-                    folded_rows: size.folded_rows + rows as usize,
-                    ..size
-                })
-            }
-            PlotSize::Compact => Some(PlotSize::Tight.into()),
-            PlotSize::Tight => Some(PlotSize::Minimal.into()),
-            PlotSize::Minimal => None,
+    /// The size at which the plots also take the `spare` px that are free at `size`.
+    pub fn stretched_size(&self, size: ChartSize, spare: u32) -> ChartSize {
+        if self.has_bars(size) {
+            return size;
         }
+        let most = (MAX_HEIGHT - self.y_axis_height(size)).unsigned_abs();
+        let stretch = size.stretch + (spare / self.chart_count()).min(most) as i32;
+        ChartSize { stretch, ..size }
+    }
+
+    /// Whether each send is a labelled bar. Otherwise the charts are plots.
+    pub(super) fn has_bars(&self, size: ChartSize) -> bool {
+        let most = match size.plots {
+            PlotSize::Full => MAX_SENDS_DRAWN_AS_BARS,
+            PlotSize::Compact | PlotSize::Tight => COMPACT_MAX_SENDS_DRAWN_AS_BARS,
+            PlotSize::Minimal => 1,
+        };
+        let mut charts = self.sides.iter().flat_map(|side| &side.charts);
+        charts.all(|chart| chart.send_count <= most)
+    }
+
+    /// The indexes of the strips that are drawn, which compared runs share.
+    pub(super) fn shown_strips(&self, size: ChartSize) -> Vec<usize> {
+        let count = self.sides.first().map_or(0, |side| side.strips.len());
+        let is_shown = |&index: &usize| match size.strips {
+            ShownStrips::All => true,
+            ShownStrips::Eventful => self.sides.iter().any(|side| {
+                let has_elections = index + 1 == count && !side.elections.is_empty();
+                has_elections || side.strips[index].is_eventful()
+            }),
+            ShownStrips::Folded => false,
+        };
+        (0..count).filter(is_shown).collect()
+    }
+
+    pub(super) fn y_axis_height(&self, size: ChartSize) -> i32 {
+        let unstretched = match size.plots {
+            PlotSize::Full => FULL_HEIGHT,
+            PlotSize::Compact => COMPACT_TOTAL_HEIGHT / self.chart_count() as i32,
+            PlotSize::Tight | PlotSize::Minimal => MIN_HEIGHT,
+        };
+        unstretched + size.stretch
+    }
+
+    /// The number of charts of a run, but at least one.
+    fn chart_count(&self) -> u32 {
+        self.sides
+            .first()
+            .map_or(1, |side| side.charts.len().max(1)) as u32
     }
 }

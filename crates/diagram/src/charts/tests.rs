@@ -1,8 +1,9 @@
+mod labels;
+
 use highwater_core::check::random;
-use highwater_core::scenario::{Script, parse};
+use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Run};
 use highwater_summary::Analysis;
-use highwater_summary::scenes::Scenes;
 
 use super::*;
 use crate::part::Parts;
@@ -28,9 +29,7 @@ fn build(run: &Run, charts: impl Fn(&[Source<'_>], &Text) -> Charts) -> Charts {
         timeline: &Timeline::new(run, &verdict, &impact, &summary, None),
         name: String::new(),
     };
-    let script = Script::from(run.scenario.clone());
-    let scenes = Scenes::new(&script, run, &verdict, &impact, &summary);
-    charts(&[source], &Text::english()).with_causes([&scenes].into_iter())
+    charts(&[source], &Text::english())
 }
 
 fn charts(run: &Run) -> Charts {
@@ -42,9 +41,52 @@ fn charts(run: &Run) -> Charts {
 /// The drawing at each size, from the largest to the smallest.
 fn drawings(charts: &Charts, width: u32) -> impl Iterator<Item = ChartDrawing> {
     let sizes = std::iter::successors(Some(ChartSize::default()), |size| {
-        charts.smaller_size(*size, 1)
+        charts.smaller_size(*size, 1_000)
     });
     sizes.map(move |size| charts.svg_at_size(0, width, size))
+}
+
+/// The drawing that the page ends with in a view of this size.
+fn fitted(charts: &Charts, width: u32, height: u32) -> ChartDrawing {
+    let shrink = |mut size| loop {
+        let drawing = charts.svg_at_size(0, width, size);
+        match drawing.height.saturating_sub(height) {
+            0 => break (size, drawing),
+            excess => size = charts.smaller_size(size, excess).expect("a size that fits"),
+        }
+    };
+    let (size, drawing) = shrink(ChartSize::default());
+    shrink(charts.stretched_size(size, height - drawing.height)).1
+}
+
+fn assert_no_overlap(drawing: &ChartDrawing, context: &str) {
+    for (index, a) in drawing.texts.iter().enumerate() {
+        let element = &drawing.markup[a.bytes.clone()];
+        let is_inside = a.x.start.min(a.y.start) >= 0
+            && a.x.end <= drawing.width as i32
+            && a.y.end <= drawing.height as i32;
+        assert!(is_inside, "{context}: {element}");
+
+        for b in &drawing.texts[..index] {
+            let overlaps = [(&a.x, &b.x), (&a.y, &b.y)]
+                .iter()
+                .all(|(a, b)| a.start < b.end && b.start < a.end);
+            assert!(
+                !overlaps,
+                "{context}: {element} and {}",
+                &drawing.markup[b.bytes.clone()]
+            );
+        }
+    }
+}
+
+/// The values of the lag plot's line with this CSS class.
+fn lag_line(charts: &Charts, class: &str) -> Vec<u64> {
+    let all = charts.sides[0].charts[1].series.iter();
+    let own = all.filter(|series| series.class.trim() == class);
+    own.flat_map(|series| &series.points)
+        .map(|point| point.value)
+        .collect()
 }
 
 fn draws(drawing: &ChartDrawing, label: &str) -> bool {
@@ -64,14 +106,71 @@ fn a_wait_that_fails_or_stays_open_has_its_length_at_every_size() {
 }
 
 #[test]
-fn the_fault_that_causes_the_result_is_the_last_to_fold() {
-    let charts = charts(&run(&LONG_WAIT.replace("acks=all", "acks=1")));
-    for width in [340, 640] {
-        assert!(drawings(&charts, width).any(|drawing| drawing.folded_incidents > 3));
-        for drawing in drawings(&charts, width) {
-            assert!(draws(&drawing, "Broker 1: crashed"), "{}", drawing.markup);
-        }
+fn the_strips_fold_last_and_every_timeline_stays() {
+    let charts = charts(&run(LONG_WAIT));
+    let drawings: Vec<_> = drawings(&charts, 640).collect();
+    for drawing in &drawings {
+        assert_eq!(drawing.plots.len(), 3);
+        assert!(draws(drawing, "chart-time"));
+        assert_eq!(draws(drawing, "crashed"), !drawing.is_folded);
     }
+    assert!(drawings.is_sorted_by_key(|drawing| drawing.is_folded));
+
+    // Published widgets may leave only this much.
+    assert!(drawings.last().unwrap().height <= 228);
+}
+
+#[test]
+fn strips_in_which_nothing_happens_are_the_first_to_go() {
+    let charts = charts(&run("at 1s pause-fetch 3\nat 2s produce"));
+    let names = |drawing| [">Broker 1<", ">Broker 3<", ">Partition<"].map(|it| draws(&drawing, it));
+    let mut shown: Vec<_> = drawings(&charts, 640).map(names).collect();
+    shown.dedup();
+    assert_eq!(shown, [[true; 3], [false, true, false], [false; 3]]);
+}
+
+#[test]
+fn a_followers_lag_goes_on_while_it_is_down() {
+    let charts = charts(&run(
+        "produce\nat 2s stop 3\nat 9s produce\nrepeat 9 after 1s produce",
+    ));
+    let expected: Vec<u64> = (0..=10).collect();
+    assert_eq!(lag_line(&charts, "chart-dashed chart-broker-3"), expected);
+    assert!(draws(&charts.svg(0, 640), "Broker 3: 10 records"));
+}
+
+#[test]
+fn a_steady_lag_of_one_record_is_a_line() {
+    for interval in ["250ms", "600ms", "1s"] {
+        let charts = charts(&run(&format!("repeat 40 after {interval} produce")));
+        assert_eq!(lag_line(&charts, "chart-broker-2"), [0, 1, 0], "{interval}");
+        assert!(lag_line(&charts, "chart-thin chart-broker-2").is_empty());
+    }
+}
+
+#[test]
+fn the_lag_plot_names_a_follower_that_holds_the_hw_for_a_second() {
+    for (delay, is_named) in [("3s", true), ("200ms", false)] {
+        let script = format!("set acks=1\nslow-fetch 3 {delay}\nrepeat 20 after 500ms produce");
+        let drawing = charts(&run(&script)).svg(0, 640);
+        assert!(draws(&drawing, "in sync · slow"));
+        assert_eq!(draws(&drawing, "Broker 3 holds the leader's HW"), is_named);
+    }
+}
+
+#[test]
+fn late_acks_have_one_time_only_if_they_came_together() {
+    let drawing = |fault| {
+        let script = format!(
+            "set client=java\n{fault}\nrepeat 12 after 250ms produce\nat 5s resume-fetch 3"
+        );
+        charts(&run(&script)).svg(0, 900)
+    };
+    assert!(draws(&drawing("pause-fetch 3"), "waited, acked at 5 s"));
+    assert!(draws(
+        &drawing("pause-fetch 3\nslow 1 3 100ms"),
+        "waited, acked by"
+    ));
 }
 
 #[test]
@@ -91,12 +190,13 @@ fn the_axis_of_lanes_counts_from_their_start() {
 }
 
 #[test]
-fn the_playhead_never_touches_a_text() {
+fn no_text_touches_another_or_the_playhead() {
     let mut hidden_labels = 0;
     for seed in 0..40 {
         let run = sim::run_watched(&random::scenario(seed), 3_000, &mut |_, _| {});
         let charts = charts(&run);
         for drawing in drawings(&charts, 340 + 20 * seed as u32) {
+            assert_no_overlap(&drawing, &format!("seed {seed}"));
             let rest = drawing.markup_without_bottom_labels();
             let all_labels = drawing.bottom_labels_beside(None);
             assert_eq!(drawing.markup.replace(&all_labels, ""), rest);

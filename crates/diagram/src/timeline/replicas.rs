@@ -223,9 +223,14 @@ fn current_span_kinds(
         ReplicaRole::OutOfSync => Some(SpanKind::Follower(false)),
         ReplicaRole::Down | ReplicaRole::Unassigned => None,
     };
-    let leader = match role {
-        Some(SpanKind::Follower(_)) => leader,
-        _ => None,
+    let hw_lag = leader.map(|leader| leader.hw.since(replica.hw));
+    let leo_lag = leader.map(|leader| leader.leo.since(replica.leo));
+    let (hw_lag, leo_lag) = match role {
+        Some(SpanKind::Follower(_)) => (hw_lag.map(SpanKind::HwLag), leo_lag.map(SpanKind::LeoLag)),
+        None if status.partition.replicas.contains(&replica.id) => {
+            (hw_lag.map(SpanKind::HwLagWhileDown), None)
+        }
+        _ => (None, None),
     };
 
     [
@@ -235,8 +240,8 @@ fn current_span_kinds(
             .contains(replica.id)
             .then_some(SpanKind::ShuttingDown),
         status.fault_of(replica.id).map(SpanKind::Fault),
-        leader.map(|leader| SpanKind::HwLag(leader.hw.since(replica.hw))),
-        leader.map(|leader| SpanKind::LeoLag(leader.leo.since(replica.leo))),
+        hw_lag,
+        leo_lag,
     ]
 }
 

@@ -134,6 +134,13 @@ fn lags_and_faults_match_the_simulators_states() {
                         )
                     })
                     .collect();
+                // A stopped broker keeps no HW, so only the presence of its lag is compared.
+                if !broker.is_up() && leader.is_some() && partition.replicas.contains(&broker.id) {
+                    let lag = found
+                        .iter()
+                        .find(|kind| matches!(kind, SpanKind::HwLagWhileDown(_)));
+                    expected.push(*lag.expect("a lag while the replica is down"));
+                }
                 if found.contains(&SpanKind::HoldsHw) {
                     assert!(
                         leader.is_some_and(|leader| leader.id != broker.id),
@@ -352,28 +359,6 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
 }
 
 #[test]
-fn shrinking_charts_counts_the_folded_incidents_and_keeps_every_timeline() {
-    let charts = views(&[&run(FOUR_TOGGLES)], None).1;
-    let sizes = std::iter::successors(Some(Default::default()), |size| {
-        charts.smaller_size(*size, 1)
-    });
-    let drawings: Vec<_> = sizes.map(|size| charts.svg_at_size(0, 600, size)).collect();
-    let incident_count = |drawing: &crate::charts::ChartDrawing| {
-        let (incidents, _) = drawing.markup.split_once("chart-title").unwrap();
-        incidents.matches("chart-bar").count() + drawing.folded_incidents
-    };
-    for drawing in &drawings {
-        assert_eq!(drawing.plots.len(), 3);
-        assert!(drawing.markup.contains("chart-time"));
-        assert_eq!(incident_count(drawing), incident_count(&drawings[0]));
-    }
-    let smallest = drawings.last().unwrap();
-    assert_eq!(smallest.fold_top, 0);
-    assert!(smallest.folded_incidents > 0);
-    assert!(smallest.height < drawings[0].height * 2 / 3);
-}
-
-#[test]
 fn charts_show_a_stop_that_begins_after_the_runs_end() {
     let script =
         "set kafka.version=2.7\nset metadata.latency=30ms\nthen config min.insync.replicas=4";
@@ -387,7 +372,7 @@ fn charts_name_incidents_and_the_records_that_have_no_value() {
     for fact in [
         "Broker 2 shuts down",
         "Broker 1: crashed",
-        "lost: 1 record",
+        "1 acked, then lost",
         "rejected: 1 record",
         "never readable: 1 record",
     ] {

@@ -116,12 +116,7 @@ pub fn charts_from_timelines(
     timelines: &[Timeline],
     options: &TimelineOptions,
 ) -> Charts {
-    let charts = Charts::new(&sources(text, session, timelines), options, text);
-    match session.until() {
-        // The causes depend on the result, which a question hides.
-        Some(_) => charts,
-        None => charts.with_causes(session.runs().map(|result| &result.scenes)),
-    }
+    Charts::new(&sources(text, session, timelines), options, text)
 }
 
 /// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no

@@ -5,7 +5,8 @@ use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::scenario::Scenario;
 use highwater_core::sim::RecordVerdict;
-use highwater_diagram::charts::Charts;
+use highwater_diagram::charts::{ChartDrawing, Charts, IncidentKind, Lanes};
+use highwater_diagram::part::Parts;
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
@@ -46,12 +47,9 @@ pub fn check_bars(scenario: &Scenario) -> Result<u64, String> {
     let charts = Charts::new(&[views.source()], &options, &Text::english());
     let drawing = charts.svg(0, 2_000);
     let bars = read_bars(&drawing.markup);
-    let is_drawn_as = |(from, to): (Millis, Millis), &(left, width): &(i32, i32)| {
-        let [start, end] = [from, to].map(|at| drawing.x(charts.fraction(at)));
-        left == start && (end - start..=(end - start).max(MIN_WIDTH)).contains(&width)
-    };
+    let is_drawn_as = matcher(&charts, &drawing);
 
-    let mut checked = check_downtime_bars(&views, &bars, &is_drawn_as)?;
+    let mut checked = check_downtime_bars(&views)?;
     // With many sends, the charts are plots and have no rows of bars.
     if drawing.markup.contains("chart-row") {
         checked += check_lag_bars(&views, &lags, &bars, &is_drawn_as)?;
@@ -60,11 +58,29 @@ pub fn check_bars(scenario: &Scenario) -> Result<u64, String> {
     Ok(checked)
 }
 
-fn check_downtime_bars(
-    views: &ViewInputs,
-    bars: &[Bar],
-    is_drawn_as: IsDrawnAs<'_>,
-) -> Result<u64, String> {
+/// The [`IsDrawnAs`] of a drawing.
+fn matcher(
+    charts: &Charts,
+    drawing: &ChartDrawing,
+) -> impl Fn((Millis, Millis), &(i32, i32)) -> bool {
+    move |(from, to), &(left, width)| {
+        let [start, end] = [from, to].map(|at| drawing.x(charts.fraction(at)));
+        left == start && (end - start..=(end - start).max(MIN_WIDTH)).contains(&width)
+    }
+}
+
+/// Only a lesson's lanes draw a stopped broker as a bar.
+fn check_downtime_bars(views: &ViewInputs) -> Result<u64, String> {
+    let lanes = Lanes {
+        panels: Parts::ALL,
+        incidents: vec![IncidentKind::Broker],
+        range: (0, views.run.end.0),
+    };
+    let charts = lanes.charts(&[views.source()], views.run.end, &Text::english());
+    let drawing = charts.svg(0, 2_000);
+    let bars = read_bars(&drawing.markup);
+    let is_drawn_as = matcher(&charts, &drawing);
+
     let mut checked = 0;
     for broker in views.run.scenario.all_replicas() {
         let downtimes = downtimes(views, broker);

@@ -316,7 +316,7 @@ fn check_steps(steps: &Steps, run: &Run, lags: &[Lag]) -> Result<u64, String> {
     Ok(checked)
 }
 
-/// Every text in the drawing of Charts.
+/// Every text in the drawing of Charts, and its phrases about brokers for screen readers.
 fn chart_labels(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Vec<String> {
     let options = TimelineOptions {
         range,
@@ -326,7 +326,15 @@ fn chart_labels(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Vec<Stri
     let markup = charts.svg(0, 1_000).markup;
     let elements = markup.split_terminator("</text>");
     let texts = elements.filter_map(|element| element.rsplit_once('>'));
-    texts.map(|(_, text)| with_plain_spaces(text)).collect()
+    let description = charts.describe(0);
+    let phrases = description
+        .split("; ")
+        .filter(|phrase| phrase.starts_with("Broker "));
+    texts
+        .map(|(_, text)| text)
+        .chain(phrases)
+        .map(with_plain_spaces)
+        .collect()
 }
 
 /// Whether a broker's label in Charts is one like "down for 9 s", which Steps must have too.

@@ -1,0 +1,191 @@
+//! Draws a chart as a plot with a y axis.
+
+use std::fmt::Write;
+
+use super::placement::{LabelArea, PlacedLabel, Rect, Side};
+use super::{ChartWriter, LINE_HEIGHT, TextKind, broken_line, text_width, tick_step, time_tick};
+use crate::charts::drawing::TEXT_HEIGHT;
+use crate::charts::notes::LegendEntry;
+use crate::charts::series::{Chart, Series, SeriesStyle};
+use crate::charts::{Charts, Form};
+use crate::view::Panel;
+
+const MAX_Y_INTERVALS: i32 = 4;
+/// The room above the y axis, for the label of the highest peak.
+const HEADROOM: i32 = LINE_HEIGHT + 2;
+/// The vertical offset between the followers' lines, so that equal values do not cover each other.
+const LINE_SHIFT: i32 = 2;
+/// The distance that a label keeps from the centre of a dot, a symbol or a line.
+const MARK_RADIUS: i32 = 5;
+
+/// A y axis, which goes from 0 at `bottom` to `maximum`.
+#[derive(Clone, Copy)]
+struct Scale {
+    maximum: u64,
+    height: i32,
+    bottom: i32,
+}
+
+impl Scale {
+    fn y(self, value: u64) -> i32 {
+        self.bottom - (value as f64 / self.maximum as f64 * f64::from(self.height)).round() as i32
+    }
+
+    /// Followers often have the same lag. A small shift keeps each of their lines visible.
+    fn shifted_for(mut self, series: &Series) -> Scale {
+        if let SeriesStyle::Line(place) = series.style {
+            self.bottom -= (place % 3) as i32 * LINE_SHIFT;
+        }
+        self
+    }
+}
+
+impl Charts {
+    /// The top of a panel's y axis. All plots with the same unit share it, so that a 2 ms wait for
+    /// an ack does not look as long as a 10 s wait for a read.
+    fn y_axis_maximum(&self, panel: Panel) -> u64 {
+        let counts_records = |panel| panel == Panel::Lag;
+        self.sides
+            .iter()
+            .flat_map(|side| &side.charts)
+            .filter(|chart| counts_records(chart.panel) == counts_records(panel))
+            .map(Chart::maximum)
+            .max()
+            .unwrap_or(1)
+    }
+}
+
+/// Formats a count for the y axis. From a million on, it keeps two digits and an exponent:
+/// 1,250,000 becomes "12e5".
+fn count_tick(count: u64) -> String {
+    match count.checked_ilog10() {
+        Some(digits @ 6..) => format!("{}e{}", count / 10_u64.pow(digits - 1), digits - 1),
+        _ => count.to_string(),
+    }
+}
+
+impl ChartWriter<'_> {
+    /// Draws a chart as a plot and returns its bottom edge. `peers` holds the same chart of each
+    /// compared run, so that they share a layout.
+    pub(super) fn draw_as_plot(&mut self, peers: &[&Chart], top: i32) -> i32 {
+        let chart = peers[self.side];
+        let height = self.charts.y_axis_height(self.size);
+        let mut scale = Scale {
+            maximum: self.charts.y_axis_maximum(chart.panel),
+            height,
+            bottom: HEADROOM + height,
+        };
+
+        // The notes come first, because those without a place make the heading taller.
+        let layouts = peers.iter().map(|peer| self.place_notes(peer, scale));
+        let (labels, legends): (Vec<_>, Vec<_>) = layouts.unzip();
+        let top = self.draw_heading(&chart.title, &chart.unit, legends, top);
+        scale.bottom += top;
+
+        self.register_and_shade_plot(chart, top..scale.bottom);
+        self.draw_y_axis(chart.panel, scale, &labels[self.side], top);
+        let bottom = self.draw_time_axis(scale.bottom);
+        for series in &chart.series {
+            self.draw_series(series, scale.shifted_for(series));
+        }
+        self.draw_labels(&labels[self.side], top);
+        bottom
+    }
+
+    /// Places a chart's notes in a plot whose top is at 0. Also returns its legend.
+    fn place_notes<'c>(
+        &self,
+        chart: &'c Chart,
+        scale: Scale,
+    ) -> (Vec<PlacedLabel<'c>>, Vec<LegendEntry>) {
+        let mut area = LabelArea::new(Rect {
+            x: self.drawing.axis.start..self.width,
+            y: 1..scale.bottom,
+        });
+        for series in &chart.series {
+            let scale = scale.shifted_for(series);
+            for point in &series.points {
+                let x = self.x(point.from) - MARK_RADIUS..self.x(point.to) + MARK_RADIUS;
+                area.fill_below(x, scale.y(point.value) - MARK_RADIUS);
+            }
+        }
+
+        let mut labels = Vec::new();
+        let mut legend = Vec::new();
+        if self.charts.form != Form::Full {
+            legend = self.band_legend(chart);
+        }
+        for note in chart.notes_by_importance() {
+            let subject = Rect {
+                x: self.x(note.interval.0)..self.x(note.interval.1),
+                y: match note.value.map(|value| scale.y(value)) {
+                    Some(y) => y - MARK_RADIUS..y,
+                    None => HEADROOM..scale.bottom,
+                },
+            };
+            if note.must_fit && text_width(&note.wordings[0]) > subject.x.end - subject.x.start {
+                continue;
+            }
+            match area.place(&note.wordings, &note.class, &subject, Side::Above) {
+                Some(label) => labels.push(label),
+                None if self.names_bands(chart) => legend.extend(note.legend_entry()),
+                None => {}
+            }
+        }
+        legend.extend_from_slice(&chart.legend);
+        (labels, legend)
+    }
+
+    /// Draws the grid lines and their values. The lines break at `labels`, whose origin is at `top`.
+    fn draw_y_axis(&mut self, panel: Panel, scale: Scale, labels: &[PlacedLabel<'_>], top: i32) {
+        let intervals = (scale.height / TEXT_HEIGHT).clamp(1, MAX_Y_INTERVALS);
+        let step = tick_step(scale.maximum, intervals.unsigned_abs().into());
+        let axis = self.drawing.axis.clone();
+        for value in (0..=scale.maximum / step).map(|index| index * step) {
+            let y = scale.y(value);
+            let rects = labels.iter().map(|label| &label.rect);
+            let crossed = rects.filter(|rect| rect.y.contains(&(y - top)));
+            self.write_path(
+                "chart-grid",
+                "",
+                &broken_line(&axis, y, crossed.map(|rect| rect.x.clone()).collect()),
+            );
+
+            let label = if panel == Panel::Lag {
+                count_tick(value)
+            } else {
+                time_tick(value)
+            };
+            self.write_text(TextKind::Value, axis.start - 6, y + 3, &label);
+        }
+    }
+
+    fn draw_series(&mut self, series: &Series, scale: Scale) {
+        let mut stems = String::new();
+        let mut path = String::new();
+        let mut previous_end = None;
+        for point in &series.points {
+            let (x, y) = (self.x(point.from), scale.y(point.value));
+            let _ = match series.style {
+                SeriesStyle::Dots => write!(path, "M{x} {y}h.1"),
+                SeriesStyle::Symbols(symbol) => write!(path, "M{x} {y}{symbol}"),
+                SeriesStyle::Line(_) if previous_end == Some(point.from) => {
+                    write!(path, "V{y}H{}", self.x(point.to))
+                }
+                SeriesStyle::Line(_) => write!(path, "M{x} {y}H{}", self.x(point.to)),
+            };
+            if y < scale.bottom && !matches!(series.style, SeriesStyle::Line(_)) {
+                let _ = write!(stems, "M{x} {}V{y}", scale.bottom);
+            }
+            previous_end = Some(point.to);
+        }
+
+        let class = match series.style {
+            SeriesStyle::Dots => "chart-dots",
+            SeriesStyle::Symbols(_) => "chart-line chart-symbols",
+            SeriesStyle::Line(_) => "chart-line",
+        };
+        self.write_path("chart-stems", &series.class, &stems);
+        self.write_path(class, &series.class, &path);
+    }
+}
