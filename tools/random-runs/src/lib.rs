@@ -191,6 +191,13 @@ pub const EXPERIMENTS: &[Experiment] = &[
         incidents::scenario_with_any_send_rate,
         views::durations::check_durations,
     ),
+    experiment("strips", 7, random::scenario, views::strips::check_strips),
+    experiment(
+        "strips in incidents",
+        31,
+        incidents::scenario_with_occasional_sends,
+        views::strips::check_strips,
+    ),
     experiment("bars", 5, random::scenario, views::bars::check_bars),
     experiment(
         "bars in incidents",
@@ -257,6 +264,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
         23,
         views::durations::check_durations,
     ),
+    under_traffic("strips under traffic", 43, views::strips::check_strips),
     under_traffic("bars under traffic", 29, views::bars::check_bars),
     under_traffic(
         "record marks under traffic",

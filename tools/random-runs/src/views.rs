@@ -9,6 +9,7 @@ mod lags;
 pub mod records;
 mod roles;
 mod story;
+pub mod strips;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;

@@ -1,0 +1,186 @@
+//! Says what each strip must show, from the simulator's states and without the run's index.
+
+use highwater_core::kafka::broker::{Broker, Process};
+use highwater_core::kafka::context::Context;
+use highwater_core::kafka::event::{Event, EventKind, LinkState, Stop};
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::map::Map;
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::settings::FetchMode;
+use highwater_core::scenario::Scenario;
+use highwater_core::sim::{self, Run, Simulation};
+
+use crate::MOST_EVENTS;
+
+/// The English words for a strip's states at one time.
+pub type Words = Vec<&'static str>;
+
+/// Runs a scenario. Also returns the changes of each replica's strip, then of the partition's.
+pub fn run_with_strips(scenario: &Scenario) -> (Run, Vec<Vec<(Millis, Words)>>) {
+    let replicas = scenario.all_replicas();
+    let mut strips: Vec<Vec<(Millis, Words)>> = vec![Vec::new(); replicas.len() + 1];
+    let mut past = Past::default();
+
+    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, events| {
+        past.catch_up(events);
+        let brokers = replicas
+            .iter()
+            .filter_map(|id| simulation.cluster.broker(*id));
+        let all = brokers.map(|broker| broker_words(simulation, broker, &replicas, &past));
+        for (changes, words) in strips
+            .iter_mut()
+            .zip(all.chain([partition_words(simulation)]))
+        {
+            changes.pop_if(|(at, _)| *at == simulation.now);
+            if changes.last().is_none_or(|(_, before)| *before != words) {
+                changes.push((simulation.now, words));
+            }
+        }
+    });
+    (run, strips)
+}
+
+/// The facts that only events give.
+#[derive(Default)]
+struct Past {
+    event_count: usize,
+    is_clean_stop: Map<BrokerId, bool>,
+    is_paused: Map<Node, bool>,
+    latencies: Map<(Node, Node), Millis>,
+}
+
+impl Past {
+    fn catch_up(&mut self, events: &[Event]) {
+        for event in &events[self.event_count..] {
+            match event.kind {
+                EventKind::BrokerStopped { broker, how, .. } => {
+                    self.is_clean_stop.insert(broker, how == Stop::Clean);
+                }
+                EventKind::LinkChanged { from, to, state } => match state {
+                    LinkState::Slow(latency) => {
+                        self.latencies.insert((from, to), latency);
+                    }
+                    LinkState::FetchPaused | LinkState::FetchResumed => {
+                        self.is_paused.insert(from, state == LinkState::FetchPaused);
+                    }
+                    _ => {}
+                },
+                _ => {}
+            }
+        }
+        self.event_count = events.len();
+    }
+}
+
+fn broker_words(
+    simulation: &Simulation,
+    broker: &Broker,
+    replicas: &[BrokerId],
+    past: &Past,
+) -> Words {
+    let partition = &simulation.cluster.controller.partition;
+    let id = broker.id;
+    let mut words = Vec::new();
+
+    if broker.is_up() {
+        words.extend(match broker.leader() {
+            Some(_) if partition.leader == Some(id) => Some("leader"),
+            Some(_) => Some("thinks it still leads"),
+            None if !partition.replicas.contains(&id) => None,
+            None if partition.isr.contains(id) => Some("in sync"),
+            None => Some("out of sync"),
+        });
+        words.extend(worst_fault(simulation, broker, replicas, past));
+    } else {
+        words.push(match past.is_clean_stop.get(&id) {
+            Some(true) => "shut down",
+            Some(false) => "crashed",
+            None => "down",
+        });
+    }
+    words.extend(partition.elr.contains(id).then_some("in ELR"));
+    words
+}
+
+fn worst_fault(
+    simulation: &Simulation,
+    broker: &Broker,
+    replicas: &[BrokerId],
+    past: &Past,
+) -> Option<&'static str> {
+    let Simulation {
+        cluster, network, ..
+    } = simulation;
+    let (id, node) = (broker.id, Node::Broker(broker.id));
+    let leader = cluster.controller.partition.leader.map(Node::Broker);
+    let follows = broker.leader().is_none();
+
+    // A leader that reaches nobody is the one that is cut off, not its followers.
+    let is_alone = |leader| {
+        let mut peers = replicas
+            .iter()
+            .copied()
+            .map(Node::Broker)
+            .chain([Node::Controller]);
+        peers.all(|peer| peer == leader || network.is_cut(leader, peer))
+    };
+    let is_cut_off = simulation.is_blackholed(id)
+        || network.is_cut(node, Node::Controller)
+        || leader.is_some_and(|leader| network.is_cut(node, leader) && !is_alone(leader));
+
+    // Manual fetching holds every follower, which is no fault.
+    let is_paused = network.gates.get(&id).is_some_and(|gate| gate.held)
+        && (cluster.settings.fetch_mode != FetchMode::Manual
+            || past.is_paused.get(&node) == Some(&true));
+
+    let has_slow_link = [Node::Controller, Node::Producer, Node::Consumer]
+        .into_iter()
+        .chain(leader)
+        .flat_map(|peer| [(node, peer), (peer, node)])
+        .any(|link| past.latencies.get(&link) > Some(&cluster.settings.link_latency));
+
+    let faults = [
+        (simulation.is_frozen(id), "frozen"),
+        (is_cut_off, "cut off"),
+        (follows && is_paused, "not fetching"),
+        (broker.process == Process::ShuttingDown, "shutting down"),
+        (
+            has_slow_link || (follows && broker.fetch_delay > Millis(0)),
+            "slow",
+        ),
+    ];
+    faults
+        .into_iter()
+        .find_map(|(has, word)| has.then_some(word))
+}
+
+fn partition_words(simulation: &Simulation) -> Words {
+    let Simulation {
+        cluster, network, ..
+    } = simulation;
+    let serves = |broker: &&Broker| {
+        let node = Node::Broker(broker.id);
+        let is_blocked = |client| {
+            network.is_cut(client, node)
+                || network.is_held(client, node)
+                || network.is_held(node, client)
+        };
+        let has_client = !is_blocked(Node::Producer) || !is_blocked(Node::Consumer);
+        has_client && !simulation.is_unresponsive(broker.id)
+    };
+    let elected = cluster.controller.partition.leader;
+    let broker = elected.and_then(|id| cluster.broker(id)).filter(serves);
+    let Some((broker, leader)) = broker.zip(broker.and_then(Broker::leader)) else {
+        return vec!["no working leader"];
+    };
+
+    let context = Context {
+        settings: &cluster.settings,
+        now: simulation.now,
+    };
+    if leader.committed_isr.len() < broker.effective_min_isr(&context) as usize {
+        vec!["below min ISR"]
+    } else {
+        Vec::new()
+    }
+}
