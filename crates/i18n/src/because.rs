@@ -23,8 +23,10 @@ mod zookeeper;
 pub use links::SourceLink;
 pub use numbers::{NumberLine, label, value};
 
+use std::cell::OnceCell;
+
 use highwater_core::kafka::event::Event;
-use highwater_core::kafka::ids::{MessageId, SendId};
+use highwater_core::kafka::ids::{EventId, MessageId, SendId};
 use highwater_core::kafka::message::{Body, Message};
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Settings;
@@ -75,11 +77,18 @@ fn payload_arg(batch: &Batch) -> Arg<'static> {
 pub struct Narrator<'a> {
     text: &'a Text,
     run: &'a Run,
+    /// Each change of `min.insync.replicas`. A caption of every append may need them, so they are
+    /// collected once.
+    min_isr_changes: OnceCell<Vec<(EventId, u64)>>,
 }
 
 impl<'a> Narrator<'a> {
     pub fn new(text: &'a Text, run: &'a Run) -> Narrator<'a> {
-        Narrator { text, run }
+        Narrator {
+            text,
+            run,
+            min_isr_changes: OnceCell::new(),
+        }
     }
 
     /// The language of the captions.

@@ -278,9 +278,7 @@ impl Narrator<'_> {
                 (false, false) => say!(text, HwFollowerDown, broker, from, to),
             },
             EventKind::HwHeld { at, why, .. } => match why {
-                HwHold::BelowMinIsr { min, .. }
-                    if min_isr_was_lowered(&self.run.events, event, *min) =>
-                {
+                HwHold::BelowMinIsr { min, .. } if self.min_isr_was_lowered(event, *min) => {
                     say!(text, HwHeldByOldMin, at, min)
                 }
                 HwHold::BelowMinIsr { isr, min } => {
@@ -306,22 +304,23 @@ impl Narrator<'_> {
             _ => return None,
         })
     }
-}
 
-/// Whether `min.insync.replicas` was lowered before `event`, while the leader still applied the
-/// older value `used`.
-fn min_isr_was_lowered(events: &[Event], event: &Event, used: u32) -> bool {
-    let latest = events
-        .iter()
-        .take(event.id.0 as usize)
-        .rev()
-        .find_map(|earlier| match earlier.kind {
+    /// Whether `min.insync.replicas` was lowered before `event`, while the leader still applied the
+    /// older value `used`.
+    fn min_isr_was_lowered(&self, event: &Event, used: u32) -> bool {
+        let change = |event: &Event| match event.kind {
             EventKind::ConfigSet {
                 name: "min.insync.replicas",
                 value: Value::Count(min),
                 result: Ok(()),
-            } => Some(min),
+            } => Some((event.id, min)),
             _ => None,
-        });
-    latest.is_some_and(|min| min < u64::from(used))
+        };
+        let changes = self
+            .min_isr_changes
+            .get_or_init(|| self.run.events.iter().filter_map(change).collect());
+
+        let latest = changes.iter().rfind(|(id, _)| *id < event.id);
+        latest.is_some_and(|(_, min)| *min < u64::from(used))
+    }
 }
