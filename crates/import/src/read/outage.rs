@@ -5,17 +5,34 @@ use crate::nodes::NodeTrouble;
 use crate::parsed_input::ParsedInput;
 
 /// Phrases that show a server to be down, without its node id.
-const OUTAGE_PHRASES: [&str; 9] = [
+const OUTAGE_PHRASES: [&str; 14] = [
     "could not be established",
     "|FAIL|",
     "Connection refused",
     "Connection timed out",
     "No route to host",
     "CrashLoopBackOff",
-    "Exited (1",
+    "Restarting (",
+    "(Paused)",
+    "(unhealthy)",
+    "(health: starting)",
+    "Active: activating",
+    "Active: deactivating",
     "Active: failed",
     "Active: inactive",
 ];
+/// The states of a container that does not serve. They are common words, so they count only as a
+/// whole column of a table.
+const CONTAINER_STATES: [&str; 6] = [
+    "created",
+    "restarting",
+    "paused",
+    "removing",
+    "removal in progress",
+    "dead",
+];
+/// The text before a container's exit code, in Docker and in Compose 2 and 1.
+const EXIT_CODE_PREFIXES: [&str; 3] = ["Exited (", "exited (", "  Exit "];
 /// A terminal can wrap a warning over this many lines.
 const MAX_WRAPPED_LINES: usize = 4;
 
@@ -57,6 +74,32 @@ fn shows_outage(text: &str) -> bool {
     let mut pairs = words.clone().zip(words.skip(1));
     OUTAGE_PHRASES.iter().any(|phrase| text.contains(phrase))
         || pairs.any(|(ready, status)| is_pod_in_trouble(ready, status))
+        || has_failure_exit_code(text)
+        || is_row_of_idle_container(text)
+}
+
+/// Exit code 0 does not count, because containers that only create topics end with it.
+fn has_failure_exit_code(text: &str) -> bool {
+    EXIT_CODE_PREFIXES
+        .iter()
+        .flat_map(|prefix| text.split(prefix).skip(1))
+        .any(|code| code.starts_with(|c| matches!(c, '1'..='9' | '-')))
+}
+
+/// Whether a line has a container's name or id, and a later column is one of [`CONTAINER_STATES`].
+fn is_row_of_idle_container(text: &str) -> bool {
+    let mut columns = text.split('\t').flat_map(|part| part.split("  "));
+    // Capitals mark a header, which has a `CREATED` column.
+    let is_state = |column: &str| {
+        CONTAINER_STATES
+            .iter()
+            .any(|state| column.eq_ignore_ascii_case(state))
+            && column.ends_with(char::is_lowercase)
+    };
+    columns
+        .next()
+        .is_some_and(|name| !name.is_empty() && !name.contains([' ', ':', '=']))
+        && columns.map(str::trim).any(is_state)
 }
 
 /// Whether two words are the READY and STATUS columns of a pod that is not ready or is being

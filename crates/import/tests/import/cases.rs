@@ -226,3 +226,35 @@ fn the_controllers_of_a_node_pool_are_counted() {
         "{said}"
     );
 }
+
+#[test]
+fn a_container_that_does_not_serve_rules_out_a_safe_stop() {
+    let check = |case, status| {
+        let text =
+            read("container-restarting.txt").replace("Restarting (137) 1 second ago", status);
+        assert_eq!(mismatch(case, Some(&text)), None);
+    };
+    for status in [
+        "Restarting (0) 1 second ago",
+        "Up 2 hours (Paused)",
+        "Up 2 hours (unhealthy)",
+        "Up 2 seconds (health: starting)",
+        "Exited (2) 3 seconds ago",
+        "Exited (255) 3 seconds ago",
+        "exited (137)",
+        "Exit 137",
+        "restarting   9092/tcp",
+        "Created",
+        "Dead",
+    ] {
+        check("stop=2 | Unknown | UnnamedOutage", status);
+    }
+    for status in [
+        "Up 2 hours (healthy)",
+        "Exited (0) 2 hours ago",
+        "Exit 0",
+        "CREATED",
+    ] {
+        check("stop=2 | Safe | no-warnings", status);
+    }
+}
