@@ -311,11 +311,10 @@ fn read_spring_key(path: &str, layer: &mut Layer) -> ImpliedDefault {
         layer.channel = Some("streams".into());
         false
     } else if let Some((_, rest)) = path.split_once(".bindings.") {
-        // Only an output binding has a producer. Inputs have names such as `orders-in-0`,
-        // which is `orders.in.0` in `path`.
-        let output = rest.strip_suffix(".destination").filter(|name| {
-            !name.contains(".in.") && !name.contains("input") || name.contains("out")
-        });
+        // Only an output binding has a producer.
+        let output = rest
+            .strip_suffix(".destination")
+            .filter(|name| !is_input_binding(name));
         layer.channel = output
             .or(rest.split_once(".producer.").map(|(name, _)| name))
             .map(Rc::from);
@@ -328,6 +327,18 @@ fn read_spring_key(path: &str, layer: &mut Layer) -> ImpliedDefault {
         ImpliedDefault::Uncertain
     } else {
         ImpliedDefault::Absent
+    }
+}
+
+/// Whether a binding's dotted name shows it to be a consumer's. Spring names a function's bindings
+/// like `orders-in-0` and `orders-out-0`; other names are the application's choice.
+fn is_input_binding(name: &str) -> bool {
+    let words: Vec<_> = name.split('.').collect();
+    match words[..] {
+        [.., direction @ ("in" | "out"), index] if index.parse::<u32>().is_ok() => {
+            direction == "in"
+        }
+        _ => name.contains("input") && !name.contains("output") && !words.contains(&"out"),
     }
 }
 

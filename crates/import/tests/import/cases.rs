@@ -258,3 +258,24 @@ fn a_container_that_does_not_serve_rules_out_a_safe_stop() {
         check("stop=2 | Safe | no-warnings", status);
     }
 }
+
+#[test]
+fn only_an_output_binding_has_a_producer() {
+    let check = |case, name| {
+        let text = format!(
+            "spring.kafka.bootstrap-servers=a:9092\nspring.cloud.stream.bindings.{name}.destination=orders\n"
+        );
+        assert_eq!(mismatch(case, Some(&text)), None);
+    };
+    for name in [
+        "orders-in-0",
+        "checkout-in-0",
+        "optOut-in-1",
+        "checkoutInput",
+    ] {
+        check("| Safe | acks=all", name);
+    }
+    for name in ["checkIn-out-0", "input-out-0", "sign-in-events", "output"] {
+        check("| Unknown | acks=?", name);
+    }
+}
