@@ -137,8 +137,12 @@ fn invent_unlisted_partitions(parsed: &ParsedInput, config: &Config) -> Vec<Part
     let has_only_quorum = parsed.quorum.is_described
         && !parsed.has_file_settings
         && config.is_unknown(DEFAULT_REPLICATION_FACTOR);
+    // Kafka creates unknown topics on first use, unless a broker's config turns that off.
+    let auto_creates = parsed
+        .auto_creates_topics
+        .unwrap_or(!parsed.broker_sections.is_empty());
     // The empty name represents a new topic with the broker's default settings.
-    if topics.is_empty() && parsed.partitions.is_empty() && !has_only_quorum {
+    if (topics.is_empty() || auto_creates) && parsed.partitions.is_empty() && !has_only_quorum {
         topics.insert("");
     }
 

@@ -10,6 +10,7 @@ pub use highwater_summary::setting_names::{
 };
 
 pub const DEFAULT_REPLICATION_FACTOR: &str = "default.replication.factor";
+pub const AUTO_CREATE_TOPICS: &str = "auto.create.topics.enable";
 pub const CLIENT: &str = names::CLIENT;
 pub const CONTROLLED_SHUTDOWN: &str = "controlled.shutdown.enable";
 pub const VOTERS: &str = "controller.quorum.voters";

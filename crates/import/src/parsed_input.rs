@@ -213,6 +213,8 @@ pub struct ParsedInput {
     /// Whether the cluster's operator raises only `metadata.version` in an upgrade, as Strimzi
     /// does.
     pub upgrade_leaves_elr_off: bool,
+    /// Whether any `auto.create.topics.enable` in the input may be true. `None` if none is set.
+    pub auto_creates_topics: Option<bool>,
     pub racks: NodeValues,
     /// The first `broker.rack` that may have no effect, because the import cannot tell whether it
     /// reaches the broker.
@@ -301,6 +303,10 @@ impl ParsedInput {
             (!id.may_be_partial(count)).then_some(count)
         });
         counts.min()
+    }
+
+    pub fn add_auto_create_topics(&mut self, value: &str) {
+        *self.auto_creates_topics.get_or_insert(false) |= !value.eq_ignore_ascii_case("false");
     }
 
     pub fn add_listed_rack(&mut self, node: u32, rack: &str) {

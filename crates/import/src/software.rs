@@ -302,6 +302,7 @@ pub const BITNAMI_CHART_23: Software = Software {
     name: "Bitnami's chart up to 23",
     configs: &["provisioning.topics.config"],
     keys: &[
+        keys::AUTO_CREATE_TOPICS,
         DEFAULT_REPLICATION_FACTOR,
         OFFSETS_FACTOR,
         TRANSACTIONS_FACTOR,

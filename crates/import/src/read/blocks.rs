@@ -95,6 +95,9 @@ impl ConfigBlock {
     }
 
     fn read_setting(&self, key: &str, value: &str, line: &Line, parsed: &mut ParsedInput) {
+        if key == keys::AUTO_CREATE_TOPICS {
+            parsed.add_auto_create_topics(value);
+        }
         let Some((name, owner)) = keys::find(key) else {
             return;
         };

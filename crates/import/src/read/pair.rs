@@ -136,6 +136,9 @@ pub fn read(
     }
 
     read_identifying_key(&own_key, &pair, parsed);
+    if own_key.ends_with(keys::AUTO_CREATE_TOPICS) {
+        read_auto_create_topics(&pair, parsed);
+    }
     client::read_framework(path, key, value, at, context, &mut layer, parsed);
     if !parsed.has_standard_client {
         parsed.has_standard_client = pair.shows_standard_client(&layer, parsed);
@@ -333,6 +336,13 @@ fn read_identifying_key(key: &str, pair: &Pair, parsed: &mut ParsedInput) {
     }
     if !parsed.signatures.insert((section, signature)) {
         parsed.concatenated_sections.insert(section);
+    }
+}
+
+fn read_auto_create_topics(pair: &Pair, parsed: &mut ParsedInput) {
+    let usage = pair.resolve_and_record_usage(keys::AUTO_CREATE_TOPICS, Owner::Broker, parsed);
+    if usage != KeyUsage::Ignored {
+        parsed.add_auto_create_topics(pair.value);
     }
 }
 

@@ -279,3 +279,15 @@ fn only_an_output_binding_has_a_producer() {
         check("| Unknown | acks=?", name);
     }
 }
+
+#[test]
+fn default_settings_count_beside_named_topics_unless_auto_creation_is_off() {
+    for (setting, case) in [
+        ("num.partitions=3", "| Risk | :OneFailureAway"),
+        ("auto.create.topics.enable=false", "| Safe | orders:Healthy"),
+        ("default.replication.factor=3", "| Safe | :Healthy"),
+    ] {
+        let text = read("one-named-topic.yaml").replace("auto.create.topics.enable=true", setting);
+        assert_eq!(mismatch(case, Some(&text)), None);
+    }
+}
