@@ -97,6 +97,13 @@ impl DeploymentId {
     }
 }
 
+/// The replicas and storage of a Strimzi `Kafka` resource, which count only without node pools.
+pub struct ReplaceableFields {
+    pub deployment: DeploymentId,
+    pub ephemeral_storage: Option<Location>,
+    pub replaced_by: DeploymentId,
+}
+
 /// An Amazon MSK cluster or MSK configuration resource.
 pub struct MskResource {
     pub at: Location,
@@ -222,6 +229,7 @@ pub struct ParsedInput {
     pub brokers: BTreeSet<u32>,
     /// The node pools that each deployment declares, by their names.
     pub deployments: BTreeMap<DeploymentId, BTreeMap<String, Pool>>,
+    pub replaceable_fields: Vec<ReplaceableFields>,
     pub quorum: ParsedQuorum,
     pub nodes: NodeSigns,
     pub transcript: Transcript,

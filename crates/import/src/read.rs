@@ -25,6 +25,7 @@ mod isr_log;
 mod kcat;
 mod line;
 mod mention;
+mod node_pools;
 mod outage;
 mod pair;
 mod producer;
@@ -86,6 +87,7 @@ pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
     parsed.entries.sort_by_key(|entry| entry.at);
 
     attachment::mark_unmatched_msk_resources(&mut parsed);
+    node_pools::drop_replaced_fields(&mut parsed);
     sections::finalize_entries(&mut parsed);
     quorum::infer_dynamic_voters(&mut parsed);
     describe::infer_effective_configs(&mut parsed);

@@ -11,11 +11,11 @@ use super::context::Context;
 use super::identify::is_kafka_helm_values;
 use super::release::{self, leading_version};
 use super::tree::Node;
-use super::{compose, container, uncertain_config};
+use super::{compose, container, node_pools, uncertain_config};
 use crate::entry::{Layer, Scope};
 use crate::keys::{MIN_ISR, NEW_TOPIC_DEFAULT_KEYS, VERSION};
 use crate::location::Location;
-use crate::parsed_input::{DeploymentId, NodeRoles, ParsedInput, Pool};
+use crate::parsed_input::{DeploymentId, NodeRoles, ParsedInput, Pool, ReplaceableFields};
 use crate::problem::{Problem, UncertainConfig};
 use crate::software::{
     CONFLUENT_OPERATOR, CP_HELM, CUSTOM_CONFIG_CONTAINER, KAFKA, PASS_THROUGH_RESOURCE, Software,
@@ -177,20 +177,28 @@ impl Deployment<'_> {
             release::record_kraft_mode((self.locate)(kraft), self.parsed);
         }
 
-        // With node pools enabled, the `KafkaNodePool` resources give the replicas and storage.
-        let annotations = node.get("metadata/annotations");
-        let pools = annotations.and_then(|it| it.child("strimzi.io/node-pools")?.scalar());
-        if !pools.is_some_and(|value| value.eq_ignore_ascii_case("enabled")) {
-            let count = node
-                .get("spec/kafka/replicas")
-                .or(node.get("spec/replicas"));
-            self.add_pool(
-                self.standalone_deployment_id(node),
-                "",
-                count,
-                BROKER_ONLY_ROLES,
-            );
-            self.warn_if_ephemeral_storage(node.get("spec/kafka/storage"));
+        if !node_pools::are_certain(node) {
+            self.read_replicas_and_storage(node);
+        }
+    }
+
+    /// Reads the fields of a `Kafka` resource that Strimzi's node pools replace.
+    fn read_replicas_and_storage(&mut self, node: &Node) {
+        let id = self.standalone_deployment_id(node);
+        let count = node
+            .get("spec/kafka/replicas")
+            .or(node.get("spec/replicas"));
+        let ephemeral = ephemeral_volume(node.get("spec/kafka/storage"));
+        self.add_pool(id.clone(), "", count, BROKER_ONLY_ROLES);
+        self.warn_ephemeral_storage_at(ephemeral);
+
+        if node_pools::are_possible(node) {
+            let fields = ReplaceableFields {
+                deployment: id,
+                ephemeral_storage: ephemeral.map(self.locate),
+                replaced_by: DeploymentId::NodePools(namespace(node), self.name(node)),
+            };
+            self.parsed.replaceable_fields.push(fields);
         }
     }
 
@@ -249,15 +257,7 @@ impl Deployment<'_> {
         let cluster = label.and_then(Node::scalar).unwrap_or_default();
         let id = DeploymentId::NodePools(namespace(node), cluster.to_owned());
         self.add_pool(id, &self.name(node), node.get("spec/replicas"), roles);
-        self.warn_if_ephemeral_storage(node.get("spec/storage"));
-    }
-
-    fn warn_if_ephemeral_storage(&mut self, storage: Option<&Node>) {
-        let volumes = storage
-            .into_iter()
-            .flat_map(|storage| storage.items("volumes").iter().chain([storage]));
-        let mut types = volumes.filter_map(|volume| volume.get("type"));
-        self.warn_ephemeral_storage_at(types.find(|kind| kind.scalar() == Some("ephemeral")));
+        self.warn_ephemeral_storage_at(ephemeral_volume(node.get("spec/storage")));
     }
 
     fn read_kubernetes_workload(&mut self, node: &Node) {
@@ -376,4 +376,13 @@ fn namespace(resource: &Node) -> String {
         .text("metadata/namespace")
         .unwrap_or_default()
         .to_owned()
+}
+
+/// The `type` of the first ephemeral volume in Strimzi's `storage`.
+fn ephemeral_volume(storage: Option<&Node>) -> Option<&Node> {
+    let storage = storage?;
+    let volumes = storage.items("volumes").iter().chain([storage]);
+    volumes
+        .filter_map(|volume| volume.get("type"))
+        .find(|kind| kind.scalar() == Some("ephemeral"))
 }

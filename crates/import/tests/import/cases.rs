@@ -291,3 +291,20 @@ fn default_settings_count_beside_named_topics_unless_auto_creation_is_off() {
         assert_eq!(mismatch(case, Some(&text)), None);
     }
 }
+
+#[test]
+fn node_pools_need_their_annotation_only_before_kafka_4() {
+    let text = read("strimzi-leftover-fields.yaml");
+    let unversioned = text.replace("    version: 4.1.0\n", "");
+    let ignored = "| Risk | EphemeralStorage TooFewBrokers(1,3)";
+    for (text, case) in [
+        (text.replace("4.1.0", "3.8.0"), ignored),
+        (
+            unversioned.replace("cluster: shop", "cluster: other"),
+            ignored,
+        ),
+        (unversioned, "| Safe | no-warnings"),
+    ] {
+        assert_eq!(mismatch(case, Some(&text)), None);
+    }
+}
