@@ -104,6 +104,14 @@ pub struct ReplaceableFields {
     pub replaced_by: DeploymentId,
 }
 
+/// The parts of a service that one Compose file defines.
+#[derive(Clone, Copy)]
+pub struct ComposeService {
+    pub runs_kafka: bool,
+    pub has_image: bool,
+    pub has_id: bool,
+}
+
 /// An Amazon MSK cluster or MSK configuration resource.
 pub struct MskResource {
     pub at: Location,
@@ -196,6 +204,10 @@ pub struct ParsedInput {
     /// The named volumes of the current Compose file that start empty, and so cannot hold a config
     /// file.
     pub empty_volumes: BTreeSet<String>,
+    /// The latest definition of each Compose service, by its name.
+    pub compose_services: BTreeMap<Rc<str>, ComposeService>,
+    /// The first Kafka service that Compose would merge with another definition.
+    pub unmerged_service: Option<Location>,
     /// The first line that suggests a broker container takes its settings from a file, such as a
     /// mounted `server.properties`.
     pub mounted_config: Option<Location>,

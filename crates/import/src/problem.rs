@@ -26,6 +26,8 @@ pub enum UncertainConfig {
     OwnQuorum,
     /// Bitnami's image runs a controller of a dynamic quorum without `KAFKA_INITIAL_CONTROLLERS`.
     NoInitialControllers,
+    /// Compose merges this service with another definition, as in an override file.
+    UnmergedService,
 }
 
 /// Something in the input that was skipped, is doubtful or is dangerous. It never quotes a line,

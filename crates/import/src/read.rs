@@ -27,6 +27,7 @@ mod line;
 mod mention;
 mod node_pools;
 mod outage;
+mod overrides;
 mod pair;
 mod producer;
 mod program;
@@ -88,6 +89,7 @@ pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
 
     attachment::mark_unmatched_msk_resources(&mut parsed);
     node_pools::drop_replaced_fields(&mut parsed);
+    overrides::drop_unmerged_settings(&mut parsed);
     sections::finalize_entries(&mut parsed);
     quorum::infer_dynamic_voters(&mut parsed);
     describe::infer_effective_configs(&mut parsed);

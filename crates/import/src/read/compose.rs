@@ -9,17 +9,20 @@ use super::tree::Node;
 
 /// The number of brokers that a service runs, if it runs any.
 pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
-    let has_id = ["NODE_ID", "BROKER_ID"]
-        .iter()
-        .any(|name| kafka_env_value(service, name).is_some());
     let is_configured = has_broker_image && service.has_any(&["environment", "env_file"]);
     let is_controller = kafka_env_value(service, "PROCESS_ROLES") == Some("controller");
-    if is_controller || !(has_id || is_configured) {
+    if is_controller || !(has_node_id(service) || is_configured) {
         return None;
     }
 
     let replicas = service.text("deploy/replicas").or(service.text("scale"));
     Some(replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
+}
+
+pub fn has_node_id(service: &Node) -> bool {
+    ["NODE_ID", "BROKER_ID"]
+        .iter()
+        .any(|name| kafka_env_value(service, name).is_some())
 }
 
 /// Finds a Compose service's tmpfs mount that may hold the broker's log directories. A path with a
@@ -89,7 +92,7 @@ pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
 }
 
 /// The value of a Compose service's environment variable `KAFKA_{name}` or `KAFKA_CFG_{name}`.
-fn kafka_env_value<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
+pub fn kafka_env_value<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
     let entries = service
         .get("environment")?
         .entries()

@@ -11,7 +11,7 @@ use super::context::Context;
 use super::identify::is_kafka_helm_values;
 use super::release::{self, leading_version};
 use super::tree::Node;
-use super::{compose, container, node_pools, uncertain_config};
+use super::{compose, container, node_pools, overrides, uncertain_config};
 use crate::entry::{Layer, Scope};
 use crate::keys::{MIN_ISR, NEW_TOPIC_DEFAULT_KEYS, VERSION};
 use crate::location::Location;
@@ -303,6 +303,7 @@ impl Deployment<'_> {
             return;
         };
 
+        overrides::read(services, self.locate, self.parsed);
         let id = DeploymentId::Compose((self.locate)(file));
         self.parsed.empty_volumes = compose::empty_volumes(file, services);
         for (name, service) in services.entries() {

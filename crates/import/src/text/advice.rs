@@ -108,6 +108,7 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         Reason::UncertainConfig(_, UncertainConfig::NoInitialControllers) => {
             say!(text, ImportNextInitialControllers)
         }
+        Reason::UncertainConfig(_, UncertainConfig::UnmergedService) => say!(text, ImportNextMerge),
         Reason::UnknownSoftware(at) | Reason::UncertainConfig(at, _) => {
             let unverified = &report.unverified_settings;
             if unverified.iter().any(|name| name == ACKS) {

@@ -109,5 +109,6 @@ fn uncertain_config_message(text: &Text, kind: UncertainConfig) -> String {
         UncertainConfig::UnseenConfiguration => say!(text, ImportFormUnseen),
         UncertainConfig::NoInitialControllers => say!(text, ImportFormNoInitialControllers),
         UncertainConfig::OwnQuorum => say!(text, ImportFormOwnQuorum),
+        UncertainConfig::UnmergedService => say!(text, ImportFormUnmerged),
     }
 }

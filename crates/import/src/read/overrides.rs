@@ -1,0 +1,85 @@
+//! Detects Compose files that only make sense when merged. The import does not merge them, so it
+//! treats their brokers' settings as unknown.
+
+use std::mem::take;
+
+use super::compose::{has_node_id, kafka_env_value};
+use super::container;
+use super::tree::Node;
+use crate::entry::Scope;
+use crate::keys::{self, Owner};
+use crate::location::Location;
+use crate::parsed_input::{ComposeService, DeploymentId, ParsedInput};
+use crate::problem::UncertainConfig;
+
+/// The keys of a service that can change the answer. An override of only `ports` cannot.
+const RELEVANT_KEYS: [&str; 10] = [
+    "image",
+    "build",
+    "environment",
+    "env_file",
+    "command",
+    "entrypoint",
+    "volumes",
+    "tmpfs",
+    "deploy",
+    "scale",
+];
+
+/// Notes the first Kafka service whose definition is spread over several places.
+pub fn read(services: &Node, locate: &dyn Fn(&Node) -> Location, parsed: &mut ParsedInput) {
+    let services = services.entries();
+    let has_broker_image = |node: &Node| container::broker_image(node).is_some();
+    // A file without any broker image may just be an excerpt.
+    let names_images = services.iter().any(|(_, node)| has_broker_image(node));
+
+    for (name, node) in services
+        .iter()
+        .filter(|(_, node)| node.has_any(&RELEVANT_KEYS))
+    {
+        let has_id = has_node_id(node);
+        let service = ComposeService {
+            runs_kafka: has_id
+                || has_broker_image(node)
+                || kafka_env_value(node, "PROCESS_ROLES").is_some(),
+            has_image: node.has_any(&["image", "build"]),
+            has_id,
+        };
+        let lacks_base = service.runs_kafka && !service.has_image && names_images;
+        let earlier = parsed.compose_services.insert(name.clone(), service);
+        if lacks_base || earlier.is_some_and(|earlier| are_parts_of_one_node(earlier, service)) {
+            parsed.unmerged_service.get_or_insert(locate(node));
+        }
+    }
+}
+
+/// Compares two services of the same name. If both are whole, they are for different hosts or
+/// environments.
+fn are_parts_of_one_node(a: ComposeService, b: ComposeService) -> bool {
+    (a.runs_kafka || b.runs_kafka) && (a.has_image != b.has_image || a.has_id != b.has_id)
+}
+
+/// Forgets the containers' broker settings and counts, if a merge could change them.
+pub fn drop_unmerged_settings(parsed: &mut ParsedInput) {
+    let Some(at) = parsed.unmerged_service else {
+        return;
+    };
+    parsed.add_uncertain_config(at, UncertainConfig::UnmergedService);
+    parsed
+        .deployments
+        .retain(|id, _| !matches!(id, DeploymentId::Compose(_)));
+    parsed.broker_sections.clear();
+
+    // The settings of a service without an image are unverified.
+    let containers = take(&mut parsed.containers);
+    parsed.entries.retain(|entry| {
+        let is_dropped = (entry.layer.is_unverified
+            || entry.layer.scope == Scope::SoftwareDefault
+            || containers.contains_key(&entry.layer.section))
+            && matches!(keys::find(entry.name), Some((_, Owner::Broker)));
+        if is_dropped {
+            parsed.unread_settings.insert(entry.name.to_owned());
+        }
+        !is_dropped
+    });
+}
