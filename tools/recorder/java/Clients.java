@@ -9,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
@@ -35,6 +36,7 @@ final class Clients {
     static final String TOPIC = "lab";
     static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
     static final String PENDING = "pending";
+    static final String ACKED = "NONE@";
     private static final String WARM_UP = "warm-up";
     private static final String TRANSACTIONAL = "transactional";
     /** More than half of batch.size: a padded record always starts a new batch. */
@@ -95,7 +97,7 @@ final class Clients {
         return new KafkaProducer<>(config("producer-" + producers.size(), settings), new StringSerializer(), new StringSerializer());
     }
 
-    String nextValue() {
+    synchronized String nextValue() {
         return "record:m" + nextRecord + ":";
     }
 
@@ -103,18 +105,33 @@ final class Clients {
         return value.split(":")[1];
     }
 
-    void produce(String producer, String id, int count) {
+    synchronized void produce(String producer, String id, int count) {
         var records = new ArrayList<ProducerRecord<String, String>>();
         for (int i = 0; i < count; i++, nextRecord++) {
             records.add(new ProducerRecord<>(TOPIC, 0, null, nextValue() + (i == 0 ? PADDING : "")));
         }
+        send(producer, id, records, result -> {});
+    }
+
+    /** Sends one record of the model's size, which the producer may batch. {@code done} gets the send's id and result. */
+    synchronized void produceTraffic(String producer, BiConsumer<String, String> done) {
+        String value = String.format("%-" + plan.recordBytes() + "s", nextValue());
+        String id = "traffic m" + nextRecord++;
+        send(producer, id, List.of(new ProducerRecord<>(TOPIC, 0, null, value)), result -> done.accept(id, result));
+    }
+
+    private void send(String producer, String id, List<ProducerRecord<String, String>> records, Consumer<String> done) {
+        Consumer<String> finish = result -> {
+            acks.put(id, result);
+            done.accept(result);
+        };
         acks.put(id, PENDING);
         applications.get(producer).execute(() -> {
             try {
-                producers.get(producer).send(records.get(0), (metadata, error) -> acks.put(id, outcome(metadata, error)));
+                producers.get(producer).send(records.get(0), (metadata, error) -> finish.accept(outcome(metadata, error)));
                 records.stream().skip(1).forEach(producers.get(producer)::send);
             } catch (KafkaException | IllegalStateException error) {
-                acks.put(id, errorName(error));
+                finish.accept(errorName(error));
             }
         });
     }
@@ -156,7 +173,7 @@ final class Clients {
     }
 
     private static String outcome(RecordMetadata metadata, Exception error) {
-        if (error == null) return metadata.hasOffset() ? "NONE@" + metadata.offset() : "no answer expected";
+        if (error == null) return metadata.hasOffset() ? ACKED + metadata.offset() : "no answer expected";
         if (error instanceof NetworkException) return "connection closed";
         // An expired batch and a timed-out request have the same exception class.
         return String.valueOf(error.getMessage()).startsWith("Expiring") ? "no answer" : errorName(error);

@@ -27,10 +27,12 @@ public final class Driver {
     public record Plan(List<String> brokers, List<Integer> replicas, int controllerId, boolean transactional,
             List<String> features, Map<String, String> racks, Map<String, String> server, Map<String, String> topic,
             Map<String, String> consumer, Map<String, Map<String, String>> producers, long latency, long settle,
-            List<Step> steps) {}
+            int recordBytes, List<Step> steps) {}
 
-    public record Step(String text, JsonNode action, String producer, long limit, long pause, List<String> awaited,
-            boolean settles, boolean observes) {}
+    public record PlannedTraffic(long interval, long sends) {}
+
+    public record Step(String text, JsonNode action, String producer, PlannedTraffic traffic, long limit, long pause,
+            Long nextAt, boolean awaitsTraffic, List<String> awaited, boolean settles, boolean observes) {}
 
     static final ObjectMapper JSON = new ObjectMapper();
     static final long STARTUP_LIMIT = 300_000;
@@ -41,11 +43,13 @@ public final class Driver {
     private final Gate gate = new Gate();
     private final Cluster cluster;
     private final Clients clients;
+    private final TrafficSteps traffic;
 
     private Driver(Plan plan) throws IOException {
         this.plan = plan;
         cluster = Cluster.dedicated(plan, gate);
         clients = new Clients(plan, cluster.bootstrap());
+        traffic = new TrafficSteps(clients);
     }
 
     public static void main(String[] args) {
@@ -115,8 +119,9 @@ public final class Driver {
             System.out.printf("%7.1f s  %s%n", (now() - began) / 1000.0, step.text);
             perform(step, result -> entry.put("result", result));
             if (!await(step.limit, () -> isDone(step.action))) System.out.println("           did not complete");
-            long next = now() + step.pause;
-            await(step.pause + SEND_GRACE, () -> step.awaited.stream().allMatch(this::isComplete));
+            long next = step.nextAt == null ? now() + step.pause : traffic.began() + step.nextAt;
+            if (step.nextAt == null) await(step.pause + SEND_GRACE, () -> step.awaited.stream().allMatch(this::isComplete));
+            if (step.awaitsTraffic) await(step.pause + SETTLE_LIMIT, traffic::isComplete);
             if (step.settles) settle(next - now());
             else Thread.sleep(Math.max(0, next - now()));
             if (step.observes) entry.put("observed", observe());
@@ -124,7 +129,8 @@ public final class Driver {
                 cluster.describe(describeFolder.get().resolve("describe-" + ++checks + ".txt"));
             }
         }
-        return Map.of("start", start, "steps", entries);
+        if (plan.steps.stream().allMatch(step -> step.traffic == null)) return Map.of("start", start, "steps", entries);
+        return Map.of("start", start, "steps", entries, "longest_ack_ms", traffic.longestAck());
     }
 
     /** Waits at least {@code pause}, and until nothing has changed for the settle time. */
@@ -168,6 +174,7 @@ public final class Driver {
         var link = new Gate.Link(action.path("from").asText(), action.path("to").asText());
         switch (action.get("do").asText()) {
             case "produce" -> produce(step);
+            case "traffic" -> traffic.start(step.producer, step.traffic.interval, step.traffic.sends);
             case "begin-transaction" -> clients.transaction(KafkaProducer::beginTransaction, result);
             case "commit-transaction" -> clients.transaction(KafkaProducer::commitTransaction, result);
             case "abort-transaction" -> clients.transaction(KafkaProducer::abortTransaction, result);
@@ -249,9 +256,12 @@ public final class Driver {
 
     private void produce(Step step) {
         String lose = step.action.path("lose").asText();
-        if (Set.of("request", "both").contains(lose)) gate.loseRequest.add(clients.nextValue());
-        if (Set.of("response", "both").contains(lose)) gate.loseResponse.add(clients.nextValue());
-        clients.produce(step.producer, step.action.get("id").asText(), step.action.path("records").asInt(1));
+        // The lock keeps traffic from taking the next value.
+        synchronized (clients) {
+            if (Set.of("request", "both").contains(lose)) gate.loseRequest.add(clients.nextValue());
+            if (Set.of("response", "both").contains(lose)) gate.loseResponse.add(clients.nextValue());
+            clients.produce(step.producer, step.action.get("id").asText(), step.action.path("records").asInt(1));
+        }
     }
 
     /** Waits for the new registration, because the killed process's session may still be unfenced. */

@@ -1,6 +1,7 @@
 //! Runs a scenario on a real Kafka cluster, writes a recording, and compares it with the model.
 
 mod java;
+mod longest_ack;
 mod plan;
 mod recording;
 mod support;
@@ -85,7 +86,13 @@ fn record(file: &Path, args: Args) -> Result<bool> {
     let text = recording::to_json(&stem(&out), &release, &scenario, &observed);
     write_output(&out, &text)?;
     let trace = scenario::trace::read(&text).map_err(|errors| invalid(&out, &errors))?;
-    Ok(recording::report(&trace))
+    let mut agrees = recording::report(&trace);
+    if let Some(kafka) = observed.longest_ack_ms {
+        let longest = longest_ack::LongestAck::fit(kafka, &scenario);
+        println!("{longest}");
+        agrees &= longest.agrees();
+    }
+    Ok(agrees)
 }
 
 fn measure_failover_times(args: Args) -> Result<()> {

@@ -1,10 +1,13 @@
 //! Translates a scenario into Kafka configs and a schedule for the Java driver.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 use anyhow::{Result, ensure};
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::producer::Call;
+use highwater_core::kafka::record::Payload;
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::value::{AWAIT_LIMIT, StepOutcome};
 use highwater_core::scenario::{self, Action, Produce, Scenario, Step, When, names};
@@ -75,19 +78,34 @@ pub struct Plan {
     /// The delay that the recorder's proxy adds to every Kafka request and response.
     latency: u64,
     settle: u64,
+    /// The size of each record of a `traffic` step.
+    record_bytes: u64,
     steps: Vec<PlannedStep>,
 }
 
 #[derive(Serialize)]
+struct PlannedTraffic {
+    interval: u64,
+    sends: u64,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
 struct PlannedStep {
     text: String,
     /// The step in the JSON form of the scenario language.
     action: Value,
     producer: Option<String>,
+    traffic: Option<PlannedTraffic>,
     /// The step's timeout, in milliseconds.
     limit: u64,
     /// The minimum pause between the end of this step and the start of the next, in milliseconds.
     pause: u64,
+    /// When the next step is due, counted from the start of the running traffic. It replaces
+    /// `pause`, so that a slow step does not shift an `at` step against the sends.
+    next_at: Option<u64>,
+    /// Whether every send of the traffic should have its result by the end of the pause.
+    awaits_traffic: bool,
     /// The ids of the sends that should complete in the pause after this step. A slow machine gets
     /// extra time for them.
     awaited: Vec<String>,
@@ -103,9 +121,9 @@ pub fn prepare(mut scenario: Scenario) -> Scenario {
     let settings = &mut scenario.settings;
     settings.settle = settings.settle.max(SETTLE);
     settings.hw_checkpoint_interval = settings.hw_checkpoint_interval.min(CHECKPOINT_INTERVAL);
-    assign_send_ids(&mut scenario);
 
     let run = sim::run(&scenario);
+    assign_send_ids(&mut scenario, &run);
     let last_step_done = run.steps.last().and_then(|step| step.done);
     let tail = run.end.since(last_step_done.unwrap_or_default());
     scenario.steps.push(Step {
@@ -116,14 +134,21 @@ pub fn prepare(mut scenario: Scenario) -> Scenario {
 }
 
 /// Names each send without an id after its first record: `m3`, or `m3_` if that is taken.
-fn assign_send_ids(scenario: &mut Scenario) {
+fn assign_send_ids(scenario: &mut Scenario, run: &Run) {
     let mut taken: BTreeSet<String> = produce_calls(scenario)
         .filter_map(|call| call.id.clone())
         .collect();
 
-    let mut record = 1;
+    // Traffic uses up record numbers too, so they come from the run.
+    let mut first_records = plain_calls(run).filter_map(|call| match call.batch.payload {
+        Payload::Records { first } => Some(first),
+        _ => None,
+    });
     for step in &mut scenario.steps {
-        if let Action::Produce(call) = &mut step.action {
+        if step.action.plain_send().is_some()
+            && let Action::Produce(call) = &mut step.action
+        {
+            let record = first_records.next().unwrap_or_default();
             call.id.get_or_insert_with(|| {
                 let mut id = format!("m{record}");
                 while !taken.insert(id.clone()) {
@@ -131,9 +156,18 @@ fn assign_send_ids(scenario: &mut Scenario) {
                 }
                 id
             });
-            record += call.records;
         }
     }
+}
+
+/// The model's call for each `produce` step, in order.
+fn plain_calls(run: &Run) -> impl Iterator<Item = &Call> {
+    run.last()
+        .cluster()
+        .producer
+        .calls
+        .iter()
+        .filter(|call| !call.is_traffic())
 }
 
 impl Plan {
@@ -155,6 +189,7 @@ impl Plan {
             acks: Some(Acks::All),
             ..Produce::default()
         });
+        let traffic = scenario.has_traffic().then(Produce::default);
 
         Ok(Plan {
             brokers: settings.brokers.iter().map(ToString::to_string).collect(),
@@ -175,6 +210,7 @@ impl Plan {
             consumer: consumer_config(settings),
             producers: produce_calls(scenario)
                 .chain(&transaction)
+                .chain(&traffic)
                 .map(|call| {
                     (
                         producer_name(call, settings),
@@ -185,6 +221,7 @@ impl Plan {
             // Subtract 1 ms, which the loopback connection is assumed to take by itself.
             latency: settings.link_latency.0.saturating_sub(1),
             settle: settings.settle.0,
+            record_bytes: settings.record_bytes,
             steps: (0..scenario.steps.len())
                 .map(|index| plan_step(&run, index, json["steps"][index].clone()))
                 .collect(),
@@ -193,10 +230,10 @@ impl Plan {
 }
 
 fn produce_calls(scenario: &Scenario) -> impl Iterator<Item = &Produce> {
-    scenario.steps.iter().filter_map(|step| match &step.action {
-        Action::Produce(call) => Some(call),
-        _ => None,
-    })
+    scenario
+        .steps
+        .iter()
+        .filter_map(|step| step.action.plain_send())
 }
 
 fn config(settings: &Settings, keys: &[&'static str]) -> Config {
@@ -272,6 +309,15 @@ fn producer_config(call: &Produce, scenario: &Scenario) -> Config {
     config
 }
 
+/// The time from the latest `traffic` step up to step `index` until its last send.
+fn latest_traffic(run: &Run, index: usize) -> Option<RangeInclusive<Millis>> {
+    (0..=index).rev().find_map(|index| {
+        let traffic = run.scenario.steps[index].action.traffic()?;
+        let began = run.steps[index].began?;
+        Some(began..=began.plus(Millis(traffic.interval().0 * traffic.sends())))
+    })
+}
+
 fn plan_step(run: &Run, index: usize, action: Value) -> PlannedStep {
     let scenario = &run.scenario;
     let step = &scenario.steps[index];
@@ -291,31 +337,46 @@ fn plan_step(run: &Run, index: usize, action: Value) -> PlannedStep {
         .filter_map(|event| match event.kind {
             EventKind::ProduceAnswered {
                 send, retry: false, ..
-            } => produce_calls(scenario).nth(send.0 as usize)?.id.clone(),
+            } => {
+                let position = plain_calls(run).position(|call| call.send == send)?;
+                produce_calls(scenario).nth(position)?.id.clone()
+            }
             _ => None,
         });
     let precedes_final_check = index + 2 == scenario.steps.len();
-    let settles = precedes_final_check
-        || scenario
-            .steps
-            .get(index + 1)
-            .is_some_and(|next| next.when == When::Settled);
+    let next_when = scenario.steps.get(index + 1).map(|next| next.when);
 
+    // A cluster under traffic neither settles nor has a stable state to read.
+    let latest = latest_traffic(run, index);
+    let quiet_from = latest.as_ref().map_or(done, |span| done.max(*span.end()));
+    let running = latest.filter(|span| span.contains(&next));
+    let settles = running.is_none() && (precedes_final_check || next_when == Some(When::Settled));
+    let next_at = match (running, next_when) {
+        (Some(span), Some(When::At(_))) => Some(next.since(*span.start()).0),
+        _ => None,
+    };
+
+    let traffic = step.action.traffic();
+    let default_send = traffic.map(|_| Produce::default());
+    let send = step.action.plain_send().or(default_send.as_ref());
     PlannedStep {
         text: scenario::print_step(step),
         action,
-        producer: match &step.action {
-            Action::Produce(call) => Some(producer_name(call, &scenario.settings)),
-            _ => None,
-        },
+        producer: send.map(|send| producer_name(send, &scenario.settings)),
+        traffic: traffic.map(|traffic| PlannedTraffic {
+            interval: traffic.interval().0,
+            sends: traffic.sends(),
+        }),
         limit: match record.outcome {
             // The step timed out in the model, so the cluster gets the same time and no more.
             StepOutcome::NeverHappened => done.since(began).0,
             _ => done.since(began).max(AWAIT_LIMIT).0,
         },
         pause: next.since(done).0,
+        next_at,
+        awaits_traffic: precedes_final_check,
         awaited: completed.collect(),
         settles,
-        observes: next.since(done) >= SETTLE,
+        observes: next.since(quiet_from) >= SETTLE,
     }
 }

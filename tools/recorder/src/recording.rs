@@ -13,6 +13,8 @@ use serde_json::Value;
 pub struct DriverOutput {
     start: Value,
     steps: Vec<Value>,
+    /// The longest wait for an ack among the sends of `traffic` steps, if the script has any.
+    pub longest_ack_ms: Option<u64>,
 }
 
 /// The output of `Failover.java`.
@@ -29,14 +31,18 @@ pub struct FailoverOutput {
 /// are readable.
 pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &DriverOutput) -> String {
     let script: Vec<Value> = scenario::print(scenario).lines().map(Value::from).collect();
-    format_json_object([
+    let mut fields = vec![
         ("id", Value::from(id).to_string()),
         ("title", Value::from(scenario.title.as_str()).to_string()),
         ("kafka", Value::from(release).to_string()),
         ("script", format_json_array(&script)),
         ("start", observed.start.to_string()),
         ("steps", format_json_array(&observed.steps)),
-    ])
+    ];
+    if let Some(longest) = observed.longest_ack_ms {
+        fields.push(("longest_ack_ms", longest.to_string()));
+    }
+    format_json_object(fields)
 }
 
 /// Formats failover times as JSON, with each measurement on its own line.

@@ -89,7 +89,8 @@ fn startup_problems(scenario: &Scenario) -> Vec<&'static str> {
     let has_named_producer = scenario
         .steps
         .iter()
-        .any(|step| matches!(&step.action, Action::Produce(produce) if produce.producer.is_some()));
+        .filter_map(|step| step.action.plain_send())
+        .any(|send| send.producer.is_some());
     let idempotent =
         settings.idempotence_in_force() || is_transactional(scenario) || has_named_producer;
 
@@ -114,6 +115,7 @@ fn startup_problems(scenario: &Scenario) -> Vec<&'static str> {
 
 fn unsupported_reason(action: &Action, acks: Acks, transactional: bool) -> Option<&'static str> {
     Some(match action {
+        _ if action.traffic().is_some() => return None,
         Action::Produce(call)
             if call.to.is_some()
                 || call.sequence.is_some()
