@@ -201,7 +201,7 @@ fn replication_advice<'a>(
                 let own = report
                     .settings
                     .iter()
-                    .find(|row| row.name == keys::REPLICATION_FACTOR);
+                    .find(|row| row.name == keys::REPLICATION_FACTOR && row.topics.is_empty());
                 let name = own.map_or(DEFAULT_REPLICATION_FACTOR, |row| &row.name);
                 changes.insert((name, ADVISED_REPLICAS));
             } else {

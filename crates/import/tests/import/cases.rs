@@ -308,3 +308,13 @@ fn node_pools_need_their_annotation_only_before_kafka_4() {
         assert_eq!(mismatch(case, Some(&text)), None);
     }
 }
+
+#[test]
+fn advice_for_auto_created_topics_names_the_brokers_setting() {
+    let (text, report) = (&Text::english(), &import(&read("one-named-topic.yaml")));
+    let causes = ImportSummary::new(report, None).causes;
+    assert_eq!(
+        words::collect_advice(text, report, &causes, &report.assessment, |_| None),
+        ["Set default.replication.factor=3, min.insync.replicas=2."]
+    );
+}
