@@ -10,6 +10,10 @@ use crate::sim::run::Run;
 use crate::sim::verdict::{AppendFact, RecordVerdict, Verdict};
 use core::ops::Range;
 
+/// The longest time between two read replicas that still counts as a wait for the second. It covers
+/// the consumer's back-off and the leader's redirect.
+const MAX_REDIRECT_TIME: Millis = Millis(2_000);
+
 /// The result that the application receives for a send. Errors that the client retried are not
 /// results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -320,13 +324,13 @@ fn hidden_wait(
         .iter()
         .rfind(|append| append.since.at <= end)
         .unwrap_or(first);
-    extend_for_read_replica(&mut wait, conditions, copy);
+    extend_for_read_replica(&mut wait, run, copy);
     Some(wait)
 }
 
 /// Extends `wait` for as long as the follower that the consumer reads from does not serve `copy`.
-fn extend_for_read_replica(wait: &mut Wait, conditions: &Conditions, copy: &AppendFact) {
-    for (replica, until) in conditions.read_replica.between(wait.reached(), FOREVER) {
+fn extend_for_read_replica(wait: &mut Wait, run: &Run, copy: &AppendFact) {
+    for (replica, until) in run.conditions.read_replica.between(wait.reached(), FOREVER) {
         match *replica {
             Some(replica) if replica.readable <= copy.offset => {
                 wait.extend(until, &Blocker::FollowerHw(replica.broker))
@@ -334,9 +338,20 @@ fn extend_for_read_replica(wait: &mut Wait, conditions: &Conditions, copy: &Appe
             Some(replica) if replica.waiting_at.is_some_and(|at| at <= copy.offset) => {
                 wait.extend(until, &Blocker::FetchWait(replica.broker))
             }
+            None if is_only_redirected(run, wait.reached(), until) => {}
             _ => break,
         }
     }
+}
+
+/// Whether the leader sent the consumer on to a follower at `until`, without having served it any
+/// record since `from`.
+fn is_only_redirected(run: &Run, from: Millis, until: Millis) -> bool {
+    until.since(from) <= MAX_REDIRECT_TIME
+        && !run.events[run.events.partition_point(|event| event.at < from)..]
+            .iter()
+            .take_while(|event| event.at <= until)
+            .any(|event| matches!(event.kind, EventKind::Consumed { .. }))
 }
 
 /// When an appended record was dropped: at the first later election of a leader whose log ends
