@@ -3,7 +3,7 @@
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::{BrokerId, Millis, SendId};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::{Blocker, Delivery};
 
@@ -40,13 +40,19 @@ pub fn explain_send_to_former_leader(
     let setting = facts.settings().request_timeout;
     let uses_setting = |event: &&Event| {
         matches!(event.kind, EventKind::ProduceAnswered { send, .. }
-            if facts.calls()[send.0 as usize].timeout == setting)
+            if facts.calls()[send.0 as usize].timeout == setting && !has_expired(facts, send))
     };
     let timeout = timeout_event
         .filter(uses_setting)
         .map(|_| Timeout::new("request.timeout.ms", setting));
     let timed_out = timeout_event.is_some();
     WaitReason::WrongLeader { broker, timed_out }.with_timeout(timeout)
+}
+
+/// A send that expires waits for its delivery timeout, however long each attempt or back-off is.
+fn has_expired(facts: Facts<'_>, send: SendId) -> bool {
+    let mut writes = facts.impact.writes.iter();
+    writes.any(|write| write.send == send && write.delivery == Delivery::TimedOut)
 }
 
 /// Explains an interval in which a batch waited in the producer although the partition had a
@@ -70,9 +76,7 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
         return WaitReason::ProducerQueue.into();
     };
 
-    // A send that expires waits for its delivery timeout, however long each back-off is.
-    let mut writes = facts.impact.writes.iter();
-    if writes.any(|write| write.send == send && write.delivery == Delivery::TimedOut) {
+    if has_expired(facts, send) {
         return WaitReason::RetryBackoff.into();
     }
 
