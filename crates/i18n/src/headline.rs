@@ -1,6 +1,7 @@
 //! Formats [`Answer::full`], which holds every finding about a run, as translated text.
 
 mod cause;
+mod failure;
 mod finding;
 
 use highwater_summary::Answer;

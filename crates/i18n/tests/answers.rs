@@ -287,7 +287,7 @@ fn a_loss_without_an_election_blames_none() {
     assert_answer(
         wiped,
         "",
-        "m1 lost … Every replica that can be elected has lost its copy",
+        "m1 lost … Broker 1 lost its disk, and no replica that can be elected",
     );
     let reused = "then produce producer=x seq=0 / then produce producer=x seq=0";
     assert_answer(reused, "", "m2 lost … as a retry without an append");
@@ -311,7 +311,7 @@ fn a_timeout_that_the_model_fixes_is_named_as_kafkas_default() {
         let script = format!(
             "set client=java voters={broker}:active,2,4 brokers=1,2,3,4 replicas=1,2,3 / at 1s kill {broker}"
         );
-        let phrases = format!("broker.session.timeout.ms = 9 s, checked … For 2 s … {election}");
+        let phrases = format!("For 2 s … {election} … broker.session.timeout.ms = 9 s, checked");
         assert_answer(&script, "", &phrases);
     }
     let setup = "socket.connection.setup.timeout.ms, by default 10 s";
@@ -445,10 +445,14 @@ fn a_failed_send_names_the_limit_that_ran_out() {
         (
             "no-retries-left",
             "",
-            "m2 failed with NOT_LEADER_FOR_PARTITION … m2 (retries=0)",
+            "m2 failed with NOT_LEADER_FOR_PARTITION … left (retries=0)",
         ),
-        ("acks-0-to-all", "acks=all", "was dead … m2 (retries=0)"),
-        (SMALL_ISR, "retries=3", "1 send … rejected … m1 (retries=3)"),
+        ("acks-0-to-all", "acks=all", "was dead … m2 … (retries=0)"),
+        (
+            SMALL_ISR,
+            "retries=3",
+            "1 send … rejected … m1 … (retries=3)",
+        ),
         (
             SMALL_ISR,
             "retries=1000",
@@ -462,13 +466,6 @@ fn a_failed_send_names_the_limit_that_ran_out() {
     ] {
         assert_answer(script, settings, phrases);
     }
-    let loss = Answer::of(&run("four-toggles", ""));
-    assert!(!words("four-toggles", "").contains("m3"));
-    let full = headline(&Text::english(), &loss).details.join(" ");
-    assert!(
-        full.contains("m3 was rejected: 1 replica in sync") && !full.contains("retries"),
-        "{full}"
-    );
     // No setting would have made the producer retry these.
     for script in [
         &format!("set producer.metadata=fresh / {SMALL_ISR}"),

@@ -18,9 +18,10 @@ fn assert_cause(script: &str, expected: &str) {
 fn a_thawed_leader_that_only_appends_has_not_acknowledged() {
     assert_cause(
         "set defaults=kafka / at 1s freeze 1 / at 2s produce / at 41s thaw 1",
-        "A new leader was ready, but the producer waited for broker 1 until its request timed out (request.timeout.ms \
-         = 30 s). A new leader was ready, but the consumer waited for broker 1 until its fetch timed out (the \
-         consumer's request.timeout.ms = 30 s).",
+        "A new leader was ready, but the producer waited for broker 1 until its request timed out \
+         (request.timeout.ms = 30 s). Reads stopped: a new leader was ready, but the consumer \
+         waited for broker 1 until its fetch timed out (the consumer's request.timeout.ms = 30 \
+         s).",
     );
 }
 
@@ -28,8 +29,9 @@ fn a_thawed_leader_that_only_appends_has_not_acknowledged() {
 fn a_record_that_the_new_leader_lacks_waits_for_the_producers_retry() {
     assert_cause(
         "set defaults=kafka / at 1s isolate 1 / at 2s produce / at 41s heal 1",
-        "A new leader was ready, but the producer waited for broker 1 until its request timed out (request.timeout.ms \
-         = 30 s).",
+        "A new leader was ready, but the producer waited for broker 1 until its request timed out \
+         (request.timeout.ms = 30 s). Reads stopped: the consumer kept polling broker 1, which \
+         did not know that it had been replaced and had nothing new.",
     );
 }
 
@@ -39,8 +41,8 @@ fn cut_links_are_not_the_leaders_fault() {
         "set version=2.6 defaults=kafka client=confluent-kafka-dotnet acks=all enable.idempotence=true \
          message.timeout.ms=30000 / repeat 5 after 1s produce / after 500ms cut producer 1 / after 0 cut consumer 1 / \
          repeat 40 after 1s produce",
-        "m6–m45 failed with TimeoutException after 30 s (delivery.timeout.ms). Writes are still stopped: the clients' \
-         network links to leader 1 were down, which triggers no election.",
+        "The clients' network links to leader 1 were down, which triggers no election. m6–m45 \
+         failed with TimeoutException after 30 s (delivery.timeout.ms).",
     );
 }
 
@@ -74,8 +76,8 @@ fn two_failovers_in_one_outage_are_one_cause() {
 fn a_rejection_names_the_cap_on_min_isr() {
     assert_cause(
         "set min.isr=5 / then stop 3 / then produce",
-        "m1 was rejected: 2 replicas in sync, min.insync.replicas=5, capped at the 3 replicas (NOT_ENOUGH_REPLICAS). \
-         Writes are still stopped: the ISR lacked broker 3, which left it below min.insync.replicas=3.",
+        "The ISR lacked broker 3, which left it below min.insync.replicas=3. m1 was rejected: 2 \
+         replicas in sync, min.insync.replicas=5, capped at the 3 replicas (NOT_ENOUGH_REPLICAS).",
     );
 }
 
@@ -83,9 +85,9 @@ fn a_rejection_names_the_cap_on_min_isr() {
 fn a_retried_rejection_comes_before_its_limit() {
     assert_cause(
         "set retries=3 / then stop 2,3 / then produce",
-        "m1 was rejected: 1 replica in sync, min.insync.replicas=2 (NOT_ENOUGH_REPLICAS). No retries were left for m1 \
-         (retries=3). Writes are still stopped: the ISR lacked brokers 2 and 3, which left it below \
-         min.insync.replicas=2.",
+        "The ISR lacked brokers 2 and 3, which left it below min.insync.replicas=2. m1 was \
+         rejected: 1 replica in sync, min.insync.replicas=2 (NOT_ENOUGH_REPLICAS), and no retries \
+         were left (retries=3).",
     );
 }
 
@@ -93,9 +95,9 @@ fn a_retried_rejection_comes_before_its_limit() {
 fn a_rejection_is_named_although_the_application_sees_a_timeout() {
     assert_cause(
         "set client=java delivery.timeout.ms=40s / then stop 2,3 / then produce",
-        "m1 was rejected: 1 replica in sync, min.insync.replicas=2 (NOT_ENOUGH_REPLICAS). m1 failed with \
-         TimeoutException after 40 s (delivery.timeout.ms). Writes are still stopped: the ISR lacked brokers 2 and 3, \
-         which left it below min.insync.replicas=2.",
+        "The ISR lacked brokers 2 and 3, which left it below min.insync.replicas=2. m1 was \
+         rejected: 1 replica in sync, min.insync.replicas=2 (NOT_ENOUGH_REPLICAS), and failed \
+         with TimeoutException after 40 s (delivery.timeout.ms).",
     );
 }
 
@@ -133,7 +135,8 @@ fn a_member_of_the_elr_cannot_win_while_it_is_down() {
     assert_cause(
         "set unclean=true min.isr=2 / then stop 3 / then produce / then stop 2 / then stop 1 / then start 3 / then \
          start 2",
-        "Unclean election made broker 3 the leader although it did not have m1. Broker 1 had m1, but it was down.",
+        "Unclean election made broker 3 the leader although it did not have m1. Broker 1 had m1, \
+         but it was down. For 1.7 s of the outage, the ISR was below min.insync.replicas=2.",
     );
 }
 
@@ -150,8 +153,8 @@ fn a_dead_follower_delays_only_the_consumer_with_acks_1() {
 fn a_new_disk_is_not_blamed_for_the_time_before_its_broker_returned() {
     assert_cause(
         "set unclean=true / then produce / then stop 3 / then stop 2 / then wipe 1 / then await-fenced 1 / then start 1 / then start 2",
-        "ELR let broker 2 take over with every committed record. Every replica was down, and the controller waited for \
-         any of them to return.",
+        "ELR let broker 2 take over with every committed record. For 9.1 s of the outage, every \
+         replica was unavailable, so none could be elected.",
     );
 }
 
@@ -161,9 +164,12 @@ fn a_replica_that_never_joined_the_isr_is_not_said_to_be_removed() {
         "set rule.leader.epoch.bump.on.isr.shrink=on brokers=1,2,3,4 settle=100ms / after 6.659s kill 1 / after 11ms \
          start 1 / then kill 3 / then produce 3 seq=3 / then pause-fetch 1 / after 1ms produce 2 / after 10.499s \
          reassign 2,1,3,4",
-        "For 8.9 s, broker 3 was down, and held the HW back until it was removed from the ISR. For 1.6 s, the ISR \
-         lacked brokers 1 and 3, which left it below min.insync.replicas=2. m1–m3 failed with NOT_LEADER_OR_FOLLOWER. \
-         No retries were left for m1–m3 (retries=0).",
+        "For 8.9 s, broker 3 was down, and held the HW back until it was removed from the ISR. \
+         For 1.6 s, the ISR lacked brokers 1 and 3, which left it below min.insync.replicas=2. \
+         Reads stopped: the election had to wait until the controller noticed that broker 1 was \
+         dead (broker.session.timeout.ms = 9 s). m1–m3 failed with NOT_LEADER_OR_FOLLOWER: the \
+         producer's cached metadata still named the old leader after a failover, and no retries \
+         were left (retries=0).",
     );
 }
 
@@ -185,7 +191,9 @@ fn a_leader_that_had_the_records_until_its_disk_was_wiped_did_not_lack_them() {
          after 0 hold 4 controller / after 1.674s power-loss 3 keep=0 / \
          after 207ms begin-transaction / after 318ms produce 2 acks=0 transactional / \
          after 10ms kill 2 / then start 2 / after 15s wipe 2",
-        "The controller waited for broker 2, because no other replica could be elected.",
+        "Broker 2 lost its disk, and no replica that can be elected still has a copy. Writes are \
+         still stopped: the controller waited for broker 2, because no other replica could be \
+         elected.",
     );
 }
 
@@ -195,5 +203,112 @@ fn the_back_off_setting_does_not_decide_when_a_send_expires() {
         "set version=2.1 enable.idempotence=true retries=2147483647 / at 1s produce timeout=0ms",
         "The producer backed off before its next retry. m1 failed with TimeoutException after \
          120 s (delivery.timeout.ms).",
+    );
+}
+
+#[test]
+fn reordering_does_not_displace_the_cause_of_the_outage() {
+    assert_cause(
+        "set client=librdkafka rf=2 / at 0 stop 2 / repeat 12 after 5s produce / after 1s start 2",
+        "Without enable.idempotence, and with max.in.flight.requests.per.connection=5, a later \
+         batch was appended before the retry of an earlier one. Writes stopped: the ISR lacked \
+         broker 2, which left it below min.insync.replicas=2.",
+    );
+}
+
+#[test]
+fn a_send_to_the_old_leader_names_the_rebalance() {
+    assert_cause(
+        "set defaults=kafka retries=0 / at 0 restart 1 / at 20s produce / at 310s produce",
+        "m2 failed with NOT_LEADER_OR_FOLLOWER: the producer's cached metadata still named the \
+         old leader after the periodic rebalance (auto.leader.rebalance.enable), and no retries \
+         were left (retries=0).",
+    );
+}
+
+#[test]
+fn a_silent_loss_at_the_old_leader_names_the_reassignment() {
+    assert_cause(
+        "set acks=0 brokers=1,2,3,4 / then produce / then reassign 2,3,4 / at 20s produce",
+        "m2 was rejected: the producer's cached metadata still named the old leader after a \
+         reassignment, and with acks=0 there is no retry.",
+    );
+}
+
+#[test]
+fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
+    assert_cause(
+        "set defaults=kafka rf=2 / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 280s config \
+         unclean.leader.election.enable=true / at 305s produce",
+        "Unclean election let broker 2 take over from outside the ISR. For 275 s of the outage, \
+         the controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 was \
+         up, but it was not in the ELR, because the ISR had met min.insync.replicas=1 without it. \
+         For 20 s, the unclean election waited for the controller's periodic check \
+         (unclean.leader.election.interval.ms = 300 s).",
+    );
+}
+
+#[test]
+fn a_wait_is_split_where_unclean_election_is_switched_off_again() {
+    assert_cause(
+        "set defaults=kafka rf=2 elr=off / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 30s \
+         config unclean.leader.election.enable=true / at 200s config \
+         unclean.leader.election.enable=false / at 220s start 1",
+        "For 45 s, the controller waited for broker 1, because broker 2 was not in the ISR \
+         (unclean.leader.election.enable=false). For 170 s, the unclean election waited for the \
+         controller's periodic check.",
+    );
+}
+
+#[test]
+fn a_read_replica_that_stopped_fetching_is_not_merely_late() {
+    assert_cause(
+        "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s pause-fetch 3 / \
+         repeat 30 after 5s produce",
+        "Records are still hidden: the consumer was reading from follower 3, which had stopped \
+         fetching from the leader.",
+    );
+}
+
+#[test]
+fn a_read_replica_that_was_cut_off_explains_the_wait_after_its_removal() {
+    assert_cause(
+        "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s cut 1 3 / at 2s \
+         produce / at 100s heal-link 1 3",
+        "For 43 s, the consumer waited because broker 3 could not fetch, and held the HW back \
+         until it was removed from the ISR (replica.lag.time.max.ms = 30 s, checked every 15 s). \
+         For 55.1 s, the consumer was reading from follower 3, which had stopped fetching from \
+         the leader.",
+    );
+}
+
+#[test]
+fn a_client_timeout_that_barely_outlasts_the_election_is_named() {
+    assert_cause(
+        "set client=java request.timeout.ms=9500 consumer.request.timeout.ms=1000 / at 1s freeze \
+         1 / at 1.1s produce / at 20s check",
+        "A new leader was ready, but the producer waited for broker 1 until its request timed out \
+         (request.timeout.ms = 9.5 s). Reads stopped: the election had to wait until the \
+         controller noticed that broker 1 was silent (broker.session.timeout.ms = 9 s).",
+    );
+}
+
+#[test]
+fn a_restarted_leader_that_has_registered_is_not_down() {
+    assert_cause(
+        "set version=2.6 replicas=1 min.isr=1 / at 1s kill 1 / at 20s slow controller 1 3s / at 21s \
+         start 1 no-wait / at 30s check",
+        "For 20 s, the controller waited for broker 1, because no other replica could be elected. \
+         For 3 s, broker 1 had not learned that it was elected.",
+    );
+}
+
+#[test]
+fn initial_records_that_the_leader_never_had_have_a_cause() {
+    assert_cause(
+        "start leader=1 epoch=2 isr=1 /   broker 1 log=2:3 hw=3 /   broker 2 log=1:3 hw=3 / at 5s \
+         check",
+        "Leader 1 lacks records that were committed at the start, and the leader's log is the \
+         source of truth.",
     );
 }

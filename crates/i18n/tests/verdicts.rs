@@ -39,9 +39,12 @@ fn assert_verdict(script: &str, phrases: &str) {
 }
 
 #[test]
-fn with_unclean_election_any_replica_ends_an_outage() {
+fn with_unclean_election_no_particular_replica_is_awaited() {
     let script = read("crates/i18n/tests/reports/first-back-leads");
-    assert_verdict(&script, "unavailable for 20 s … any of them to return");
+    assert_verdict(
+        &script,
+        "unavailable for 20 s … Every replica was unavailable",
+    );
 }
 
 #[test]
@@ -128,10 +131,14 @@ fn a_stall_that_ends_below_min_isr_is_one_outage() {
 fn a_silent_loss_has_its_own_cause() {
     assert_verdict(
         "set acks=0 / then produce / at 1s stop 1 / at 1.1s produce",
-        "silently lost: m2. m2 went to a former leader, which rejected it, and",
+        "silently lost: m2. m2 was rejected: … old leader after its shutdown, and",
     );
     assert_verdict(
         "set acks=0 / then produce / at 1.1s produce to=2",
+        "silently lost: m2. m2 was rejected: the request went to a broker that was not the leader",
+    );
+    assert_verdict(
+        "set acks=0 / then produce / at 1.1s produce lose=request",
         "silently lost: m2. No leader appended m2, sent at 1.1 s, and",
     );
     assert_verdict(
@@ -149,7 +156,7 @@ fn reported_incidents_get_their_answer() {
         ),
         (
             "no-error-below-min-isr",
-            "m2–m4 failed with TimeoutException after 300 s (delivery.timeout.ms) … retried NOT_ENOUGH_REPLICAS",
+            "m2–m4 were rejected … failed with TimeoutException after 300 s (delivery.timeout.ms) … retried NOT_ENOUGH_REPLICAS",
         ),
         (
             "open-transaction-hides",
@@ -211,7 +218,7 @@ fn only_a_record_that_may_have_been_appended_is_unknown() {
         "set retries=1000 / then stop 2 / then stop 3 / then produce",
     ] {
         assert!(!sim::verdict(&run(script)).records[0].unknown, "{script}");
-        assert_verdict(script, "m1 failed with TimeoutException");
+        assert_verdict(script, "m1 … failed with TimeoutException");
     }
     assert_verdict(
         "then produce lose=response",

@@ -9,6 +9,7 @@ mod failures;
 mod json;
 mod leader_changes;
 mod loss;
+mod misdirection;
 mod notes;
 mod reason;
 mod record_problem;
@@ -26,6 +27,7 @@ pub use copies::Copies;
 pub use data::Data;
 pub use details::Details;
 pub use json::AnswerJson;
+pub use misdirection::{LeaderMove, Misdirection};
 pub use service::{Availability, FrozenHw};
 
 use copies::WeakestAck;
@@ -35,7 +37,7 @@ use crate::cause::WaitReason;
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, Severity};
 use crate::outages::{ServiceOutage, ServiceOutages};
-use crate::{Analysis, NOTICEABLE, SendFailure};
+use crate::{Analysis, NOTICEABLE, SendFailure, Timeout};
 
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,8 +77,8 @@ pub struct Answer {
     pub hit_limit: bool,
     /// Whether a record in the log is unreadable when the run ends, and no timer will change that.
     pub records_stay_hidden: bool,
-    /// A short explanation of the worst problem, and of any outage that never ends. An uneventful
-    /// run has at most one note.
+    /// A short explanation of the worst problem with a record, the worst delays and the first
+    /// failed send. An uneventful run has a note instead.
     pub reasons: Vec<Finding>,
     /// The detailed findings: each problem with its causes, then notes.
     pub full: Details,
@@ -183,6 +185,20 @@ impl Answer {
             full: Details::new(facts, &data, &record_problems, &delays),
             data,
         }
+    }
+
+    /// The timeouts that [`Answer::reasons`] names, each setting once.
+    pub fn named_timeouts(&self) -> Vec<Timeout> {
+        let mut timeouts: Vec<Timeout> = Vec::new();
+        for timeout in self.reasons.iter().filter_map(Finding::timeout) {
+            if timeouts
+                .iter()
+                .all(|known| known.setting != timeout.setting)
+            {
+                timeouts.push(timeout);
+            }
+        }
+        timeouts
     }
 
     /// How good or bad `part` turned out. The UI chooses the part's colour from this.

@@ -12,12 +12,14 @@ mod leader;
 mod ranking;
 mod transaction;
 
+use std::mem::discriminant;
+
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::impact::Blocker;
 
 pub(crate) use clients::{explain_consumer_fetch_wait, explain_read_outage};
 pub use eligibility::{Exclusion, ExclusionReason};
-pub(crate) use ranking::{causes_of, insert_by_duration, is_major_part};
+pub(crate) use ranking::{causes_of, in_time_order, insert_by_duration, is_major_part};
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::Facts;
@@ -108,6 +110,8 @@ pub enum WaitReason {
     PreviousTransaction(u32),
     /// The consumer's read replica had not learned the HW yet.
     FollowerHw(BrokerId),
+    /// The consumer's read replica was paused or cut off from the leader, so its HW stood still.
+    ReadReplicaNotFetching(BrokerId),
     /// The consumer kept polling this follower, which had stopped learning the HW, until its choice
     /// of replica expired.
     ConsumerAtStalledFollower(BrokerId),
@@ -177,6 +181,8 @@ pub struct WaitCause {
     /// How long this cause blocked the client. `None` if it is reported as the cause of the whole
     /// wait.
     pub duration: Option<Millis>,
+    /// When this cause first blocked the client. Set only together with `duration`.
+    pub began: Option<Millis>,
 }
 
 impl WaitReason {
@@ -199,18 +205,37 @@ impl WaitReason {
             cause: self,
             timeout: timeout.into(),
             duration: None,
+            began: None,
         }
     }
 }
 
 impl WaitCause {
-    /// Whether a setting decided this wait: a timeout, or `min.insync.replicas`.
-    pub(crate) fn names_setting(&self) -> bool {
-        self.timeout.is_some()
-            || matches!(
-                self.cause,
-                WaitReason::SmallIsr { .. } | WaitReason::HwFrozen { .. }
+    /// Whether this is back-off, transit or a follower's catching up, which follow most faults.
+    fn is_incidental(&self) -> bool {
+        match self.cause {
+            WaitReason::RetryBackoff
+            | WaitReason::ProducerQueue
+            | WaitReason::Network
+            | WaitReason::JoiningFollowers(_) => true,
+            // The timeout is the follower's own fetch wait or back-off.
+            WaitReason::Followers { removed: false, .. } => self.timeout.is_some(),
+            _ => false,
+        }
+    }
+
+    /// Whether a reader who knows `other` would learn little from this cause.
+    pub(crate) fn repeats(&self, other: &WaitCause) -> bool {
+        let is_min_isr = |cause: &WaitReason| {
+            matches!(
+                cause,
+                WaitReason::SmallIsr { .. }
+                    | WaitReason::ImpossibleMinIsr { .. }
+                    | WaitReason::HwFrozen { .. }
             )
+        };
+        discriminant(&self.cause) == discriminant(&other.cause)
+            || (is_min_isr(&self.cause) && is_min_isr(&other.cause))
     }
 
     /// How long the client waits before giving up on a former leader or an unresponsive broker.

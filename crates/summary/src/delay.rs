@@ -143,6 +143,7 @@ impl RecordWait<'_> {
         insert_by_duration(
             &mut causes,
             queue,
+            unread.first().map_or(self.period.start, |part| part.start),
             total_length(&unread),
             self.period.length(),
         );
@@ -268,7 +269,7 @@ impl RecordWait<'_> {
         if let Some(delivery) = delivery.filter(|part| is_major_part(part.length(), total))
             && let Some(cause) = explain_delivery_delay(facts, outages, &delivery)
         {
-            insert_by_duration(&mut causes, cause, delivery.length(), total);
+            insert_by_duration(&mut causes, cause, delivery.start, delivery.length(), total);
         }
         causes
     }
@@ -349,7 +350,12 @@ fn explain_unread_record(
         EventKind::ConsumerSentTo { broker, .. } => Some(broker),
         _ => None,
     })?;
-    Some(WaitReason::FollowerHw(follower).into())
+    let wait = Interval {
+        start: readable_at,
+        end: None,
+        by: Blocker::FollowerHw(follower),
+    };
+    explain(facts, &wait)
 }
 
 /// Explains the time between a record becoming readable and the consumer receiving it.

@@ -10,7 +10,7 @@ use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::verdict::CutOff;
 
-use crate::answer::{Data, Part};
+use crate::answer::{Data, Misdirection, Part};
 use crate::cause::{Exclusion, WaitCause};
 use crate::consumer_reset::ConsumerReset;
 use crate::interval::Period;
@@ -50,6 +50,18 @@ pub struct IsrShortfall {
     pub capped_from: Option<u64>,
 }
 
+/// The limit at which the producer gave up on a send.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SendLimit {
+    /// The producer had used up this many `retries`.
+    Retries(u32),
+    /// The send expired in the producer. `setting` names the timeout.
+    Timeout {
+        after: Millis,
+        setting: &'static str,
+    },
+}
+
 /// One statement about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
@@ -67,8 +79,8 @@ pub enum Finding {
     UnconfirmedMissing(Records),
     /// These `acks=0` records, the first of them sent at this time, were never appended.
     UnconfirmedNotAppended { records: Records, at: Millis },
-    /// These `acks=0` records went to a former leader, which rejected them.
-    UnconfirmedRejected(Records),
+    /// These `acks=0` records were rejected by a broker that was not the leader.
+    UnconfirmedRejected(Records, Misdirection),
     /// These `acks=0` records were appended, but the next leader did not have them.
     UnconfirmedNotReplicated(Records),
     /// Acknowledged records were lost.
@@ -88,8 +100,7 @@ pub enum Finding {
     /// With `acks=1`, a leader that had already been replaced acknowledged these records, which
     /// were never committed.
     StaleLeaderAck { broker: BrokerId, records: Records },
-    /// A leader that had already been replaced appended these records, which were lost without an
-    /// ack.
+    /// A leader that had already been replaced appended these records, which no later leader had.
     StaleLeaderAppend { broker: BrokerId, records: Records },
     /// An unclean election chose a broker without these lost records. The `initial` ones predate
     /// the first step.
@@ -98,16 +109,26 @@ pub enum Finding {
         records: Records,
         initial: Option<Range<Offset>>,
     },
-    /// A broker had this record at the election that lost it, but could not win.
-    PassedOver { record: u64, exclusion: Exclusion },
+    /// A member of the ELR was elected without these uncommitted records, which a follower had
+    /// copied.
+    ElrLoss { broker: BrokerId, records: Records },
+    /// A broker had these records at the election that lost them, but could not win.
+    PassedOver {
+        records: Records,
+        exclusion: Exclusion,
+    },
     /// The loss was caused by this broker's power failure.
     PowerLoss(BrokerId),
     /// The loss was caused by the replacement of this broker's disk.
     DiskWiped(BrokerId),
     /// The loss was caused by this broker truncating to a stale HW.
     TruncatedToHw(BrokerId),
-    /// The partition has no leader, and no replica that can be elected has the lost records.
-    NoElectableCopy,
+    /// The partition has no working leader, and no replica that can be elected has the lost
+    /// records. The `wiped` broker lost them with its disk.
+    NoElectableCopy { wiped: Option<BrokerId> },
+    /// The final leader lacks records of the script's `start` section, although no leader took over
+    /// with too short a log. For example, the logs differed from the start.
+    LeaderLacksInitial(BrokerId),
     /// The leader mistook these records for a retry of an earlier batch, and acknowledged them
     /// without appending them.
     MistakenForRetry(Records),
@@ -172,6 +193,8 @@ pub enum Finding {
     ReadDelayCause(WaitCause),
     /// Why records are still hidden from the consumer when the run ends.
     HiddenRecordsCause(WaitCause),
+    /// Why writes or reads (the `Part`) had an outage that ended.
+    OutageCause(Part, WaitCause),
     /// Why writes or reads (the `Part`) are still stopped when the run ends.
     OngoingOutageCause(Part, WaitCause),
     /// An outage that outlasts the run ends when the controller's periodic check elects the
@@ -223,12 +246,15 @@ pub enum Finding {
         outcome: Outcome,
         /// Whether brokers rejected every attempt, so that none appended the records.
         is_rejected: bool,
+        misdirection: Option<Misdirection>,
+        limit: Option<SendLimit>,
     },
     /// No broker appended these records, and the last one to respond rejected them because its ISR
     /// was too small.
     RejectedBelowMinIsr {
         records: Records,
         shortfall: IsrShortfall,
+        limit: Option<SendLimit>,
     },
     /// The producer failed these records without sending them, because their transaction was
     /// unusable.
@@ -241,10 +267,6 @@ pub enum Finding {
     },
     /// The producer retried after this error, so the application received a timeout instead.
     OnlyRetried(KafkaError),
-    /// The producer sent its last attempt to an outdated leader.
-    StaleMetadata,
-    /// The producer would have retried these records, but had used up its `retries`.
-    NoRetriesLeft { records: Records, retries: u32 },
 
     /// A reassignment to these replicas completed.
     Reassigned(Vec<BrokerId>),
@@ -296,6 +318,7 @@ impl Finding {
             Finding::Because(cause)
             | Finding::ReadDelayCause(cause)
             | Finding::HiddenRecordsCause(cause)
+            | Finding::OutageCause(_, cause)
             | Finding::OngoingOutageCause(_, cause) => Some(cause),
             _ => None,
         }

@@ -77,9 +77,8 @@ fn TimeoutComparisonRows() -> impl IntoView {
     let run = page.lab.run.get_untracked();
     let timeouts = run
         .answer()
-        .reasons
-        .iter()
-        .filter_map(|reason| reason.timeout())
+        .named_timeouts()
+        .into_iter()
         .filter(|timeout| !timeout.is_fixed);
 
     let row = |timeout: Timeout| {

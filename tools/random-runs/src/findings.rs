@@ -6,6 +6,8 @@
 
 mod elections;
 mod history;
+mod links;
+mod losses;
 mod sends;
 mod waits;
 mod window;
@@ -27,7 +29,7 @@ use history::History;
 ///
 /// # Errors
 ///
-/// Fails with the first statement that the events do not support.
+/// Fails with the first statement that the events do not support, or if a loss has no cause.
 pub fn check_findings(scenario: &Scenario) -> Result<u64, String> {
     let run = sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {});
     let summary = Analysis::of(&run).summary;
@@ -41,6 +43,8 @@ pub fn check_findings(scenario: &Scenario) -> Result<u64, String> {
             "the fewest copies at an ack are {counted:?}, not {stated:?}"
         ));
     }
+
+    losses::check_explained(answer)?;
 
     let mut checked = u64::from(counted.is_some());
     let delays = delays_of_short_answer(&summary);
@@ -158,9 +162,11 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
             min,
         } => {
             copies >= min as usize
-                && history
-                    .acks_of(record)
-                    .any(|ack| ack.acks == Acks::All && history.copies(ack) == copies)
+                && history.acks_of(record).any(|ack| {
+                    ack.acks == Acks::All
+                        && history.copies(ack) == copies
+                        && history.applied_min_isr(ack, min)
+                })
         }
         Finding::AckedWithout { brokers, copies } => history.acked_without(brokers, *copies),
 
@@ -183,10 +189,8 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::UnconfirmedNotAppended { records, .. } => each(records, &|record| {
             is_unconfirmed(record) && !is_appended(record)
         }),
-        Finding::UnconfirmedRejected(records) => each(records, &|record| {
-            is_unconfirmed(record)
-                && !is_appended(record)
-                && history.rejected_by_former_leader(record)
+        Finding::UnconfirmedRejected(records, why) => each(records, &|record| {
+            is_unconfirmed(record) && !is_appended(record) && history.was_misdirected(record, *why)
         }),
         Finding::UnconfirmedNotReplicated(records) => {
             each(records, &|record| history.later_leader_lacked(record))
@@ -214,13 +218,26 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
             broker,
             records,
             initial,
-        } => history.elected_uncleanly_without(*broker, records, initial.as_ref()),
-        Finding::PassedOver { record, exclusion } => history.passed_over(*record, *exclusion),
+        } => history.elected_without(Election::Unclean, *broker, records, initial.as_ref()),
+        Finding::ElrLoss { broker, records } => each(records, &|record| {
+            history.was_replicated(record)
+                && !history.was_committed(record)
+                && history.elected_without(Election::FromElr, *broker, &[record], None)
+        }),
+        Finding::PassedOver { records, exclusion } => {
+            each(records, &|record| history.passed_over(record, *exclusion))
+        }
         Finding::PowerLoss(broker) => history.led_after(*broker, Damage::PowerLoss),
         Finding::DiskWiped(broker) => history.led_after(*broker, Damage::DiskWiped),
         Finding::TruncatedToHw(broker) => history.led_after(*broker, Damage::TruncatedToHw),
         Finding::LeaderLacked(broker) => history.led_without_committed_record(*broker),
-        Finding::NoElectableCopy => history.partition_at(history.end()).leader.is_none(),
+        Finding::NoElectableCopy { wiped } => {
+            history.final_leader().is_none()
+                && wiped.is_none_or(|broker| history.lost_record_with_disk(broker))
+        }
+        Finding::LeaderLacksInitial(broker) => {
+            history.final_leader() == Some(*broker) && history.run.scenario.start.is_some()
+        }
         Finding::ElectedFromElr(broker) => history
             .elections_of(*broker)
             .any(|change| change.election == Election::FromElr),
@@ -253,33 +270,40 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         }
 
         // What rejected a send, and which limit ran out.
-        Finding::RejectedBelowMinIsr { records, shortfall } => each(records, &|record| {
-            !is_appended(record) && history.rejected_below_min_isr(record, *shortfall)
+        Finding::RejectedBelowMinIsr {
+            records,
+            shortfall,
+            limit,
+        } => each(records, &|record| {
+            !is_appended(record)
+                && history.rejected_below_min_isr(record, *shortfall)
+                && limit.is_none_or(|limit| history.reached(record, limit))
         }),
         Finding::Failed {
             records,
             outcome,
             is_rejected,
+            misdirection,
+            limit,
         } => each(records, &|record| {
             history.ended_with(record, *outcome)
                 && !(*is_rejected && history.first_send_was_appended(record))
+                && misdirection.is_none_or(|why| history.was_misdirected(record, why))
+                && limit.is_none_or(|limit| history.reached(record, limit))
         }),
         Finding::Discarded(records) => each(records, &|record| history.attempts(record) == 0),
         Finding::TimedOut { records, .. } => each(records, &|record| history.expired(record)),
-        Finding::NoRetriesLeft { records, retries } => each(records, &|record| {
-            !is_acked(record) && history.attempts(record) > *retries as usize
-        }),
         Finding::OnlyRetried(error) => history.retried_after(*error),
-        Finding::StaleMetadata => history.has_misdirected_send(),
 
         // Who kept a client waiting.
         Finding::Because(found)
         | Finding::ReadDelayCause(found)
         | Finding::HiddenRecordsCause(found)
+        | Finding::OutageCause(_, found)
         | Finding::OngoingOutageCause(_, found) => waits::is_supported(history, found, delays)?,
-        Finding::CutOffFromFollowers(brokers) => {
-            brokers.iter().all(|broker| history.had_link_cut(broker))
-        }
+        Finding::CutOffFromFollowers(brokers) => brokers
+            .iter()
+            .all(|broker| history.was_cut_off_from_replaced_leader(broker)),
         // `claims` tests the prediction.
         Finding::OutageAtRefresh { broker, .. } => {
             history.partition_at(history.end()).leader != Some(*broker)
@@ -313,4 +337,82 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         | Finding::StaleLatestOffset
         | Finding::SendHint => return None,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use highwater_core::kafka::ids::BrokerId;
+    use highwater_core::scenario::parse;
+    use highwater_summary::{Answer, WaitReason};
+
+    use super::*;
+
+    fn run(script: &str) -> sim::Run {
+        sim::run(&parse(&script.replace(" / ", "\n")).unwrap())
+    }
+
+    #[test]
+    fn a_repaired_fault_explains_no_later_wait() {
+        let leader = BrokerId(1);
+        for (fault, repair, cause) in [
+            (
+                "cut producer 1",
+                "heal-link producer 1",
+                WaitReason::Unreachable(leader),
+            ),
+            (
+                "hold 1 consumer",
+                "release 1 consumer",
+                WaitReason::ConsumerCutOff(leader),
+            ),
+            (
+                "hold controller 2 / at 1s stop 1",
+                "release controller 2",
+                WaitReason::LateMetadata(BrokerId(2)),
+            ),
+        ] {
+            let run = run(&format!("at 1s {fault} / at 3s {repair} / at 9s check"));
+            let finding = Finding::Because(cause.into());
+            let results = [2_000, 6_000].map(|ms| {
+                let period = Period {
+                    start: Millis(ms),
+                    end: Some(Millis(ms + 500)),
+                };
+                is_supported(&History::new(&run), &finding, &[period])
+            });
+            assert_eq!(results, [Some(true), Some(false)], "{fault}");
+        }
+    }
+
+    #[test]
+    fn only_the_applied_min_isr_explains_an_ack() {
+        let run = run("then stop 3 / then produce");
+        for min in 1..=3 {
+            let finding = Finding::AckedWithFewer {
+                record: 1,
+                copies: 2,
+                min,
+            };
+            assert_eq!(
+                is_supported(&History::new(&run), &finding, &[]),
+                Some(min == 2)
+            );
+        }
+    }
+
+    #[test]
+    fn a_loss_without_a_cause_fails() {
+        let answer = Answer::of(&run(
+            "set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1",
+        ));
+        assert_eq!(losses::check_explained(&answer), Ok(()));
+
+        let mut short = answer.clone();
+        short.reasons.remove(0);
+        assert!(losses::check_explained(&short).is_err());
+
+        let mut full = answer;
+        full.full.details.remove(0);
+        assert!(losses::check_explained(&full).is_err());
+    }
 }

@@ -77,13 +77,19 @@ fn a_cause_names_only_a_setting_that_decided_the_wait() {
         ),
         // The first back-off is not capped, although it equals the maximum.
         (
-            "set retries=3 retry.backoff.max.ms=100 link.latency=40ms / at 7s produce lose=request",
+            "set retries=3 retry.backoff.ms=300 retry.backoff.max.ms=300 link.latency=40ms / at 7s produce lose=request",
             "retry.backoff.max.ms",
         ),
         // The followers fetch while the consumer's fetch is still waiting.
         (
             "set acks=1 replica.fetch.min.bytes=150 fetch.min.bytes=500 / at 18ms stop 1 / at 4869ms produce",
             "replica.fetch.wait.max.ms",
+        ),
+        // The read replica backs off from a leader that is dead anyway.
+        (
+            "set broker.heartbeat.interval.ms=500 broker.session.timeout.ms=1000 consumer.reads.from=2 \
+             / at 968ms produce / after 136ms kill 1",
+            "replica.fetch.backoff.ms",
         ),
         // The old leader returns before the periodic unclean election.
         (
@@ -218,4 +224,10 @@ fn seeds_that_once_refuted_a_claim_pass() {
         run_seed(seed, &mut tally);
     }
     assert!(tally.failed.is_empty(), "{:?}", tally.failed);
+}
+
+#[test]
+fn the_request_timeout_does_not_decide_when_a_send_expires() {
+    let scenario = script("set retries=1000 / at 1s freeze 2 / at 2s produce to=2");
+    assert_eq!(settings_named_as_cause(&scenario), [""; 0]);
 }

@@ -19,6 +19,21 @@ pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
     )
 }
 
+/// Like [`cause_clause`], for a line that has other things to say. It leaves how the timeout is
+/// counted to the full verdict.
+pub fn brief_cause_clause(text: &Text, found: &WaitCause) -> String {
+    let timeout = found.timeout.map(|timeout| Timeout {
+        checked_every: None,
+        from_heartbeat: false,
+        ..timeout
+    });
+    with_timeout(
+        text,
+        describe_cause_without_timeout(text, &found.cause),
+        timeout,
+    )
+}
+
 /// Like [`cause_clause`], for a record that the consumer waits for. The leader may have
 /// acknowledged it without waiting.
 pub fn read_delay_clause(text: &Text, found: &WaitCause) -> String {
@@ -174,6 +189,9 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
         }
         WaitReason::PreviousTransaction(n) => say!(text, CausePreviousTransaction, n),
         WaitReason::FollowerHw(broker) => say!(text, CauseFollowerHw, broker),
+        WaitReason::ReadReplicaNotFetching(broker) => {
+            say!(text, CauseReadReplicaNotFetching, broker)
+        }
         WaitReason::ConsumerAtStalledFollower(broker) => {
             say!(text, CauseConsumerAtStalledFollower, broker)
         }

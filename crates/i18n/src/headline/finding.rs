@@ -1,12 +1,12 @@
 //! Describes each [`Finding`] about a run, such as a loss or an outage, in a sentence or two.
 
-use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::verdict::CutOff;
 use highwater_summary::answer::{Data, Period};
-use highwater_summary::{Finding, IsrShortfall, Part};
+use highwater_summary::{Finding, Part};
 
 use super::cause::{self, cause_clause, read_delay_clause};
+use super::failure;
 use crate::arg::{Arg, assignment, broker_list, list, record_range};
 use crate::impact::{blocker, duration};
 use crate::prevention::traffic_name;
@@ -33,8 +33,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             records = names(records),
             at = duration(*at)
         ),
-        Finding::UnconfirmedRejected(records) => {
-            say!(text, NoPromiseRejected, records = names(records))
+        Finding::UnconfirmedRejected(records, misdirection) => {
+            let why = failure::misdirection_clause(text, *misdirection);
+            say!(text, NoPromiseRejected, records = names(records), why)
         }
         Finding::UnconfirmedNotReplicated(records) => {
             say!(text, NoPromiseNotReplicated, records = names(records))
@@ -89,17 +90,24 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 offsets
             ),
         },
-        Finding::PassedOver { record, exclusion } => say!(
+        Finding::ElrLoss { broker, records } => {
+            say!(text, LossElr, broker, records = names(records))
+        }
+        Finding::PassedOver { records, exclusion } => say!(
             text,
             LossPassedOver,
             broker = exclusion.broker,
-            record = record_range(*record, 1),
+            records = names(records),
             why = cause::exclusion_clause(text, exclusion.reason)
         ),
         Finding::PowerLoss(broker) => say!(text, LossPower, broker),
         Finding::DiskWiped(broker) => say!(text, LossDisk, broker),
         Finding::TruncatedToHw(broker) => say!(text, LossTruncation, broker),
-        Finding::NoElectableCopy => say!(text, LossNoElectableCopy),
+        Finding::LeaderLacksInitial(broker) => say!(text, LossLeaderLacksInitial, broker),
+        Finding::NoElectableCopy {
+            wiped: Some(broker),
+        } => say!(text, LossLastCopyWiped, broker),
+        Finding::NoElectableCopy { wiped: None } => say!(text, LossNoElectableCopy),
         Finding::MistakenForRetry(records) => {
             say!(text, LossMistakenForRetry, records = names(records))
         }
@@ -214,6 +222,14 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::HiddenRecordsCause(found) => {
             say!(text, CauseOfHidden, cause = read_delay_clause(text, found))
         }
+        Finding::OutageCause(part, found) => {
+            let cause = cause::brief_cause_clause(text, found);
+            match (found.duration, part) {
+                (Some(time), _) => say!(text, CauseOfOutagePart, time = duration(time), cause),
+                (None, Part::Writes) => say!(text, CauseOfPastWrites, cause),
+                (None, _) => say!(text, CauseOfPastReads, cause),
+            }
+        }
         Finding::OngoingOutageCause(Part::Writes, found) => {
             say!(text, CauseOfWrites, cause = cause_clause(text, found))
         }
@@ -272,9 +288,23 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             records,
             outcome,
             is_rejected,
-        } => failure(text, names(records), *outcome, *is_rejected),
-        Finding::RejectedBelowMinIsr { records, shortfall } => {
-            min_isr_rejection(text, names(records), *shortfall)
+            misdirection,
+            limit,
+        } => {
+            let mut cause = failure::outcome_clause(text, names(records), *outcome, *is_rejected);
+            if let Some(misdirection) = misdirection {
+                let why = failure::misdirection_clause(text, *misdirection);
+                cause = say!(text, SendFailedBecause, cause, why);
+            }
+            failure::sentence(text, cause, *limit)
+        }
+        Finding::RejectedBelowMinIsr {
+            records,
+            shortfall,
+            limit,
+        } => {
+            let cause = failure::min_isr_clause(text, names(records), *shortfall);
+            failure::sentence(text, cause, *limit)
         }
         Finding::Discarded(records) => say!(text, SendDiscarded, records = names(records)),
         Finding::TimedOut {
@@ -289,13 +319,6 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             setting
         ),
         Finding::OnlyRetried(error) => say!(text, SendOnlyRetried, error),
-        Finding::StaleMetadata => say!(text, SendToOldLeader),
-        Finding::NoRetriesLeft { records, retries } => say!(
-            text,
-            SendNoRetriesLeft,
-            records = names(records),
-            n = retries
-        ),
 
         Finding::Reassigned(replicas) => say!(text, MoveCompleted, replicas = assignment(replicas)),
         Finding::ReassignmentCancelled(replicas) => {
@@ -383,34 +406,6 @@ fn outage_sentence(
         (Part::Writes, Some(time), _) => say!(text, OutageWrites, name, time = duration(time)),
         (_, Some(time), _) => say!(text, OutageReads, time = duration(time)),
     }
-}
-
-fn failure(text: &Text, records: Arg<'_>, outcome: Outcome, is_rejected: bool) -> String {
-    match outcome {
-        Outcome::Refused(error) if is_rejected => say!(text, Refused, records, error),
-        Outcome::Refused(error) => say!(text, SendFailed, records, error),
-        Outcome::NoLeader | Outcome::LeaderDown => say!(text, SendNoLeader, records),
-        _ => say!(text, SendDisconnected, records),
-    }
-}
-
-fn min_isr_rejection(text: &Text, records: Arg<'_>, shortfall: IsrShortfall) -> String {
-    let IsrShortfall {
-        fewest,
-        most,
-        min,
-        capped_from,
-    } = shortfall;
-    let size = if fewest == most {
-        most.to_string()
-    } else {
-        format!("{fewest}–{most}")
-    };
-    let min = match capped_from {
-        Some(value) => say!(text, MinIsrCappedAt, value, min),
-        None => min.to_string(),
-    };
-    say!(text, SendBelowMinIsr, records, size, n = most, min)
 }
 
 /// Describes a run that the simulator stopped early because it reached a simulation limit.

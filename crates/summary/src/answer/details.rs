@@ -12,7 +12,7 @@ use super::reason::outlook_finding;
 use super::record_problem::RecordProblem;
 use super::service::{Delays, ServiceDelays};
 use super::{Data, Part, Period, notes};
-use crate::cause::{WaitCause, WaitReason};
+use crate::cause::{WaitCause, WaitReason, in_time_order};
 use crate::delay::{RecordWait, longest_wait_outside_outages};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::finding::Finding;
@@ -221,9 +221,9 @@ fn cause_findings(part: Part, causes: &[WaitCause], period: Period) -> Vec<Findi
     let rounded = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);
     let mut rest = rounded(period.length());
     let mut findings = Vec::new();
-    for cause in causes {
+    for cause in in_time_order(causes) {
         rest = rest.since(rounded(cause.duration.unwrap_or(period.length())));
-        findings.push(Finding::of_delay(part, cause.clone()));
+        findings.push(Finding::of_delay(part, cause));
     }
 
     if !causes.is_empty() && rest >= NOTICEABLE {

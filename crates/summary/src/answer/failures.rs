@@ -10,18 +10,12 @@ use highwater_core::kafka::settings::ProducerMetadata;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
+use super::Misdirection;
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE, recorded_count};
-use crate::finding::{Finding, IsrShortfall, Records};
+use crate::finding::{Finding, IsrShortfall, Records, SendLimit};
 use crate::outages::ServiceOutage;
 use crate::send_failure::SendFailure;
-
-/// Whether the record was never appended, and its last attempt was rejected by a broker that was
-/// not the leader.
-fn was_misdirected(record: &RecordVerdict) -> bool {
-    record.appended.is_empty()
-        && matches!(record.last_outcome, Some((Outcome::Refused(error), _)) if error.is_not_leader())
-}
 
 /// Records whose sends failed in the same way. `first` and `write` describe the earliest one.
 struct FailureGroup<'a> {
@@ -30,6 +24,7 @@ struct FailureGroup<'a> {
     is_rejected: bool,
     /// Set if min ISR kept the records out of the log.
     shortfall: Option<IsrShortfall>,
+    misdirection: Option<Misdirection>,
     records: Records,
 }
 
@@ -38,6 +33,7 @@ impl FailureGroup<'_> {
         let minimum = |shortfall: IsrShortfall| (shortfall.min, shortfall.capped_from);
         self.write.delivery == other.write.delivery
             && self.is_rejected == other.is_rejected
+            && self.misdirection == other.misdirection
             && self.shortfall.map(minimum) == other.shortfall.map(minimum)
     }
 
@@ -56,11 +52,19 @@ pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<
     let mut findings = Vec::new();
     for group in group_failures(facts) {
         if let Some(failure) = describe_failure(facts, &group) {
-            findings.extend(failure);
+            findings.push(failure);
+            findings.extend(hidden_error(facts, &group).map(Finding::OnlyRetried));
             findings.extend(explain_wait(facts, outages, group.write));
         }
     }
     findings
+}
+
+/// Says what happened to the first failed send, and to those that failed in the same way.
+pub fn first_failure_finding(facts: Facts<'_>) -> Option<Finding> {
+    group_failures(facts)
+        .iter()
+        .find_map(|group| describe_failure(facts, group))
 }
 
 fn group_failures(facts: Facts<'_>) -> Vec<FailureGroup<'_>> {
@@ -70,6 +74,7 @@ fn group_failures(facts: Facts<'_>) -> Vec<FailureGroup<'_>> {
     }
 
     let shortfalls = last_shortfalls(facts);
+    let misdirections = Misdirection::of_sends(facts);
     for record in &facts.verdict.records {
         let (None, Some(write)) = (record.acknowledged, facts.impact.record(record.record)) else {
             continue;
@@ -84,6 +89,12 @@ fn group_failures(facts: Facts<'_>) -> Vec<FailureGroup<'_>> {
                 shortfalls.get(&write.send).copied()
             } else {
                 None
+            },
+            misdirection: match write.delivery {
+                Delivery::Failed(Outcome::Refused(error)) if error.is_not_leader() => {
+                    misdirections.get(&write.send).copied()
+                }
+                _ => None,
             },
             records: vec![record.record],
         };
@@ -135,90 +146,77 @@ fn read_shortfall(facts: Facts<'_>, rejection: &Event, configured: u64) -> Optio
     })
 }
 
-/// Says what made the sends fail, then which limit ran out. Returns `None` if they have not failed.
-fn describe_failure(facts: Facts<'_>, group: &FailureGroup<'_>) -> Option<Vec<Finding>> {
-    let records = group.records.clone();
-    let mut findings = Vec::new();
-    if let Some(shortfall) = group.shortfall {
-        findings.push(Finding::RejectedBelowMinIsr {
-            records: records.clone(),
-            shortfall,
-        });
-    }
+/// Says what made the sends fail, and which limit ran out. Returns `None` if they have not failed.
+fn describe_failure(facts: Facts<'_>, group: &FailureGroup<'_>) -> Option<Finding> {
+    const BELOW_MIN_ISR: Outcome = Outcome::Refused(KafkaError::NotEnoughReplicas);
 
-    match group.write.delivery {
-        Delivery::Failed(Outcome::Refused(_)) if group.write.attempts == 0 => {
-            findings.push(Finding::Discarded(records))
+    let records = group.records.clone();
+    Some(match (group.write.delivery, group.shortfall) {
+        (Delivery::Failed(Outcome::Refused(_)), _) if group.write.attempts == 0 => {
+            Finding::Discarded(records)
         }
-        Delivery::Failed(outcome) => {
-            let is_stated = group.shortfall.is_some()
-                && outcome == Outcome::Refused(KafkaError::NotEnoughReplicas);
-            if !is_stated {
-                findings.push(Finding::Failed {
-                    records,
-                    outcome,
-                    is_rejected: group.is_rejected,
-                });
-            }
-            findings.extend(explain_last_attempt(facts, group, outcome));
-        }
-        Delivery::TimedOut => {
+        (Delivery::Failed(BELOW_MIN_ISR), Some(shortfall)) => Finding::RejectedBelowMinIsr {
+            records,
+            shortfall,
+            limit: exhausted_retries(facts, group, BELOW_MIN_ISR),
+        },
+        (Delivery::Failed(outcome), _) => Finding::Failed {
+            records,
+            outcome,
+            is_rejected: group.is_rejected,
+            misdirection: group.misdirection,
+            limit: exhausted_retries(facts, group, outcome),
+        },
+        (Delivery::TimedOut, shortfall) => {
+            let after = group.write.ack.as_ref()?.length();
             let setting = if facts.settings().rules.delivery_timeout {
                 "delivery.timeout.ms"
             } else {
                 "request.timeout.ms"
             };
-            let after = group.write.ack.as_ref()?.length();
-            findings.push(Finding::TimedOut {
-                records,
-                after,
-                setting,
-            });
-
-            // The application sees only the timeout, so name the error that the retries hid.
-            if let Some((error, refusal)) = group.first.refused
-                && matches!(
-                    facts.event(refusal.event).kind,
-                    EventKind::ProduceAnswered { retry: true, .. }
-                )
-            {
-                findings.push(Finding::OnlyRetried(error));
+            match shortfall {
+                Some(shortfall) => Finding::RejectedBelowMinIsr {
+                    records,
+                    shortfall,
+                    limit: Some(SendLimit::Timeout { after, setting }),
+                },
+                None => Finding::TimedOut {
+                    records,
+                    after,
+                    setting,
+                },
             }
         }
         _ => return None,
-    }
-    Some(findings)
+    })
 }
 
-/// Says why the last attempt went to the wrong broker, if it did, and why no other followed.
-fn explain_last_attempt(
+/// The `retries` setting, if it is why no attempt followed `outcome`.
+fn exhausted_retries(
     facts: Facts<'_>,
     group: &FailureGroup<'_>,
     outcome: Outcome,
-) -> Vec<Finding> {
-    let mut findings = Vec::new();
-    // With `producer.metadata=fresh`, the producer caches no metadata and ignores `retries`.
-    if facts.settings().producer_metadata == ProducerMetadata::Fresh {
-        return findings;
-    }
+) -> Option<SendLimit> {
+    let settings = facts.settings();
+    // With `producer.metadata=fresh`, the producer ignores `retries`.
+    let is_fatal = settings.producer_metadata == ProducerMetadata::Fresh
+        || matches!(outcome, Outcome::Refused(error) if !error.retriable());
+    // A reader would take `retries=0` for the reason of a rejection.
+    let is_single_rejection = group.is_rejected && settings.retries == 0;
 
     let call = &facts.calls()[group.write.send.0 as usize];
-    // Metadata is not to blame if the script chose the broker (`to`).
-    if was_misdirected(group.first) && call.to.is_none() {
-        findings.push(Finding::StaleMetadata);
-    }
+    (call.retries_left == 0 && !is_fatal && !is_single_rejection)
+        .then_some(SendLimit::Retries(settings.retries))
+}
 
-    let retries = facts.settings().retries;
-    let is_fatal = matches!(outcome, Outcome::Refused(error) if !error.retriable());
-    // A reader would take `retries=0` for the reason of a rejection.
-    let is_single_rejection = group.is_rejected && retries == 0;
-    if call.retries_left == 0 && !is_fatal && !is_single_rejection {
-        findings.push(Finding::NoRetriesLeft {
-            records: group.records.clone(),
-            retries,
-        });
-    }
-    findings
+/// The error that the producer kept retrying, if the application saw only a timeout.
+fn hidden_error(facts: Facts<'_>, group: &FailureGroup<'_>) -> Option<KafkaError> {
+    let (error, refusal) = group.first.refused?;
+    let was_retried = matches!(
+        facts.event(refusal.event).kind,
+        EventKind::ProduceAnswered { retry: true, .. }
+    );
+    (was_retried && group.write.delivery == Delivery::TimedOut).then_some(error)
 }
 
 /// The cause of a failed send's wait, unless an outage of writes reports it.

@@ -116,7 +116,11 @@ pub fn kept_acknowledging_findings(
     findings
 }
 
-fn was_acked_by_stale_leader(facts: Facts<'_>, record: &RecordVerdict, broker: BrokerId) -> bool {
+pub fn was_acked_by_stale_leader(
+    facts: Facts<'_>,
+    record: &RecordVerdict,
+    broker: BrokerId,
+) -> bool {
     let Some(ack) = Ack::of(facts, record) else {
         return false;
     };

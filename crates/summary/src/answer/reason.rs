@@ -1,22 +1,17 @@
 //! Chooses `Answer::reasons`: the few findings that best explain a run's outcome.
-//!
-//! A lasting delay is an outage, or a wait for the consumer, that has not ended when the run does.
 
-use std::mem::discriminant;
-
-use highwater_core::kafka::event::Outcome;
-use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::kafka::ids::BrokerSet;
 use highwater_core::kafka::settings::Acks;
 
 use super::copies::WeakestAck;
-use super::failures::failed_send_findings;
+use super::failures::first_failure_finding;
 use super::leader_changes::{handover_finding, kept_acknowledging_findings};
 use super::loss::lossless_election_finding;
 use super::notes;
 use super::record_problem::RecordProblem;
 use super::service::{Availability, Delays, ServiceDelays, outage_ahead_finding};
-use super::{Data, Part};
-use crate::cause::{WaitCause, WaitReason};
+use super::{Part, Period};
+use crate::cause::{WaitCause, WaitReason, in_time_order};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
 use crate::timeout::Timeout;
@@ -24,115 +19,46 @@ use crate::timeout::Timeout;
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 const MAX_CAUSES: usize = 2;
 
-/// Explains the most serious thing in the run and why sends failed, then what is unfinished at its
-/// end and what will happen afterwards.
+/// Explains each harm that the answer reports: the worst problem with a record, the worst delays of
+/// writes and reads, and the first failed send.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
     delays: &Delays<'_>,
     weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {
-    let lasting: Vec<Finding> = [&delays.writes, &delays.reads]
-        .into_iter()
-        .filter_map(explain_lasting_delay)
-        .collect();
-    let mut reasons = match problem {
+    let mut reasons: Vec<Finding> = match problem {
         Some(problem) if !problem.causes.is_empty() => {
             problem.causes.iter().take(MAX_CAUSES).cloned().collect()
         }
-        _ => {
-            // An ELR or unclean election that lost nothing still shortened the outage.
-            let mut reasons: Vec<Finding> = lossless_election_finding(facts).into_iter().collect();
-            if lasting.is_empty() {
-                reasons.extend(explain_delay(facts, delays, MAX_CAUSES - reasons.len()));
-            }
-            reasons
-        }
+        // An ELR or unclean election that lost nothing still shortened the outage.
+        _ => lossless_election_finding(facts).into_iter().collect(),
     };
+    reasons.extend(explain_delays(delays, &reasons));
 
-    if let [Finding::Deleted(_)] = reasons[..]
-        && let Some(cut_link) = explain_unread_deletion(facts, &delays.reads)
+    // A failover is easier to judge beside the run's planned leader changes.
+    if let [Finding::Because(only)] = &reasons[..]
+        && matches!(only.cause, WaitReason::LeaderSession { .. })
     {
-        reasons.insert(0, cut_link);
+        reasons.extend(handover_finding(facts));
     }
 
-    // After a loss, the short answer omits failed sends, because a reader would take them for part
-    // of its cause.
-    let has_loss = problem.is_some_and(|problem| matches!(problem.data, Data::Lost { .. }));
-    if !has_loss {
-        let is_explained = !reasons.is_empty() || !lasting.is_empty();
-        reasons.extend(kept_acknowledging_findings(facts, &|_| true));
-        reasons.extend(explain_failed_sends(facts, &delays.writes, is_explained));
-    }
-
-    // Add the first lasting delay whose cause is not named yet.
-    let is_new = |found: &Finding| {
-        reasons
-            .iter()
-            .all(|reason| reason.wait_cause() != found.wait_cause())
-    };
-    match lasting.into_iter().find(is_new) {
-        // With nothing else to say, there is room for the other client's delay, and no need to name
-        // the outage.
-        Some(Finding::OngoingOutageCause(..)) if reasons.is_empty() => {
-            reasons = explain_delay(facts, delays, MAX_CAUSES)
+    let failure = first_failure_finding(facts);
+    if reasons.is_empty() && failure.is_none() {
+        reasons = kept_acknowledging_findings(facts, &|_| true);
+        if reasons.is_empty() {
+            reasons.extend(notes::finished_reassignment_finding(facts));
+            reasons.extend(fallback_reason(facts, weakest));
         }
-        other => reasons.extend(other),
     }
-    if reasons.is_empty() {
-        reasons.extend(notes::finished_reassignment_finding(facts));
-        reasons.extend(fallback_reason(facts, weakest));
-    }
+    reasons.extend(outlook_finding(facts, delays));
+    reasons.extend(failure);
 
     let unwritten = facts
         .run
         .rejected_markers()
         .find(|marker| marker.is_pending);
     reasons.extend(unwritten.map(Finding::MarkerRejected));
-    reasons.extend(outlook_finding(facts, delays));
-    reasons
-}
-
-/// Names the consumer's cut link, if retention deleted an unread record during that outage.
-fn explain_unread_deletion(facts: Facts<'_>, reads: &ServiceDelays<'_>) -> Option<Finding> {
-    let mut skipped = facts.verdict.records.iter().filter(|record| record.skipped);
-    let deletion = skipped.find_map(|record| record.deleted)?;
-    let outage = reads
-        .outages
-        .iter()
-        .find(|outage| outage.period.contains(deletion.at))?;
-
-    let main = outage.causes.first()?;
-    matches!(main.cause, WaitReason::ConsumerCutOff(_)).then(|| Finding::Because(main.clone()))
-}
-
-/// Names a broker's reason for refusing sends, and the limit that ran out, each kind once. Other
-/// failures, such as a closed connection, follow from the run's main problem, and are left out if
-/// that `is_explained`.
-fn explain_failed_sends(
-    facts: Facts<'_>,
-    writes: &ServiceDelays<'_>,
-    is_explained: bool,
-) -> Vec<Finding> {
-    let mut reasons = Vec::new();
-    for finding in failed_send_findings(facts, writes.outages) {
-        let is_wanted = match finding {
-            Finding::RejectedBelowMinIsr { .. }
-            | Finding::Failed {
-                outcome: Outcome::Refused(_),
-                ..
-            }
-            | Finding::NoRetriesLeft { .. }
-            | Finding::TimedOut { .. } => true,
-            _ => !is_explained && reasons.is_empty(),
-        };
-        let is_named = reasons
-            .iter()
-            .any(|reason| discriminant(reason) == discriminant(&finding));
-        if is_wanted && !is_named {
-            reasons.push(finding);
-        }
-    }
     reasons
 }
 
@@ -159,52 +85,97 @@ pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<F
     None
 }
 
-/// Explains an outage that outlasts the run, or else records that are still hidden at its end.
-fn explain_lasting_delay(service: &ServiceDelays<'_>) -> Option<Finding> {
-    if service.availability.has_ongoing_outage() {
-        let cause = service.longest_outage()?.causes.first()?;
-        return Some(Finding::OngoingOutageCause(service.part, cause.clone()));
-    }
-
-    let (period, causes) = service.worst.as_ref()?;
-    if service.part != Part::Reads || period.end.is_some() {
-        return None;
-    }
-    causes.first().cloned().map(Finding::HiddenRecordsCause)
+/// An outage or a record's wait that the answer reports.
+struct Delay<'a> {
+    service: &'a ServiceDelays<'a>,
+    is_outage: bool,
+    period: Period,
+    causes: &'a [WaitCause],
 }
 
-/// Explains the worst delay (`ServiceDelays::worst`) of either writes or reads, with at most
-/// `max_causes` causes.
-fn explain_delay(
-    facts: Facts<'_>,
-    Delays { writes, reads }: &Delays<'_>,
-    max_causes: usize,
-) -> Vec<Finding> {
-    // One outage usually delays both clients, so explain writes unless reads waited at least 1 s
-    // longer or twice as long.
-    let write_time = writes.availability.delay();
-    let is_reads_first = reads.availability.delay().since(write_time) >= LONG_WAIT.min(write_time)
-        && reads.worst.iter().any(|(_, causes)| !causes.is_empty());
-    let (first, second) = if is_reads_first {
-        (reads, writes)
-    } else {
-        (writes, reads)
-    };
-    let Some((period, causes)) = &first.worst else {
-        return Vec::new();
-    };
-
-    let causes = main_causes(causes, period.length(), max_causes);
-    let mut reasons: Vec<Finding> = causes
-        .iter()
-        .map(|cause| Finding::of_delay(first.part, widen_to_all_outages(cause, first)))
-        .collect();
-    if let [only] = &causes[..]
-        && max_causes > 1
-    {
-        reasons.extend(second_reason(facts, only, second));
+impl<'a> Delay<'a> {
+    /// A client's longest outage, and its longest wait if that is longer.
+    fn of(service: &'a ServiceDelays<'a>) -> Vec<Delay<'a>> {
+        let delay = |is_outage, period, causes| Delay {
+            service,
+            is_outage,
+            period,
+            causes,
+        };
+        let mut delays = Vec::new();
+        if let Some(outage) = service.longest_outage() {
+            delays.push(delay(true, outage.period, &outage.causes[..]));
+        }
+        if let Some((period, causes)) = &service.longer_wait {
+            delays.push(delay(false, *period, &causes[..]));
+        }
+        delays
     }
-    reasons
+
+    fn is_brief(&self) -> bool {
+        self.period.length() < LONG_WAIT
+    }
+
+    /// After a sentence on another subject, a cause names its outage, so that it is not read as
+    /// part of that subject.
+    fn finding(&self, cause: &WaitCause, changes_subject: bool) -> Finding {
+        let part = self.service.part;
+        let cause = widen_to_all_outages(cause, self.service);
+        match (self.is_outage, self.period.end) {
+            (true, None) if changes_subject => Finding::OngoingOutageCause(part, cause),
+            (true, Some(_)) if changes_subject => Finding::OutageCause(part, cause),
+            (false, None) if part == Part::Reads => Finding::HiddenRecordsCause(cause),
+            _ => Finding::of_delay(part, cause),
+        }
+    }
+}
+
+/// Gives each reported delay its main cause, without repeating one. A short line also gets a second
+/// cause. `said` are the findings that precede these.
+fn explain_delays(Delays { writes, reads }: &Delays<'_>, said: &[Finding]) -> Vec<Finding> {
+    // The most serious delay gets a cause that several share.
+    let mut delays = Delay::of(writes);
+    delays.extend(Delay::of(reads));
+    delays.sort_by_key(|delay| {
+        (
+            delay.period.end.is_some(),
+            delay.is_brief(),
+            !delay.is_outage,
+        )
+    });
+
+    let mut named: Vec<WaitCause> = said
+        .iter()
+        .filter_map(Finding::wait_cause)
+        .cloned()
+        .collect();
+    let mut chosen = Vec::new();
+    for delay in delays {
+        if delay.is_brief() && !(said.is_empty() && named.is_empty()) {
+            continue;
+        }
+
+        let mut causes = Vec::new();
+        for (rank, cause) in delay.causes.iter().take(MAX_CAUSES).enumerate() {
+            let has_room = said.len() < MAX_CAUSES && named.len() + causes.len() < MAX_CAUSES;
+            if (rank == 0 || has_room) && !named.iter().any(|other| cause.repeats(other)) {
+                causes.push(cause.clone());
+            }
+        }
+        chosen.push((delay, in_time_order(&causes)));
+        named.extend(causes);
+    }
+
+    // What has ended is told before what has not.
+    chosen.sort_by_key(|(delay, _)| delay.period.end.is_none());
+    let mut findings = Vec::new();
+    for (delay, causes) in chosen {
+        let opens_line = said.is_empty() && findings.is_empty();
+        for (index, cause) in causes.iter().enumerate() {
+            findings.push(delay.finding(cause, index == 0 && !opens_line));
+        }
+    }
+    findings
 }
 
 /// Names no broker as missing from the ISR if other outages lacked other brokers, as in a rolling
@@ -224,48 +195,6 @@ fn widen_to_all_outages(cause: &WaitCause, service: &ServiceDelays<'_>) -> WaitC
         }
     }
     widened
-}
-
-/// Keeps at most `max_causes` causes. One that took 75 % of the `total` wait is reported alone,
-/// unless a setting decided a significant part of the rest.
-fn main_causes(causes: &[WaitCause], total: Millis, max_causes: usize) -> Vec<WaitCause> {
-    let mut causes = causes[..causes.len().min(max_causes)].to_vec();
-    let significant = LONG_WAIT.max(Millis(total.0 / 10));
-    let needs_second = causes
-        .get(1)
-        .is_some_and(|cause| cause.names_setting() && cause.duration >= Some(significant));
-
-    if !needs_second
-        && let Some(main) = causes.first_mut()
-        && main.duration.is_none_or(|time| time.0 >= total.0 / 4 * 3)
-    {
-        // A cause without a duration is worded as the cause of the whole wait.
-        main.duration = None;
-        causes.truncate(1);
-    }
-    causes
-}
-
-/// Adds to a delay's `only` cause a different timeout that delayed the `other` client for long.
-/// Failing that, contrasts a failover with the run's planned leader changes.
-fn second_reason(facts: Facts<'_>, only: &WaitCause, other: &ServiceDelays<'_>) -> Option<Finding> {
-    if let Some((period, causes)) = &other.worst
-        && let Some(main) = causes.first()
-        && period.length() >= LONG_WAIT
-        && main.timeout.is_some()
-        && main.timeout != only.timeout
-    {
-        let cause = WaitCause {
-            duration: None,
-            ..main.clone()
-        };
-        return Some(Finding::of_delay(other.part, cause));
-    }
-
-    match only.cause {
-        WaitReason::LeaderSession { .. } => handover_finding(facts),
-        _ => None,
-    }
 }
 
 /// Chooses the most informative finding when no loss, outage, delay or failed send has supplied a

@@ -67,8 +67,8 @@ fn find_lost_records(facts: Facts<'_>) -> Option<RecordProblem> {
     }
     records.sort();
 
+    let causes = loss::explain_losses(facts, &records);
     let data = Data::from_lost_records(facts, records);
-    let causes = loss::explain_losses(facts, vanished.as_deref().unwrap_or_default());
     let statements = [
         acknowledged.map(Finding::Lost),
         readable.map(Finding::LostVisible),

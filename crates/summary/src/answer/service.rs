@@ -134,8 +134,8 @@ pub(super) struct ServiceDelays<'a> {
     pub availability: Availability,
     pub outages: &'a [ServiceOutage],
     pub waits: Vec<RecordWait<'a>>,
-    /// The outage or record wait that [`Availability::delay`] measures, with its causes.
-    pub worst: Option<(Period, Vec<WaitCause>)>,
+    /// [`Availability::wait_longer_than_outage`], with its causes.
+    pub longer_wait: Option<(Period, Vec<WaitCause>)>,
 }
 
 impl<'a> ServiceDelays<'a> {
@@ -203,8 +203,6 @@ impl<'a> ServiceDelays<'a> {
             .and(wait)
             .map(|wait| (wait.period, explain(wait)));
         let longest_outage = outage.map(|outage| (outage.period, outage.causes.clone()));
-        // The timeout is that of the outage if there is one, whereas `worst` prefers the longer
-        // wait.
         let limiting = longest_outage.as_ref().or(longer_wait.as_ref());
         availability.timeout = limiting.and_then(|(_, causes)| causes.first()?.timeout);
         ServiceDelays {
@@ -212,7 +210,7 @@ impl<'a> ServiceDelays<'a> {
             availability,
             outages,
             waits,
-            worst: longer_wait.or(longest_outage),
+            longer_wait,
         }
     }
 

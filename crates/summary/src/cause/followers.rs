@@ -91,12 +91,23 @@ pub fn explain_stale_follower_hw(
     interval: &Interval,
     broker: BrokerId,
 ) -> WaitCause {
-    let timeout = timeout_that_delayed_fetch(facts, interval, broker);
-    if timeout.is_none() && ends_when_read_replica_expires(facts, interval) {
+    if let Some(timeout) = timeout_that_delayed_fetch(facts, interval, broker) {
+        return WaitReason::FollowerHw(broker).with_timeout(timeout);
+    }
+    if ends_when_read_replica_expires(facts, interval) {
         return WaitReason::ConsumerAtStalledFollower(broker)
             .with_timeout(Timeout::METADATA_MAX_AGE);
     }
-    WaitReason::FollowerHw(broker).with_timeout(timeout)
+
+    let status = facts.index.at(interval.middle());
+    let is_cut_off = status
+        .partition
+        .leader
+        .is_some_and(|leader| status.is_link_blocked(Node::Broker(broker), leader));
+    if is_cut_off || status.paused.contains(broker) || status.is_unresponsive(broker) {
+        return WaitReason::ReadReplicaNotFetching(broker).into();
+    }
+    WaitReason::FollowerHw(broker).into()
 }
 
 /// Whether the interval lasts until the consumer's preferred read replica expires, which sends it
@@ -104,7 +115,9 @@ pub fn explain_stale_follower_hw(
 fn ends_when_read_replica_expires(facts: Facts<'_>, interval: &Interval) -> bool {
     let mut redirects = facts.run.events.iter().rev();
     let expiry = redirects.find_map(|event| match event.kind {
-        EventKind::ConsumerSentTo { until, .. } if event.at <= interval.start => Some(until),
+        EventKind::ConsumerSentTo { until, .. } if event.at < interval.end_or_forever() => {
+            Some(until)
+        }
         _ => None,
     });
     expiry.is_some_and(|expiry| {
@@ -193,7 +206,13 @@ fn waited_out_backoff(facts: Facts<'_>, interval: &Interval, follower: BrokerId)
                     && until == event.at.plus(backoff)
                     && interval.second_half_contains(until) =>
             {
-                return true;
+                // An earlier retry would not have helped if even this one could not succeed.
+                let status = facts.index.at(until);
+                return !status.cannot_reach_leader(follower)
+                    && status
+                        .partition
+                        .leader
+                        .is_some_and(|leader| status.leaders.contains(leader));
             }
             _ => {}
         }

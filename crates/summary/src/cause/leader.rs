@@ -25,6 +25,12 @@ pub fn explain_unavailable_leader(
     }
 
     let status = facts.index.at(interval.middle());
+    // The core counts a restarted broker as down until its registration is answered, but under
+    // ZooKeeper the registration itself can elect it.
+    if dead && status.is_up_without_leading(broker) {
+        return WaitReason::LateMetadata(broker).into();
+    }
+
     let are_links_blocked = status.is_link_blocked(Node::Producer, broker)
         && status.is_link_blocked(Node::Consumer, broker);
     if are_links_blocked && !dead && !status.is_unresponsive(broker) {
@@ -114,7 +120,8 @@ pub fn explain_no_candidate(
     // will end after the run. If something else ended the wait first, its setting is not named.
     let timer_can_elect =
         allows_unclean && !active.is_empty() && settings.rules.retries_unclean_election();
-    let timer_decides = facts.events_during(interval).iter().any(is_timed_election)
+    let timer_decides = (allows_unclean
+        && facts.events_during(interval).iter().any(is_timed_election))
         || (timer_can_elect && interval.end.is_none());
     let timer = timer_decides.then_some(Timeout::new(
         "unclean.leader.election.interval.ms",

@@ -2,16 +2,13 @@
 
 use std::cmp::Reverse;
 
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_core::sim::impact::Blocker;
 
 use super::{WaitCause, WaitReason, explain, followers, leader};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Interval, Period};
-
-/// A wait's only cause counts as the cause of the whole wait if it took at least this many
-/// twentieths of it.
-const WHOLE_WAIT_TWENTIETHS: u64 = 19;
 
 /// A client's timeout explains a wait alone if the two differ by at most the wait divided by this.
 const TIMEOUT_TOLERANCE_DIVISOR: u64 = 4;
@@ -33,47 +30,99 @@ pub fn causes_of(
         return last.into_iter().collect();
     };
 
+    let mut parts =
+        attribute_to_deciding_blockers(facts, &split_at_setting_changes(facts, intervals));
     let mut causes: Vec<WaitCause> = Vec::new();
-    for (span, time) in sum_by_blocker(attribute_to_deciding_blockers(facts, intervals)) {
+    while let Some((span, alike)) = take_longest_stretch(&mut parts) {
         let Some(mut found) = explain(facts, &span) else {
             continue;
         };
-        // The timeout that removed a follower decided nothing if the wait then went on, for lack of
-        // that replica.
-        if matches!(found.cause, WaitReason::Followers { .. })
-            && ends_below_min_isr(&span, intervals)
-        {
+        if outlasts_removal(&found.cause, &span, intervals) {
             found.timeout = None;
         }
-        found.duration = Some(time);
+        found.duration = Some(
+            alike
+                .iter()
+                .map(Interval::length)
+                .fold(Millis(0), Millis::plus),
+        );
+        found.began = alike.first().map(|part| part.start);
         add_or_merge(&mut causes, found);
     }
     rank(causes, total)
 }
 
-/// Returns each blocker's longest stretch, with the total time for which it blocked the client.
-fn sum_by_blocker(mut intervals: Vec<Interval>) -> Vec<(Interval, Millis)> {
-    let mut sums = Vec::new();
-    while let Some(mut span) = intervals.iter().max_by_key(|part| part.length()).cloned() {
-        let by = span.by.clone();
-        let mut time = Millis(0);
-        for part in intervals.extract_if(.., |part| part.by == by) {
-            time = time.plus(part.length());
-            // Retries split one wait into many intervals, and the event that explains it is at the
-            // end of the last one.
-            if follows_within(LONG_WAIT, &span, &part) {
-                span.end = part.end;
-            }
-        }
-        sums.push((span, time));
-    }
-    sums
+/// The causes of one wait, in the order in which they began.
+pub fn in_time_order(causes: &[WaitCause]) -> Vec<WaitCause> {
+    let mut causes = causes.to_vec();
+    causes.sort_by_key(|cause| cause.began);
+    causes
 }
 
-fn ends_below_min_isr(span: &Interval, intervals: &[Interval]) -> bool {
-    intervals.iter().any(|next| {
-        matches!(next.by, Blocker::BelowMinIsr { .. }) && follows_within(NOTICEABLE, span, next)
-    })
+/// Splits each wait for a candidate where the topic's config changes, because that decides who can
+/// be elected. The core has already split the waits that min ISR decides.
+fn split_at_setting_changes(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
+    let mut parts = Vec::new();
+    for interval in intervals {
+        let mut from = interval.start;
+        if let Blocker::NoEligibleLeader(_) = interval.by {
+            for at in setting_changes(facts, interval) {
+                parts.extend(interval.clipped(from, at));
+                from = at;
+            }
+        }
+        parts.extend(interval.clipped(from, interval.end_or_forever()));
+    }
+    parts
+}
+
+fn setting_changes(facts: Facts<'_>, interval: &Interval) -> impl Iterator<Item = Millis> {
+    facts
+        .events_during(interval)
+        .iter()
+        .filter(|event| matches!(event.kind, EventKind::ConfigSet { result: Ok(()), .. }))
+        .map(|event| event.at)
+}
+
+/// Removes the longest of `parts` and those that share its explanation. Returns the stretch whose
+/// events give that explanation, and the removed parts.
+fn take_longest_stretch(parts: &mut Vec<Interval>) -> Option<(Interval, Vec<Interval>)> {
+    let mut span = parts.iter().max_by_key(|part| part.length())?.clone();
+    let is_alike = |part: &mut Interval| match span.by {
+        // The same candidates can be awaited under different settings.
+        Blocker::NoEligibleLeader(_) => *part == span,
+        _ => part.by == span.by,
+    };
+    let alike: Vec<Interval> = parts.extract_if(.., is_alike).collect();
+
+    // Retries split one wait into many intervals, and the event that explains it is at the end of
+    // the last one.
+    for part in &alike {
+        if follows_within(LONG_WAIT, &span, part) {
+            span.end = part.end;
+        }
+    }
+    Some((span, alike))
+}
+
+/// Whether the client went on waiting for a broker after `span` ended with its removal as follower
+/// or leader. The timeout that removed it then decided nothing.
+fn outlasts_removal(cause: &WaitReason, span: &Interval, intervals: &[Interval]) -> bool {
+    let mut following = intervals
+        .iter()
+        .filter(|next| follows_within(NOTICEABLE, span, next));
+    match cause {
+        WaitReason::Followers { .. } => {
+            following.any(|next| matches!(next.by, Blocker::BelowMinIsr { .. }))
+        }
+        // A dead leader's connections close, so at least the consumer resumes with the election.
+        WaitReason::LeaderSession {
+            brokers,
+            dead: false,
+        } => following
+            .any(|next| next.length() >= LONG_WAIT && brokers.minus(&next.by.brokers()).is_empty()),
+        _ => false,
+    }
 }
 
 fn follows_within(gap: Millis, first: &Interval, second: &Interval) -> bool {
@@ -89,6 +138,7 @@ fn add_or_merge(causes: &mut Vec<WaitCause>, found: WaitCause) {
         for known in causes.iter_mut() {
             if known.timeout == found.timeout && merge_brokers(&mut known.cause, &found.cause) {
                 known.duration = known.duration.map(|sum| sum.plus(time));
+                known.began = known.began.min(found.began);
                 return;
             }
         }
@@ -140,42 +190,44 @@ fn merge_brokers(known: &mut WaitReason, other: &WaitReason) -> bool {
     true
 }
 
-/// Keeps the longest cause and the other major ones, the most important first.
+/// Keeps the most important cause, and the other major ones that are not incidental.
 fn rank(mut causes: Vec<WaitCause>, total: Millis) -> Vec<WaitCause> {
     let duration = |found: &WaitCause| found.duration.unwrap_or(total);
-    let longest = causes.iter().map(duration).max();
-    causes.retain(|found| found.duration == longest || is_major_part(duration(found), total));
-
-    // A client's timeout runs concurrently with the leader's session timeout, so rank it by the sum
-    // of both durations.
     let elections = causes
         .iter()
         .filter(|found| matches!(found.cause, WaitReason::LeaderSession { .. }));
     let election = elections.map(duration).max().unwrap_or_default();
-    causes.sort_by_key(|found| match found.client_timeout() {
-        Some(_) => Reverse(duration(found).plus(election)),
-        None => Reverse(duration(found)),
-    });
 
-    let is_only = causes.len() == 1;
-    if let Some(first) = causes.first_mut() {
-        let fills_wait = is_only && duration(first).0 >= total.0 / 20 * WHOLE_WAIT_TWENTIETHS;
-        let is_deciding_timeout = first
-            .client_timeout()
-            .is_some_and(|timer| timer.0.abs_diff(total.0) <= total.0 / TIMEOUT_TOLERANCE_DIVISOR);
-        if fills_wait || is_deciding_timeout {
-            // A cause without a duration is worded as the cause of the whole wait.
-            first.duration = None;
-            causes.truncate(1);
-        }
+    // A client's timeout that outlasts the election was already running during it.
+    causes.sort_by_key(|found| match found.client_timeout() {
+        Some(timer) if timer >= election => Reverse(duration(found).plus(election)),
+        _ => Reverse(duration(found)),
+    });
+    if causes.is_empty() {
+        return causes;
     }
+    let mut main = causes.remove(0);
+    causes.retain(|found| !found.is_incidental() && is_major_part(duration(found), total));
+
+    let fills_wait = !is_major_part(total.since(duration(&main)), total);
+    let is_deciding_timeout = main
+        .client_timeout()
+        .is_some_and(|timer| timer.0.abs_diff(total.0) <= total.0 / TIMEOUT_TOLERANCE_DIVISOR);
+    if fills_wait || is_deciding_timeout {
+        // A cause without a duration is worded as the cause of the whole wait.
+        main.duration = None;
+        main.began = None;
+        causes.clear();
+    }
+    causes.insert(0, main);
     causes
 }
 
-/// Adds a cause that took `time` of the `total` wait to the ranked `causes` of the rest.
+/// Adds a cause that `began` and took `time` of the `total` wait to the ranked `causes` of the rest.
 pub fn insert_by_duration(
     causes: &mut Vec<WaitCause>,
     mut cause: WaitCause,
+    began: Millis,
     time: Millis,
     total: Millis,
 ) {
@@ -183,6 +235,7 @@ pub fn insert_by_duration(
     causes.retain(|found| is_major_part(duration(found), total));
 
     cause.duration = (!causes.is_empty()).then_some(time);
+    cause.began = cause.duration.and(Some(began));
     let place = causes.partition_point(|found| duration(found) >= time);
     causes.insert(place, cause);
 }
@@ -240,14 +293,15 @@ fn had_no_successor(facts: Facts<'_>, previous: &Interval, next: &Interval) -> b
         )
 }
 
-/// Whether `next` continues a wait for a candidate. A wait for a timer, or one that a new disk
-/// caused, keeps its own duration.
+/// Whether `next` continues a wait for a candidate. A wait for a timer, one that a new disk
+/// caused, or one under new settings keeps its own duration.
 fn have_candidates_changed(facts: Facts<'_>, previous: &Interval, next: &Interval) -> bool {
     previous.end == Some(next.start)
         && matches!(
             (&previous.by, &next.by),
             (Blocker::NoEligibleLeader(_), Blocker::NoEligibleLeader(_))
         )
+        && setting_changes(facts, next).next() != Some(next.start)
         && explain(facts, next)
             .is_some_and(|found| matches!(found.cause, WaitReason::NoCandidate { .. }))
 }

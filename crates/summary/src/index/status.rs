@@ -126,6 +126,13 @@ impl ClusterStatus {
             .or(is_paused.then_some(BrokerFault::Paused))
     }
 
+    /// Whether a broker is running and registered, but does not act as leader.
+    pub(crate) fn is_up_without_leading(&self, broker: BrokerId) -> bool {
+        [&self.down, &self.registering, &self.leaders]
+            .iter()
+            .all(|set| !set.contains(broker))
+    }
+
     /// Whether a broker is frozen or blackholed, so that requests to it time out.
     pub(crate) fn is_unresponsive(&self, broker: BrokerId) -> bool {
         self.frozen.contains(broker) || self.blackholed.contains(broker)

@@ -181,6 +181,7 @@ fn a_follower_that_catches_up_before_a_slower_one_is_no_cause() {
             cause: WaitReason::Followers { brokers, .. },
             timeout: Some(timeout),
             duration: None,
+            ..
         },
     ] = &causes[..]
     else {

@@ -108,17 +108,18 @@ impl<'a> History<'a> {
             .any(|(leader, event, _)| self.lacked(leader, record, event))
     }
 
-    /// Whether `broker` won an unclean election while it lacked all of `records`, and the `initial`
-    /// offsets, which predate the script.
-    pub fn elected_uncleanly_without(
+    /// Whether `broker` won an election of this `kind` while it lacked all of `records`, and the
+    /// `initial` offsets, which predate the script.
+    pub fn elected_without(
         &self,
+        kind: Election,
         broker: BrokerId,
         records: &[u64],
         initial: Option<&Range<Offset>>,
     ) -> bool {
         let mut takeovers = self
             .elections_of(broker)
-            .filter(|change| change.election == Election::Unclean)
+            .filter(|change| change.election == kind)
             .filter_map(|change| {
                 self.takeovers_since(change.event.id)
                     .find(|(leader, ..)| *leader == broker)
@@ -159,7 +160,23 @@ impl<'a> History<'a> {
             })
     }
 
-    fn was_committed(&self, record: u64) -> bool {
+    pub fn lost_record_with_disk(&self, broker: BrokerId) -> bool {
+        self.run.events.iter().any(|event| {
+            Damage::of(event) == Some((broker, Damage::DiskWiped))
+                && self
+                    .records()
+                    .any(|record| self.holds(broker, record, event.id) && self.is_gone(record))
+        })
+    }
+
+    /// Whether a follower copied the record, so that it entered logs more often than leaders
+    /// appended it.
+    pub fn was_replicated(&self, record: u64) -> bool {
+        let entries = self.entries.iter().filter(|entry| entry.record == record);
+        entries.count() > self.appends_of(record).count()
+    }
+
+    pub fn was_committed(&self, record: u64) -> bool {
         self.run.events.iter().any(|event| match event.kind {
             EventKind::HwChanged {
                 broker,

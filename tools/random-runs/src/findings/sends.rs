@@ -5,7 +5,8 @@ use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{EventKind, Incident, Outcome, Stop};
 use highwater_core::kafka::ids::{BrokerSet, SendId};
 use highwater_core::kafka::settings::Acks;
-use highwater_summary::IsrShortfall;
+use highwater_summary::answer::{LeaderMove, Misdirection};
+use highwater_summary::{IsrShortfall, SendLimit};
 
 use super::history::{Ack, Append, History};
 
@@ -150,17 +151,58 @@ impl History<'_> {
         })
     }
 
-    pub fn rejected_by_former_leader(&self, record: u64) -> bool {
+    /// Whether a broker rejected the record while it was not the leader, for the stated reason.
+    pub fn was_misdirected(&self, record: u64, why: Misdirection) -> bool {
+        let own = self.first_send(record);
         self.run.events.iter().any(|event| {
-            let EventKind::AppendRefused { broker, send, .. } = event.kind else {
+            let EventKind::AppendRefused {
+                broker,
+                send,
+                error,
+            } = event.kind
+            else {
                 return false;
             };
-            let has_led = self
-                .changes
+            if send != own
+                || !error.is_not_leader()
+                || self.partition_at(event.id).leader == Some(broker)
+            {
+                return false;
+            }
+
+            let Misdirection::StaleMetadata(stated) = why else {
+                return true;
+            };
+            self.changes
                 .iter()
-                .any(|change| change.event.id < event.id && change.before.leader == Some(broker));
-            self.sends[&send].0.contains(&record) && has_led && self.was_replaced(broker, event.id)
+                .rfind(|change| change.event.id < event.id && change.before.leader == Some(broker))
+                .is_some_and(|change| LeaderMove::from(change.reason) == stated)
         })
+    }
+
+    /// Whether the producer gave up on the record at this limit.
+    pub fn reached(&self, record: u64, limit: SendLimit) -> bool {
+        match limit {
+            SendLimit::Retries(retries) => {
+                self.acks_of(record).next().is_none() && self.attempts(record) > retries as usize
+            }
+            SendLimit::Timeout { .. } => self.expired(record),
+        }
+    }
+
+    /// Whether the leader applied `min.insync.replicas=min` when it completed the request.
+    pub fn applied_min_isr(&self, ack: &Ack, min: u32) -> bool {
+        let completion = self.before(ack.sent).iter().rfind(|event| {
+            matches!(event.kind, EventKind::ProduceCompleted { broker, .. } if broker == ack.broker)
+        });
+        let Some(&Value::Count(applied)) =
+            completion.and_then(|event| event.cause.value(Quantity::MinIsr))
+        else {
+            return false;
+        };
+
+        let replicas = self.partition_at(ack.sent).replicas.len() as u64;
+        applied == u64::from(min) || applied == replicas.min(min.into())
     }
 
     pub fn retried_after(&self, error: KafkaError) -> bool {
@@ -168,13 +210,6 @@ impl History<'_> {
             EventKind::ProduceAnswered { outcome, retry, .. } => {
                 retry && outcome == Outcome::Refused(error)
             }
-            _ => false,
-        })
-    }
-
-    pub fn has_misdirected_send(&self) -> bool {
-        self.has(|kind| match kind {
-            EventKind::AppendRefused { error, .. } => error.is_not_leader(),
             _ => false,
         })
     }

@@ -4,8 +4,8 @@
 //!
 //! Throughout, `next` identifies a state of the run by the event that follows it.
 
-use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::{EventKind, Incident, LinkState};
+use highwater_core::kafka::cause::{Rule, Value};
+use highwater_core::kafka::event::{EventKind, Incident};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId};
 use highwater_core::kafka::message::Node;
 use highwater_summary::answer::Period;
@@ -48,8 +48,8 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
         WaitReason::LeaderAway { broker, .. } => {
             window.led_while(broker, |next| history.was_unresponsive(broker, next))
         }
-        WaitReason::LateMetadata(broker) | WaitReason::Unreachable(broker) => {
-            window.led_while(broker, |_| true)
+        WaitReason::LateMetadata(broker) => {
+            window.led_while(broker, |next| !history.acted_as_leader(broker, next))
         }
         WaitReason::NoCandidate {
             ref awaited,
@@ -57,9 +57,9 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             excluded,
             ..
         } => window.awaited_candidates(awaited, out_of_sync, excluded),
-        WaitReason::NoReplicaUp | WaitReason::UncleanTimer => {
-            window.at_some_point(|_, next| history.lacked_leader(next))
-        }
+        WaitReason::NoReplicaUp | WaitReason::UncleanTimer => window.at_some_point(|_, next| {
+            history.lacked_leader(next) && history.allowed_unclean_election(next)
+        }),
         WaitReason::NewDisk(broker) => window.events.iter().any(|event| {
             event.skips_new_disk() == Some(broker)
                 && history.partition_at(event.id).leader.is_none()
@@ -98,12 +98,21 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             .all(|broker| window.had_isr(|isr| !isr.contains(broker))),
 
         // The clients.
+        WaitReason::Unreachable(broker) => window.led_while(broker, |next| {
+            history.was_link_blocked(Node::Producer, broker, next)
+        }),
+        WaitReason::ReadReplicaNotFetching(broker) => window.at_some_point(|partition, next| {
+            let is_cut_off = |leader| history.was_link_blocked(Node::Broker(broker), leader, next);
+            history.was_paused(broker, next)
+                || history.was_unresponsive(broker, next)
+                || partition.leader.is_some_and(is_cut_off)
+        }),
         WaitReason::ClientsCutOff(broker) => window.led_while(broker, |next| {
-            history.had_link_blocked(Node::Producer, broker, next)
-                && history.had_link_blocked(Node::Consumer, broker, next)
+            history.was_link_blocked(Node::Producer, broker, next)
+                && history.was_link_blocked(Node::Consumer, broker, next)
         }),
         WaitReason::ConsumerCutOff(broker) => window.led_while(broker, |next| {
-            history.had_link_blocked(Node::Consumer, broker, next)
+            history.was_link_blocked(Node::Consumer, broker, next)
         }),
         WaitReason::WrongLeader { broker, timed_out } => {
             window.was_not_leader(broker)
@@ -197,7 +206,7 @@ impl Window<'_> {
     fn was_unresponsive_for(&self, client: Node, broker: BrokerId) -> bool {
         self.at_some_point(|_, next| {
             self.history.was_unresponsive(broker, next)
-                || self.history.had_link_blocked(client, broker, next)
+                || self.history.was_link_blocked(client, broker, next)
         })
     }
 
@@ -222,7 +231,7 @@ impl Window<'_> {
 
 impl<'a> History<'a> {
     /// The last value that `read` finds in the events before `next`.
-    fn latest<T>(&self, next: EventId, read: impl Fn(&'a EventKind) -> Option<T>) -> Option<T> {
+    pub fn latest<T>(&self, next: EventId, read: impl Fn(&'a EventKind) -> Option<T>) -> Option<T> {
         self.before(next)
             .iter()
             .rev()
@@ -294,29 +303,42 @@ impl<'a> History<'a> {
         })
     }
 
-    /// Whether the link was ever cut or held before `next`. An `Open` event proves no repair,
-    /// because a `release` step emits one even if the link stays cut.
-    fn had_link_blocked(&self, client: Node, broker: BrokerId, next: EventId) -> bool {
-        let ends = [client, Node::Broker(broker)];
-        self.before(next).iter().any(|event| match event.kind {
-            EventKind::LinkChanged {
-                from,
-                to,
-                state: LinkState::Cut | LinkState::Held,
-            } => ends.contains(&from) && ends.contains(&to),
-            _ => false,
+    /// Whether the broker considered itself the leader.
+    fn acted_as_leader(&self, id: BrokerId, next: EventId) -> bool {
+        let latest = self.latest(next, |kind| match *kind {
+            EventKind::BecameLeader { broker, .. } if broker == id => Some(true),
+            EventKind::BecameFollower { broker, .. }
+            | EventKind::BrokerStopped { broker, .. }
+            | EventKind::Incident {
+                broker,
+                what: Incident::ReplicaDeleted,
+            } if broker == id => Some(false),
+            _ => None,
+        });
+        latest.unwrap_or_else(|| {
+            self.partition_at(EventId(0)).leader == Some(id) && !self.starts_down(id)
         })
     }
 
-    pub fn had_link_cut(&self, broker: BrokerId) -> bool {
-        self.has(|kind| match *kind {
-            EventKind::LinkChanged {
-                from,
-                to,
-                state: LinkState::Cut,
-            } => [from, to].contains(&Node::Broker(broker)),
-            _ => false,
-        })
+    /// The elected leader at the end of the run, if it is running and knows of its election.
+    pub fn final_leader(&self) -> Option<BrokerId> {
+        self.run
+            .last()
+            .cluster()
+            .acting_leader()
+            .map(|leader| leader.id)
+    }
+
+    fn allowed_unclean_election(&self, next: EventId) -> bool {
+        let latest = self.latest(next, |kind| match kind {
+            EventKind::ConfigSet {
+                name: "unclean.leader.election.enable",
+                value,
+                result: Ok(()),
+            } => Some(*value == Value::Flag(true)),
+            _ => None,
+        });
+        latest.unwrap_or(self.run.scenario.settings.unclean_leader_election)
     }
 }
 

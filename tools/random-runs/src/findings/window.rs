@@ -67,6 +67,8 @@ fn changes_state(kind: &EventKind) -> bool {
             | EventKind::IsrLearned { .. }
             | EventKind::IsrAnswered { .. }
             | EventKind::Incident { .. }
+            | EventKind::LinkChanged { .. }
+            | EventKind::ConfigSet { .. }
             | EventKind::ControllerStarted
     )
 }

@@ -1,0 +1,80 @@
+//! Traces which logs held each lost record, and when.
+
+use std::ops::Range;
+
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset};
+use highwater_core::kafka::map::Map;
+
+/// One record in one broker's log.
+pub struct Holding {
+    pub broker: BrokerId,
+    pub offset: Offset,
+    /// Whether the broker fetched the record as a follower.
+    pub is_replicated: bool,
+    /// From the append to the event that removed the record, if any did.
+    pub during: Range<EventId>,
+}
+
+/// The holdings of each record, in the order of their appends.
+pub struct Holdings(Map<u64, Vec<Holding>>);
+
+impl Holdings {
+    /// Follows the sorted `records` through a run's events.
+    pub fn trace(events: &[Event], records: &[u64]) -> Holdings {
+        let mut holdings = Holdings(Map::new());
+        for event in events {
+            match event.kind {
+                EventKind::Appended {
+                    broker,
+                    batch,
+                    send,
+                    ..
+                } => {
+                    let (first, count) = event.kind.records().unwrap_or_default();
+                    let later = &records[records.partition_point(|record| *record < first)..];
+                    for &record in later.iter().take_while(|record| **record - first < count) {
+                        holdings.0.entry(record).or_default().push(Holding {
+                            broker,
+                            offset: batch.base.plus(record - first),
+                            is_replicated: send.is_none(),
+                            during: event.id..EventId(u32::MAX),
+                        });
+                    }
+                }
+                // A follower behind the leader's log start drops its whole log and resumes at `to`.
+                EventKind::Truncated {
+                    broker, from, to, ..
+                } if to > from => holdings.truncate(broker, Offset(0), event.id),
+                EventKind::Truncated {
+                    broker, to: leo, ..
+                }
+                | EventKind::BrokerStopped { broker, leo, .. } => {
+                    holdings.truncate(broker, leo, event.id)
+                }
+                _ => {}
+            }
+        }
+        holdings
+    }
+
+    fn truncate(&mut self, broker: BrokerId, leo: Offset, event: EventId) {
+        for holding in self.0.values_mut().flatten() {
+            if holding.broker == broker && holding.offset >= leo {
+                holding.during.end = holding.during.end.min(event);
+            }
+        }
+    }
+
+    pub fn of(&self, record: u64) -> impl Iterator<Item = &Holding> {
+        self.0.get(&record).into_iter().flatten()
+    }
+
+    /// The brokers, running or not, whose logs had the record when `event` happened.
+    pub fn holders(&self, record: u64, event: EventId) -> BrokerSet {
+        self.of(record)
+            .filter(|holding| holding.during.contains(&event))
+            .map(|holding| holding.broker)
+            .collect()
+    }
+}

@@ -1,0 +1,146 @@
+//! Explains why a new leader lacked records.
+//!
+//! An election is the controller's choice of a leader. The takeover is the later `BecameLeader`
+//! event, in which the winner starts to lead.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{Election, Event, EventKind, Incident, Stop};
+use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
+
+use super::holdings::Holdings;
+use super::{elections, was_replaced};
+use crate::cause::Exclusion;
+use crate::facts::Facts;
+use crate::finding::{Finding, Records};
+
+#[derive(Clone, Copy, PartialEq)]
+pub struct Takeover {
+    pub leader: BrokerId,
+    pub event: EventId,
+    pub leo: Offset,
+    /// `None` if the broker only renewed its leadership, for example after a restart.
+    election: Option<(Election, EventId)>,
+}
+
+impl Takeover {
+    /// The run's takeovers, except those of brokers that acted on outdated metadata.
+    pub fn all(facts: Facts<'_>) -> Vec<Takeover> {
+        let events = &facts.run.events;
+        let mut takeovers: Vec<Takeover> = Vec::new();
+        for event in events {
+            if let EventKind::BecameLeader {
+                broker,
+                epoch_start,
+                ..
+            } = event.kind
+                && !was_replaced(facts, broker, event.id)
+            {
+                let previous = takeovers.last().map_or(0, |last| last.event.0);
+                let election = elections(&events[previous as usize..event.id.0 as usize])
+                    .rfind(|(winner, ..)| *winner == broker);
+                takeovers.push(Takeover {
+                    leader: broker,
+                    event: event.id,
+                    leo: epoch_start,
+                    election: election.map(|(_, kind, id)| (kind, id)),
+                });
+            }
+        }
+        takeovers
+    }
+
+    pub fn kind(self) -> Election {
+        self.election.map_or(Election::None, |(kind, _)| kind)
+    }
+
+    /// Finds why the leader lacks `records`, the first of which was at `offset` from the event
+    /// `since` on. The result is never empty.
+    pub fn explain(
+        self,
+        facts: Facts<'_>,
+        since: EventId,
+        offset: Offset,
+        records: Records,
+    ) -> Vec<Finding> {
+        let leader = self.leader;
+        let events = &facts.run.events[since.0 as usize..self.event.0 as usize];
+        let damage = events
+            .iter()
+            .rev()
+            .find_map(|event| damage_finding(event, leader, offset));
+        if self.kind() != Election::Unclean {
+            return vec![damage.unwrap_or(Finding::LeaderLacked(leader))];
+        }
+
+        // Damage to the log of a broker from outside the ISR matters only if that log once had the
+        // record.
+        let had_record = events.iter().any(|event| match event.kind {
+            EventKind::Appended { broker, leo, .. }
+            | EventKind::Truncated {
+                broker, from: leo, ..
+            } => broker == leader && leo > offset,
+            _ => false,
+        });
+        let mut causes = Vec::new();
+        if had_record {
+            causes.extend(damage);
+        }
+
+        let initial = facts
+            .verdict
+            .lost_initial
+            .iter()
+            .find(|lost| self.leo <= lost.start)
+            .cloned();
+        causes.push(Finding::UncleanLoss {
+            broker: leader,
+            records,
+            initial,
+        });
+        causes
+    }
+
+    /// Says why a broker that had some of the `lost` records did not win the election.
+    pub fn passed_over(
+        self,
+        facts: Facts<'_>,
+        holdings: &Holdings,
+        lost: &[u64],
+    ) -> Option<Finding> {
+        let (_, election) = self.election?;
+        let holders = |record: &u64| holdings.holders(*record, election);
+        let mut records = lost.to_vec();
+        records.retain(|record| !holders(record).contains(self.leader));
+
+        let rivals = holders(records.first()?);
+        let exclusion = Exclusion::from_election(facts, facts.event(election), &rivals)?;
+        records.retain(|record| holders(record).contains(exclusion.broker));
+        Some(Finding::PassedOver { records, exclusion })
+    }
+}
+
+/// Reports a disk wipe, a power loss or a truncation to the HW that left the log of `owner` without
+/// `offset`.
+fn damage_finding(event: &Event, owner: BrokerId, offset: Offset) -> Option<Finding> {
+    match event.kind {
+        EventKind::Incident {
+            broker,
+            what: Incident::DiskWiped,
+        } if broker == owner => Some(Finding::DiskWiped(broker)),
+        EventKind::BrokerStopped {
+            broker,
+            how: Stop::PowerLoss(_),
+            leo,
+            ..
+        } if broker == owner && leo <= offset => Some(Finding::PowerLoss(broker)),
+        EventKind::Truncated {
+            broker, from, to, ..
+        } if broker == owner
+            && (to..from).contains(&offset)
+            && event.cause.rule == Rule::TruncateToHw =>
+        {
+            Some(Finding::TruncatedToHw(broker))
+        }
+        _ => None,
+    }
+}
