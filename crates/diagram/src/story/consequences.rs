@@ -3,7 +3,7 @@
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::event::{Election, Event, EventKind, Incident, Outcome};
+use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind, Incident, Outcome};
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_core::kafka::settings::FetchMode;
 use highwater_core::scenario::{Action, When};
@@ -293,6 +293,13 @@ fn describe_election(
     };
 
     let lacked = appended_before(run, event, lost);
+    let is_rebalance = matches!(
+        event.kind,
+        EventKind::PartitionChanged {
+            reason: ChangeReason::LeaderRebalance,
+            ..
+        }
+    );
     match election {
         Election::Unclean => Some(say!(text, SceneUnclean, broker)),
         Election::FromElr => Some(say!(text, SceneFromElr, broker)),
@@ -302,6 +309,7 @@ fn describe_election(
             let records = Arg::RecordList(&lacked);
             Some(say!(text, SceneLeadsWithout, broker, records))
         }
+        _ if is_rebalance => Some(say!(text, SceneRebalanced, broker)),
         _ if is_election_in_title(run, scene, events) => None,
         _ => Some(say!(text, SceneLeads, broker)),
     }

@@ -928,3 +928,26 @@ fn a_restart_that_brings_back_an_older_hw_says_so() {
         assert_eq!(all.matches("older HW").count(), 1, "{all}");
     }
 }
+
+#[test]
+fn a_scene_names_the_periodic_rebalance() {
+    assert_tells(
+        &[&run(
+            "set defaults=kafka / at 0 restart 1 / at 310s produce",
+        )],
+        "The periodic rebalance returns leadership to broker 1",
+    );
+}
+
+#[test]
+fn records_stay_hidden_while_the_consumer_is_sent_back_to_a_stalled_follower() {
+    for version in ["2.8", "3.2"] {
+        let run = run(&format!(
+            "set version={version} broker.rack=1:a,2:b,3:c client.rack=c acks=1 / \
+             at 1s pause-fetch 3 / repeat 12 after 5s produce"
+        ));
+        let lines = lines(&[&run], None);
+        assert_has(&lines[lines.len() - 1..], "m1–m12 hidden");
+        assert!(!lines.concat().contains("readable"), "{lines:?}");
+    }
+}
