@@ -75,6 +75,43 @@ impl Cause {
             .find(|n| n.quantity == quantity)
             .map(|n| &n.value)
     }
+
+    /// Returns the offset recorded for `quantity`, if there is one.
+    pub fn offset(&self, quantity: Quantity) -> Option<Offset> {
+        match self.value(quantity)? {
+            Value::Offset(offset) => *offset,
+            _ => None,
+        }
+    }
+
+    /// Returns the count recorded for `quantity`, if there is one.
+    pub fn count(&self, quantity: Quantity) -> Option<u64> {
+        match self.value(quantity)? {
+            Value::Count(count) => Some(*count),
+            _ => None,
+        }
+    }
+
+    /// Returns the time or duration recorded for `quantity`, if there is one.
+    pub fn millis(&self, quantity: Quantity) -> Option<Millis> {
+        match self.value(quantity)? {
+            Value::Millis(time) => *time,
+            _ => None,
+        }
+    }
+
+    /// Returns the set of brokers recorded for `quantity`, if there is one.
+    pub fn brokers(&self, quantity: Quantity) -> Option<&BrokerSet> {
+        match self.value(quantity)? {
+            Value::Brokers(brokers) => Some(brokers),
+            _ => None,
+        }
+    }
+
+    /// Whether `quantity` is recorded as true.
+    pub fn is_true(&self, quantity: Quantity) -> bool {
+        self.value(quantity) == Some(&Value::Flag(true))
+    }
 }
 
 /// The value of a [`Quantity`], such as an offset, an epoch or a set of brokers.

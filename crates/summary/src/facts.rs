@@ -1,7 +1,6 @@
 //! Queries over a run that several kinds of findings share.
 
 use highwater_core::kafka::call::Call;
-use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::{EventId, Millis, SendId};
@@ -178,12 +177,4 @@ impl<'a> Facts<'a> {
 /// Whether a record is absent from the final log for a reason other than retention.
 pub fn is_missing(record: &RecordVerdict) -> bool {
     !record.in_final_log && record.deleted.is_none()
-}
-
-/// A count that the rule behind `event` read, such as the effective min ISR.
-pub fn recorded_count(event: &Event, quantity: Quantity) -> Option<u64> {
-    match event.cause.value(quantity)? {
-        Value::Count(count) => Some(*count),
-        _ => None,
-    }
 }

@@ -158,7 +158,7 @@ impl Narrator<'_> {
             Rule::ProducerEpochBump => say!(text, WhyProducerEpochBump),
             Rule::ProducerNewLeader => say!(text, WhyProducerNewLeader),
             Rule::ProducerSequenceRestart => say!(text, WhyProducerSequenceRestart),
-            _ => match recorded_millis(cause, Quantity::Backoff) {
+            _ => match cause.millis(Quantity::Backoff) {
                 Some(backoff) => say!(text, WhyProducerRetryAfter, backoff),
                 None => say!(text, RetryFollows),
             },
@@ -170,28 +170,24 @@ impl Narrator<'_> {
         Some(match rule {
             Rule::Script => say!(text, WhyScript),
             Rule::Start => say!(text, WhyStart),
-            Rule::Link => say!(
-                text,
-                WhyLink,
-                wait = recorded_millis(cause, Quantity::Waited)?
-            ),
+            Rule::Link => say!(text, WhyLink, wait = cause.millis(Quantity::Waited)?),
             Rule::LinkBroken => say!(text, WhyLinkBroken),
             Rule::AcksNone => say!(text, WhyAcksNone),
             Rule::AcksLeader => say!(text, WhyAcksLeader),
             Rule::AcksAll => say!(text, WhyAcksAll),
             Rule::ProducerSend => say!(text, WhyProducerSend),
             Rule::ProducerAnswer => say!(text, WhyProducerAnswer),
-            Rule::ProducerRetry => match recorded_millis(cause, Quantity::Backoff) {
+            Rule::ProducerRetry => match cause.millis(Quantity::Backoff) {
                 Some(backoff) => say!(text, WhyProducerRetryAfter, backoff),
                 None => say!(text, WhyProducerRetry),
             },
             Rule::ProducerRequestTimeout => {
-                let timeout = recorded_millis(cause, Quantity::RequestTimeout);
+                let timeout = cause.millis(Quantity::RequestTimeout);
                 let timeout = timeout.unwrap_or(self.settings().request_timeout);
                 say!(text, WhyRequestTimeout, timeout)
             }
             Rule::ProducerDeliveryTimeout => {
-                let timeout = recorded_millis(cause, Quantity::DeliveryTimeout);
+                let timeout = cause.millis(Quantity::DeliveryTimeout);
                 let timeout = timeout.unwrap_or(self.settings().delivery_timeout);
                 say!(text, WhyDeliveryTimeout, timeout)
             }
@@ -243,8 +239,8 @@ impl Narrator<'_> {
             Rule::NotLeader => say!(text, WhyNotLeader),
             Rule::Duplicate => say!(text, WhyDuplicate),
             Rule::SequenceCheck => match (
-                recorded_count(cause, Quantity::Sequence),
-                recorded_count(cause, Quantity::ExpectedSequence),
+                cause.count(Quantity::Sequence),
+                cause.count(Quantity::ExpectedSequence),
             ) {
                 (Some(sequence), Some(expected)) => say!(text, WhySequence, sequence, expected),
                 _ => say!(text, WhySequencePlain),
@@ -254,12 +250,12 @@ impl Narrator<'_> {
             Rule::DelayedProduceCheck => {
                 let hw =
                     recorded_value(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
-                match (hw, recorded_offset(cause, Quantity::RequiredOffset)) {
+                match (hw, cause.offset(Quantity::RequiredOffset)) {
                     (Some(hw), Some(required)) => say!(text, WhyHwReached, hw, required),
                     _ => say!(text, WhyDelayedProduce),
                 }
             }
-            Rule::DelayedProduceExpired => match recorded_offset(cause, Quantity::RequiredOffset) {
+            Rule::DelayedProduceExpired => match cause.offset(Quantity::RequiredOffset) {
                 Some(required) => say!(text, WhyProduceExpired, required),
                 None => say!(text, WhyProduceExpiredPlain),
             },
@@ -306,8 +302,9 @@ impl Narrator<'_> {
 
     fn explain_isr_shrink(&self, cause: &Cause) -> String {
         let settings = self.settings();
-        let max =
-            recorded_millis(cause, Quantity::LagTimeMax).unwrap_or(settings.replica_lag_time_max);
+        let max = cause
+            .millis(Quantity::LagTimeMax)
+            .unwrap_or(settings.replica_lag_time_max);
         let caught_up: Vec<Option<Millis>> = cause
             .numbers
             .iter()
@@ -326,13 +323,13 @@ impl Narrator<'_> {
 
     fn explain_min_isr_gate(&self, cause: &Cause) -> String {
         let text = self.text;
-        let isr = recorded_count(cause, Quantity::IsrSize).or_else(|| {
+        let isr = cause.count(Quantity::IsrSize).or_else(|| {
             match recorded_value(cause, |q| matches!(q, Quantity::CommittedIsr(_))) {
                 Some(Value::Brokers(isr)) => Some(isr.len() as u64),
                 _ => None,
             }
         });
-        match (isr, recorded_count(cause, Quantity::MinIsr)) {
+        match (isr, cause.count(Quantity::MinIsr)) {
             (Some(isr), Some(min)) => say!(text, WhyMinIsrGate, isr, min),
             _ => say!(text, WhyMinIsrGatePlain),
         }
@@ -351,12 +348,12 @@ impl Narrator<'_> {
             Rule::TruncateToHw => say!(text, WhyTruncateToHw),
             Rule::FollowerOutOfRange => say!(text, WhyFollowerOutOfRange),
             Rule::FetchBackoff => {
-                let wait = recorded_millis(cause, Quantity::Backoff);
+                let wait = cause.millis(Quantity::Backoff);
                 let wait = wait.unwrap_or(self.settings().replica_fetch_backoff);
                 say!(text, WhyFetchBackoff, wait)
             }
             Rule::TruncationDelay => {
-                let wait = recorded_millis(cause, Quantity::Backoff);
+                let wait = cause.millis(Quantity::Backoff);
                 say!(text, WhyTruncationDelay, wait = wait.unwrap_or_default())
             }
             Rule::PartitionFenced => say!(text, WhyPartitionFenced),
@@ -377,7 +374,7 @@ impl Narrator<'_> {
             Rule::DuplicateRegistration => say!(text, WhyDuplicateRegistration),
             Rule::ShutdownDetection => say!(text, WhyShutdownDetection),
             Rule::SessionExpired => {
-                let max = recorded_millis(cause, Quantity::SessionTimeout);
+                let max = cause.millis(Quantity::SessionTimeout);
                 let max = max.unwrap_or(self.settings().session_timeout);
                 say!(text, WhySessionExpired, max)
             }
@@ -514,24 +511,6 @@ fn last_follower_to_fetch(cause: &Cause, isr: &BrokerSet) -> Option<BrokerId> {
         Quantity::FollowerLeo { follower, .. } if isr.contains(follower) => Some(follower),
         _ => None,
     }
-}
-
-fn recorded_millis(cause: &Cause, quantity: Quantity) -> Option<Millis> {
-    match cause.value(quantity) {
-        Some(Value::Millis(time)) => *time,
-        _ => None,
-    }
-}
-
-fn recorded_count(cause: &Cause, quantity: Quantity) -> Option<u64> {
-    match cause.value(quantity) {
-        Some(Value::Count(count)) => Some(*count),
-        _ => None,
-    }
-}
-
-fn recorded_offset(cause: &Cause, quantity: Quantity) -> Option<Offset> {
-    cause.value(quantity).and_then(offset_of)
 }
 
 fn offset_of(value: &Value) -> Option<Offset> {

@@ -14,9 +14,9 @@ mod tests;
 mod truncation;
 mod writes;
 
-use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
+use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
 use highwater_core::sim::{Run, State};
 use highwater_diagram::part::Mask;
 use highwater_i18n::{Text, arg, impact};
@@ -144,38 +144,6 @@ impl<'a> LineWriter<'a> {
     /// The events before this one, latest first.
     fn earlier(self) -> impl Iterator<Item = &'a Event> {
         self.run.events[..self.event.id.0 as usize].iter().rev()
-    }
-
-    fn offset(self, quantity: Quantity) -> Option<Offset> {
-        match self.event.cause.value(quantity)? {
-            Value::Offset(offset) => *offset,
-            _ => None,
-        }
-    }
-
-    fn count(self, quantity: Quantity) -> Option<u64> {
-        match self.event.cause.value(quantity)? {
-            Value::Count(count) => Some(*count),
-            _ => None,
-        }
-    }
-
-    fn millis(self, quantity: Quantity) -> Option<Millis> {
-        match self.event.cause.value(quantity)? {
-            Value::Millis(time) => *time,
-            _ => None,
-        }
-    }
-
-    fn brokers(self, quantity: Quantity) -> Option<&'a BrokerSet> {
-        match self.event.cause.value(quantity)? {
-            Value::Brokers(brokers) => Some(brokers),
-            _ => None,
-        }
-    }
-
-    fn is_true(self, quantity: Quantity) -> bool {
-        self.event.cause.value(quantity) == Some(&Value::Flag(true))
     }
 }
 

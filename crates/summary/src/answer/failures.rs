@@ -12,7 +12,7 @@ use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
 use super::Misdirection;
 use crate::cause::explain;
-use crate::facts::{Facts, NOTICEABLE, recorded_count};
+use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, IsrShortfall, Records, SendLimit};
 use crate::outages::ServiceOutage;
 use crate::send_failure::SendFailure;
@@ -130,8 +130,8 @@ fn last_shortfalls(facts: Facts<'_>) -> Map<SendId, IsrShortfall> {
 }
 
 fn read_shortfall(facts: Facts<'_>, rejection: &Event, configured: u64) -> Option<IsrShortfall> {
-    let in_sync = recorded_count(rejection, Quantity::IsrSize)?;
-    let min = recorded_count(rejection, Quantity::MinIsr)?;
+    let in_sync = rejection.cause.count(Quantity::IsrSize)?;
+    let min = rejection.cause.count(Quantity::MinIsr)?;
 
     // A leader that has not learned of a new value also uses a lower one, so a difference alone
     // shows no cap.

@@ -1,7 +1,7 @@
 //! Explains outages of reads, and the time that the producer and the consumer lose to their own
 //! timeouts and back-off.
 
-use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::cause::{Quantity, Rule};
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis, SendId};
 use highwater_core::kafka::message::Node;
@@ -69,7 +69,7 @@ pub fn explain_producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCaus
         else {
             return None;
         };
-        let backoff = recorded_duration(event, Quantity::Backoff)?;
+        let backoff = event.cause.millis(Quantity::Backoff)?;
         (Some(event.at.plus(backoff)) == interval.end).then_some((send, backoff))
     });
     let Some((send, backoff)) = retry else {
@@ -196,11 +196,4 @@ fn fetch_deadline(facts: Facts<'_>, response: &Event, client: Node) -> Option<Mi
         }
     }
     None
-}
-
-fn recorded_duration(event: &Event, quantity: Quantity) -> Option<Millis> {
-    match event.cause.value(quantity)? {
-        Value::Millis(time) => *time,
-        _ => None,
-    }
 }

@@ -5,7 +5,7 @@ use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 
-use crate::facts::{Facts, recorded_count};
+use crate::facts::Facts;
 
 /// A replica that could not win a clean election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -130,7 +130,7 @@ fn reason_outside_elr(change: &Event, broker: BrokerId) -> Option<ExclusionReaso
     let EventKind::PartitionChanged { after, reason, .. } = &change.kind else {
         return None;
     };
-    let min = recorded_count(change, Quantity::MinIsr)?;
+    let min = change.cause.count(Quantity::MinIsr)?;
 
     if *reason == ChangeReason::ElrCleared {
         Some(ExclusionReason::ElrCleared)

@@ -35,8 +35,8 @@ impl<'a> LineWriter<'a> {
 
     pub(super) fn session_expiry(self, broker: BrokerId) -> Option<Decision> {
         let [time, limit] = time_and_limit(
-            self.millis(Quantity::Waited)?,
-            self.millis(Quantity::SessionTimeout)?,
+            self.event.cause.millis(Quantity::Waited)?,
+            self.event.cause.millis(Quantity::SessionTimeout)?,
         );
         Some(of_controller(say!(
             self.text,
@@ -52,8 +52,11 @@ impl<'a> LineWriter<'a> {
     pub(super) fn election(self, after: &PartitionState) -> Option<Decision> {
         let text = self.text;
         let is_available = |id: &BrokerId| {
-            !self.is_true(Quantity::Fenced(*id))
-                && !self.is_true(Quantity::InControlledShutdown(*id))
+            !self.event.cause.is_true(Quantity::Fenced(*id))
+                && !self
+                    .event
+                    .cause
+                    .is_true(Quantity::InControlledShutdown(*id))
         };
 
         let line = match (self.event.cause.rule, after.leader) {
@@ -71,7 +74,12 @@ impl<'a> LineWriter<'a> {
                 }
             }
             (Rule::ElectLastKnownLeader, Some(broker)) => {
-                let last = self.brokers(Quantity::LastKnownElr)?.iter().next()?;
+                let last = self
+                    .event
+                    .cause
+                    .brokers(Quantity::LastKnownElr)?
+                    .iter()
+                    .next()?;
                 say!(text, DecisionElectLastKnown, last, broker)
             }
             (Rule::ElectUnclean, Some(broker)) => self.unclean_election(broker),
@@ -90,7 +98,7 @@ impl<'a> LineWriter<'a> {
             "ISR".to_owned()
         };
 
-        if self.is_true(Quantity::UncleanElection) {
+        if self.event.cause.is_true(Quantity::UncleanElection) {
             say!(self.text, DecisionElectUnclean, set, broker)
         } else {
             say!(self.text, DecisionElectForced, set, broker)
@@ -177,7 +185,7 @@ impl<'a> LineWriter<'a> {
         // The ELR is updated before the election, so a leader that is elected from it does not
         // count.
         let n = after.isr.minus(&before.elr).len();
-        let min = self.count(Quantity::MinIsr)?;
+        let min = self.event.cause.count(Quantity::MinIsr)?;
         Some(of_controller(say!(
             self.text,
             DecisionJoinElr,

@@ -24,15 +24,19 @@ impl LineWriter<'_> {
                 (&[Mask::LeaderHw, Mask::LeaderLeo, Mask::ReportedLeo], line)
             }
             Rule::HwFreeze => {
-                let n = self.brokers(Quantity::CommittedIsr(broker))?.len();
+                let n = self
+                    .event
+                    .cause
+                    .brokers(Quantity::CommittedIsr(broker))?
+                    .len();
                 let min = self.min_isr(broker)?;
                 let line = say!(self.text, DecisionHwBelowMinIsr, n, min, hw);
                 (&[Mask::LeaderHw, Mask::Isr], line)
             }
             Rule::FollowerHw => {
                 let [leader, leo] = with_lower_marked(
-                    self.offset(Quantity::ResponseHw)?,
-                    self.offset(Quantity::Leo(broker))?,
+                    self.event.cause.offset(Quantity::ResponseHw)?,
+                    self.event.cause.offset(Quantity::Leo(broker))?,
                 );
                 let line = say!(self.text, DecisionFollowerHw, leader, leo, hw);
                 (&[Mask::LeaderHw, Mask::FollowerHw, Mask::FollowerLeo], line)
@@ -44,11 +48,11 @@ impl LineWriter<'_> {
 
     /// Lists the LEOs that limit the leader's HW, with the lowest marked.
     fn known_leos(self, leader: BrokerId) -> Option<String> {
-        let own = self.offset(Quantity::Leo(leader))?;
+        let own = self.event.cause.offset(Quantity::Leo(leader))?;
         let mut followers = Vec::new();
         for number in &self.event.cause.numbers {
             if let Quantity::FollowerLeo { follower, .. } = number.quantity {
-                followers.push((follower, self.offset(number.quantity)));
+                followers.push((follower, self.event.cause.offset(number.quantity)));
             }
         }
 
@@ -110,11 +114,15 @@ impl LineWriter<'_> {
             return None;
         }
 
-        let caught_up = |follower| self.millis(Quantity::LastCaughtUp { leader, follower });
+        let caught_up = |follower| {
+            self.event
+                .cause
+                .millis(Quantity::LastCaughtUp { leader, follower })
+        };
         let latest = removed.iter().filter_map(caught_up).max()?;
         let [time, limit] = time_and_limit(
             self.event.at.since(latest),
-            self.millis(Quantity::LagTimeMax)?,
+            self.event.cause.millis(Quantity::LagTimeMax)?,
         );
 
         let brokers = arg::broker_list(removed);
@@ -123,9 +131,12 @@ impl LineWriter<'_> {
     }
 
     pub(super) fn isr_expansion(self, leader: BrokerId, follower: BrokerId) -> Option<Decision> {
-        let leo = self.offset(Quantity::FollowerLeo { leader, follower })?;
-        let hw = self.offset(Quantity::Hw(leader))?;
-        let start = self.offset(Quantity::EpochStart(leader))?;
+        let leo = self
+            .event
+            .cause
+            .offset(Quantity::FollowerLeo { leader, follower })?;
+        let hw = self.event.cause.offset(Quantity::Hw(leader))?;
+        let start = self.event.cause.offset(Quantity::EpochStart(leader))?;
 
         // The follower must reach both offsets, so the line names the higher.
         let line = if self.run.scenario.settings.rules.epoch_start_rule && start > hw {

@@ -20,7 +20,7 @@ impl LineWriter<'_> {
                 LineWriter { event, ..self }.divergence(broker, to)
             }
             Rule::TruncateToHw => {
-                let hw = self.offset(Quantity::Hw(broker))?;
+                let hw = self.event.cause.offset(Quantity::Hw(broker))?;
                 let line = say!(self.text, DecisionTruncateToHw, hw, to);
                 Some(Decision::of_broker(broker, OWN_OFFSETS, line))
             }
@@ -29,8 +29,8 @@ impl LineWriter<'_> {
     }
 
     pub(super) fn divergence(self, broker: BrokerId, to: Offset) -> Option<Decision> {
-        let leader_end = self.offset(Quantity::DivergingEnd)?;
-        let own_end = self.offset(Quantity::OwnEpochEnd);
+        let leader_end = self.event.cause.offset(Quantity::DivergingEnd)?;
+        let own_end = self.event.cause.offset(Quantity::OwnEpochEnd);
         let epoch = self.event.cause.value(Quantity::DivergingEpoch)?;
 
         // A follower that lacks the leader's epoch ignores the leader's offset, and asks again.
@@ -51,7 +51,8 @@ impl LineWriter<'_> {
             say!(self.text, DecisionEpochEnds, epoch, leader, own, result)
         } else {
             // Before KIP-279 the response names no epoch, so the follower can only compare its LEO.
-            let [leader, leo] = with_lower_marked(leader_end, self.offset(Quantity::Leo(broker))?);
+            let [leader, leo] =
+                with_lower_marked(leader_end, self.event.cause.offset(Quantity::Leo(broker))?);
             say!(self.text, DecisionUnnamedEpochEnds, leader, leo, result)
         };
         Some(Decision::of_broker(

@@ -26,7 +26,11 @@ impl LineWriter<'_> {
             return Some(Decision::of_broker(leader, &[], line));
         }
 
-        let n = self.brokers(Quantity::CommittedIsr(leader))?.len();
+        let n = self
+            .event
+            .cause
+            .brokers(Quantity::CommittedIsr(leader))?
+            .len();
         let min = self.min_isr(leader)?;
         let line = say!(self.text, DecisionAccept, n, min, record);
         Some(Decision::of_broker(leader, &[Mask::Isr], line))
@@ -35,10 +39,12 @@ impl LineWriter<'_> {
     pub(super) fn response(self, leader: BrokerId, send: SendId) -> Option<Decision> {
         let text = self.text;
         let record = self.record_names(send)?;
-        let hw = self.offset(Quantity::Hw(leader));
-        let in_sync = self.count(Quantity::IsrSize);
+        let hw = self.event.cause.offset(Quantity::Hw(leader));
+        let in_sync = self.event.cause.count(Quantity::IsrSize);
         // The required offset is the end of the batch, but the picture numbers its records.
         let last = self
+            .event
+            .cause
             .offset(Quantity::RequiredOffset)
             .map(|end| end.0.saturating_sub(1));
 
@@ -86,7 +92,7 @@ impl LineWriter<'_> {
     pub(super) fn sequence_check(self) -> Option<Decision> {
         let (leader, line) = match self.event.kind {
             EventKind::DuplicateRecognised { broker, .. } => {
-                let sequence = self.count(Quantity::Sequence)?;
+                let sequence = self.event.cause.count(Quantity::Sequence)?;
                 (broker, say!(self.text, DecisionDuplicate, sequence))
             }
             EventKind::Appended {
