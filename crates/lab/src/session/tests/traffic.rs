@@ -70,8 +70,9 @@ fn the_toggles_trade_lost_records_for_a_longer_outage() {
         ("min.isr=1", 28),
     ] {
         let session = open_with(flip);
-        let lost = session.result().verdict.lost().map(|record| record.record);
-        assert!(lost.eq(9..=last), "{flip}");
+        let records = session.result().verdict.records.iter();
+        let lost = records.filter(|record| !record.in_final_log);
+        assert!(lost.map(|record| record.record).eq(9..=last), "{flip}");
     }
     for (flip, stopped) in [
         ("elr=on", 14_500),
