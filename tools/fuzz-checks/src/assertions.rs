@@ -1,6 +1,8 @@
 //! Assertions on parsed scenarios and parse errors, shared by the fuzz targets.
 
-use highwater_core::scenario::{Scenario, ScriptError, check, from_json, parse, print, to_json};
+use highwater_core::scenario::{
+    Scenario, ScriptError, check, from_json, normalize, parse, print, to_json,
+};
 use highwater_core::sim::{EVENT_LIMIT, run_watched};
 
 /// The event limit for simulating a parsed scenario. It is enough for a failover.
@@ -13,7 +15,7 @@ const RUN_ONE_IN: u32 = 16;
 /// Asserts that rejected input has at least one error, and that every error points at a line of
 /// `text`.
 pub fn assert_errors_have_valid_lines(text: &str, errors: &[ScriptError]) {
-    let lines = text.split('\n').count();
+    let lines = normalize::line_ends(text).split('\n').count();
     assert!(!errors.is_empty(), "refused without a reason");
     for error in errors {
         let line = error.line as usize;

@@ -1,6 +1,6 @@
 //! Checks the text scenario parser.
 
-use highwater_core::scenario::{parse_bytes, print, print_step};
+use highwater_core::scenario::{normalize, parse_bytes, print, print_step};
 
 use crate::assertions::{assert_errors_have_valid_lines, assert_round_trips};
 
@@ -15,6 +15,6 @@ pub fn check(bytes: &[u8]) {
                 assert!(text.contains(&print_step(step)), "{text}");
             }
         }
-        Err(errors) => assert_errors_have_valid_lines(&String::from_utf8_lossy(bytes), &errors),
+        Err(errors) => assert_errors_have_valid_lines(&normalize::decode(bytes), &errors),
     }
 }
