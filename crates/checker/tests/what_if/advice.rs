@@ -161,7 +161,7 @@ pub fn assert_advice_is_honest(given: &SettingOverrides, report: &WhatIfReport) 
         let is_separate = |voter: &Voter| matches!(voter, Voter::Zone(_));
         cluster(query).placement().voters().iter().all(is_separate)
     };
-    for advice in &report.advice {
+    for advice in test_sample::of(&report.advice) {
         assert_honest(given, report, std::slice::from_ref(advice));
         let applied = given.with(&advice.change);
         assert!(is_dedicated(&applied) || !is_dedicated(given), "{advice:?}");

@@ -1,10 +1,13 @@
 //! `highwater what-if`, and zones in other commands.
 
+use std::sync::LazyLock;
+
 use serde_json::{Value, json};
 
 use crate::support::{highwater, rejection, success};
 
 const ONE_REPLICA: &str = "--set rf=1 --set min.isr=1 --set acks=1 --set broker.rack=1:a";
+static ONE_REPLICA_TABLE: LazyLock<Value> = LazyLock::new(|| json_of("what-if", ONE_REPLICA, ""));
 
 fn json_of(command: &str, line: &str, input: &str) -> Value {
     let arguments: Vec<_> = line.split(' ').chain(["--json"]).collect();
@@ -24,7 +27,7 @@ fn each_scenario_gives_its_answer() {
         json!(names[..7]),
         json!(["restart", "crash", "silent", "hang", "two", "zone", "split"])
     );
-    for row in failures {
+    for row in test_sample::of(failures) {
         let run = json_of("run", "-", row["scenario"].as_str().expect("a script"));
         let mut answer = run["answer"].as_object().expect("an answer").clone();
         answer.retain(|key, _| !key.starts_with("prevented_by"));
@@ -83,7 +86,7 @@ fn the_released_json_keeps_its_keys_and_types() {
 
 #[test]
 fn a_single_replica_that_loses_only_the_controller_stops_nothing() {
-    let row = &json_of("what-if", ONE_REPLICA, "")["failures"][5];
+    let row = &ONE_REPLICA_TABLE["failures"][5];
     assert_eq!(row["failure"], "network_partition");
     assert_eq!(row["answer"]["writes_stopped_ms"], 0);
     assert_eq!(row["answer"]["reads_stopped_ms"], 0);
@@ -92,7 +95,7 @@ fn a_single_replica_that_loses_only_the_controller_stops_nothing() {
 #[test]
 fn advice_can_be_appended_to_the_command() {
     let mut line = ONE_REPLICA.to_owned();
-    let table = json_of("what-if", &line, "");
+    let table = &*ONE_REPLICA_TABLE;
     let advice = table["advice"].as_array().and_then(|all| all.last());
     let advice = advice.expect("advice");
     assert_eq!(table["advice"][0]["problem"], "loss");

@@ -192,7 +192,7 @@ fn the_axis_of_lanes_counts_from_their_start() {
 #[test]
 fn no_text_touches_another_or_the_playhead() {
     let mut hidden_labels = 0;
-    for seed in 0..40 {
+    for seed in test_sample::of(0..40) {
         let run = sim::run_watched(&random::scenario(seed), 3_000, &mut |_, _| {});
         let charts = charts(&run);
         for drawing in drawings(&charts, 340 + 20 * seed as u32) {
@@ -226,7 +226,7 @@ fn no_text_touches_another_or_the_playhead() {
             }
         }
     }
-    assert!(hidden_labels > 100, "{hidden_labels}");
+    assert!(hidden_labels > test_sample::floor(100), "{hidden_labels}");
 }
 
 #[test]

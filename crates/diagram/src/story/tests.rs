@@ -737,11 +737,11 @@ fn a_broker_is_marked_as_eligible_before_it_is_elected_from_the_elr() {
 
 #[test]
 fn a_record_is_not_drawn_as_committed_in_the_row_that_loses_it() {
-    let scenarios = (0..150)
+    let scenarios = test_sample::of(0..150)
         .map(random::scenario)
         .chain([run("split-brain").scenario]);
     let mut losses = 0;
-    for (seed, scenario) in test_sample::of(scenarios.enumerate()) {
+    for (seed, scenario) in scenarios.enumerate() {
         let run = sim::run(&scenario);
         let story = story_in(&Text::english(), &[&run], None);
         for record in Analysis::of(&run).verdict.lost() {

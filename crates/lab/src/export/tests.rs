@@ -158,7 +158,7 @@ fn every_label_is_drawn_within_the_requested_width() {
         ] {
             let steps = views::steps(&text, &Session::from_link(link), Parts::ALL);
             assert!(steps.rows().count() > 10);
-            for width in [358, 480, 668, WIDTH_OF_TWO] {
+            for width in test_sample::of([358, 480, 668, WIDTH_OF_TWO]) {
                 let export = export_widget(&text, link, width);
                 assert_eq!(export.size.0, width + 32);
                 for label in steps

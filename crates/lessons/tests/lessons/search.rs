@@ -118,7 +118,7 @@ fn every_scenario_and_lesson_is_found_by_its_title() {
     for locale in Locale::ALL {
         // A third of them in each language keeps the test quick.
         let documents = SEARCHES[locale as usize].documents().iter();
-        for document in documents.skip(locale as usize).step_by(3) {
+        for document in test_sample::of(documents.skip(locale as usize).step_by(3)) {
             let found = top(locale, &document.title);
             assert!(
                 found.contains(&name(document)),

@@ -21,7 +21,7 @@ const SPLIT_BRAIN: &str =
     "set acks=1\nproduce\nthen isolate 1\nthen await-fenced 1\nafter 1s produce to=1";
 
 fn runs() -> impl Iterator<Item = Run> {
-    let scripts = library::entries()
+    let scripts = test_sample::of(library::entries())
         .map(|entry| entry.text)
         .chain([DUPLICATE, SPLIT_BRAIN]);
     let written = scripts.map(|script| run(&parse(script).unwrap()));

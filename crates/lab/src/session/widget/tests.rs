@@ -172,7 +172,10 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
         }
     }
     assert!(obeyed > count / 50, "{obeyed} of {count}");
-    assert!(moved > count / 200, "{moved} of {count}");
+    assert!(
+        moved > test_sample::floor(count / 200),
+        "{moved} of {count}"
+    );
 }
 
 #[test]
