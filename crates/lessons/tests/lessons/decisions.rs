@@ -71,7 +71,8 @@ fn the_lines_of_each_lesson_match_its_snapshot() {
             "crates/lessons/tests/lessons/decisions/{}.txt",
             lesson.entry.slug
         );
-        let path = root().join(&file);
+        // expect-test would resolve a relative path against this source file.
+        let path = std::path::absolute(root().join(file)).unwrap();
         let actual = listing(lesson).unwrap();
 
         // A lesson without decision lines needs no file.
