@@ -218,7 +218,7 @@ fn random_faults(seed: u64) -> String {
 
 #[test]
 fn random_faults_under_traffic_finish_within_the_limits() {
-    let scripts = (0..200).map(random_faults);
+    let scripts = test_sample::of(0..200).map(random_faults);
     let cut_off: Vec<String> = scripts
         .filter(|script| sim::run(&scenario(script)).cut_off)
         .collect();
