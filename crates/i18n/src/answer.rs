@@ -2,7 +2,7 @@
 //! translated text.
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
-use highwater_summary::answer::{Availability, Data, FrozenHw, Period};
+use highwater_summary::answer::{Availability, Data, FrozenHw, HwPause, Period};
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
 use highwater_summary::{SendFailure, ServiceOutage};
 
@@ -318,6 +318,9 @@ fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
     let reads = answer.reads;
     let (value, mut notes) = describe_availability(text, answer, reads, &READ_WAIT);
     let Some(FrozenHw { in_sync: n, min }) = reads.frozen_hw else {
+        if let Some(HwPause { length, min }) = answer.hw_pause {
+            notes.push(say!(text, AnswerHwPause, time = duration(length), min));
+        }
         return (value, notes);
     };
 

@@ -4,6 +4,7 @@
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::impact::Blocker;
 
+use crate::arg::millis;
 use crate::{Text, say};
 
 /// Formats a duration, rounded to a tenth of a second from 1 s up: `524 ms`, `10.1 s`, `62 s`.
@@ -13,6 +14,15 @@ pub fn duration(time: Millis) -> String {
         _ if time.0 < 1000 => format!("{time} ms"),
         (seconds, 0) => format!("{seconds} s"),
         (seconds, tenth) => format!("{seconds}.{tenth} s"),
+    }
+}
+
+/// Like [`duration`], but keeps the digits that it would round away: `5 s`, `1.25 s`.
+pub(crate) fn exact_duration(time: Millis) -> String {
+    if time.0.is_multiple_of(100) {
+        duration(time)
+    } else {
+        millis(time)
     }
 }
 

@@ -8,6 +8,7 @@ use highwater_core::sim::Run;
 
 use super::arg::assignment;
 use super::{Arg, Text};
+use crate::impact::exact_duration;
 use crate::say;
 
 /// A short label for each step of a scenario, such as `send m3` or `crash broker 1`.
@@ -105,8 +106,8 @@ pub fn describe_action(text: &Text, action: &Action, first_record: Option<u64>) 
         _ if let Some(traffic) = action.traffic() => say!(
             text,
             StepTraffic,
-            delay = traffic.interval(),
-            wait = traffic.duration()
+            delay = exact_duration(traffic.interval()),
+            wait = exact_duration(traffic.duration())
         ),
         Action::Produce(call) => {
             describe_produce(text, call, first_record.map(|first| (first, call.records)))

@@ -4,7 +4,7 @@
 use highwater_core::scenario::parse;
 use highwater_core::sim;
 use highwater_i18n::Text;
-use highwater_i18n::answer::{Answer, explain_cause};
+use highwater_i18n::answer::{Answer, Part, explain_cause, format_part};
 
 /// Checks the cause line of a script with " / " between its lines.
 #[track_caller]
@@ -311,4 +311,44 @@ fn initial_records_that_the_leader_never_had_have_a_cause() {
         "Leader 1 lacks records that were committed at the start, and the leader's log is the \
          source of truth.",
     );
+}
+
+/// The leader crashes after its followers have stopped, and returns long after them.
+const LEADER_RETURNS_LAST: &str = "set client=java min.isr=3 / at 0 traffic every 1s for 45s / \
+    at 2.5s stop 2 / at 5.5s stop 3 / at 8.5s kill 1 / at 10s start 2,3 / at 40s start 1";
+
+#[test]
+fn an_election_gets_no_share_of_an_outage_that_min_isr_decides() {
+    assert_cause(
+        &format!("set elr=on / {LEADER_RETURNS_LAST}"),
+        "ELR let broker 2 take over with every committed record. Writes stopped: the ISR was below \
+         min.insync.replicas=3. Reads stopped: the election had to wait until the controller \
+         noticed that broker 1 was dead (broker.session.timeout.ms = 9 s).",
+    );
+}
+
+#[test]
+fn elr_is_not_blamed_where_it_would_have_lost_records() {
+    assert_cause(
+        &format!("set elr=off acks=1 / {LEADER_RETURNS_LAST}"),
+        "The controller waited for broker 1, because brokers 2 and 3 were not in the ISR \
+         (unclean.leader.election.enable=false). The consumer had to wait, because the HW could \
+         not advance while the ISR was below min.insync.replicas=3.",
+    );
+}
+
+#[test]
+fn reads_name_min_isr_although_the_records_that_it_hid_longest_are_lost() {
+    let note = |settings: &str| {
+        let script = format!("set {settings} / {LEADER_RETURNS_LAST}").replace(" / ", "\n");
+        let answer = Answer::of(&sim::run(&parse(&script).expect("a valid script")));
+        format_part(&Text::english(), &answer, Part::Reads).note
+    };
+
+    // The first hidden record is sent at 3 s, and broker 1 returns at 40 s.
+    let held = note("acks=1 unclean=true");
+    let expected = "nothing new for 37 s, with the ISR below min.insync.replicas=3";
+    assert!(held.ends_with(expected), "{held}");
+    // Min ISR holds the HW only since Kafka 3.7.
+    assert_eq!(note("acks=1 unclean=true version=2.6"), "");
 }

@@ -143,7 +143,7 @@ fn a_silent_loss_has_its_own_cause() {
     );
     assert_verdict(
         "set acks=0 / then pause-fetch 2 / then pause-fetch 3 / after 1s produce / after 10ms kill 1",
-        "m1 reached a leader, but the next leader did not have it",
+        "m1 was not yet committed, and the next leader lacked it",
     );
 }
 

@@ -6,6 +6,7 @@ mod copies;
 mod data;
 mod details;
 mod failures;
+mod hw_pause;
 mod json;
 mod leader_changes;
 mod loss;
@@ -26,6 +27,7 @@ pub use crate::interval::Period;
 pub use copies::Copies;
 pub use data::Data;
 pub use details::Details;
+pub use hw_pause::HwPause;
 pub use json::AnswerJson;
 pub use misdirection::{LeaderMove, Misdirection};
 pub use service::{Availability, FrozenHw};
@@ -59,6 +61,8 @@ pub struct Answer {
     /// The longest period in which the consumer could get no committed record, and the longest wait
     /// from append to receipt.
     pub reads: Availability,
+    /// Set if min ISR left the consumer without new records for longer than `reads` shows.
+    pub hw_pause: Option<HwPause>,
     /// The number of records whose send ended in an error.
     pub failed: u64,
     /// How the failed sends failed. `None` if there are none, or if they failed in different ways.
@@ -171,6 +175,7 @@ impl Answer {
                 .map(|ack| (ack.record, ack.acks)),
             writes: delays.writes.availability,
             reads,
+            hw_pause: HwPause::longer_than(facts, reads.delay()),
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
             failure: common_failure(facts),

@@ -9,6 +9,7 @@ mod clients;
 mod eligibility;
 mod followers;
 mod leader;
+mod min_isr;
 mod ranking;
 mod transaction;
 
@@ -49,8 +50,7 @@ pub enum WaitReason {
     NoCandidate {
         awaited: BrokerSet,
         out_of_sync: BrokerSet,
-        /// The one of `out_of_sync` that was eligible last, if ELR's rules or its absence decided
-        /// that it no longer was.
+        /// One of `out_of_sync` that ELR's rules, or its absence, kept from being elected.
         excluded: Option<Exclusion>,
         /// Whether the controller ignores `unclean.leader.election.enable`, as KRaft does before
         /// Kafka 3.9.

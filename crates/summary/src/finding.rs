@@ -81,7 +81,7 @@ pub enum Finding {
     UnconfirmedNotAppended { records: Records, at: Millis },
     /// These `acks=0` records were rejected by a broker that was not the leader.
     UnconfirmedRejected(Records, Misdirection),
-    /// These `acks=0` records were appended, but the next leader did not have them.
+    /// These `acks=0` records were appended but not committed, and the next leader lacked them.
     UnconfirmedNotReplicated(Records),
     /// Acknowledged records were lost.
     Lost(Records),

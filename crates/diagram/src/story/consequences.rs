@@ -223,8 +223,7 @@ fn describe_quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<Strin
     })
 }
 
-/// Explains the first append that could surprise a reader: by a follower that was just removed from
-/// the ISR, or by a paused follower whose last fetch was still pending.
+/// Explains the first append by a paused follower whose last fetch was still pending.
 fn describe_unexpected_replication(
     text: &Text,
     run: &Run,
@@ -243,19 +242,8 @@ fn describe_unexpected_replication(
 
     // An append without a `send` is a follower's. Only a follower's first append can come from a
     // fetch that was pending when it was paused.
-    let (mut removed, mut has_appended) = (BrokerSet::new(), BrokerSet::new());
+    let mut has_appended = BrokerSet::new();
     events.iter().find_map(|event| match &event.kind {
-        EventKind::PartitionChanged { before, after, .. } => {
-            removed = before
-                .isr
-                .iter()
-                .filter(|id| !after.isr.contains(*id))
-                .collect();
-            None
-        }
-        EventKind::Appended {
-            broker, send: None, ..
-        } if removed.contains(*broker) => Some(say!(text, SceneCopiesLater, broker = *broker)),
         EventKind::Appended {
             broker, send: None, ..
         } if !is_manual && has_appended.insert(*broker) => {

@@ -2,6 +2,7 @@
 //! of the ISR or the ELR.
 
 use highwater_core::kafka::cause::{Quantity, Value};
+use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 
@@ -40,7 +41,7 @@ impl Exclusion {
     /// Of `brokers`, which are in neither the ISR nor the ELR after `events`, explains the one that
     /// was eligible last. Returns `None` if there is no more to say than that they are not in the
     /// ISR.
-    pub(crate) fn of_last_eligible(
+    fn of_last_eligible(
         facts: Facts<'_>,
         events: &[Event],
         brokers: &BrokerSet,
@@ -70,6 +71,32 @@ impl Exclusion {
             ExclusionReason::ElrUnavailable
         };
         Some(Exclusion { broker, reason })
+    }
+
+    /// Explains why the leaderless `cluster` elects none of the ineligible `brokers`. A reader takes
+    /// the absence of ELR for a fix, so it is named only if ELR's choice has the longest log.
+    pub(crate) fn during_outage(
+        facts: Facts<'_>,
+        events: &[Event],
+        cluster: &Cluster,
+        brokers: &BrokerSet,
+    ) -> Option<Exclusion> {
+        if facts.settings().elr_enabled() {
+            return Exclusion::of_last_eligible(facts, events, brokers);
+        }
+
+        let replicas = &cluster.controller.partition.replicas;
+        let choice = replicas
+            .iter()
+            .filter(|id| brokers.contains(**id))
+            .find_map(|id| {
+                Exclusion::of_last_eligible(facts, events, &[*id].into_iter().collect())
+            })?;
+        let leo = |id| cluster.broker(id).map(|broker| broker.log.leo());
+        replicas
+            .iter()
+            .all(|id| leo(*id) <= leo(choice.broker))
+            .then_some(choice)
     }
 
     /// Explains why none of `brokers` won `election`. An available broker comes first, because a

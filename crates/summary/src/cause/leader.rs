@@ -152,7 +152,7 @@ pub fn explain_no_candidate(
     let cause = WaitReason::NoCandidate {
         awaited: awaited.clone(),
         out_of_sync,
-        excluded: Exclusion::of_last_eligible(facts, earlier, &ineligible),
+        excluded: Exclusion::during_outage(facts, earlier, state.cluster(), &ineligible),
         is_unclean_ignored: !settings.rules.reads_unclean_config(),
     };
     cause.into()

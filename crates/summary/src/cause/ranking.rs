@@ -6,7 +6,7 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_core::sim::impact::Blocker;
 
-use super::{WaitCause, WaitReason, explain, followers, leader};
+use super::{WaitCause, WaitReason, explain, followers, leader, min_isr};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Interval, Period};
 
@@ -30,8 +30,9 @@ pub fn causes_of(
         return last.into_iter().collect();
     };
 
-    let mut parts =
-        attribute_to_deciding_blockers(facts, &split_at_setting_changes(facts, intervals));
+    let mut parts = split_at_setting_changes(facts, intervals);
+    min_isr::absorb_overlapping_blockers(facts, &mut parts);
+    let mut parts = attribute_to_deciding_blockers(facts, &parts);
     let mut causes: Vec<WaitCause> = Vec::new();
     while let Some((span, alike)) = take_longest_stretch(&mut parts) {
         let Some(mut found) = explain(facts, &span) else {
