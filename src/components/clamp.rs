@@ -15,7 +15,10 @@ use crate::store::use_lab;
 /// The parts that may be left out: causes, remedies and notes.
 const OPTIONAL_PARTS: &str =
     ".verdict-cause:not([hidden]), .prevention:not([hidden]) > span, [role=note]";
-/// The costs that are still shown. They fold after the notes, and before any remedy's name.
+/// The causes of lesser harms that are still shown. They fold after the notes.
+const SHOWN_LESSER_CAUSES: &str =
+    ".verdict-cause:not([hidden]) .verdict-rest:not([hidden], [data-folded])";
+/// The costs that are still shown. They fold next, and before any remedy's name.
 const SHOWN_COSTS: &str = ".prevention:not([hidden]) .prevention-cost:not([data-folded])";
 /// The parts that "2 more" counts. A cost is not one, because the reader would expect another
 /// remedy.
@@ -39,11 +42,15 @@ pub fn remeasure_on(track: impl Fn() + 'static) {
 fn next_to_fold(clamp: &Element) -> Option<Element> {
     // The first part stays, because "1 more" alone would not say what it hides.
     let mut parts = select_all(clamp, OPTIONAL_PARTS).into_iter().skip(1);
-    let last = parts.rfind(|part| !part.has_attribute(FOLDED_ATTRIBUTE))?;
-    if last.get_attribute("role").as_deref() == Some("note") {
-        return Some(last);
+    let last = parts.rfind(|part| !part.has_attribute(FOLDED_ATTRIBUTE));
+    let role = last.as_ref().and_then(|part| part.get_attribute("role"));
+    if role.as_deref() == Some("note") {
+        return last;
     }
-    select_all(clamp, SHOWN_COSTS).pop().or(Some(last))
+    [SHOWN_LESSER_CAUSES, SHOWN_COSTS]
+        .into_iter()
+        .find_map(|selector| select_all(clamp, selector).pop())
+        .or(last)
 }
 
 /// Fits the answer or its remedies into the height that CSS gives `.clamp`, by leaving out the last

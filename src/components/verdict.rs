@@ -116,8 +116,9 @@ pub fn AnswerTile(part: Part) -> impl IntoView {
 fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let cause = move |is_b| answer::explain_cause(text, lab.result(is_b).answer());
+    let cause = move |is_b| answer::split_cause(text, lab.result(is_b).answer());
     let is_shared = Memo::new(move |_| !is_comparing.get() || cause(false) == cause(true));
+    let own = Memo::new(move |_| cause(is_b));
 
     view! {
         <p
@@ -128,7 +129,10 @@ fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
             {move || (!is_shared.get()).then(|| view! {
                 <b class="run-letter">{if is_b { "B" } else { "A" }}</b>" "
             })}
-            {move || with_non_breaking_durations(&cause(is_b))}" "
+            {move || with_non_breaking_durations(&own.read().0)}
+            <span class="verdict-rest" hidden=move || own.read().1.is_empty()>
+                {move || with_non_breaking_durations(&own.read().1)}
+            </span>" "
         </p>
     }
 }

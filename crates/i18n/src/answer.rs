@@ -3,6 +3,7 @@
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::answer::{Availability, Data, FrozenHw, HwPause, Period};
+use highwater_summary::finding::Finding;
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
 use highwater_summary::{SendFailure, ServiceOutage};
 
@@ -139,10 +140,21 @@ pub fn format_grid_line(text: &Text, answer: &Answer, of: Part) -> String {
     }
 }
 
-/// Explains the run's worst problem and any outage that outlasts the run. Empty if there is nothing
-/// to explain.
+/// Explains each harm that the answer reports. Empty if there is nothing to explain.
 pub fn explain_cause(text: &Text, answer: &Answer) -> String {
     text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
+}
+
+/// Splits [`explain_cause`] into its opening, which explains the worst harm in at most two sentences,
+/// and the rest, which a view can fold. The rest begins with the space between them.
+pub fn split_cause(text: &Text, answer: &Answer) -> (String, String) {
+    let is_same_subject = |found: &&Finding| !matches!(found, Finding::OutageCause(..));
+    let second = answer.reasons.get(1).filter(is_same_subject);
+    let opening = answer.reasons.first().into_iter().chain(second);
+    let opening = text.sentences(opening.map(|found| sentence(text, found)));
+
+    let rest = explain_cause(text, answer).split_off(opening.len());
+    (opening, rest)
 }
 
 /// Describes an outage's main cause with [`cause_clause`]. `None` if the outage has no recorded
