@@ -2,8 +2,8 @@
 //! translated text.
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_summary::Finding;
 use highwater_summary::answer::{Availability, Data, FrozenHw, HwPause, Period};
-use highwater_summary::finding::Finding;
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
 use highwater_summary::{SendFailure, ServiceOutage};
 
