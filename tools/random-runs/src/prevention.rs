@@ -15,9 +15,7 @@ use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::AnswerJson;
-use highwater_summary::prevention::{
-    ChangeCost, Prevention, PreventionJson, Problem, RemainingDelay, Remedy,
-};
+use highwater_summary::prevention::{ChangeCost, Prevention, PreventionJson, Problem, Remedy};
 use highwater_summary::trial::AnalyzedRun;
 use serde_json::{Value, json};
 
@@ -100,8 +98,20 @@ fn check_remedy(
     // A loss may remain only if the change turns a silent loss into one of unacknowledged records.
     let leaves_problem = if after.has_lost_record() {
         !before.has_silent_loss() || after.has_silent_loss()
-    } else if remedy.remaining == Some(RemainingDelay::Hidden(None)) {
-        run_until(&changed, Some(after.run.end.plus(TIME_FOR_TIMERS))).has_unreadable_record()
+    } else if let Some(&Problem::Stall {
+        writes,
+        reads,
+        hidden: true,
+    }) = problem
+        && remedy.answer.reads.ends_by_itself
+    {
+        // The outage must end during the run, but a record may wait for a timer, as the answer says.
+        let later = run_until(&changed, Some(after.run.end.plus(TIME_FOR_TIMERS)));
+        after.has_problem(&Problem::Stall {
+            writes,
+            reads,
+            hidden: false,
+        }) || later.has_unreadable_record()
     } else {
         problem.is_none_or(|problem| after.has_problem(problem))
     };
