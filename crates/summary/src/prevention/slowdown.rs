@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 
 use crate::answer::{Answer, Availability};
-use crate::facts::SHORTEST_STALL;
+use crate::facts::{LONG_WAIT, SHORTEST_STALL};
 use crate::interval::FOREVER;
 use crate::outages::ServiceOutage;
 use crate::trial::{AnalyzedRun, RelativeOutcome};
@@ -46,7 +46,7 @@ pub enum Slowdown {
         longest: Option<Millis>,
         total: Millis,
     },
-    /// The outages that end grow to this total, although neither their number nor the longest does.
+    /// The outages that end grow to this total, which neither their number nor the longest explains.
     Total(Millis),
     /// The longest wait of a record, for its ack or for the consumer, grows to this duration.
     Late(Millis),
@@ -167,7 +167,19 @@ fn compare(runs: &[Outages<'_>; 2], expiry: Option<Millis>) -> impl Iterator<Ite
     let outages = compare_outages(runs);
     let explained = outages.map_or(Millis(0), Slowdown::length);
     let wait = compare_waits(runs, expiry).filter(|wait| grows(explained, wait.length()));
-    outages.into_iter().chain(wait)
+
+    // Outages that are too short to be counted can still add up.
+    let [old, new] = runs;
+    let needs_total = matches!(outages, Some(Slowdown::Outage { .. }))
+        && shorter_outages_grow(old, new)
+        && new.total.since(old.total) >= LONG_WAIT;
+    let total = needs_total.then_some(Slowdown::Total(new.total));
+    outages.into_iter().chain(total).chain(wait)
+}
+
+/// Whether the total has grown by more than the longest outage accounts for.
+fn shorter_outages_grow(old: &Outages<'_>, new: &Outages<'_>) -> bool {
+    grows(old.total.plus(new.longest.since(old.longest)), new.total)
 }
 
 fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
@@ -206,9 +218,7 @@ fn compare_outages([old, new]: &[Outages<'_>; 2]) -> Option<Slowdown> {
         return grows(old.total, new.total).then_some(Slowdown::Total(new.total));
     }
 
-    // The total may have grown by more than the longest outage accounts for.
-    let others_grow_too = grows(old.total.plus(new.longest.since(old.longest)), new.total);
-    if others_grow_too && count > 1 {
+    if shorter_outages_grow(old, new) && count > 1 {
         return Some(several);
     }
     Some(Slowdown::Outage {

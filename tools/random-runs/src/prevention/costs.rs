@@ -225,7 +225,7 @@ impl Expectation {
                 }
                 Outage { before, after } => {
                     expected.longest = after.0;
-                    expected.total = old.total() + after.since(before).0;
+                    expected.total = expected.total.max(old.total() + after.since(before).0);
                 }
                 MoreOutages {
                     count,
