@@ -106,7 +106,7 @@ fn a_change_of_min_isr_clears_the_elr() {
     assert_cause(
         "then stop 3 / then stop 2 / then config min.insync.replicas=3 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "The controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 was up, but a change of \
+        "The controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 could not take over, because a change of \
          min.insync.replicas had cleared the ELR.",
     );
 }
@@ -115,7 +115,7 @@ fn a_change_of_min_isr_clears_the_elr() {
 fn an_old_release_has_no_elr() {
     assert_cause(
         "set version=3.9 / then stop 3 / then stop 2 / then kill 1 / then await-fenced 1 / then start 2",
-        "The controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 was up, but it had left \
+        "The controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 could not take over, because it had left \
          the ISR, and this release has no ELR.",
     );
 }
