@@ -241,8 +241,8 @@ fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
         "set defaults=kafka rf=2 / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 280s config \
          unclean.leader.election.enable=true / at 305s produce",
         "Unclean election let broker 2 take over from outside the ISR. For 275 s of the outage, \
-         the controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 was \
-         up, but it was not in the ELR, because the ISR had met min.insync.replicas=1 without it. \
+         the controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 could \
+         not take over, because it was not in the ELR, because the ISR had met min.insync.replicas=1 without it. \
          For 20 s, the unclean election waited for the controller's periodic check \
          (unclean.leader.election.interval.ms = 300 s).",
     );
