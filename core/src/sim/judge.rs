@@ -258,6 +258,10 @@ impl<'a> Judge<'a> {
             *log = kept;
         }
 
+        if gone.is_empty() {
+            return;
+        }
+
         // One truncation does not lose a record while another replica, which may be elected, still
         // has it.
         let logs = self.logs.values();
