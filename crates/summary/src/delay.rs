@@ -10,7 +10,7 @@ use crate::cause::{
     is_major_part,
 };
 use crate::facts::{Facts, SHORTEST_STALL};
-use crate::interval::{Interval, Period, merge_preferring_first, subtract_intervals};
+use crate::interval::{Interval, Period, merge_preferring_first, subtract_intervals, total_length};
 use crate::outages::ServiceOutage;
 use crate::trial::RelativeOutcome;
 
@@ -320,13 +320,6 @@ impl RecordWait<'_> {
             })
             .collect()
     }
-}
-
-fn total_length(intervals: &[Interval]) -> Millis {
-    intervals
-        .iter()
-        .map(Interval::length)
-        .fold(Millis(0), Millis::plus)
 }
 
 /// Explains why the consumer has not received a record that the leader would have given it since

@@ -213,6 +213,13 @@ impl Gap {
     }
 }
 
+pub fn total_length(intervals: &[Interval]) -> Millis {
+    intervals
+        .iter()
+        .map(Interval::length)
+        .fold(Millis(0), Millis::plus)
+}
+
 #[cfg(test)]
 mod tests {
     use highwater_core::check::random::Random;

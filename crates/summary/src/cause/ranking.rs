@@ -8,7 +8,7 @@ use highwater_core::sim::impact::Blocker;
 
 use super::{WaitCause, WaitReason, explain, followers, leader, min_isr};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
-use crate::interval::{Interval, Period};
+use crate::interval::{Interval, Period, total_length};
 
 /// A client's timeout explains a wait alone if the two differ by at most the wait divided by this.
 const TIMEOUT_TOLERANCE_DIVISOR: u64 = 4;
@@ -41,12 +41,7 @@ pub fn causes_of(
         if outlasts_removal(&found.cause, &span, intervals) {
             found.timeout = None;
         }
-        found.duration = Some(
-            alike
-                .iter()
-                .map(Interval::length)
-                .fold(Millis(0), Millis::plus),
-        );
+        found.duration = Some(total_length(&alike));
         found.began = alike.first().map(|part| part.start);
         add_or_merge(&mut causes, found);
     }
