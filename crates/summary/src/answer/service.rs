@@ -202,9 +202,10 @@ impl<'a> ServiceDelays<'a> {
             .wait_longer_than_outage()
             .and(wait)
             .map(|wait| (wait.period, explain(wait)));
-        let longest_outage = outage.map(|outage| (outage.period, outage.causes.clone()));
-        let limiting = longest_outage.as_ref().or(longer_wait.as_ref());
-        availability.timeout = limiting.and_then(|(_, causes)| causes.first()?.timeout);
+        let causes = outage
+            .map(|outage| &outage.causes)
+            .or(longer_wait.as_ref().map(|(_, causes)| causes));
+        availability.timeout = causes.and_then(|causes| causes.first()?.timeout);
         ServiceDelays {
             part,
             availability,
