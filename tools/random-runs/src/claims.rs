@@ -58,12 +58,7 @@ impl SummarizedRun {
     }
 
     fn probe_send_step(&self, when: When) -> Step {
-        let action = Action::Produce(Produce {
-            records: 1,
-            acks: Some(self.acks_setting_for_write_outage()),
-            ..Produce::default()
-        });
-        Step { when, action }
+        send_step(when, Some(self.acks_setting_for_write_outage()))
     }
 
     /// Whether a send could prolong the outage from `start` to `end`, by waiting for a silent or
@@ -426,4 +421,14 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
         compared += u64::from(moves.contains(&Some(true)));
     }
     Ok(compared)
+}
+
+/// A step that sends one record, with the script's `acks` unless another is given.
+pub(crate) fn send_step(when: When, acks: Option<Acks>) -> Step {
+    let action = Action::Produce(Produce {
+        records: 1,
+        acks,
+        ..Produce::default()
+    });
+    Step { when, action }
 }

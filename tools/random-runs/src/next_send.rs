@@ -3,12 +3,13 @@
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::{Action, Produce, Scenario, Step, When};
+use highwater_core::scenario::{Scenario, When};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use highwater_summary::WaitReason;
 use highwater_summary::answer::FrozenHw;
 
 use crate::SummarizedRun;
+use crate::claims::send_step;
 
 /// Checks "nothing new becomes readable", and that acks are too slow for the producer. Returns the
 /// number of claims checked.
@@ -72,14 +73,9 @@ fn check_slow_acks(before: &SummarizedRun) -> Result<u64, String> {
 fn send_next(before: &SummarizedRun, acks: Acks) -> Option<Write> {
     let end = before.run.last().simulation.now;
     let mut longer = before.run.scenario.clone();
-    longer.steps.push(Step {
-        when: When::At(end.plus(Millis(1))),
-        action: Action::Produce(Produce {
-            records: 1,
-            acks: Some(acks),
-            ..Produce::default()
-        }),
-    });
+    longer
+        .steps
+        .push(send_step(When::At(end.plus(Millis(1))), Some(acks)));
     let after = SummarizedRun::simulate(&longer)?;
 
     let has_changed = after.run.events.iter().any(|event| {

@@ -6,11 +6,12 @@ use std::collections::BTreeMap;
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::{Action, Produce, Scenario, Step, When};
+use highwater_core::scenario::{Scenario, When};
 use highwater_core::sim::{self, Run};
 use highwater_summary::ServiceOutage;
 use highwater_summary::answer::Period;
 
+use crate::claims::send_step;
 use crate::{MOST_EVENTS, SummarizedRun};
 
 /// The longest time in which an ack or a read counts as immediate.
@@ -129,14 +130,7 @@ fn holds_up_sends(
         let mut probe = scenario.clone();
         probe.steps.truncate(second.step as usize + 1);
         if second.is_traffic {
-            let action = Action::Produce(Produce {
-                records: 1,
-                ..Produce::default()
-            });
-            probe.steps.push(Step {
-                when: When::At(at),
-                action,
-            });
+            probe.steps.push(send_step(When::At(at), None));
         } else {
             probe.steps[second.step as usize].when = When::At(at);
         }
