@@ -212,7 +212,7 @@ pub struct Settings {
     /// `propose-isr` command.
     pub isr_mode: IsrMode,
     /// How long the cluster must be quiet, apart from idle polling and heartbeats, before a script
-    /// step that begins with `then` runs.
+    /// step that begins with `then` runs. Under traffic, only the partition's state must be unchanged.
     pub settle: Millis,
 }
 

@@ -126,7 +126,7 @@ pub enum When {
     /// The step runs this long after the previous step completed.
     After(Millis),
     /// After the previous step has completed and the cluster has been unchanged for the
-    /// `Settings::settle` duration.
+    /// `Settings::settle` duration. Under traffic, only the partition's state must be unchanged.
     Settled,
 }
 

@@ -183,7 +183,7 @@ impl Charts {
     }
 }
 
-/// The last batch that was sent at or before a time.
+/// The last send at or before a time.
 pub fn send_at(timeline: &Timeline, at: Millis) -> Option<&SendLatency> {
     timeline.sends[..timeline.sends.partition_point(|send| send.at <= at)].last()
 }

@@ -32,7 +32,7 @@ pub struct Timeline {
     /// The time that each follower took to learn each HW, in order of start. Unlike the `HwLag`
     /// spans, these overlap.
     hw_waits: Vec<Span>,
-    /// The latencies of each batch, in order of sending.
+    /// The latencies of each send, in order of sending.
     pub sends: Vec<SendLatency>,
     /// The outages of writes and reads, as the run's answer counts them.
     pub outages: ServiceOutages,
@@ -224,7 +224,7 @@ pub enum SpanKind {
     LeoLag(u64),
 }
 
-/// The time from sending a batch until it was acknowledged, and until it became readable.
+/// The time from a send until it was acknowledged, and until it became readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SendLatency {
     /// The records of one `send` call. A call is split into several ranges if only some of its
