@@ -55,6 +55,9 @@ fn a_script_prints_its_transcript_and_then_its_verdict() {
             && lines.contains(&"Writes: unavailable for 9.6 s (nothing was sent then)"),
         "{out}"
     );
+    let reads = "Reads: nothing new becomes readable (1 in sync, min.insync.replicas=2; \
+                 there was also an outage of 9.6 s)";
+    assert!(lines.contains(&reads), "{out}");
 }
 
 #[test]
