@@ -145,3 +145,19 @@ fn a_missing_file_or_heading_does_not_resolve() {
     assert!(resolve(&readme, "#nowhere").is_none());
     assert!(resolve(&readme, "nowhere.md").is_none());
 }
+
+#[test]
+fn every_path_in_the_architecture_exists() {
+    let page = read(&repository().join("docs/architecture.md"));
+    let paths: Vec<_> = Parser::new(&page)
+        .filter_map(|event| match event {
+            Event::Code(code) if code.contains('/') => Some(code),
+            _ => None,
+        })
+        .collect();
+
+    assert!(!paths.is_empty());
+    for path in paths {
+        assert!(repository().join(&*path).exists(), "{path}");
+    }
+}
