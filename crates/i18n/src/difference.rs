@@ -13,11 +13,16 @@ use crate::say;
 /// Describes a difference between runs A and B in one sentence.
 pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String {
     let [run_a, run_b] = runs;
-    let subject = subject_name(text, difference.subject, runs);
+    let in_b = match difference.subject {
+        Subject::Answer { send, .. } => send_in_b(run_a, run_b, send),
+        _ => None,
+    };
+
+    let subject = subject_name(text, difference.subject, runs, in_b);
     let (a, b) = match difference.subject {
         Subject::Answer { send, attempt } => (
             attempt_result(text, run_a, Some(send), attempt),
-            attempt_result(text, run_b, send_in_b(run_a, run_b, send), attempt),
+            attempt_result(text, run_b, in_b, attempt),
         ),
         _ => (
             describe_side(text, difference, difference.a.as_ref(), run_a),
@@ -27,11 +32,16 @@ pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String
     say!(text, DifferenceOf, subject, a, b)
 }
 
-fn subject_name(text: &Text, subject: Subject, runs: [&Run; 2]) -> String {
+/// If the subject is a batch of run A, `in_b` is its counterpart in run B.
+fn subject_name(text: &Text, subject: Subject, runs: [&Run; 2], in_b: Option<SendId>) -> String {
     let one = |first| Arg::Records { first, count: 1 };
     match subject {
         Subject::Answer { send, .. } => {
-            say!(text, DifferenceAnswer, records = common_records(runs, send))
+            say!(
+                text,
+                DifferenceAnswer,
+                records = common_records(runs, send, in_b)
+            )
         }
         Subject::Leader => say!(text, DifferenceLeader),
         Subject::Isr => "ISR".to_owned(),
@@ -48,9 +58,9 @@ fn subject_name(text: &Text, subject: Subject, runs: [&Run; 2]) -> String {
     }
 }
 
-/// The records of run A's batch `send` that run B also has in one batch.
-fn common_records([a, b]: [&Run; 2], send: SendId) -> Arg<'static> {
-    let in_b = send_in_b(a, b, send).map(|send| sent_records(b, send));
+/// The records of run A's batch `send` that run B also has in its batch `in_b`.
+fn common_records([a, b]: [&Run; 2], send: SendId, in_b: Option<SendId>) -> Arg<'static> {
+    let in_b = in_b.map(|send| sent_records(b, send));
     match (sent_records(a, send), in_b) {
         (
             Arg::Records { first, count },

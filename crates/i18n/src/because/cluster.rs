@@ -1,7 +1,7 @@
 //! Captions for role changes, follower events, controller events, consumer events, queries and
 //! transactions.
 
-use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::cause::{Quantity, Rule};
 use highwater_core::kafka::event::{
     ChangeReason, Election, Event, EventKind, QueryAnswer, TransactionState,
 };
@@ -200,14 +200,10 @@ impl Narrator<'_> {
 
     /// Reads the time from a partition change, or else from the fencing that triggered it.
     fn time_without_heartbeat(&self, change: &Event) -> Option<Millis> {
-        let waited = change.cause.value(Quantity::Waited).or_else(|| {
+        change.cause.millis(Quantity::Waited).or_else(|| {
             let fencing = self.run.events.get(change.cause.trigger?.0 as usize)?;
-            fencing.cause.value(Quantity::Waited)
-        });
-        match waited? {
-            Value::Millis(time) => *time,
-            _ => None,
-        }
+            fencing.cause.millis(Quantity::Waited)
+        })
     }
 
     pub(super) fn read_or_transaction_caption(&self, kind: &EventKind) -> Option<String> {
