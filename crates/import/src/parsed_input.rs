@@ -112,6 +112,12 @@ pub struct ComposeService {
     pub has_id: bool,
 }
 
+/// The brokers that one Compose file adds to a cluster.
+pub struct ComposeBrokers {
+    pub at: Location,
+    pub ids: BTreeSet<String>,
+}
+
 /// An Amazon MSK cluster or MSK configuration resource.
 pub struct MskResource {
     pub at: Location,
@@ -206,7 +212,9 @@ pub struct ParsedInput {
     pub empty_volumes: BTreeSet<String>,
     /// The latest definition of each Compose service, by its name.
     pub compose_services: BTreeMap<Rc<str>, ComposeService>,
-    /// The first Kafka service that Compose would merge with another definition.
+    /// The brokers of the latest Compose file for each address of controllers or ZooKeeper.
+    pub compose_clusters: BTreeMap<String, ComposeBrokers>,
+    /// The first Kafka service that Compose would merge with another definition or file.
     pub unmerged_service: Option<Location>,
     /// The first line that suggests a broker container takes its settings from a file, such as a
     /// mounted `server.properties`.

@@ -89,7 +89,7 @@ pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
 
     attachment::mark_unmatched_msk_resources(&mut parsed);
     node_pools::drop_replaced_fields(&mut parsed);
-    overrides::drop_unmerged_settings(&mut parsed);
+    overrides::drop_unmerged_settings(sources, &mut parsed);
     sections::finalize_entries(&mut parsed);
     quorum::infer_dynamic_voters(&mut parsed);
     describe::infer_effective_configs(&mut parsed);

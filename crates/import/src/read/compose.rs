@@ -11,7 +11,7 @@ use super::tree::Node;
 pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
     let is_configured = has_broker_image && service.has_any(&["environment", "env_file"]);
     let is_controller = kafka_env_value(service, "PROCESS_ROLES") == Some("controller");
-    if is_controller || !(has_node_id(service) || is_configured) {
+    if is_controller || !(node_id(service).is_some() || is_configured) {
         return None;
     }
 
@@ -19,10 +19,10 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
     Some(replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
 }
 
-pub fn has_node_id(service: &Node) -> bool {
+pub fn node_id(service: &Node) -> Option<&str> {
     ["NODE_ID", "BROKER_ID"]
         .iter()
-        .any(|name| kafka_env_value(service, name).is_some())
+        .find_map(|name| kafka_env_value(service, name))
 }
 
 /// Finds a Compose service's tmpfs mount that may hold the broker's log directories. A path with a

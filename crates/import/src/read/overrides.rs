@@ -1,16 +1,18 @@
 //! Detects Compose files that only make sense when merged. The import does not merge them, so it
 //! treats their brokers' settings as unknown.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 
-use super::compose::{has_node_id, kafka_env_value};
+use super::compose::{broker_count, kafka_env_value, node_id};
 use super::container;
 use super::tree::Node;
 use crate::entry::Scope;
 use crate::keys::{self, Owner};
 use crate::location::Location;
-use crate::parsed_input::{ComposeService, DeploymentId, ParsedInput};
+use crate::parsed_input::{ComposeBrokers, ComposeService, DeploymentId, ParsedInput};
 use crate::problem::UncertainConfig;
+use crate::source::Source;
 
 /// The keys of a service that can change the answer. An override of only `ports` cannot.
 const RELEVANT_KEYS: [&str; 10] = [
@@ -26,8 +28,61 @@ const RELEVANT_KEYS: [&str; 10] = [
     "scale",
 ];
 
-/// Notes the first Kafka service whose definition is spread over several places.
+/// The variables whose value all brokers of a cluster share.
+const CLUSTER_ADDRESSES: [&str; 3] = [
+    "CONTROLLER_QUORUM_VOTERS",
+    "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS",
+    "ZOOKEEPER_CONNECT",
+];
+
+/// Notes the first Kafka service of a file that needs a merge.
 pub fn read(services: &Node, locate: &dyn Fn(&Node) -> Location, parsed: &mut ParsedInput) {
+    find_split_service(services, locate, parsed);
+    find_added_brokers(services, locate, parsed);
+}
+
+/// Notes brokers that join the cluster of an earlier file. Files that repeat an id are
+/// alternatives, and files with one broker each are for different hosts.
+fn find_added_brokers(
+    services: &Node,
+    locate: &dyn Fn(&Node) -> Location,
+    parsed: &mut ParsedInput,
+) {
+    let mut clusters: BTreeMap<String, ComposeBrokers> = BTreeMap::new();
+    for (_, node) in services.entries() {
+        let address = CLUSTER_ADDRESSES
+            .iter()
+            .find_map(|name| kafka_env_value(node, name));
+        if let Some((address, id)) = address.zip(node_id(node))
+            && broker_count(node, false).is_some()
+        {
+            let brokers = clusters
+                .entry(address.to_owned())
+                .or_insert(ComposeBrokers {
+                    at: locate(node),
+                    ids: BTreeSet::new(),
+                });
+            brokers.ids.insert(id.to_owned());
+        }
+    }
+
+    for (address, added) in clusters {
+        if let Some(earlier) = parsed.compose_clusters.get(&address)
+            && earlier.ids.is_disjoint(&added.ids)
+            && earlier.ids.len().max(added.ids.len()) > 1
+        {
+            parsed.unmerged_service.get_or_insert(added.at);
+        }
+        parsed.compose_clusters.insert(address, added);
+    }
+}
+
+/// Notes a Kafka service whose definition is spread over several places.
+fn find_split_service(
+    services: &Node,
+    locate: &dyn Fn(&Node) -> Location,
+    parsed: &mut ParsedInput,
+) {
     let services = services.entries();
     let has_broker_image = |node: &Node| container::broker_image(node).is_some();
     // A file without any broker image may just be an excerpt.
@@ -37,7 +92,7 @@ pub fn read(services: &Node, locate: &dyn Fn(&Node) -> Location, parsed: &mut Pa
         .iter()
         .filter(|(_, node)| node.has_any(&RELEVANT_KEYS))
     {
-        let has_id = has_node_id(node);
+        let has_id = node_id(node).is_some();
         let service = ComposeService {
             runs_kafka: has_id
                 || has_broker_image(node)
@@ -59,9 +114,22 @@ fn are_parts_of_one_node(a: ComposeService, b: ComposeService) -> bool {
     (a.runs_kafka || b.runs_kafka) && (a.has_image != b.has_image || a.has_id != b.has_id)
 }
 
+/// Finds a file with brokers that Compose merges into another because of its name.
+fn find_override_file(sources: &[Source], parsed: &ParsedInput) -> Option<Location> {
+    parsed.deployments.keys().find_map(|id| match id {
+        DeploymentId::Compose(at) if sources[at.source].name.contains("compose.override.") => {
+            Some(*at)
+        }
+        _ => None,
+    })
+}
+
 /// Forgets the containers' broker settings and counts, if a merge could change them.
-pub fn drop_unmerged_settings(parsed: &mut ParsedInput) {
-    let Some(at) = parsed.unmerged_service else {
+pub fn drop_unmerged_settings(sources: &[Source], parsed: &mut ParsedInput) {
+    let Some(at) = parsed
+        .unmerged_service
+        .or_else(|| find_override_file(sources, parsed))
+    else {
         return;
     };
     parsed.add_uncertain_config(at, UncertainConfig::UnmergedService);
