@@ -169,7 +169,23 @@ fn find_reordered_records(facts: Facts<'_>) -> Option<RecordProblem> {
         in_flight: facts.settings().max_in_flight,
         idempotence: uses_idempotence(facts),
     };
-    Some(RecordProblem::new(data, [cause]))
+
+    // Logs that diverge unnoticed can be out of order although every append was in order.
+    let mut reordered = facts.verdict.records.iter().filter(|r| r.reordered);
+    let is_overtaken = reordered.any(|record| was_overtaken(facts, record));
+    Some(RecordProblem::new(data, is_overtaken.then_some(cause)))
+}
+
+/// Whether a leader appended `record` after a record of a later batch.
+fn was_overtaken(facts: Facts<'_>, record: &RecordVerdict) -> bool {
+    let last_append = record.appended.last().map(|append| append.since.event);
+    facts
+        .verdict
+        .records
+        .iter()
+        .filter(|other| other.record > record.record && other.send != record.send)
+        .flat_map(|other| &other.appended)
+        .any(|append| Some(append.since.event) < last_append)
 }
 
 fn find_skipped_records(facts: Facts<'_>) -> Option<RecordProblem> {
