@@ -51,6 +51,9 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
         .remaining
         .iter()
         .map(|delay| describe_remaining_delay(text, *delay));
+    let open_wait = remedy
+        .wait_outlasts_run
+        .then(|| say!(text, RemainingHiddenAtEnd));
     let costs = remedy
         .side_effects()
         .into_iter()
@@ -58,6 +61,7 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     let prolonged = remedy.prolonged_to.map(|_| say!(text, PreventionProlonged));
 
     let notes = remaining
+        .chain(open_wait)
         .chain(costs)
         .chain(prolonged)
         .reduce(|a, b| say!(text, AnswerNotes, a, b));
@@ -74,8 +78,7 @@ fn describe_remaining_delay(text: &Text, delay: RemainingDelay) -> String {
             traffic = traffic_name(traffic),
             time = duration(time)
         ),
-        RemainingDelay::Hidden(None) => say!(text, RemainingHiddenAtEnd),
-        RemainingDelay::Hidden(Some(time)) => say!(text, RemainingHidden, time = duration(time)),
+        RemainingDelay::Hidden(time) => say!(text, RemainingHidden, time = duration(time)),
     }
 }
 

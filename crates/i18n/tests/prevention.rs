@@ -111,7 +111,7 @@ fn a_release_is_not_offered_for_ignoring_or_capping_a_setting() {
         (
             "set version=3.2 / then reassign 1 / then produce",
             "Highwater found no safeguard that prevents this outage. / \
-             To keep writing at a risk: min.insync.replicas=1 (a record may then have one copy) · \
+             To keep writing, with a trade-off: min.insync.replicas=1 (a record may then have one copy) · \
              acks=1 (a record may then have one copy)",
         ),
     ]);
@@ -123,7 +123,7 @@ fn remedies_start_from_the_values_of_config_steps() {
         (
             "min-isr-set-by-a-step",
             "Lasting outage prevented by: replication factor 2 (1 more broker is needed) / \
-             To keep writing at a risk: min.insync.replicas=1, also in the script's config steps (a record may then have one copy) · \
+             To keep writing, with a trade-off: min.insync.replicas=1, also in the script's config steps (a record may then have one copy) · \
              acks=1 (a record may then have one copy)",
         ),
         (
@@ -215,7 +215,7 @@ fn idempotence_comes_with_its_prerequisites() {
 
 #[test]
 fn an_outage_gets_more_replicas_first_and_weaker_settings_as_trade_offs() {
-    const TRADE_OFFS: &str = "To keep writing at a risk: min.insync.replicas=1 (a record may then have one copy) · acks=1";
+    const TRADE_OFFS: &str = "To keep writing, with a trade-off: min.insync.replicas=1 (a record may then have one copy) · acks=1";
     assert_lines(&[
         (
             "third-replica-not-offered",
@@ -255,7 +255,7 @@ fn a_trade_off_is_offered_only_if_it_loses_nothing_in_this_run() {
         (
             &script("check"),
             "Lasting outage prevented by: replication factor 4 (writes and reads still stop for up to 8.5 s, 1 more broker is needed) / \
-             To keep writing at a risk: Unclean election on (writes and reads still stop for up to 8.5 s, \
+             To keep writing, with a trade-off: Unclean election on (writes and reads still stop for up to 8.5 s, \
              an out-of-date replica may then lead and lose committed records)",
         ),
     ]);
@@ -265,8 +265,7 @@ fn a_trade_off_is_offered_only_if_it_loses_nothing_in_this_run() {
 fn hidden_records_get_no_trade_off() {
     assert_lines(&[(
         "set acks=1 / then stop 2,3 / then produce",
-        "Hidden records prevented by: replication factor 4 (1 more broker is needed) · \
-         acks=all (writes stay stopped)",
+        "Hidden records prevented by: replication factor 4 (1 more broker is needed)",
     )]);
 }
 
@@ -275,8 +274,7 @@ fn each_problem_gets_its_standard_cure() {
     assert_lines(&[
         (
             "remedy-untried",
-            "Hidden records prevented by: replication factor 3 (1 more broker is needed) · \
-             acks=all (writes stay stopped)",
+            "Hidden records prevented by: replication factor 3 (1 more broker is needed)",
         ),
         (
             "set retries=5 / at 1s produce lose=request / after 0 produce",
@@ -379,7 +377,7 @@ fn a_trade_off_that_also_lowers_min_isr_hides_no_records() {
         "set replicas=2,1 enable.idempotence=true retries=1 producer.metadata=fresh / \
          at 12.909s cut 2 1 / after 0 produce / then produce 2 lose=request",
         "Highwater found no safeguard that prevents this outage. / \
-         To keep writing at a risk: min.insync.replicas=1 + acks=1 (a record may then have one copy)",
+         To keep writing, with a trade-off: min.insync.replicas=1 + acks=1 (a record may then have one copy)",
     )]);
 }
 
@@ -408,7 +406,16 @@ fn a_remedy_for_hidden_records_says_when_they_arrive() {
         ),
         (
             "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s hold-metadata 3 / at 1s cut 1 3 / at 2s produce",
-            "Hidden records prevented by: Kafka 3.4 (records arrive late, after the run ends)",
+            "Hidden records prevented by: Kafka 3.4 (the consumer's wait ends only after the run)",
         ),
     ]);
+}
+
+#[test]
+fn a_remedy_for_an_outage_says_that_the_consumer_still_waits() {
+    let script = "set isolation.level=read_committed client=java / after 15s stop 3 / \
+                  after 15s begin-transaction / then produce transactional / then blackhole 1";
+    let found = search(script).unwrap();
+    let note = prevention::side_effects_note(&Text::english(), &found.remedies[0]);
+    assert!(note.contains("wait ends only after the run"), "{note}");
 }

@@ -20,7 +20,7 @@ use std::collections::VecDeque;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
-use highwater_core::sim::Impact;
+use highwater_core::sim::{Impact, Recovery};
 
 pub use candidates::against_any_loss;
 pub use cost::ChangeCost;
@@ -70,6 +70,9 @@ pub struct Remedy {
     pub costs: Vec<ChangeCost>,
     /// What is left of a [`Problem::Stall`], such as the outage of a failover.
     pub remaining: Option<RemainingDelay>,
+    /// Whether the wait for hidden records ends only after the rerun. They need not arrive then,
+    /// because their transaction may time out.
+    pub wait_outlasts_run: bool,
 }
 
 impl Remedy {
@@ -233,6 +236,10 @@ impl PreventionSearch {
         let costs = self.found.problem.prevention_costs(runs);
         let remedy = Remedy {
             remaining: remaining::find(&self.found.problem, &analysis.summary.answer),
+            wait_outlasts_run: remaining::wait_outlasts_run(
+                &self.found.problem,
+                &analysis.summary.answer,
+            ),
             costs,
             edits_config_steps: candidate.edits_config_steps,
             is_trade_off: candidate.is_trade_off,
@@ -241,7 +248,8 @@ impl PreventionSearch {
             prolonged_to,
         };
         if (candidate.must_stay_available && !remedy.leaves_partition_working())
-            || (self.found.problem.is_outage() && remedy.leaves_lasting_outage())
+            || (matches!(self.found.problem, Problem::Stall { .. })
+                && remedy.leaves_lasting_outage())
         {
             return Err(TrialFailure::Refuted);
         }
@@ -299,6 +307,12 @@ impl PreventionSearch {
 
         // The summary comes last, because it may simulate minutes past the end of the run.
         let summary = Summary::new(&run, &verdict, &impact);
+        if remaining::wait_outlasts_run(&self.found.problem, &summary.answer)
+            && run.outlook().records != Recovery::ByItself
+        {
+            return Err(TrialFailure::Refuted);
+        }
+
         let analysis = Analysis {
             verdict,
             impact,

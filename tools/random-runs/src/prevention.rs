@@ -103,15 +103,16 @@ fn check_remedy(
         reads,
         hidden: true,
     }) = problem
-        && remedy.answer.reads.ends_by_itself
+        && remedy.wait_outlasts_run
     {
-        // The outage must end during the run, but a record may wait for a timer, as the answer says.
+        // The remedy says that the consumer's wait ends after the run. An outage must end during it.
         let later = run_until(&changed, Some(after.run.end.plus(TIME_FOR_TIMERS)));
         after.has_problem(&Problem::Stall {
             writes,
             reads,
             hidden: false,
         }) || later.has_unreadable_record()
+            || later.has_waiting_consumer()
     } else {
         problem.is_none_or(|problem| after.has_problem(problem))
     };
@@ -334,6 +335,11 @@ impl SummarizedRun {
             Some(Unavailable::BelowMinIsr { .. }) => self.run.scenario.settings.acks == Acks::All,
             ref other => other.is_some(),
         }
+    }
+
+    fn has_waiting_consumer(&self) -> bool {
+        let wait = self.summary.answer.reads.longest_wait;
+        wait.is_some_and(|wait| wait.end.is_none())
     }
 
     fn has_unreadable_record(&self) -> bool {

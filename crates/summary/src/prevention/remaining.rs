@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::ids::Millis;
 
+use super::problem::has_unreadable_records;
 use super::{Problem, Traffic};
 use crate::answer::Answer;
 use crate::facts::SHORTEST_STALL;
@@ -11,8 +12,8 @@ use crate::facts::SHORTEST_STALL;
 pub enum RemainingDelay {
     /// The longest of the outages of this traffic, all of which end during the run.
     Outage(Traffic, Millis),
-    /// The longest time for which a record is hidden, or `None` if it arrives after the run.
-    Hidden(Option<Millis>),
+    /// The longest time for which a record is hidden, if all arrive during the run.
+    Hidden(Millis),
 }
 
 /// Finds what `rerun` still has of `problem`.
@@ -23,7 +24,12 @@ pub(super) fn find(problem: &Problem, rerun: &Answer) -> Option<RemainingDelay> 
         return Some(RemainingDelay::Outage(traffic, writes.max(reads)?));
     }
 
-    let wait = rerun.reads.longest_wait?;
-    (matches!(problem, Problem::Stall { .. }) && wait.length() >= SHORTEST_STALL)
-        .then(|| RemainingDelay::Hidden(wait.duration()))
+    let wait = rerun.reads.longest_wait?.duration()?;
+    (matches!(problem, Problem::Stall { .. }) && wait >= SHORTEST_STALL)
+        .then_some(RemainingDelay::Hidden(wait))
+}
+
+/// Whether `problem` includes hidden records, and `rerun` still ends with some.
+pub(super) fn wait_outlasts_run(problem: &Problem, rerun: &Answer) -> bool {
+    matches!(problem, Problem::Stall { hidden: true, .. }) && has_unreadable_records(rerun)
 }

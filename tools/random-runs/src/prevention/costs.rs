@@ -53,6 +53,10 @@ pub fn find_unstated(runs: [&SummarizedRun; 2], costs: &[ChangeCost]) -> Option<
 /// Whether a remedy for a lasting outage, or for hidden records, tells the reader how much of that
 /// its `rerun` still has.
 pub fn states_remaining_delays(problem: &Problem, rerun: &SummarizedRun, remedy: &Remedy) -> bool {
+    let hides_records = matches!(problem, Problem::Stall { hidden: true, .. });
+    if remedy.wait_outlasts_run != (hides_records && rerun.has_waiting_consumer()) {
+        return false;
+    }
     if problem.is_outage() {
         return [Traffic::Writes, Traffic::Reads]
             .into_iter()
@@ -61,8 +65,8 @@ pub fn states_remaining_delays(problem: &Problem, rerun: &SummarizedRun, remedy:
 
     let wait = Service::measure(rerun, Traffic::Reads).longest_wait;
     match remedy.remaining {
-        None => !matches!(problem, Problem::Stall { .. }) || wait < NOTICEABLE_MS,
-        Some(delay) => delay == RemainingDelay::Hidden((wait < u64::MAX).then_some(Millis(wait))),
+        None => !hides_records || remedy.wait_outlasts_run || wait < NOTICEABLE_MS,
+        Some(delay) => delay == RemainingDelay::Hidden(Millis(wait)),
     }
 }
 
