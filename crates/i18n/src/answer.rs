@@ -3,7 +3,7 @@
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::Finding;
-use highwater_summary::answer::{Availability, Data, FrozenHw, HwPause, Period};
+use highwater_summary::answer::{Availability, Data, FrozenHw, Period};
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
 use highwater_summary::{SendFailure, ServiceOutage};
 
@@ -150,10 +150,11 @@ pub fn explain_cause(text: &Text, answer: &Answer) -> String {
 pub fn split_cause(text: &Text, answer: &Answer) -> (String, String) {
     let is_same_subject = |found: &&Finding| !matches!(found, Finding::OutageCause(..));
     let second = answer.reasons.get(1).filter(is_same_subject);
-    let opening = answer.reasons.first().into_iter().chain(second);
-    let opening = text.sentences(opening.map(|found| sentence(text, found)));
+    let mut sentences = answer.reasons.iter().map(|found| sentence(text, found));
+    let opening = text.sentences(sentences.by_ref().take(1 + usize::from(second.is_some())));
 
-    let rest = explain_cause(text, answer).split_off(opening.len());
+    let mut whole = text.sentences(std::iter::once(opening.clone()).chain(sentences));
+    let rest = whole.split_off(opening.len());
     (opening, rest)
 }
 
@@ -330,8 +331,8 @@ fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
     let reads = answer.reads;
     let (value, mut notes) = describe_availability(text, answer, reads, &READ_WAIT);
     let Some(FrozenHw { in_sync: n, min }) = reads.frozen_hw else {
-        if let Some(HwPause { length, min }) = answer.hw_pause {
-            notes.push(say!(text, AnswerHwPause, time = duration(length), min));
+        if let Some(pause) = answer.hw_pause {
+            notes.push(say!(text, AnswerHwPause, time = duration(pause.length())));
         }
         return (value, notes);
     };

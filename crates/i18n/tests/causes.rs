@@ -18,8 +18,8 @@ fn assert_cause(script: &str, expected: &str) {
 fn a_thawed_leader_that_only_appends_has_not_acknowledged() {
     assert_cause(
         "set defaults=kafka / at 1s freeze 1 / at 2s produce / at 41s thaw 1",
-        "A new leader was ready, but the producer waited for broker 1 until its request timed out \
-         (request.timeout.ms = 30 s). Reads stopped: a new leader was ready, but the consumer \
+        "Another broker was the leader, but the producer waited for broker 1 until its request timed out \
+         (request.timeout.ms = 30 s). Reads stopped: the consumer \
          waited for broker 1 until its fetch timed out (the consumer's request.timeout.ms = 30 \
          s).",
     );
@@ -29,7 +29,7 @@ fn a_thawed_leader_that_only_appends_has_not_acknowledged() {
 fn a_record_that_the_new_leader_lacks_waits_for_the_producers_retry() {
     assert_cause(
         "set defaults=kafka / at 1s isolate 1 / at 2s produce / at 41s heal 1",
-        "A new leader was ready, but the producer waited for broker 1 until its request timed out \
+        "Another broker was the leader, but the producer waited for broker 1 until its request timed out \
          (request.timeout.ms = 30 s). Reads stopped: the consumer kept polling broker 1, which \
          did not know that it had been replaced and had nothing new.",
     );
@@ -242,7 +242,7 @@ fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
          unclean.leader.election.enable=true / at 305s produce",
         "Unclean election let broker 2 take over from outside the ISR. For 275 s of the outage, \
          the controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 could \
-         not take over, because it was not in the ELR, because the ISR had met min.insync.replicas=1 without it. \
+         not take over, because it was not in the ELR (the ISR had met min.insync.replicas=1 without it). \
          For 20 s, the unclean election waited for the controller's periodic check \
          (unclean.leader.election.interval.ms = 300 s).",
     );
@@ -287,7 +287,7 @@ fn a_client_timeout_that_barely_outlasts_the_election_is_named() {
     assert_cause(
         "set client=java request.timeout.ms=9500 consumer.request.timeout.ms=1000 / at 1s freeze \
          1 / at 1.1s produce / at 20s check",
-        "A new leader was ready, but the producer waited for broker 1 until its request timed out \
+        "Another broker was the leader, but the producer waited for broker 1 until its request timed out \
          (request.timeout.ms = 9.5 s). Reads stopped: the election had to wait until the \
          controller noticed that broker 1 was silent (broker.session.timeout.ms = 9 s).",
     );
@@ -345,10 +345,20 @@ fn reads_name_min_isr_although_the_records_that_it_hid_longest_are_lost() {
         format_part(&Text::english(), &answer, Part::Reads).note
     };
 
-    // The first hidden record is sent at 3 s, and broker 1 returns at 40 s.
+    // The ISR shrinks at 2.5 s, and broker 1 returns at 40 s.
     let held = note("acks=1 unclean=true");
-    let expected = "nothing new for 37 s, with the ISR below min.insync.replicas=3";
+    let expected = "nothing new for 37.5 s, counting the time below min ISR";
     assert!(held.ends_with(expected), "{held}");
     // Min ISR holds the HW only since Kafka 3.7.
     assert_eq!(note("acks=1 unclean=true version=2.6"), "");
+}
+
+#[test]
+fn a_send_to_a_frozen_follower_implies_no_election() {
+    assert_cause(
+        "at 1s freeze 2 / at 2s produce to=2 / at 50s produce",
+        "Another broker was the leader, but the producer waited for broker 2 until its request \
+         timed out (request.timeout.ms = 30 s). m1 failed with REQUEST_TIMED_OUT, and no retries \
+         were left (retries=0).",
+    );
 }

@@ -27,7 +27,6 @@ pub use crate::interval::Period;
 pub use copies::Copies;
 pub use data::Data;
 pub use details::Details;
-pub use hw_pause::HwPause;
 pub use json::AnswerJson;
 pub use misdirection::{LeaderMove, Misdirection};
 pub use service::{Availability, FrozenHw};
@@ -61,8 +60,9 @@ pub struct Answer {
     /// The longest period in which the consumer could get no committed record, and the longest wait
     /// from append to receipt.
     pub reads: Availability,
-    /// Set if min ISR left the consumer without new records for longer than `reads` shows.
-    pub hw_pause: Option<HwPause>,
+    /// The longest time without a new record that was partly spent below min ISR, if it ended and
+    /// is longer than `reads` shows.
+    pub hw_pause: Option<Period>,
     /// The number of records whose send ended in an error.
     pub failed: u64,
     /// How the failed sends failed. `None` if there are none, or if they failed in different ways.
@@ -175,7 +175,7 @@ impl Answer {
                 .map(|ack| (ack.record, ack.acks)),
             writes: delays.writes.availability,
             reads,
-            hw_pause: HwPause::longer_than(facts, reads.delay()),
+            hw_pause: hw_pause::find(facts, &outages.writes, reads.delay()),
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
             failure: common_failure(facts),
@@ -210,12 +210,7 @@ impl Answer {
     pub fn severity(&self, part: Part) -> Severity {
         match part {
             Part::Data => self.data.severity(),
-            Part::Copies => match self.copies {
-                None => Severity::Neutral,
-                Some(copies) if copies.is_at_risk() => Severity::Warning,
-                Some(copies) if copies.fewest <= 1 => Severity::Neutral,
-                Some(_) => Severity::Good,
-            },
+            Part::Copies => self.copies.map_or(Severity::Neutral, Copies::severity),
             Part::Writes if self.writes.endless => Severity::Loss,
             Part::Reads if self.reads.endless => Severity::Loss,
             Part::Writes if self.writes.has_outage_ahead() => Severity::Warning,

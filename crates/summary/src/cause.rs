@@ -70,8 +70,9 @@ pub enum WaitReason {
     SmallIsr { missing: BrokerSet, min: u32 },
     /// `min.insync.replicas` exceeds the number of replicas.
     ImpossibleMinIsr { replicas: usize, min: u32 },
-    /// The HW could not advance, because the ISR was below min ISR.
-    HwFrozen { min: u32 },
+    /// The HW could not advance, because the ISR was below min ISR. If it still is, `missing` has
+    /// the replicas that need a repair.
+    HwFrozen { missing: BrokerSet, min: u32 },
     /// The HW waited for these ISR members. `removed` is true if a timeout then took them out of
     /// the ISR.
     Followers {
@@ -115,7 +116,7 @@ pub enum WaitReason {
     /// The consumer kept polling this follower, which had stopped learning the HW, until its choice
     /// of replica expired.
     ConsumerAtStalledFollower(BrokerId),
-    /// The producer waited for a former leader.
+    /// The producer waited for a broker that was not the leader.
     WrongLeader { broker: BrokerId, timed_out: bool },
     /// An `acks=0` producer kept using this former leader, because it could not notice that the
     /// broker was unresponsive.

@@ -257,10 +257,9 @@ impl RecordWait<'_> {
         // A cause that ends while another still holds the record decides nothing, as with a
         // follower that catches up before a slower one. Here the other is a consumer's fetch that
         // was already waiting at the append.
-        let held = delivery
-            .as_ref()
-            .filter(|part| part.length() > facts.settings().link_latency);
-        if total <= facts.settings().consumer_fetch_wait_max
+        let transit = facts.settings().link_latency;
+        let held = delivery.as_ref().filter(|part| part.length() > transit);
+        if total.since(transit) <= facts.settings().consumer_fetch_wait_max
             && let Some(cause) = held.and_then(|part| explain_consumer_fetch_wait(facts, part))
         {
             return vec![cause];
@@ -370,7 +369,16 @@ fn explain_delivery_delay(
 /// already appended.
 fn explain_unreadable_record(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     match interval.by {
-        Blocker::BelowMinIsr { min, .. } => Some(WaitReason::HwFrozen { min }.into()),
+        Blocker::BelowMinIsr { min, .. } => {
+            let missing = interval.end.is_none().then(|| interval.by.brokers());
+            Some(
+                WaitReason::HwFrozen {
+                    missing: missing.unwrap_or_default(),
+                    min,
+                }
+                .into(),
+            )
+        }
         _ => explain(facts, interval),
     }
 }

@@ -83,6 +83,8 @@ pub enum Finding {
     UnconfirmedRejected(Records, Misdirection),
     /// These `acks=0` records were appended but not committed, and the next leader lacked them.
     UnconfirmedNotReplicated(Records),
+    /// No follower had copied these `acks=0` records, and the next leader lacked them.
+    UnconfirmedNotCopied(Records),
     /// Acknowledged records were lost.
     Lost(Records),
     /// Records that were readable, but never acknowledged, were lost.

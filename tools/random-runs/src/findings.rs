@@ -8,6 +8,7 @@ mod elections;
 mod history;
 mod links;
 mod losses;
+mod pauses;
 mod sends;
 mod waits;
 mod window;
@@ -47,6 +48,13 @@ pub fn check_findings(scenario: &Scenario) -> Result<u64, String> {
     losses::check_explained(answer)?;
 
     let mut checked = u64::from(counted.is_some());
+    if let Some(pause) = answer.hw_pause {
+        if !pauses::is_supported(&history, pause) {
+            return Err(format!("no events support a pause of reads in {pause:?}"));
+        }
+        checked += 1;
+    }
+
     let delays = delays_of_short_answer(&summary);
     for finding in &answer.reasons {
         checked += check_finding(&history, finding, &delays)?;
@@ -195,6 +203,9 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::UnconfirmedNotReplicated(records) => {
             each(records, &|record| history.later_leader_lacked(record))
         }
+        Finding::UnconfirmedNotCopied(records) => each(records, &|record| {
+            !history.was_replicated(record) && history.later_leader_lacked(record)
+        }),
         Finding::StaleLeaderAppend { broker, records } => each(records, &|record| {
             history.appends_of(record).any(|append| {
                 append.broker == *broker && history.was_replaced(*broker, append.event)
@@ -232,7 +243,10 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::TruncatedToHw(broker) => history.led_after(*broker, Damage::TruncatedToHw),
         Finding::LeaderLacked(broker) => history.led_without_committed_record(*broker),
         Finding::NoElectableCopy { wiped } => {
+            // Initial records have no events to trace.
+            let is_gone = |record| is_appended(record) && !history.has_electable_copy(record);
             history.final_leader().is_none()
+                && (history.run.scenario.start.is_some() || history.records().any(is_gone))
                 && wiped.is_none_or(|broker| history.lost_record_with_disk(broker))
         }
         Finding::LeaderLacksInitial(broker) => {

@@ -137,7 +137,15 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
             };
             with_timeout(text, cause, Some(slow.limit))
         }
-        WaitReason::HwFrozen { min } => say!(text, CauseHwFrozen, min),
+        WaitReason::HwFrozen { missing, min } if missing.is_empty() => {
+            say!(text, CauseHwFrozen, min)
+        }
+        WaitReason::HwFrozen { missing, min } => say!(
+            text,
+            CauseHwFrozenWithout,
+            brokers = broker_list(missing),
+            min
+        ),
         WaitReason::Followers {
             brokers,
             fault,

@@ -40,6 +40,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::UnconfirmedNotReplicated(records) => {
             say!(text, NoPromiseNotReplicated, records = names(records))
         }
+        Finding::UnconfirmedNotCopied(records) => {
+            say!(text, NoPromiseNotCopied, records = names(records))
+        }
         Finding::Lost(records) => say!(text, Lost, n = records.len(), records = names(records)),
         Finding::LostVisible(records) => say!(
             text,

@@ -5,9 +5,11 @@ use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Offset};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Acks;
+use highwater_core::sim::{Impact, Run, Verdict};
 
 use super::ack::Ack;
 use crate::facts::Facts;
+use crate::{RunIndex, SendFailure, Severity};
 
 /// How well the run's least replicated record was replicated when the leader acknowledged it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,6 +24,34 @@ pub struct Copies {
 }
 
 impl Copies {
+    /// The copies at each ack of a run, with the event in which the producer received that ack.
+    pub fn at_each_ack(
+        run: &Run,
+        verdict: &Verdict,
+        impact: &Impact,
+        index: &RunIndex,
+    ) -> Vec<(EventId, Copies)> {
+        let facts = Facts {
+            run,
+            index,
+            verdict,
+            impact,
+            failures: &SendFailure::of_sends(&run.events),
+        };
+        let acks = copies_at_each_ack(facts).into_iter();
+        acks.map(|(copies, ack)| (ack.received, copies)).collect()
+    }
+
+    pub fn severity(self) -> Severity {
+        if self.is_at_risk() {
+            Severity::Warning
+        } else if self.fewest <= 1 {
+            Severity::Neutral
+        } else {
+            Severity::Good
+        }
+    }
+
     /// Whether a record had at most one copy when it was acknowledged, although the partition had
     /// several replicas.
     pub fn is_at_risk(self) -> bool {
@@ -43,19 +73,20 @@ pub(super) struct WeakestAck {
 
 impl WeakestAck {
     pub fn of(facts: Facts<'_>) -> Option<WeakestAck> {
-        let (fewest, ack) = find_ack_with_fewest_copies(facts)?;
-        let replicas = facts.partition_at(ack.sent.at).replicas.len().max(fewest);
+        let acks = copies_at_each_ack(facts).into_iter();
+        let (copies, ack) = acks.min_by_key(|(copies, _)| copies.fewest)?;
         Some(WeakestAck {
             record: ack.first_record,
             acks: ack.acks,
             leader: ack.broker,
             sent: ack.sent.event,
-            copies: Copies { fewest, replicas },
+            copies,
         })
     }
 }
 
-fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, Ack)> {
+/// Every ack with the copies of its batch, in the order in which the acks were sent.
+fn copies_at_each_ack(facts: Facts<'_>) -> Vec<(Copies, Ack)> {
     let events = &facts.run.events;
     let acks_by_sending: Map<_, _> = events
         .iter()
@@ -70,9 +101,11 @@ fn find_ack_with_fewest_copies(facts: Facts<'_>) -> Option<(usize, Ack)> {
         while let Some(event) = events.next_if(|event| event.id <= sent) {
             logs.apply(&event.kind);
         }
-        (logs.count_copies(ack), ack)
+        let fewest = logs.count_copies(ack);
+        let replicas = facts.partition_at(ack.sent.at).replicas.len().max(fewest);
+        (Copies { fewest, replicas }, ack)
     });
-    counts.min_by_key(|(copies, _)| *copies)
+    counts.collect()
 }
 
 /// The batches that each broker has appended during the run and still has.

@@ -1,51 +1,68 @@
 //! Measures how long min ISR kept new records from the consumer. The records' own waits understate
-//! that if the oldest ones were lost.
+//! that if the oldest ones were rejected or lost.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::sim::impact::{Blocker, Hold};
+use highwater_core::sim::impact::OutageKind;
 
 use crate::facts::{Facts, LONG_WAIT};
 use crate::interval::Period;
+use crate::outages::ServiceOutage;
 use crate::trial::RelativeOutcome;
 
-/// A finished period in which records were appended below min ISR, and the consumer received none.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct HwPause {
-    pub length: Millis,
-    /// The effective `min.insync.replicas`.
-    pub min: u32,
+/// Computes [`Answer::hw_pause`](super::Answer::hw_pause). A pause only qualifies the `reported`
+/// delay of reads, so there is none without such a delay.
+pub(super) fn find(facts: Facts<'_>, writes: &[ServiceOutage], reported: Millis) -> Option<Period> {
+    if reported == Millis(0) {
+        return None;
+    }
+
+    let holds_hw = facts.settings().rules.hw_gated_by_min_isr;
+    facts
+        .impact
+        .outages
+        .iter()
+        .filter(|outage| {
+            outage.kind == OutageKind::BelowMinIsr && (holds_hw || outage.stops_writes)
+        })
+        .filter_map(|outage| pause_around(facts, writes, Period::from(&outage.wait)))
+        .filter(|pause| {
+            let felt = time_since_first_send(facts, *pause);
+            RelativeOutcome::compare_durations(reported, felt) == RelativeOutcome::Worse
+        })
+        .max_by_key(|pause| pause.length())
 }
 
-impl HwPause {
-    /// The longest pause, unless the `reported` delay of reads accounts for it.
-    pub(super) fn longer_than(facts: Facts<'_>, reported: Millis) -> Option<HwPause> {
-        let waits = facts.impact.writes.iter().flat_map(|write| &write.hidden);
-        waits
-            .flat_map(|wait| &wait.holds)
-            .filter_map(|hold| HwPause::beginning_with(facts, hold))
-            .max_by_key(|pause| pause.length)
-            .filter(|pause| {
-                RelativeOutcome::compare_durations(reported, pause.length) == RelativeOutcome::Worse
-            })
-    }
+/// Widens a long period `below` min ISR by the adjacent outages, as far as nothing was read.
+fn pause_around(facts: Facts<'_>, writes: &[ServiceOutage], below: Period) -> Option<Period> {
+    let mut start = below.start;
+    let mut end = below.end?;
+    let middle = Millis(start.0.midpoint(end.0));
 
-    fn beginning_with(facts: Facts<'_>, hold: &Hold) -> Option<HwPause> {
-        let Blocker::BelowMinIsr { min, .. } = hold.by else {
-            return None;
-        };
-        // A time without a leader is an outage of its own, so follow the adjacent ones.
-        let mut recovery = hold.start;
-        for outage in &facts.impact.outages {
-            if Period::from(&outage.wait).contains(recovery) {
-                recovery = outage.wait.end?;
-            }
+    let outages = facts.impact.outages.iter().map(|it| Period::from(&it.wait));
+    for outage in outages.clone().rev() {
+        if outage.end == Some(start) {
+            start = outage.start;
         }
-
-        let reads = &facts.index.read_times;
-        let next_read = reads.get(reads.partition_point(|at| *at <= hold.start));
-        let length = next_read
-            .map_or(recovery, |at| recovery.min(*at))
-            .since(hold.start);
-        (length.min(hold.length()) >= LONG_WAIT).then_some(HwPause { length, min })
     }
+    // The producer can need longer to recover than the partition.
+    for outage in outages.chain(writes.iter().map(|outage| outage.period)) {
+        if outage.contains(end) {
+            end = outage.end?;
+        }
+    }
+
+    let reads = &facts.index.read_times;
+    let (earlier, later) = reads.split_at(reads.partition_point(|at| *at <= middle));
+    let pause = Period {
+        start: earlier.last().map_or(start, |at| start.max(*at)),
+        end: Some(later.first().map_or(end, |at| end.min(*at))),
+    };
+    (pause.overlap(below) >= LONG_WAIT).then_some(pause)
+}
+
+/// The consumer misses nothing until a record is sent.
+fn time_since_first_send(facts: Facts<'_>, pause: Period) -> Millis {
+    let sends = facts.verdict.records.iter().map(|record| record.sent.at);
+    let first = sends.filter(|at| pause.contains(*at)).min();
+    first.map_or(Millis(0), |at| pause.end_or_forever().since(at))
 }

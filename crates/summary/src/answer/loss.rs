@@ -36,6 +36,8 @@ enum LossCause {
     EarlyAck { crashed: bool },
     /// The record was never committed, and the next leader did not have it.
     NotReplicated,
+    /// Like `NotReplicated`, and no follower had it either.
+    NotCopied,
     /// A follower had copied the uncommitted record, but this member of the ELR had not.
     ElrElection(BrokerId),
     /// The new leader lacked a committed record, or won an unclean election without a copied one.
@@ -166,7 +168,8 @@ impl<'a> Losses<'a> {
                     .any(|(broker, crash)| *broker == ack.broker && until_loss.contains(crash));
                 LossCause::EarlyAck { crashed }
             }
-            (Some(_), None) => LossCause::NotReplicated,
+            (Some(_), None) if was_copied => LossCause::NotReplicated,
+            (Some(_), None) => LossCause::NotCopied,
             (None, None) => LossCause::NoElectableCopy,
         }
     }
@@ -202,6 +205,7 @@ impl<'a> Losses<'a> {
             LossCause::StaleAppend(broker) => Finding::StaleLeaderAppend { broker, records },
             LossCause::EarlyAck { crashed } => Finding::EarlyAck { records, crashed },
             LossCause::NotReplicated => Finding::UnconfirmedNotReplicated(records),
+            LossCause::NotCopied => Finding::UnconfirmedNotCopied(records),
             LossCause::ElrElection(broker) => Finding::ElrLoss { broker, records },
             LossCause::NoElectableCopy => Finding::NoElectableCopy {
                 wiped: self.wiped_holder(group.first.record),

@@ -61,6 +61,13 @@ pub fn is_eligible(partition: &PartitionState, broker: BrokerId) -> bool {
 }
 
 impl<'a> History<'a> {
+    /// Whether a member of the ISR or the ELR has the record at the end.
+    pub fn has_electable_copy(&self, record: u64) -> bool {
+        let partition = self.partition_at(self.end());
+        self.entries_at(record, self.end())
+            .any(|entry| is_eligible(partition, entry.broker))
+    }
+
     pub fn elections_of(&self, broker: BrokerId) -> impl Iterator<Item = &Change<'a>> {
         self.changes.iter().filter(move |change| {
             change.election != Election::None && change.after.leader == Some(broker)

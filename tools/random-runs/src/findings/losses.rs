@@ -46,6 +46,7 @@ fn explained_by<'a>(finding: &'a Finding, lost: &'a [u64]) -> Option<&'a [u64]> 
         | Finding::MistakenForRetry(records)
         | Finding::UnconfirmedNotAppended { records, .. }
         | Finding::UnconfirmedRejected(records, _)
+        | Finding::UnconfirmedNotCopied(records)
         | Finding::UnconfirmedNotReplicated(records) => Some(records),
         Finding::PowerLoss(_)
         | Finding::DiskWiped(_)

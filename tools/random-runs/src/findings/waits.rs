@@ -70,12 +70,10 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
         WaitReason::ControllerElection => window.has(|kind| *kind == EventKind::ControllerStarted),
 
         // The ISR.
-        WaitReason::SmallIsr { ref missing, min } => {
+        WaitReason::SmallIsr { ref missing, min } | WaitReason::HwFrozen { ref missing, min } => {
             window.had_isr(|isr| isr.len() < min as usize && missing.minus(isr) == *missing)
         }
-        WaitReason::HwFrozen { min } | WaitReason::ImpossibleMinIsr { min, .. } => {
-            window.had_isr(|isr| isr.len() < min as usize)
-        }
+        WaitReason::ImpossibleMinIsr { min, .. } => window.had_isr(|isr| isr.len() < min as usize),
         WaitReason::Followers {
             ref brokers,
             fault,
@@ -189,7 +187,7 @@ impl Window<'_> {
     }
 
     /// Whether the ISR matched at some point, in the controller's view or in the leader's.
-    fn had_isr(&self, matches: impl Fn(&BrokerSet) -> bool) -> bool {
+    pub fn had_isr(&self, matches: impl Fn(&BrokerSet) -> bool) -> bool {
         self.at_some_point(|partition, next| {
             let known = partition
                 .leader

@@ -1,0 +1,102 @@
+//! Checks the claim that the consumer got "nothing new" for some time.
+
+use highwater_core::kafka::event::EventKind;
+use highwater_core::scenario::{Action, ConfigChange};
+use highwater_summary::answer::Period;
+
+use super::history::History;
+use super::window::Window;
+
+/// Whether records were sent during `pause`, none was received, and the ISR was too small.
+pub fn is_supported(history: &History<'_>, pause: Period) -> bool {
+    let window = Window::new(history, pause);
+    let has_receipt = window.events.iter().any(|event| {
+        matches!(event.kind, EventKind::Consumed { .. })
+            && event.at != pause.start
+            && Some(event.at) != pause.end
+    });
+    let min = highest_min_isr(history, pause) as usize;
+
+    !has_receipt
+        && window.has(|kind| matches!(kind, EventKind::ProduceCalled { .. }))
+        && window.had_isr(|isr| isr.len() < min)
+}
+
+/// A leader with old metadata can apply any value that was set before the pause ended.
+fn highest_min_isr(history: &History<'_>, pause: Period) -> u32 {
+    let scenario = &history.run.scenario;
+    let steps = scenario.steps.iter().zip(&history.run.steps);
+    steps
+        .filter(|(_, record)| record.began <= pause.end)
+        .filter_map(|(step, _)| match step.action {
+            Action::SetConfig(ConfigChange::MinInsyncReplicas(min)) => Some(min),
+            _ => None,
+        })
+        .fold(scenario.settings.min_insync_replicas, u32::max)
+}
+
+#[cfg(test)]
+mod tests {
+    use highwater_core::kafka::ids::Millis;
+    use highwater_core::scenario::{names, parse};
+    use highwater_core::sim::{self, Run};
+    use highwater_summary::Answer;
+
+    use super::*;
+
+    const FRONT_PAGE: &str = include_str!("../../../../scenarios/four-toggles-traffic.hw");
+
+    fn run(acks: &str, min_isr: u32) -> Run {
+        let mut scenario = parse(FRONT_PAGE).unwrap();
+        names::set(&mut scenario.settings, "acks", acks).unwrap();
+        scenario.settings.min_insync_replicas = min_isr;
+        sim::run(&scenario)
+    }
+
+    #[test]
+    fn a_pause_needs_sends_a_small_isr_and_no_receipt() {
+        for (min_isr, start, end, expected) in [
+            (3, 4_200, 32_700, true),
+            (3, 4_200, 33_000, false),
+            (3, 4_200, 4_400, false),
+            (1, 15_000, 20_000, false),
+        ] {
+            let pause = Period {
+                start: Millis(start),
+                end: Some(Millis(end)),
+            };
+            let run = run("all", min_isr);
+            assert_eq!(
+                is_supported(&History::new(&run), pause),
+                expected,
+                "{pause:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn reads_give_the_longest_time_without_a_record_under_traffic() {
+        for (acks, min_isr) in [("all", 1), ("all", 2), ("all", 3), ("1", 2), ("0", 3)] {
+            let run = run(acks, min_isr);
+            let receipts: Vec<u64> = run
+                .events
+                .iter()
+                .filter(|event| matches!(event.kind, EventKind::Consumed { .. }))
+                .map(|event| event.at.0)
+                .collect();
+            let gap = receipts
+                .windows(2)
+                .map(|pair| pair[1] - pair[0])
+                .max()
+                .unwrap();
+
+            // The gap begins up to one send interval before the fault.
+            let answer = Answer::of(&run);
+            let stated = answer.hw_pause.map_or(answer.reads.delay(), Period::length);
+            assert!(
+                stated.0.abs_diff(gap) <= 500,
+                "{acks}, {min_isr}: {stated} for {gap}"
+            );
+        }
+    }
+}
