@@ -2,6 +2,7 @@
 //! sends.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
@@ -40,7 +41,7 @@ impl ObservedSend {
 /// # Errors
 ///
 /// Fails if an outage of writes lies between them, or an outage of reads although the consumer
-/// received both at once. An outage of writes is accepted only if it holds up sends throughout, as
+/// received both at once. An outage is accepted only if it holds up records throughout, as
 /// when an earlier step takes effect between the two.
 pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
     let mut received_at = BTreeMap::new();
@@ -88,7 +89,7 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
         };
 
         for outage in between(&summary.outages.writes, first.acked_at) {
-            if !holds_up_sends(scenario, pair, outage) {
+            if !holds_up_records(scenario, pair, outage, is_acked_during) {
                 return Err(format!(
                     "writes stop between two sends that were served at once: {outage:?}"
                 ));
@@ -96,7 +97,9 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
         }
         if first.is_prompt(first_read)
             && second.is_prompt(second_read)
-            && let Some(outage) = between(&summary.outages.reads, first_read).first()
+            && let Some(outage) = between(&summary.outages.reads, first_read)
+                .into_iter()
+                .find(|outage| !holds_up_records(scenario, pair, *outage, is_read_during))
         {
             return Err(format!(
                 "reads stop between two sends that were served at once: {outage:?}"
@@ -108,11 +111,12 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
 }
 
 /// Whether `outage` is real: it lies wholly between the two acks, and the second send, moved to its
-/// start or its middle, gets no ack until it ends.
-fn holds_up_sends(
+/// start or its middle, is not served until it ends.
+fn holds_up_records(
     scenario: &Scenario,
     [first, second]: [&ObservedSend; 2],
     outage: Period,
+    is_served: fn(&Run, Range<Millis>) -> bool,
 ) -> bool {
     let Period {
         start,
@@ -135,12 +139,23 @@ fn holds_up_sends(
             probe.steps[second.step as usize].when = When::At(at);
         }
 
-        let sends = observe_sends(&sim::run(&probe));
-        let moved = sends
-            .values()
-            .find(|send| send.step as usize + 1 == probe.steps.len());
-        moved.is_some_and(|moved| moved.acked_at.is_none_or(|acked| acked >= end))
+        !is_served(&sim::run(&probe), at..end)
     })
+}
+
+/// Whether the last step's send got its ack in that time. A step without a send proves no outage.
+fn is_acked_during(run: &Run, time: Range<Millis>) -> bool {
+    let sends = observe_sends(run);
+    let moved = sends
+        .values()
+        .find(|send| send.step as usize + 1 == run.scenario.steps.len());
+    moved.is_none_or(|moved| moved.acked_at.is_some_and(|at| at < time.end))
+}
+
+fn is_read_during(run: &Run, time: Range<Millis>) -> bool {
+    run.events
+        .iter()
+        .any(|event| matches!(event.kind, EventKind::Consumed { .. }) && time.contains(&event.at))
 }
 
 /// The run's sends, by their `ProduceCalled` events.
