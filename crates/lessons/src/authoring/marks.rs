@@ -53,17 +53,22 @@ pub fn exchange_row(
         return None;
     }
 
-    // Checks the listed fields against the request or the response, whichever `message` picks.
+    let later = walkthrough.map_or_else(Vec::new, |own| later_exchanges(own, runs, &exchanges));
+    let shown: Vec<_> = runs
+        .iter()
+        .zip(&exchanges)
+        .filter_map(|(result, exchange)| Some((*result, (*exchange)?)))
+        .chain(later.iter().map(|later| (runs[later.side], later.exchange)))
+        .collect();
+
+    // Checks the listed fields against the requests or the responses, whichever `message` picks.
     let mut names = |names: &Option<Expression>, message: fn(Exchange) -> Option<usize>| {
         let Some(names) = names else {
             return Some(Vec::new());
         };
-        let bodies = runs
-            .iter()
-            .zip(&exchanges)
-            .filter_map(|(result, exchange)| {
-                Some(&result.run.messages[message((*exchange)?)?].message.body)
-            });
+        let bodies = shown.iter().filter_map(|(result, exchange)| {
+            Some(&result.run.messages[message(*exchange)?].message.body)
+        });
         source.take(names, field_names(names.get_ref(), bodies))
     };
     let fields = [
@@ -72,7 +77,7 @@ pub fn exchange_row(
     ];
 
     Some(ExchangeRow {
-        later: walkthrough.map_or_else(Vec::new, |own| later_exchanges(own, runs, &exchanges)),
+        later,
         runs: exchanges,
         fields,
         asked: asked.cloned(),
