@@ -184,6 +184,19 @@ test("the last step offers its sandbox in the open", async ({ page }) => {
   await expect(button(page, "Try it yourself")).toBeFocused();
 });
 
+test("the first lesson ends with a link to a running cluster", async ({ page }) => {
+  const link = page.getByRole("link", { name: "Break a running cluster" });
+  await open(page, `${FIRST}?step=12&embed`);
+  await expect(link).toHaveAttribute("target", "_blank");
+
+  await open(page, `${FIRST}?step=12`);
+  await expect(link).toBeInViewport();
+  await link.click();
+  await expect(page.getByRole("switch", { name: "Keep sending" })).toBeChecked();
+  await expect(node(page, "Broker 1")).toContainText(/m\d/);
+  await expect(page.locator("#play")).toHaveAccessibleName("Pause");
+});
+
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 

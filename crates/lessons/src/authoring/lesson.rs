@@ -28,6 +28,7 @@ pub struct Lesson {
     /// Faults that do not stop the build, because folders written for earlier releases may have
     /// them.
     pub warnings: Vec<Diagnostic>,
+    pub(super) is_introduction: bool,
     pub(super) runs: Runs,
     pub(super) titles: Titles,
     pub(super) steps: Vec<Step>,
@@ -83,6 +84,7 @@ impl Lesson {
         Ok(Lesson {
             slug: slug.to_owned(),
             warnings: overrun_warnings(&spec, &steps, source),
+            is_introduction: spec.introduction,
             runs,
             titles: spec.title,
             steps,

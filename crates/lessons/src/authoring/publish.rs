@@ -97,6 +97,7 @@ impl Course {
                         .collect(),
                     next,
                     next_in_chapter,
+                    is_introduction: lesson.is_introduction,
                     related: needed.chain(recording_links(lesson, text)).collect(),
                     terms: prose.terms.clone().into_iter().collect(),
                 }));

@@ -1,7 +1,8 @@
-//! The end of a lesson: the score, links to retry missed or unanswered questions, and the chapter's
-//! next page.
+//! The end of a lesson: the score, links to retry missed or unanswered questions, and links to the
+//! lab and to the chapter's next page.
 
 use highwater_i18n::say;
+use highwater_lab::link::RUNNING_CLUSTER_QUERY;
 use highwater_lessons::address::ReturnPage;
 use highwater_lessons::content::QuestionSolution;
 use highwater_lessons::progress::Grade;
@@ -11,6 +12,7 @@ use super::navigation::Navigator;
 use crate::i18n::use_text;
 use crate::pages::course::progress::use_progress;
 use crate::pages::course::prose::{inline, link_target_attribute};
+use crate::route::{AUTOPLAY_FRAGMENT, use_route};
 
 #[component]
 pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
@@ -25,8 +27,23 @@ pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
     });
 
     view! {
+        {lesson.is_introduction.then(|| view! { <RunningClusterLink /> })}
         {is_scored.then(|| view! { <ScoreSummary navigator finished /> })}
         {next_in_chapter}
+    }
+}
+
+#[component]
+fn RunningClusterLink() -> impl IntoView {
+    let text = use_text();
+    let root = use_route().root();
+    let language = text.locale().folder();
+    let href = format!("{root}{RUNNING_CLUSTER_QUERY}&lang={language}{AUTOPLAY_FRAGMENT}");
+
+    view! {
+        <p class="lesson-ending lesson-prose lesson-live">
+            <a href=href target=link_target_attribute()>{say!(text, FrontRunning)}</a>
+        </p>
     }
 }
 
