@@ -2,7 +2,7 @@
 import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test";
 
 /** The text of the sentence that the picture shows. */
-export const sentence = (scope: Page | FrameLocator): Locator => scope.locator(".walk-current:visible");
+export const sentence = (scope: Page | FrameLocator): Locator => scope.locator(".walk-current:not(.walk-played > *):visible");
 export const caption = (scope: Page | FrameLocator): Locator => scope.locator(".walk-caption");
 export const decisionLines = (scope: Page | FrameLocator): Locator => scope.locator(".decision-line:visible");
 export const subjects = (scope: Page | FrameLocator): Locator => scope.locator("[data-subject]:visible");

@@ -48,7 +48,7 @@ async function playWrongly(page: Page): Promise<void> {
 const unreadText = (page: Page) =>
   page.getByRole("main").evaluate((main) => {
     const limit = Math.min(innerHeight, main.querySelector(".lesson-pager")?.getBoundingClientRect().top ?? 0);
-    const texts = main.querySelectorAll(":is(.lesson-text, .question, .walk-sentences, .walk-conclusion, .lesson-ending) :is(p, li, td)");
+    const texts = main.querySelectorAll(":is(.lesson-text, .question, .walk-sentences:not(.walk-played), .walk-conclusion, .lesson-ending) :is(p, li, td)");
     const isUnread = (text: Element) => text.checkVisibility() && text.getBoundingClientRect().bottom > limit + 1;
     return [...texts].filter(isUnread).map((text) => text.textContent);
   });

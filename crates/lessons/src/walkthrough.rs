@@ -29,6 +29,8 @@ pub struct Walkthrough {
     pub moments: Vec<Moment>,
     /// The number of sentences that lead up to the step's question.
     pub lead_up: usize,
+    /// The index of the sentence whose picture shows the answer to that question.
+    pub answer: Option<usize>,
 }
 
 impl Walkthrough {

@@ -192,7 +192,8 @@ impl ClipBuilder<'_> {
 
         let opening = self.from.unwrap_or_default();
         let asked_at = spec.ask.is_some().then_some(self.until);
-        let walkthrough = walkthrough::resolve(spec, self.runs, opening, asked_at, source);
+        let walkthrough =
+            walkthrough::resolve(spec, self.runs, opening, asked_at, self.question, source);
         let narrated_outcome = walkthrough
             .as_ref()
             .filter(|own| own.tells_outcome())

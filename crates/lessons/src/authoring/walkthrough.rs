@@ -10,10 +10,11 @@ use highwater_lab::session::RunResult;
 use toml::Spanned;
 
 use super::diagnostic::Source;
+use super::question::{AnswerKey, QuestionKind};
 use super::requests::{Requests, response_to};
 use super::spec::{self, Expression};
 use crate::clip::LessonClip;
-use crate::query::{Mismatch, anchor};
+use crate::query::{Mismatch, Query, anchor, eval};
 use crate::walkthrough::{Item, MAX_SENTENCES, Moment, Subject, Walkthrough};
 
 /// The one or two runs of a step.
@@ -29,6 +30,7 @@ pub fn resolve(
     runs: &StepRuns<'_>,
     opening: Instant,
     question: Option<Instant>,
+    key: Option<&AnswerKey>,
     source: &mut Source,
 ) -> Option<Walkthrough> {
     let last = spec.sentences().last()?;
@@ -93,11 +95,35 @@ pub fn resolve(
         let expected = "a last moment after the one at which the step waits";
         source.error_at(last, Mismatch::new(found, expected));
     }
+
+    let answer = key.and_then(|key| answer_position(key, &moments[lead_up..], runs.results[0]));
     Some(Walkthrough {
         opening: opening.into(),
         moments,
         lead_up,
+        answer: answer.map(|position| lead_up + position),
     })
+}
+
+/// Finds the moment that shows a question's answer: the first to reach the instant that it is
+/// about, or else the last.
+fn answer_position(key: &AnswerKey, outcome: &[Moment], result: &RunResult) -> Option<usize> {
+    let position = outcome
+        .iter()
+        .position(|moment| moment.instant() >= key.at)
+        .or(outcome.len().checked_sub(1))?;
+
+    // The run may have another value at that moment than at the question's instant.
+    let at = outcome[position].instant();
+    let agrees =
+        |query: &Query| eval::value(result, at, query) == eval::value(result, key.at, query);
+    let shows_answer = match &key.kind {
+        // An order takes several sentences.
+        QuestionKind::Order => false,
+        QuestionKind::Broker => agrees(&"leader".parse().ok()?),
+        kind => kind.query().is_none_or(agrees),
+    };
+    shows_answer.then_some(position)
 }
 
 /// The earliest or latest instant that a sentence may have, and its name in an error message.

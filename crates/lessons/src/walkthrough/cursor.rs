@@ -45,6 +45,9 @@ impl Phase {
 pub struct Cursor {
     /// The number of sentences that have appeared.
     pub shown: usize,
+    /// The number of sentences that the reader has left behind, or all once the last has played.
+    /// Going back does not lower it.
+    pub played: usize,
     /// The index of the sentence that the reader last went to. `None` at the opening and at the
     /// question.
     pub sentence: Option<usize>,
@@ -58,6 +61,7 @@ impl Cursor {
     pub fn at_question(walkthrough: &Walkthrough) -> Cursor {
         Cursor {
             shown: walkthrough.lead_up,
+            played: walkthrough.lead_up,
             ..Cursor::default()
         }
     }
@@ -99,10 +103,16 @@ impl Cursor {
         self.show(index);
         self.phase = Phase::Resting;
         self.is_complete |= self.shown == walkthrough.moments.len();
+        if self.is_complete {
+            self.played = self.shown;
+        }
         session.apply(Command::Seek(walkthrough.moments[index].instant()));
     }
 
     fn show(&mut self, index: usize) {
+        if self.sentence != Some(index) {
+            self.played = self.shown.max(index);
+        }
         self.sentence = Some(index);
         self.shown = self.shown.max(index + 1);
     }

@@ -1,17 +1,20 @@
 //! Every walkthrough of the course, taken as a reader takes it, and the mistakes that an author can
 //! make in one.
 
+use expect_test::expect_file;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::labels;
 use highwater_diagram::part::Mask;
 use highwater_i18n::Text;
 use highwater_lab::session::{Command, Session};
+use highwater_lessons::authoring::Course;
 use highwater_lessons::content::Step;
+use highwater_lessons::decision::Emphasis;
 use highwater_lessons::walkthrough::{Cursor, SubjectMessage, Walkthrough};
 
-use super::broken::{assert_mistakes_are_reported, repository_with_lesson};
-use super::{PAGES, lesson, lessons};
+use super::broken::{LESSON, assert_mistakes_are_reported, repository_with_lesson};
+use super::{PAGES, lesson, lessons, prose, root};
 
 fn walkthroughs() -> impl Iterator<Item = (&'static Step, &'static Walkthrough)> {
     let steps = lessons(&PAGES).flat_map(|lesson| &lesson.steps);
@@ -70,12 +73,14 @@ fn every_walkthrough_rests_at_each_moment_forwards_and_backwards() {
             let moves = session.playhead() < moment.instant() || moment.message().is_some();
             let time = play(walkthrough, index, &mut cursor, &mut session);
             assert_eq!((1_000.0..=3_000.0).contains(&time), moves, "{time}");
+            assert_eq!(cursor.played, index + usize::from(cursor.is_complete));
             assert_rests_at(step, index, cursor, &session);
         }
         for index in (0..walkthrough.moments.len()).rev() {
             cursor.jump(walkthrough, index, &mut session);
             assert_rests_at(step, index, cursor, &session);
             assert!(cursor.is_complete && cursor.shown == walkthrough.moments.len());
+            assert_eq!(cursor.played, cursor.shown);
         }
     }
 }
@@ -143,6 +148,89 @@ fn a_lost_response_and_a_lost_request_are_told_apart() {
     assert_eq!(labels.collect::<Vec<_>>(), ["ack of m2", "m3"]);
 }
 
+#[test]
+fn a_sentence_stays_played_once_the_reader_has_left_it() {
+    let clip = &lesson("first-ten-minutes").steps[10].clip;
+    let walkthrough = clip.walkthrough.as_ref().unwrap();
+    let mut session = clip.session(true);
+    let mut cursor = Cursor::default();
+
+    let played = [0, 0, 1, 0, 1, 2, 3, 0].map(|index| {
+        cursor.jump(walkthrough, index, &mut session);
+        cursor.played
+    });
+    assert_eq!(played, [0, 0, 1, 2, 2, 2, 4, 4]);
+}
+
+fn without_tags(html: &str) -> String {
+    html.trim().split(['<', '>']).step_by(2).collect()
+}
+
+#[test]
+fn the_sentences_that_are_marked_as_answers_match_their_snapshot() {
+    let entries = walkthroughs().filter_map(|(step, walkthrough)| {
+        let asked = step.prediction.as_ref()?;
+        let sentence = match walkthrough.answer {
+            Some(index) => without_tags(&asked.sentences_html[index - walkthrough.lead_up]),
+            None if walkthrough.tells_outcome() => "(no sentence is marked)".to_owned(),
+            None => return None,
+        };
+        Some(format!(
+            "{}: {}\n  {sentence}\n",
+            step.heading, asked.prompt
+        ))
+    });
+
+    let path = root().join("crates/lessons/tests/lessons/answers.txt");
+    expect_file![std::path::absolute(path).unwrap()].assert_eq(&entries.collect::<String>());
+}
+
+/// A decision line counts from a broker's last fetch or heartbeat, and the lanes from a send or a
+/// crash. The prose gives the line's duration, or the part of it before the send.
+#[test]
+fn the_prose_accounts_for_the_duration_in_a_decision_line() {
+    for (slug, number, sentence, counts_from_m2) in [
+        ("first-ten-minutes", 6, 1, true),
+        ("first-ten-minutes", 11, 1, false),
+        ("in-sync-by-time", 4, 0, true),
+        ("in-sync-by-time", 4, 3, true),
+        ("what-an-operator-sees", 3, 0, true),
+        ("dead-machine", 1, 1, false),
+    ] {
+        let step = &lesson(slug).steps[number - 1];
+        let line = step.clip.decisions.of_sentence(sentence).next().unwrap();
+        let deciding = line.spans.iter().find(|span| span.0 == Emphasis::Deciding);
+        let value = deciding.unwrap().1.trim_end_matches('s').trim();
+        let mut seconds: f64 = value.parse().unwrap();
+        if counts_from_m2 {
+            let sent = step.clip.session(true).result().verdict.records[1].sent.at;
+            seconds -= Instant::from(line.place.from).at.since(sent).0 as f64 / 1000.0;
+        }
+
+        let words = prose(step).replace('\u{a0}', " ");
+        assert!(
+            words.contains(&format!(" {seconds:.1} s")),
+            "{seconds}: {words}"
+        );
+    }
+}
+
+#[test]
+fn a_retry_shows_the_response_that_the_first_request_never_got() {
+    let clip = &lesson("unknown-outcome").steps[2].clip;
+    let session = clip.session(true);
+    let run = &session.runs().nth(1).unwrap().run;
+    let row = clip.marks.request.as_ref().unwrap();
+
+    let [_, response] = row
+        .lines(&Text::english(), run, 1, clip.outcome.into(), false)
+        .unwrap();
+    assert_eq!(
+        response.content,
+        Ok(vec![("baseOffset".to_owned(), "1".to_owned())])
+    );
+}
+
 const SPEC: &str = r#"introduction = true
 runs = { A = "scenario.hw", B = "scenario.hw acks=1" }
 [[step]]
@@ -191,4 +279,18 @@ en.md | Five. | At offset 7. | en.md:10: the number `7` is unchecked
 fn each_mistake_in_a_walkthrough_is_reported_with_its_file_and_line() {
     let repository = repository_with_lesson("walkthroughs", SPEC, PROSE);
     assert_mistakes_are_reported(&repository, MISTAKES);
+}
+
+#[test]
+fn a_sentence_whose_picture_has_moved_past_the_answer_is_not_marked() {
+    for (at, expected) in [("m2.committed", Some(2)), ("m2.appended", None)] {
+        let spec = SPEC.replace("offset =", &format!("at = \"{at}\"\noffset ="));
+        let repository = repository_with_lesson("answer-sentence", &spec, PROSE);
+        let pages = Course::load(&repository, Some(LESSON))
+            .unwrap()
+            .pages(&Text::english());
+
+        let clip = &lessons(&pages).next().unwrap().steps[0].clip;
+        assert_eq!(clip.walkthrough.as_ref().unwrap().answer, expected, "{at}");
+    }
 }

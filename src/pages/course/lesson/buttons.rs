@@ -35,14 +35,13 @@ impl StepButtons {
     pub fn with_walkthrough(
         player: WalkthroughPlayer,
         start_label: Option<String>,
-        sentences_html: Vec<String>,
+        html: StoredValue<Vec<String>>,
         number: usize,
         in_sandbox: RwSignal<bool>,
         next: ViewFn,
     ) -> StepButtons {
         let start_label =
             StoredValue::new(start_label.unwrap_or_else(|| say!(use_text(), LessonWatch)));
-        let html = StoredValue::new(sentences_html);
         let next = StoredValue::new(next);
 
         let has_caption = Memo::new(move |_| player.has_caption() && !in_sandbox.get());

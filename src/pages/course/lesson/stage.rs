@@ -12,6 +12,7 @@ use super::picture::StepPicture;
 use super::player::StepPlayer;
 use super::setting::{SettingChoice, SettingControl};
 use super::views::{FoldedView, StepFigure};
+use super::walkthrough::PlayedSentences;
 use crate::browser::focus;
 use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::playback::Playback;
@@ -34,6 +35,8 @@ pub fn SimulationColumn(
     results: Option<[String; 2]>,
     /// The text directly under the cluster.
     caption: ViewFn,
+    /// Every sentence of the step's walkthrough.
+    sentences_html: StoredValue<Vec<String>>,
     /// The control above the picture. The run of its value replaces that of `figure` and `player`.
     setting: Option<SettingChoice>,
     in_sandbox: RwSignal<bool>,
@@ -59,6 +62,9 @@ pub fn SimulationColumn(
         view! {
             <Provider value=player.lab>
                 <Provider value=overrides><StepPicture figure player results caption /></Provider>
+                {player.walkthrough.map(|player| view! {
+                    <PlayedSentences player clip=figure.clip html=sentences_html />
+                })}
                 {offers_sandbox.then(|| view! {
                     <div class="lesson-try lesson-live">{toggle()}</div>
                 })}

@@ -109,12 +109,12 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     } else {
         None
     };
+    let after_answer = asked
+        .iter()
+        .flat_map(|(prediction, _)| &prediction.sentences_html);
+    let html = StoredValue::new(sentences_html.iter().chain(after_answer).cloned().collect());
     let StepButtons { in_pager, caption } = match walkthrough {
         Some(player) => {
-            let after_answer = asked
-                .iter()
-                .flat_map(|(prediction, _)| &prediction.sentences_html);
-            let html = sentences_html.iter().chain(after_answer).cloned().collect();
             StepButtons::with_walkthrough(player, start_label, html, number, in_sandbox, next)
         }
         None => StepButtons::without_walkthrough(player, start_label, started, next),
@@ -173,6 +173,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                 overrides
                 results
                 caption
+                sentences_html=html
                 setting
                 in_sandbox
                 offers_sandbox=is_last

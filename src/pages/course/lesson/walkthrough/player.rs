@@ -1,8 +1,9 @@
 //! Moves a step's run from sentence to sentence.
 //!
-//! Four counts describe the sentences. `lead_up` of them precede the question, and only those are
+//! Five counts describe the sentences. `lead_up` of them precede the question, and only those are
 //! `available` until it is answered. The reader has reached `cursor.shown` of them. The first
-//! `listed` appear with the step's text, and the caption presents the rest one at a time.
+//! `listed` appear with the step's text, and the caption presents the rest one at a time. Of
+//! those, a wide screen keeps the ones before `cursor.played` in a list under the caption.
 
 use gloo_timers::callback::Timeout;
 use highwater_core::sim::Instant;

@@ -34,21 +34,11 @@ pub fn Sentences(
     let is_lead_up = first < player.walkthrough.read_value().lead_up;
 
     let sentence = move |(index, html): (usize, String)| {
-        let lines = decision_texts(&clip.read_value(), index).into_iter();
-        let lines =
-            lines.map(|line| view! { " "<div class="quiet lesson-transcript">{line}</div> });
-
+        let id = IS_IN_BROWSER.then(|| text_id(index));
         view! {
-            <li
-                class:walk-current=move || player.marked.get() == Some(index)
-                on:click=move |_| player.jump(index)
-            >
+            <SentenceRow player clip index html id>
                 <SentenceButton player index id=number_id(index) class="walk-number" />
-                <div id=IS_IN_BROWSER.then(|| text_id(index))>
-                    <div class="lesson-prose" inner_html=html></div>
-                    {lines.collect_view()}
-                </div>
-            </li>
+            </SentenceRow>
         }
     };
 
@@ -62,6 +52,89 @@ pub fn Sentences(
         >
             {(first..).zip(html).map(sentence).collect_view()}
         </ol>
+    }
+}
+
+/// The sentences that the caption has presented. CSS shows this list only on a wide screen.
+#[component]
+pub fn PlayedSentences(
+    player: WalkthroughPlayer,
+    clip: StoredValue<LessonClip>,
+    /// Every sentence of the walkthrough.
+    html: StoredValue<Vec<String>>,
+) -> impl IntoView {
+    let text = use_text();
+    // Rows that are still to play keep their room, because a sticky column moves when it grows.
+    let indices = Memo::new(move |_| {
+        let first = player.listed.get();
+        if player.cursor.get().shown > first {
+            first..player.available()
+        } else {
+            first..first
+        }
+    });
+
+    let sentence = move |index: usize| {
+        let html = html.read_value()[index].clone();
+        view! {
+            <SentenceRow player clip index html id=None>
+                <button
+                    class="walk-number"
+                    aria-label=say!(text, WalkthroughReturn, n = index + 1)
+                    aria-describedby=text_id(index)
+                    aria-current=move || (player.marked.get() == Some(index)).then_some("step")
+                >
+                    {index + 1}
+                </button>
+            </SentenceRow>
+        }
+    };
+
+    view! {
+        <Show when=move || !indices.get().is_empty()>
+            <ol
+                class="walk-sentences walk-played"
+                aria-label=say!(text, WalkthroughPlayed)
+                on:keydown=move |event| player.handle_key(&event)
+            >
+                <For each=move || indices.get() key=|index| *index children=sentence />
+            </ol>
+        </Show>
+    }
+}
+
+/// A listed sentence with its decision lines. A click anywhere in it returns to its moment.
+#[component]
+fn SentenceRow(
+    player: WalkthroughPlayer,
+    clip: StoredValue<LessonClip>,
+    index: usize,
+    html: String,
+    /// The id of the text.
+    id: Option<String>,
+    /// The numbered button.
+    children: Children,
+) -> impl IntoView {
+    let lines = decision_texts(&clip.read_value(), index).into_iter();
+    let lines = lines.map(|line| view! { " "<div class="quiet lesson-transcript">{line}</div> });
+    let is_answer = player.walkthrough.read_value().answer == Some(index);
+    let tag = is_answer.then(|| {
+        view! { <b class="walk-answer">{say!(use_text(), WalkthroughAnswer)}</b>" " }
+    });
+
+    view! {
+        <li
+            class:walk-current=move || player.marked.get() == Some(index)
+            class:walk-unplayed={move || player.cursor.get().played <= index}
+            on:click=move |_| player.jump(index)
+        >
+            {children()}
+            <div id=id>
+                {tag}
+                <div class="lesson-prose" inner_html=html></div>
+                {lines.collect_view()}
+            </div>
+        </li>
     }
 }
 
