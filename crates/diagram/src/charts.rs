@@ -7,6 +7,7 @@ mod draw;
 mod drawing;
 mod elections;
 mod incidents;
+mod key;
 mod lags;
 mod lanes;
 mod notes;
@@ -18,23 +19,25 @@ mod size;
 mod strips;
 #[cfg(test)]
 mod tests;
+mod values;
 mod waits;
 
-use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_i18n::arg::{millis, record_range};
-use highwater_i18n::{Text, say};
+use highwater_core::kafka::ids::Millis;
+use highwater_i18n::Text;
+use highwater_i18n::arg::millis;
 
-use crate::steps::labels::{duration, of_broker};
-use crate::timeline::{SendLatency, SpanKind, Timeline};
+use crate::steps::labels::duration;
 use crate::view::{Panel, Source, TimelineOptions, all_brokers};
 pub use drawing::ChartDrawing;
 use elections::{ElectionMark, election_marks};
 pub use incidents::IncidentKind;
 use incidents::{LabelledBar, incident_bars};
 pub use lanes::Lanes;
+use notes::LegendEntry;
 use series::Chart;
-pub use size::{ChartSize, PlotSize};
+pub use size::{ChartSize, LiveLayout, PlotSize};
 use strips::{Strip, strips};
+pub use values::{send_at, values_at};
 
 /// The latency and lag charts of one run, or of two compared runs on the same scales.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,6 +55,8 @@ pub struct Charts {
 enum Form {
     /// The Charts view of the lab and of pictures.
     Full,
+    /// The same during live play, drawn up to `now`. Its layout does not depend on what happens.
+    Live { now: Millis },
     /// A lesson's [`Lanes`]. A wait that has not ended reaches to `now`.
     Lanes {
         now: Millis,
@@ -64,9 +69,17 @@ impl Form {
     /// The time up to which a wait that has not ended is drawn.
     fn now(self, source: &Source<'_>) -> Millis {
         match self {
-            Form::Full => source.timeline.end,
+            Form::Full | Form::Live { .. } => source.timeline.end,
             Form::Lanes { now, .. } => now.min(source.run.end),
         }
+    }
+
+    fn is_lanes(self) -> bool {
+        matches!(self, Form::Lanes { .. })
+    }
+
+    fn is_live(self) -> bool {
+        matches!(self, Form::Live { .. })
     }
 
     fn is_growing(self) -> bool {
@@ -80,6 +93,8 @@ struct RunCharts {
     /// The brokers' strips, then the partition's. Lanes have none.
     strips: Vec<Strip>,
     elections: Vec<ElectionMark>,
+    /// Explains the terms in the strips and elections, where their legend has room.
+    key: Vec<LegendEntry>,
     /// The incidents that no strip shows.
     incidents: Vec<LabelledBar>,
     /// The strips, elections and incidents as phrases, for screen readers.
@@ -90,11 +105,28 @@ struct RunCharts {
 impl Charts {
     /// Builds the charts of one run, or of two compared runs.
     pub fn new(sources: &[Source<'_>], options: &TimelineOptions, text: &Text) -> Charts {
-        let end = sources
-            .iter()
-            .map(|source| source.timeline.end)
-            .max()
-            .unwrap_or_default();
+        Charts::with_strips(sources, options, Form::Full, last_end(sources), text)
+    }
+
+    /// Builds a frame of live play, on a time axis that reaches to `end`. The timelines of `sources`
+    /// come from [`Timeline::up_to`](crate::timeline::Timeline::up_to).
+    pub fn live(
+        sources: &[Source<'_>],
+        options: &TimelineOptions,
+        end: Millis,
+        text: &Text,
+    ) -> Charts {
+        let now = last_end(sources);
+        Charts::with_strips(sources, options, Form::Live { now }, end, text)
+    }
+
+    fn with_strips(
+        sources: &[Source<'_>],
+        options: &TimelineOptions,
+        form: Form,
+        end: Millis,
+        text: &Text,
+    ) -> Charts {
         let (from, to) = options.range.unwrap_or((Millis(0), end));
         // The axis is at least 1 ms long, because `fraction` divides by its length.
         let range = (from, to.max(from.plus(Millis(1))));
@@ -104,7 +136,7 @@ impl Charts {
             let strips = strips(source, &brokers, range, text);
             let elections = election_marks(source, range, text);
 
-            let incidents = incident_bars(source, Form::Full, range, &|_| true, text);
+            let incidents = incident_bars(source, form, range, &|_| true, text);
             let mut history: Vec<String> = incidents.into_iter().map(|bar| bar.label).collect();
             history.extend(strips.iter().flat_map(|strip| strip.describe(text)));
             history.extend(elections.iter().map(|mark| mark.wordings[0].clone()));
@@ -115,19 +147,20 @@ impl Charts {
                 .filter(|panel| options.panels.has(*panel));
             RunCharts {
                 name: source.name.clone(),
+                key: key::entries(&strips, &elections, text),
                 strips,
                 elections,
-                incidents: incident_bars(source, Form::Full, range, &has_no_strip, text),
+                incidents: incident_bars(source, form, range, &has_no_strip, text),
                 history,
                 charts: panels
-                    .map(|panel| Chart::new(panel, source, &brokers, range, Form::Full, text))
+                    .map(|panel| Chart::new(panel, source, &brokers, range, form, text))
                     .collect(),
             }
         };
 
         Charts {
             range,
-            form: Form::Full,
+            form,
             has_scale: true,
             sides: sources.iter().map(side).collect(),
         }
@@ -148,10 +181,25 @@ impl Charts {
         parts.collect::<Vec<_>>().join("; ")
     }
 
+    /// Like [`Charts::describe`], without the figures that change in every frame of live play.
+    pub fn describe_incidents(&self, side: usize) -> String {
+        self.sides
+            .get(side)
+            .map_or_else(String::new, |side| side.history.join("; "))
+    }
+
+    /// The time up to which a frame of live play is drawn. `None` for other charts.
+    pub fn present(&self) -> Option<Millis> {
+        match self.form {
+            Form::Live { now } => Some(now),
+            Form::Full | Form::Lanes { .. } => None,
+        }
+    }
+
     /// The time that the axis calls zero: the start of the run, or of a lesson's lanes.
     fn origin(&self) -> Millis {
         match self.form {
-            Form::Full => Millis(0),
+            Form::Full | Form::Live { .. } => Millis(0),
             Form::Lanes { .. } => self.range.0,
         }
     }
@@ -162,6 +210,8 @@ impl Charts {
         let origin = self.origin();
         match self.form {
             Form::Full => millis(at),
+            // A fixed number of decimals keeps the running clock from changing its width.
+            Form::Live { .. } => format!("{}.{} s", at.0 / 1000, at.0 % 1000 / 100),
             Form::Lanes { .. } if at < origin => format!("−{}", duration(origin.since(at))),
             Form::Lanes { .. } => duration(at.since(origin)),
         }
@@ -183,63 +233,7 @@ impl Charts {
     }
 }
 
-/// The last send at or before a time.
-pub fn send_at(timeline: &Timeline, at: Millis) -> Option<&SendLatency> {
-    timeline.sends[..timeline.sends.partition_point(|send| send.at <= at)].last()
-}
-
-/// Describes the plotted values at time `at` as text.
-pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
-    let mut parts = Vec::new();
-    if let Some(send) = send_at(timeline, at) {
-        let missing_latency_label = |why| series::missing_latency_label(text, why);
-        let mut values = vec![
-            send.ack.map_or_else(missing_latency_label, |wait| {
-                say!(text, ChartAckValue, wait = duration(wait))
-            }),
-            send.readable.map_or_else(missing_latency_label, |wait| {
-                say!(text, ChartReadValue, wait = duration(wait))
-            }),
-        ];
-        values.dedup();
-
-        let records = record_range(send.records.first, send.records.count);
-        parts.push(say!(
-            text,
-            TimelineDetail,
-            a = records,
-            b = values.join(", ")
-        ));
-        parts.extend(send.lost.then(|| say!(text, TimelineLost, records)));
-    }
-
-    for &broker in &timeline.brokers {
-        parts.extend(describe_lags_at(timeline, broker, at, text));
-    }
-    parts.join(" · ")
-}
-
-/// Describes a broker's HW lag and LEO lag. Returns `None` unless it follows a leader at `at`.
-fn describe_lags_at(
-    timeline: &Timeline,
-    broker: BrokerId,
-    at: Millis,
-    text: &Text,
-) -> Option<String> {
-    let (mut hw, mut leo) = (None, None);
-    let spans = timeline.spans_of(broker);
-    for span in spans.filter(|span| span.overlaps(at, at)) {
-        match span.kind {
-            SpanKind::HwLag(n) => hw = Some(n),
-            SpanKind::LeoLag(n) => leo = Some(n),
-            _ => {}
-        }
-    }
-
-    let (hw, leo) = (hw?, leo?);
-    Some(of_broker(
-        text,
-        broker,
-        &say!(text, ChartLagValues, hw, leo),
-    ))
+fn last_end(sources: &[Source<'_>]) -> Millis {
+    let ends = sources.iter().map(|source| source.timeline.end);
+    ends.max().unwrap_or_default()
 }

@@ -6,6 +6,7 @@
 mod consumer;
 mod events;
 mod lateness;
+mod present;
 mod producer;
 mod replicas;
 mod stalls;
@@ -241,8 +242,10 @@ pub struct SendLatency {
     pub ended_without_ack: Option<Millis>,
     /// When the batch was dropped or aborted, if it had not become readable.
     pub discarded: Option<Millis>,
-    /// Whether the batch's records were later lost from the log.
-    pub lost: bool,
+    /// When a broker first appended the batch.
+    pub appended: Option<Millis>,
+    /// The event in which the batch's records were lost from the log.
+    pub loss: Option<EventId>,
 }
 
 /// Why a send has no acknowledgement latency or no read latency to plot.

@@ -109,7 +109,7 @@ impl Charts {
         };
 
         let mut y = match self.form {
-            Form::Full => writer.draw_strips(),
+            Form::Full | Form::Live { .. } => writer.draw_strips(),
             Form::Lanes { .. } => writer.draw_incidents(0),
         };
         let spacing = if size.plots == PlotSize::Full { 8 } else { 4 };
@@ -245,7 +245,9 @@ impl ChartWriter<'_> {
             // Most fonts are narrower than the estimate, so anchor the text at its subject.
             let x = &label.rect.x;
             let (kind, x) = match label.side {
-                Side::Above => (TextKind::Note(label.class), (x.start + x.end) / 2),
+                Side::Above | Side::AboveLeft => {
+                    (TextKind::Note(label.class), (x.start + x.end) / 2)
+                }
                 Side::Right => (TextKind::Name(label.class), x.start),
             };
             self.write_text(kind, x, top + label.rect.y.end - DESCENT, label.text);
@@ -261,7 +263,7 @@ impl ChartWriter<'_> {
     /// Shades each of `extents`. A solid edge on top keeps a narrow one visible.
     fn draw_band(&mut self, class: &str, extents: &[Range<i32>], y: Range<i32>) {
         let (base_class, edge) = match self.charts.form {
-            Form::Full => ("chart-band chart-ground", 1),
+            Form::Full | Form::Live { .. } => ("chart-band chart-ground", 1),
             Form::Lanes { .. } => ("chart-band", 2),
         };
         self.write_path(

@@ -98,26 +98,35 @@ impl ChartDrawing {
         left..left + width
     }
 
-    /// The markup without the labels of the last time axis, which the playhead's handle may cover.
-    pub fn markup_without_bottom_labels(&self) -> String {
-        let mut markup = self.markup.clone();
-        for label in self.bottom_labels().rev() {
-            markup.replace_range(label.bytes.clone(), "");
+    /// The markup without its texts. The page keeps those in layers of their own, because they are
+    /// slow to lay out and most frames of playback leave them unchanged.
+    pub fn shapes(&self) -> String {
+        let mut shapes = String::with_capacity(self.markup.len());
+        let mut reached = 0;
+        for text in &self.texts {
+            shapes.push_str(&self.markup[reached..text.bytes.start]);
+            reached = text.bytes.end;
         }
-        markup
+        shapes + &self.markup[reached..]
+    }
+
+    /// The markup of the texts above the last time axis, which the playhead's handle never covers.
+    pub fn upper_labels(&self) -> String {
+        let upper = self.texts.iter().filter(|text| !self.is_at_bottom(text));
+        upper.map(|text| &self.markup[text.bytes.clone()]).collect()
     }
 
     /// The markup of the last time axis's labels, except those under `handle`.
     pub fn bottom_labels_beside(&self, handle: Option<&Range<i32>>) -> String {
-        self.bottom_labels()
+        self.texts
+            .iter()
+            .filter(|text| self.is_at_bottom(text))
             .filter(|label| handle.is_none_or(|handle| !label.is_near(handle.start, handle.end)))
             .map(|label| &self.markup[label.bytes.clone()])
             .collect()
     }
 
-    fn bottom_labels(&self) -> impl DoubleEndedIterator<Item = &TextBox> {
-        self.texts
-            .iter()
-            .filter(|text| text.y.start > self.bottom_axis())
+    fn is_at_bottom(&self, text: &TextBox) -> bool {
+        text.y.start > self.bottom_axis()
     }
 }

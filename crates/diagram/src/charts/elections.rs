@@ -5,8 +5,12 @@ use highwater_core::kafka::event::{Election, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::{Arg, Text, say};
 
+use super::notes::Sample;
 use crate::timeline::{Lane, SendLatency};
 use crate::view::Source;
+
+const TRIANGLE: &str = "m0-5l5.5 10h-11z";
+const DIAMOND: &str = "m0-5.5l5.5 5.5l-5.5 5.5l-5.5-5.5z";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ElectionMark {
@@ -18,13 +22,37 @@ pub struct ElectionMark {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ElectionKind {
-    Unclean,
+    Unclean {
+        /// Whether the winner was chosen as the first replica that is not down.
+        is_first_live: bool,
+    },
     FromElr,
     /// The new leader lacks the records that were sent at these times.
     Loss(Vec<Millis>),
 }
 
-/// Returns the marks between `from` and `to`. An unclean election that loses records has two.
+impl ElectionMark {
+    pub fn is_loss(&self) -> bool {
+        matches!(self.kind, ElectionKind::Loss(_))
+    }
+
+    /// The shape of the marker, and the CSS class of the marker and its label.
+    pub fn marker(&self) -> (&'static str, &'static str) {
+        match self.kind {
+            ElectionKind::Unclean { .. } => (TRIANGLE, "chart-marker chart-warning"),
+            ElectionKind::FromElr => (DIAMOND, "chart-marker chart-readable"),
+            ElectionKind::Loss(_) => (TRIANGLE, "chart-marker chart-loss"),
+        }
+    }
+
+    pub fn sample(&self) -> Sample {
+        let (shape, class) = self.marker();
+        Sample::Shape(shape, class.to_owned())
+    }
+}
+
+/// Returns the marks between `from` and `to`. An unclean election that loses records has two. The
+/// losses come first, so that their labels get the best places and other markers cover theirs.
 pub fn election_marks(
     source: &Source<'_>,
     (from, to): (Millis, Millis),
@@ -36,13 +64,17 @@ pub fn election_marks(
         .collect();
 
     let by_event = marks.chunk_by(|a, b| a.event == b.event);
-    by_event
+    let (mut losses, others): (Vec<_>, Vec<_>) = by_event
         .filter_map(|marks| {
             let event = source.run.events.get(marks[0].event?.0 as usize)?;
             let (wordings, kind) = match &event.kind {
                 EventKind::PartitionChanged {
                     after, election, ..
-                } => describe_election(*election, after.leader?, text)?,
+                } => {
+                    let down = &source.index.status_after_events(event.id.0).down;
+                    let first_live = after.replicas.iter().find(|id| !down.contains(**id));
+                    describe_election(*election, after.leader?, first_live.copied(), text)?
+                }
                 // The timeline has this event only with the records that it loses.
                 EventKind::BecameLeader { broker, .. } => {
                     let lost = source.timeline.sends.iter().filter(|send| {
@@ -56,18 +88,22 @@ pub fn election_marks(
             let at = event.at;
             Some(ElectionMark { at, wordings, kind })
         })
-        .collect()
+        .partition(ElectionMark::is_loss);
+    losses.extend(others);
+    losses
 }
 
 fn describe_election(
     election: Election,
     broker: BrokerId,
+    first_live: Option<BrokerId>,
     text: &Text,
 ) -> Option<(Vec<String>, ElectionKind)> {
+    let is_first_live = election == Election::Unclean && first_live == Some(broker);
     let unclean = |full| {
         (
             vec![full, say!(text, SettingUnclean)],
-            ElectionKind::Unclean,
+            ElectionKind::Unclean { is_first_live },
         )
     };
     match election {

@@ -270,7 +270,7 @@ pub(super) fn incident_bars(
             }
             (Lane::Broker(id), _) => groups.add(kind, Some(id), name, occurrence),
             // The cluster above the lanes still marks a failed leader as the leader.
-            (_, SpanKind::NoLeader) if form != Form::Full => {
+            (_, SpanKind::NoLeader) if form.is_lanes() => {
                 let name = failed_leader_label(text, source.index, span, to).unwrap_or(name);
                 groups.add(kind, None, name, occurrence);
             }

@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::{Text, say};
+use highwater_summary::{LONG_WAIT, NOTICEABLE};
 
 use super::Form;
 use super::incidents::{LabelledBar, WARNING_CLASS};
@@ -38,6 +39,10 @@ impl Lags {
         let spans = timeline.spans_of(broker);
         for span in spans.filter(|span| span.overlaps(from, to)) {
             let (from, to) = interval(span, timeline);
+            // Only the next moments tell whether a step is one that every send causes.
+            if form.is_live() && timeline.end.since(from) < USUAL_FETCH {
+                continue;
+            }
             let point = |value| Point { from, to, value };
             match span.kind {
                 SpanKind::LeoLag(n) => lags.leo.push(point(n)),
@@ -45,7 +50,7 @@ impl Lags {
                     lags.hw.push(point(n));
                     lags.all_hw.push(point(n));
                 }
-                SpanKind::HwLagWhileDown(n) if form == Form::Full => {
+                SpanKind::HwLagWhileDown(n) if !form.is_lanes() => {
                     lags.hw_while_down.push(point(n));
                     lags.all_hw.push(point(n));
                 }
@@ -57,12 +62,38 @@ impl Lags {
 
     /// Whether the HW lag equals `point.value` at any time in the point's interval.
     fn reaches(&self, point: Point) -> bool {
-        let later = &self.all_hw[self.all_hw.partition_point(|own| own.to <= point.from)..];
-        later
-            .iter()
-            .take_while(|own| own.from < point.to)
-            .any(|own| own.value == point.value)
+        during(&self.all_hw, point).any(|value| value == point.value)
     }
+
+    /// Whether the follower has every record of `peak`, and only waits for the fetch response with
+    /// the new HW, as after any burst of writes.
+    fn is_burst(&self, peak: Point) -> bool {
+        peak.value > 1
+            && peak.to.since(peak.from) < LONG_WAIT
+            && during(&self.leo, peak).any(|lag| lag == 0)
+    }
+}
+
+/// Labels a peak of the HW lag with the `brokers` that reach it.
+fn peak_note(peak: Point, brokers: Vec<BrokerId>, colour: &str, text: &Text) -> Note {
+    let value = say!(text, SomeRecords, n = peak.value);
+    if let [broker] = brokers[..] {
+        return Note::at(peak, of_broker(text, broker, &value), colour);
+    }
+
+    let mut note = Note::at(peak, value.clone(), "");
+    if peak.value > 1 {
+        note.wordings
+            .insert(0, say!(text, ChartSharedPeak, brokers, value));
+    }
+    note
+}
+
+/// The values that a line has in the interval of `point`.
+fn during(line: &[Point], point: Point) -> impl Iterator<Item = u64> {
+    let later = &line[line.partition_point(|own| own.to <= point.from)..];
+    let overlapping = later.iter().take_while(move |own| own.from < point.to);
+    overlapping.map(|own| own.value)
 }
 
 fn interval(span: &Span, timeline: &Timeline) -> (Millis, Millis) {
@@ -87,7 +118,7 @@ impl Chart {
         let lags_of = |broker: &BrokerId| Lags::of(timeline, *broker, range, form);
         let all: Vec<Lags> = brokers.iter().map(lags_of).collect();
         let line = |points: &[Point]| match form {
-            Form::Full => without_flicker(points, brief_period(range)),
+            Form::Full | Form::Live { .. } => without_flicker(points, brief_period(range)),
             Form::Lanes { .. } => points.to_vec(),
         };
 
@@ -96,19 +127,24 @@ impl Chart {
         for (place, index) in followers.enumerate() {
             let (broker, lags) = (brokers[index], &all[index]);
             let colour = broker_class(index);
-            for peak in peaks(&lags.all_hw) {
-                let value = say!(text, SomeRecords, n = peak.value);
-                // Naming one of several followers would suggest that the others have no lag.
-                let is_shared = all.iter().filter(|lags| lags.reaches(peak)).count() > 1;
-                self.peaks.push(if is_shared {
-                    Note::at(peak, value, "")
-                } else {
-                    Note::at(peak, of_broker(text, broker, &value), &colour)
-                });
+            // Steady traffic has a peak of one record after each send.
+            for peak in peaks(&lags.all_hw).filter(|peak| peak.value > 1 || !form.is_live()) {
+                let sharing =
+                    (0..all.len()).filter(|&other| other == index || all[other].reaches(peak));
+                let sharing = sharing.map(|other| brokers[other]).collect();
+                let mut note = peak_note(peak, sharing, &colour, text);
+                if !form.is_lanes() && lags.is_burst(peak) {
+                    // A count would suggest that the follower lacks those records.
+                    note.is_off_plot = true;
+                } else if form.is_live() && timeline.end.since(peak.to) < NOTICEABLE {
+                    note.is_off_plot = true;
+                    note.sample = Some(Sample::None);
+                }
+                self.peaks.push(note);
             }
 
             let mut leo = line(&lags.leo);
-            if form != Form::Full {
+            if form.is_lanes() {
                 // Lanes have no strips, whose names give the colours.
                 let name = say!(text, TimelineBroker, broker);
                 self.legend.push(Sample::line(&colour).named(&name));

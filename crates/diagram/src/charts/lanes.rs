@@ -83,7 +83,7 @@ impl Charts {
     /// The times at which a bar of a lane begins or ends, in any run. Empty for the full Charts
     /// view.
     pub fn bar_edges(&self) -> Vec<Millis> {
-        if self.form == Form::Full {
+        if !self.form.is_lanes() {
             return Vec::new();
         }
 

@@ -18,6 +18,8 @@ pub struct Note {
     pub value: Option<u64>,
     /// Whether it is left out if it is wider than its period.
     pub must_fit: bool,
+    /// Whether it takes no place in the plot, like a label that live play would have to keep moving.
+    pub is_off_plot: bool,
     /// Its sample in the legend, where it goes if the plot has no room. Without one it is dropped.
     pub sample: Option<Sample>,
 }
@@ -30,6 +32,7 @@ impl Note {
             interval: (point.from, point.to),
             value: Some(point.value),
             must_fit: false,
+            is_off_plot: false,
             sample: None,
         }
     }
@@ -41,8 +44,14 @@ impl Note {
             interval: band.intervals[band.labelled],
             value: None,
             must_fit: false,
+            is_off_plot: false,
             sample: Some(Sample::Band(band.class)),
         }
+    }
+
+    /// Whether it names a band or a gap, and not a plotted value.
+    pub fn is_of_period(&self) -> bool {
+        self.value.is_none() || self.must_fit
     }
 
     pub fn legend_entry(&self) -> Option<LegendEntry> {

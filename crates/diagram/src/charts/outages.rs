@@ -4,15 +4,17 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
 use highwater_summary::ServiceOutage;
 
+use super::Form;
 use super::incidents::{LabelledBar, Occurrence, WARNING_CLASS};
 use crate::steps::labels::duration;
 use crate::view::{Panel, Source};
 
 /// Returns the run's outages between `from` and `to` that belong to `panel`, labelled as in Story.
-pub fn outage_bars(
+pub(super) fn outage_bars(
     source: &Source<'_>,
     panel: Panel,
     (from, to): (Millis, Millis),
+    form: Form,
     text: &Text,
 ) -> Vec<LabelledBar> {
     let timeline = source.timeline;
@@ -29,14 +31,15 @@ pub fn outage_bars(
         let end = outage.period.end.unwrap_or(Millis(u64::MAX));
         let is_in_range = start(outage) <= to && from < end;
         let shows_whole_run = timeline.end == source.run.end;
-        is_in_range && (end <= timeline.end || shows_whole_run)
+        is_in_range && (end <= timeline.end || shows_whole_run || form.is_live())
     };
     let outages: Vec<&ServiceOutage> = outages.iter().filter(is_shown).collect();
 
+    let open_end = if form.is_live() { timeline.end } else { to };
     let occurrences: Vec<Occurrence> = outages
         .iter()
         .map(|outage| Occurrence {
-            interval: (start(outage), outage.period.end.unwrap_or(to)),
+            interval: (start(outage), outage.period.end.unwrap_or(open_end)),
             duration: outage.period.duration(),
         })
         .collect();

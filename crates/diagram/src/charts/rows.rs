@@ -8,15 +8,26 @@ use super::Form;
 use super::incidents::{LabelledBar, Occurrence, WARNING_CLASS};
 use super::waits::Wait;
 use crate::steps::labels::{duration, hw_lag_label, of_broker};
-use crate::timeline::{NoLatency, SendLatency};
+use crate::timeline::SendLatency;
 use crate::view::{Panel, Source};
 
 /// Returns a bar as long as the send's `wait` in `panel`, labelled like "m1: 5 ms".
-pub(super) fn send_row(send: &SendLatency, wait: &Wait, panel: Panel, text: &Text) -> LabelledBar {
+pub(super) fn send_row(
+    send: &SendLatency,
+    wait: &Wait,
+    panel: Panel,
+    form: Form,
+    text: &Text,
+) -> LabelledBar {
     let records = record_range(send.records.first, send.records.count);
-    let label = say!(text, TimelineDetail, a = records, b = wait.label);
+    let label = say!(
+        text,
+        TimelineDetail,
+        a = records,
+        b = wait.label(panel, form, text)
+    );
     let (label, class) = match (wait.failure, panel) {
-        _ if send.lost => (say!(text, ChartThenLost, value = label), "chart-loss"),
+        _ if send.loss.is_some() => (say!(text, ChartThenLost, value = label), "chart-loss"),
         (Some(_), _) => (label, WARNING_CLASS),
         (None, Panel::Acks) => (label, "chart-acked"),
         (None, _) => (label, "chart-readable"),
@@ -24,7 +35,7 @@ pub(super) fn send_row(send: &SendLatency, wait: &Wait, panel: Panel, text: &Tex
 
     let end = send.at.plus(wait.length.unwrap_or_default());
     LabelledBar {
-        is_open: wait.failure == Some(NoLatency::Pending),
+        is_open: wait.is_pending(),
         ..LabelledBar::single(label, class, (send.at, end))
     }
 }
@@ -70,7 +81,7 @@ pub(super) fn placeholder_row(panel: Panel, form: Form, text: &Text) -> Labelled
     LabelledBar {
         label: match panel {
             // The cluster above the lanes may hold records from before their range.
-            _ if form != Form::Full => say!(text, ChartNothingYet),
+            _ if form.is_lanes() => say!(text, ChartNothingYet),
             Panel::Lag => say!(text, ChartNoLag),
             Panel::Acks | Panel::Visibility => say!(text, ChartNoSends),
         },

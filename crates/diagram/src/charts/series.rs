@@ -106,7 +106,7 @@ impl Chart {
                 unit.clone()
             },
             unit,
-            bands: outages::outage_bars(source, panel, range, text),
+            bands: outages::outage_bars(source, panel, range, form, text),
             series: Vec::new(),
             peaks: Vec::new(),
             notes: Vec::new(),
@@ -123,25 +123,25 @@ impl Chart {
             .filter(|send| (range.0..=range.1).contains(&send.at))
             .collect();
         let waits = || {
-            let wait = |send| (send, Wait::of(send, panel, source, form, text));
+            let wait = |send| (send, Wait::of(send, panel, source, form));
             sends.iter().copied().map(wait)
         };
         if panel == Panel::Lag {
             chart.add_lags(timeline, brokers, range, form, text);
-            if form == Form::Full {
+            if !form.is_lanes() {
                 chart.add_holds(timeline, range, text);
                 chart.add_gaps(timeline, range, text);
             }
         } else {
-            chart.add_sends(&waits().collect::<Vec<_>>(), form, text);
+            chart.add_sends(waits().collect(), timeline, form, text);
         }
 
         chart.send_count = sends.len();
-        if sends.len() <= MAX_SENDS_DRAWN_AS_BARS {
+        if sends.len() <= MAX_SENDS_DRAWN_AS_BARS && !form.is_live() {
             chart.rows = match panel {
                 Panel::Lag => rows::lag_rows(source, range, form, text),
                 Panel::Acks | Panel::Visibility => waits()
-                    .map(|(send, wait)| rows::send_row(send, &wait, panel, text))
+                    .map(|(send, wait)| rows::send_row(send, &wait, panel, form, text))
                     .collect(),
             };
             if chart.rows.is_empty() {
@@ -154,8 +154,9 @@ impl Chart {
     }
 
     fn describe(&self, text: &Text) -> String {
-        let peak = match self.peaks.iter().max_by_key(|peak| peak.value) {
-            Some(peak) => say!(text, ChartPeak, value = peak.wordings[0]),
+        let highest = self.peaks.iter().max_by_key(|peak| peak.value);
+        let peak = match highest.and_then(|peak| peak.wordings.last()) {
+            Some(label) => say!(text, ChartPeak, value = label.clone()),
             None => say!(text, ChartNoPeak),
         };
 

@@ -1,7 +1,7 @@
 //! The sizes at which the charts can be drawn, to fill a view whose height is given.
 
-use super::Charts;
 use super::series::MAX_SENDS_DRAWN_AS_BARS;
+use super::{ChartDrawing, Charts};
 
 /// The smaller limit that compact plots use instead of [`MAX_SENDS_DRAWN_AS_BARS`].
 const COMPACT_MAX_SENDS_DRAWN_AS_BARS: usize = 3;
@@ -66,7 +66,46 @@ impl From<PlotSize> for ChartSize {
     }
 }
 
+/// All that the height of a frame of live play depends on, besides its width and size.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LiveLayout {
+    names: Vec<String>,
+    strips: usize,
+    charts: u32,
+}
+
 impl Charts {
+    /// While this stays the same, a size that fitted an earlier frame still fits. `None` outside
+    /// live play.
+    pub fn live_layout(&self) -> Option<LiveLayout> {
+        self.form.is_live().then(|| LiveLayout {
+            names: self.sides.iter().map(|side| side.name.clone()).collect(),
+            strips: self.sides.first().map_or(0, |side| side.strips.len()),
+            charts: self.chart_count(),
+        })
+    }
+
+    /// Draws the charts of run A (`side` 0) or B (1) as tall as `height` allows, or else at their
+    /// smallest size.
+    pub fn svg_within(&self, side: usize, width: u32, height: u32) -> ChartDrawing {
+        let shrink = |mut size| loop {
+            let drawing = self.svg_at_size(side, width, size);
+            let excess = drawing.height.saturating_sub(height);
+            match self.smaller_size(size, excess) {
+                Some(smaller) if excess > 0 => size = smaller,
+                _ => return (size, drawing),
+            }
+        };
+
+        let (size, drawing) = shrink(ChartSize::default());
+        let stretched = self.stretched_size(size, height.saturating_sub(drawing.height));
+        if stretched == size {
+            drawing
+        } else {
+            shrink(stretched).1
+        }
+    }
+
     /// The next size to try if the charts are `excess` px too tall at `size`, or `None` after the
     /// smallest. The strips are folded last, and a timeline never is.
     pub fn smaller_size(&self, size: ChartSize, excess: u32) -> Option<ChartSize> {
@@ -109,7 +148,7 @@ impl Charts {
             PlotSize::Minimal => 1,
         };
         let mut charts = self.sides.iter().flat_map(|side| &side.charts);
-        charts.all(|chart| chart.send_count <= most)
+        !self.form.is_live() && charts.all(|chart| chart.send_count <= most)
     }
 
     /// The indexes of the strips that are drawn, which compared runs share.
@@ -117,6 +156,7 @@ impl Charts {
         let count = self.sides.first().map_or(0, |side| side.strips.len());
         let is_shown = |&index: &usize| match size.strips {
             ShownStrips::All => true,
+            ShownStrips::Eventful if self.form.is_live() => true,
             ShownStrips::Eventful => self.sides.iter().any(|side| {
                 let has_elections = index + 1 == count && !side.elections.is_empty();
                 has_elections || side.strips[index].is_eventful()

@@ -102,6 +102,10 @@ impl Segment {
 }
 
 impl Strip {
+    pub fn shows(&self, state: State) -> bool {
+        self.segments.iter().any(|it| it.has(|own| own == state))
+    }
+
     /// Whether the strip shows more than one healthy role.
     pub fn is_eventful(&self) -> bool {
         let is_unusual = |state| !matches!(state, State::Leader | State::InSync);
@@ -112,7 +116,7 @@ impl Strip {
     pub fn describe(&self, text: &Text) -> impl Iterator<Item = String> {
         [State::Slow, State::InElr]
             .into_iter()
-            .filter(|state| self.segments.iter().any(|it| it.has(|own| own == *state)))
+            .filter(|state| self.shows(*state))
             .map(|state| say!(text, TimelineDetail, a = self.name, b = state.word(text)))
     }
 }
@@ -124,10 +128,11 @@ pub fn strips(
     (from, to): (Millis, Millis),
     text: &Text,
 ) -> Vec<Strip> {
+    let moments = moments(source);
     let broker_strip = |(index, &broker)| Strip {
         name: say!(text, TimelineBroker, broker),
         class: broker_class(index),
-        segments: broker_segments(source, broker, text),
+        segments: broker_segments(&moments, source.timeline.end, broker, text),
     };
     let mut strips: Vec<Strip> = brokers.iter().enumerate().map(broker_strip).collect();
     strips.push(Strip {
@@ -157,10 +162,21 @@ fn partition_segments(source: &Source<'_>, text: &Text) -> Vec<Segment> {
         .collect()
 }
 
-fn broker_segments(source: &Source<'_>, broker: BrokerId, text: &Text) -> Vec<Segment> {
+/// The state of the cluster after the events of one millisecond.
+struct Moment<'a> {
+    at: Millis,
+    status: &'a ClusterStatus,
+    history: History,
+}
+
+/// The initial state, and each later one that may differ from the one before it.
+fn moments<'a>(source: &Source<'a>) -> Vec<Moment<'a>> {
     let mut history = History::default();
-    let initial = history.states(source.index.status_after_events(0), broker);
-    let mut changes = vec![(Millis(0), initial)];
+    let mut moments = vec![Moment {
+        at: Millis(0),
+        status: source.index.status_after_events(0),
+        history: History::default(),
+    }];
 
     let events = &source.run.events[..source.timeline.event_count];
     for events in events.chunk_by(|a, b| a.at == b.at) {
@@ -168,15 +184,36 @@ fn broker_segments(source: &Source<'_>, broker: BrokerId, text: &Text) -> Vec<Se
             history.apply(&event.kind, source.run);
         }
         let last = &events[events.len() - 1];
-        let states = history.states(source.index.status_after_events(last.id.0 + 1), broker);
-        changes.pop_if(|(at, _)| *at == last.at);
-        if changes.last().is_none_or(|(_, before)| *before != states) {
-            changes.push((last.at, states));
+        let status = source.index.status_after_events(last.id.0 + 1);
+
+        // The index stores a status once for as long as it holds.
+        let is_same = |it: &Moment<'_>| std::ptr::eq(it.status, status) && it.history == history;
+        if !moments.last().is_some_and(is_same) {
+            moments.pop_if(|moment| moment.at == last.at);
+            moments.push(Moment {
+                at: last.at,
+                status,
+                history: history.clone(),
+            });
         }
     }
+    moments
+}
+
+fn broker_segments(
+    moments: &[Moment<'_>],
+    end: Millis,
+    broker: BrokerId,
+    text: &Text,
+) -> Vec<Segment> {
+    let mut changes: Vec<_> = moments
+        .iter()
+        .map(|moment| (moment.at, moment.history.states(moment.status, broker)))
+        .collect();
+    changes.dedup_by_key(|(_, states)| *states);
 
     let ends = changes.iter().skip(1).map(|(at, _)| *at);
-    let periods = changes.iter().zip(ends.chain([source.timeline.end]));
+    let periods = changes.iter().zip(ends.chain([end]));
     periods
         .map(|((from, states), to)| {
             let states: Vec<State> = states.iter().flatten().copied().collect();
@@ -187,7 +224,7 @@ fn broker_segments(source: &Source<'_>, broker: BrokerId, text: &Text) -> Vec<Se
 }
 
 /// The facts about brokers that a [`ClusterStatus`] lacks.
-#[derive(Default)]
+#[derive(Clone, Default, PartialEq)]
 struct History {
     ever_stopped: BrokerSet,
     slow_fetchers: BrokerSet,

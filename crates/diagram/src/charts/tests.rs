@@ -1,4 +1,5 @@
 mod labels;
+mod live;
 
 use highwater_core::check::random;
 use highwater_core::scenario::parse;
@@ -7,6 +8,7 @@ use highwater_summary::Analysis;
 
 use super::*;
 use crate::part::Parts;
+use crate::timeline::Timeline;
 
 /// m2 waits for two paused followers, the leader crashes, and the producer gives up two minutes
 /// later.
@@ -48,15 +50,9 @@ fn drawings(charts: &Charts, width: u32) -> impl Iterator<Item = ChartDrawing> {
 
 /// The drawing that the page ends with in a view of this size.
 fn fitted(charts: &Charts, width: u32, height: u32) -> ChartDrawing {
-    let shrink = |mut size| loop {
-        let drawing = charts.svg_at_size(0, width, size);
-        match drawing.height.saturating_sub(height) {
-            0 => break (size, drawing),
-            excess => size = charts.smaller_size(size, excess).expect("a size that fits"),
-        }
-    };
-    let (size, drawing) = shrink(ChartSize::default());
-    shrink(charts.stretched_size(size, height - drawing.height)).1
+    let drawing = charts.svg_within(0, width, height);
+    assert!(drawing.height <= height, "no size fits {width}×{height}");
+    drawing
 }
 
 fn assert_no_overlap(drawing: &ChartDrawing, context: &str) {
@@ -197,9 +193,15 @@ fn no_text_touches_another_or_the_playhead() {
         let charts = charts(&run);
         for drawing in drawings(&charts, 340 + 20 * seed as u32) {
             assert_no_overlap(&drawing, &format!("seed {seed}"));
-            let rest = drawing.markup_without_bottom_labels();
+            let rest = drawing.upper_labels();
             let all_labels = drawing.bottom_labels_beside(None);
-            assert_eq!(drawing.markup.replace(&all_labels, ""), rest);
+            let layers = [drawing.shapes(), rest.clone(), all_labels].concat();
+            let [layered, whole] = [&layers, &drawing.markup].map(|markup| {
+                let mut elements: Vec<_> = markup.split('<').collect();
+                elements.sort_unstable();
+                elements
+            });
+            assert_eq!(layered, whole);
             for fraction in (0..=20).map(|step| f64::from(step) / 20.0) {
                 let x = drawing.x(fraction);
                 let line = drawing.line_at(x);

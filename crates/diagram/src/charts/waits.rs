@@ -15,18 +15,10 @@ pub(super) struct Wait {
     pub length: Option<Millis>,
     /// Why the wait did not end with an ack or a readable record.
     pub failure: Option<NoLatency>,
-    /// The length and the ending, such as "5 ms" or "rejected after 9 s".
-    pub label: String,
 }
 
 impl Wait {
-    pub fn of(
-        send: &SendLatency,
-        panel: Panel,
-        source: &Source<'_>,
-        form: Form,
-        text: &Text,
-    ) -> Wait {
+    pub fn of(send: &SendLatency, panel: Panel, source: &Source<'_>, form: Form) -> Wait {
         let is_ack = panel == Panel::Acks;
         let latency = if is_ack { send.ack } else { send.readable };
         let why = match latency {
@@ -34,7 +26,6 @@ impl Wait {
                 return Wait {
                     length: Some(length),
                     failure: None,
-                    label: duration(length),
                 };
             }
             Err(why) => why,
@@ -46,25 +37,34 @@ impl Wait {
             NoLatency::NeverReadable => send.discarded,
             _ => send.ended_without_ack,
         };
-        let length = end.map(|end| end.since(send.at));
+        Wait {
+            length: end.map(|end| end.since(send.at)),
+            failure: Some(why),
+        }
+    }
+
+    pub fn is_pending(&self) -> bool {
+        self.failure == Some(NoLatency::Pending)
+    }
+
+    /// The length and the ending, such as "5 ms" or "rejected after 9 s".
+    pub fn label(&self, panel: Panel, form: Form, text: &Text) -> String {
+        let length = self.length.map(duration);
+        let Some(why) = self.failure else {
+            return length.unwrap_or_default();
+        };
 
         let ending = match why {
-            NoLatency::Pending if !is_ack => say!(text, ChartNotReadable),
+            NoLatency::Pending if panel != Panel::Acks => say!(text, ChartNotReadable),
             _ => missing_latency_label(text, why),
         };
-        let label = match (why, length.map(duration)) {
+        match (why, length) {
             (_, None) => ending,
             // The length of a growing bar would give the scale of the axis, which a question hides.
             (NoLatency::Pending, _) if form.is_growing() => ending,
             (NoLatency::Pending, Some(wait)) => say!(text, ChartOpenAfter, ending, wait),
             (NoLatency::NeverReadable, Some(wait)) => say!(text, ChartWaitsInVain, ending, wait),
             (_, Some(wait)) => say!(text, ChartEndsAfter, ending, wait),
-        };
-
-        Wait {
-            length,
-            failure: Some(why),
-            label,
         }
     }
 }

@@ -81,7 +81,11 @@ pub(super) fn add_record_visibility(
             discarded: write
                 .discarded_at()
                 .filter(|at| readable == Err(NoLatency::NeverReadable) && visible_run.covers(*at)),
-            lost: loss.is_some(),
+            appended: record
+                .appended
+                .first()
+                .and_then(|append| Some(visible_run.event(append.since.event)?.at)),
+            loss: loss.map(|event| event.id),
         });
     }
 

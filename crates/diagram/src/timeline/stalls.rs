@@ -10,7 +10,7 @@ use super::{Lane, Span, SpanKind, Timeline, VisibleRun};
 
 /// The minimum time that a follower must hold back the HW to be shown as stalling it. Shorter waits
 /// are normal.
-const MIN_HW_STALL: Millis = Millis(1_000);
+pub(super) const MIN_HW_STALL: Millis = Millis(1_000);
 
 pub(super) fn add_hw_stalls(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) {
     for &broker in &timeline.brokers {

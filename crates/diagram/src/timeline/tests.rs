@@ -200,7 +200,7 @@ fn durations_match_the_events() {
                 "{context}"
             );
             assert_eq!(
-                send.lost,
+                send.loss.is_some(),
                 answer.data.lost_records().contains(&record.record),
                 "{context}"
             );

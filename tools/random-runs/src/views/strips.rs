@@ -17,6 +17,8 @@ use model::{Words, run_with_strips};
 
 /// A segment's edge may be this many px off, because a brief failure is widened.
 const TOLERANCE: i32 = 4;
+/// A segment needs this many px.
+const MIN_SEGMENT_WIDTH: usize = 3;
 /// A pattern needs this many px.
 const MIN_PATTERN_WIDTH: i32 = 7;
 
@@ -108,12 +110,34 @@ pub fn check_strips(scenario: &Scenario) -> Result<u64, String> {
             .map(|((from, states), to)| (x(*from)..x(to), states))
             .collect();
         let own: Vec<_> = segments.iter().filter(|it| it.strip == strip).collect();
-        check_strip(&own, &periods, &legend)
+        check_strip(&own, &without_brief_elr(periods), &legend)
             .map_err(|why| format!("a strip differs: in strip {strip}, {why}"))?;
     }
     check_markers(&views, markup, &x)?;
     check_losses(&views, head)?;
     Ok(segments.len() as u64)
+}
+
+/// Joins two equal periods if the only change between them is a stay in the ELR too brief to draw.
+fn without_brief_elr(periods: Vec<(Range<i32>, &Words)>) -> Vec<(Range<i32>, &Words)> {
+    let mut joined: Vec<(Range<i32>, &Words)> = Vec::new();
+    for (x, states) in periods {
+        if let [.., before, middle] = &mut joined[..]
+            && before.1 == states
+            && middle
+                .1
+                .iter()
+                .filter(|word| **word != "in ELR")
+                .eq(states.iter())
+            && middle.0.len() < MIN_SEGMENT_WIDTH
+        {
+            before.0.end = x.end;
+            joined.pop();
+        } else {
+            joined.push((x, states));
+        }
+    }
+    joined
 }
 
 fn check_strip(

@@ -15,6 +15,10 @@ fn sample_width(sample: &Sample) -> i32 {
     }
 }
 
+pub(super) fn entry_width(entry: &LegendEntry) -> i32 {
+    sample_width(&entry.sample) + text_width(&entry.name)
+}
+
 impl ChartWriter<'_> {
     /// Draws a chart's title, unit and legend, and returns the top of its plot. `legends` has the
     /// legend of each compared run, so that they get the same top.
@@ -22,7 +26,7 @@ impl ChartWriter<'_> {
         &mut self,
         title: &str,
         unit: &str,
-        legends: Vec<Vec<LegendEntry>>,
+        mut legends: Vec<Vec<LegendEntry>>,
         top: i32,
     ) -> i32 {
         let indent = title_width(title) + 8;
@@ -35,7 +39,16 @@ impl ChartWriter<'_> {
         for legend in &mut with_unit {
             legend.insert(0, Sample::None.named(unit));
         }
-        let has_unit = self.size.plots < PlotSize::Tight || lines(&with_unit) == lines(&legends);
+
+        // In live play a heading has one line, so that no new entry moves the plots.
+        let is_live = self.charts.form.is_live();
+        if is_live {
+            for legend in &mut legends {
+                *legend = self.entries_within(std::mem::take(legend), indent, 1);
+            }
+        }
+        let may_wrap = self.size.plots < PlotSize::Tight && !is_live;
+        let has_unit = may_wrap || lines(&with_unit) == lines(&legends);
         let legends = if has_unit { with_unit } else { legends };
         let bottom = top + lines(&legends) * LINE_HEIGHT + 4;
 
@@ -47,6 +60,23 @@ impl ChartWriter<'_> {
     pub(super) fn legend_lines(&self, entries: &[LegendEntry], indent: i32) -> i32 {
         let places = self.layout_legend(entries, indent);
         places.last().map_or(0, |(_, line)| line + 1)
+    }
+
+    /// Leaves out each entry that would make the legend longer than `lines`.
+    pub(super) fn entries_within(
+        &self,
+        entries: Vec<LegendEntry>,
+        indent: i32,
+        lines: i32,
+    ) -> Vec<LegendEntry> {
+        let mut kept = Vec::new();
+        for entry in entries {
+            kept.push(entry);
+            if self.legend_lines(&kept, indent) > lines {
+                kept.pop();
+            }
+        }
+        kept
     }
 
     /// Draws a legend whose first line begins at `indent`.
@@ -78,7 +108,11 @@ impl ChartWriter<'_> {
         let (mut x, mut line) = (indent, 0);
         let mut places = Vec::new();
         for entry in entries {
-            let width = text_width(&entry.name) + sample_width(&entry.sample);
+            let width = entry_width(entry);
+            // Without a sample between them, two entries would read as one.
+            if entry.sample == Sample::None && !places.is_empty() {
+                x += SAMPLE_WIDTH / 2;
+            }
             if x > 0 && x + width > self.width {
                 (x, line) = (0, line + 1);
             }

@@ -30,6 +30,8 @@ pub fn gap(a: &Range<i32>, b: &Range<i32>) -> i32 {
 #[derive(Clone, Copy)]
 pub enum Side {
     Above,
+    /// Above it, and ending where it ends.
+    AboveLeft,
     Right,
 }
 
@@ -94,6 +96,7 @@ impl LabelArea {
         let Rect { x, y } = subject;
         let (ideal_left, ideal_top) = match side {
             Side::Above => ((x.start + x.end - width) / 2, y.start - TEXT_HEIGHT),
+            Side::AboveLeft => (x.end - width, y.start - TEXT_HEIGHT),
             Side::Right => (x.end + SIDE_GAP, y.start),
         };
         let ideal_top = ideal_top.max(self.bounds.y.start);
@@ -103,7 +106,12 @@ impl LabelArea {
 
         let mut best = None;
         let mut least_cost = i32::MAX;
-        for left in (first..=last).step_by(STEP).chain(ideal) {
+        for left in ideal.into_iter().chain((first..=last).step_by(STEP)) {
+            // The ideal column is usually free, which rules out the others without a search.
+            if (left - ideal_left).abs() >= least_cost {
+                continue;
+            }
+
             let x = left..left + width;
             let floor = *self.skyline[x.start as usize..x.end as usize]
                 .iter()

@@ -4,10 +4,10 @@ use std::fmt::Write;
 
 use super::placement::{LabelArea, PlacedLabel, Rect, Side};
 use super::{ChartWriter, LINE_HEIGHT, TextKind, broken_line, text_width, tick_step, time_tick};
+use crate::charts::Charts;
 use crate::charts::drawing::TEXT_HEIGHT;
 use crate::charts::notes::LegendEntry;
 use crate::charts::series::{Chart, Series, SeriesStyle};
-use crate::charts::{Charts, Form};
 use crate::view::Panel;
 
 const MAX_Y_INTERVALS: i32 = 4;
@@ -17,6 +17,10 @@ const HEADROOM: i32 = LINE_HEIGHT + 2;
 const LINE_SHIFT: i32 = 2;
 /// The distance that a label keeps from the centre of a dot, a symbol or a line.
 const MARK_RADIUS: i32 = 5;
+/// The tops of the y axes when live play begins, in ms and in records. Each doubles when it is
+/// outgrown, because the run's own peak would reveal what is to come.
+const FIRST_LIVE_WAIT: u64 = 10_000;
+const FIRST_LIVE_LAG: u64 = 10;
 
 /// A y axis, which goes from 0 at `bottom` to `maximum`.
 #[derive(Clone, Copy)]
@@ -45,13 +49,24 @@ impl Charts {
     /// an ack does not look as long as a 10 s wait for a read.
     fn y_axis_maximum(&self, panel: Panel) -> u64 {
         let counts_records = |panel| panel == Panel::Lag;
-        self.sides
+        let peak = self
+            .sides
             .iter()
             .flat_map(|side| &side.charts)
             .filter(|chart| counts_records(chart.panel) == counts_records(panel))
             .map(Chart::maximum)
             .max()
-            .unwrap_or(1)
+            .unwrap_or(1);
+        if !self.form.is_live() {
+            return peak;
+        }
+
+        let first = if counts_records(panel) {
+            FIRST_LIVE_LAG
+        } else {
+            FIRST_LIVE_WAIT
+        };
+        first.saturating_mul(peak.div_ceil(first).next_power_of_two())
     }
 }
 
@@ -112,11 +127,16 @@ impl ChartWriter<'_> {
 
         let mut labels = Vec::new();
         let mut legend = Vec::new();
-        if self.charts.form != Form::Full {
+        if self.charts.form.is_lanes() {
             legend = self.band_legend(chart);
         }
         for note in chart.notes_by_importance() {
-            let subject = Rect {
+            if note.is_off_plot {
+                legend.extend(note.legend_entry());
+                continue;
+            }
+
+            let mut subject = Rect {
                 x: self.x(note.interval.0)..self.x(note.interval.1),
                 y: match note.value.map(|value| scale.y(value)) {
                     Some(y) => y - MARK_RADIUS..y,
@@ -126,7 +146,19 @@ impl ChartWriter<'_> {
             if note.must_fit && text_width(&note.wordings[0]) > subject.x.end - subject.x.start {
                 continue;
             }
-            match area.place(&note.wordings, &note.class, &subject, Side::Above) {
+
+            let side = match self.charts.present() {
+                // The middle of a growing period moves, so label its start.
+                Some(now) if note.is_of_period() && note.interval.1 >= now => {
+                    subject.x.end = subject.x.start;
+                    subject.y.start -= TEXT_HEIGHT;
+                    Side::Right
+                }
+                // After the peak, another follower's rising line would push the label along.
+                Some(_) if !note.is_of_period() && chart.panel == Panel::Lag => Side::AboveLeft,
+                _ => Side::Above,
+            };
+            match area.place(&note.wordings, &note.class, &subject, side) {
                 Some(label) => labels.push(label),
                 None if self.names_bands(chart) => legend.extend(note.legend_entry()),
                 None => {}

@@ -53,7 +53,7 @@ impl ChartWriter<'_> {
 
         if let Some(motif) = states.iter().copied().find_map(motif) {
             let room = x.end - x.start - indent;
-            let first = x.start + indent + (room % PATTERN_PITCH + PATTERN_PITCH) / 2;
+            let first = x.start + indent + PATTERN_PITCH / 2;
             let middle = (y.start + y.end) / 2;
             let mut path = String::new();
             for index in 0..room / PATTERN_PITCH {

@@ -8,6 +8,7 @@ use std::ops::Range;
 
 use highwater_core::kafka::ids::Millis;
 
+use super::legend::entry_width;
 use super::placement::{LabelArea, PlacedLabel, Rect, Side, gap};
 use super::states::fill;
 use super::{ChartWriter, LINE_HEIGHT, ROW_HEIGHT, TextKind, broken_line, text_width};
@@ -24,8 +25,8 @@ const MIN_SEGMENT_WIDTH: i32 = 3;
 /// The distance between a segment's left edge and its words.
 const WORD_INDENT: i32 = 5;
 const MARKER_RADIUS: i32 = 5;
-const TRIANGLE: &str = "m0-5l5.5 10h-11z";
-const DIAMOND: &str = "m0-5.5l5.5 5.5l-5.5 5.5l-5.5-5.5z";
+/// In live play, a drawing that is narrower than this keeps a second line free for the legend.
+const ONE_LINE_LEGEND_WIDTH: i32 = 560;
 
 /// A segment with its place, and those of its states whose words fit there.
 struct PlacedSegment<'a> {
@@ -47,26 +48,14 @@ fn words(states: &[(State, String)]) -> String {
     words.join(" · ")
 }
 
-/// The shape of an election's marker, and the CSS class of the marker and its label.
-fn marker(election: &ElectionMark) -> (&'static str, &'static str) {
-    match election.kind {
-        ElectionKind::Unclean => (TRIANGLE, "chart-marker chart-warning"),
-        ElectionKind::FromElr => (DIAMOND, "chart-marker chart-readable"),
-        ElectionKind::Loss(_) => (TRIANGLE, "chart-marker chart-loss"),
-    }
-}
-
-fn is_loss(election: &ElectionMark) -> bool {
-    matches!(election.kind, ElectionKind::Loss(_))
-}
-
 impl ChartWriter<'_> {
     /// Draws everything above the charts, and returns its bottom edge, which compared runs share.
     pub(super) fn draw_strips(&mut self) -> i32 {
         let sides = &self.charts.sides;
+        let is_live = self.charts.form.is_live();
         if self.size.strips == ShownStrips::Folded {
             // The strips of a run without incidents are not worth a row for the button.
-            self.drawing.is_folded = sides.iter().any(|side| !side.history.is_empty());
+            self.drawing.is_folded = is_live || sides.iter().any(|side| !side.history.is_empty());
             return i32::from(self.drawing.is_folded) * ROW_HEIGHT;
         }
         let Some(last) = self.strips.len().checked_sub(1) else {
@@ -92,6 +81,9 @@ impl ChartWriter<'_> {
 
         let labels = layouts.iter().flat_map(|layout| &layout.labels);
         let mut bottom = labels.fold(self.row(last).end, |y, label| y.max(label.rect.y.end));
+        if is_live {
+            bottom = self.row_text(last + 1).end;
+        }
         bottom = self.draw_incidents(bottom);
         if self.size.plots == PlotSize::Full {
             bottom = self.draw_time_axis(bottom + 2);
@@ -99,7 +91,13 @@ impl ChartWriter<'_> {
 
         self.draw_legend(&layout.legend, 0, bottom);
         let lines = layouts.iter().map(|it| self.legend_lines(&it.legend, 0));
-        bottom + lines.max().unwrap_or(0) * LINE_HEIGHT
+        bottom + self.fixed_legend_lines().or(lines.max()).unwrap_or(0) * LINE_HEIGHT
+    }
+
+    /// The lines that live play keeps free for the legend, whatever it comes to hold.
+    fn fixed_legend_lines(&self) -> Option<i32> {
+        let lines = 1 + i32::from(self.width < ONE_LINE_LEGEND_WIDTH);
+        self.charts.form.is_live().then_some(lines)
     }
 
     /// The top and bottom of a strip. The row after the last strip is for losses.
@@ -157,27 +155,53 @@ impl ChartWriter<'_> {
         }
 
         let mut labels = Vec::new();
-        let (losses, others): (Vec<_>, Vec<_>) = run.elections.iter().partition(|it| is_loss(it));
-        for election in losses.into_iter().chain(others) {
-            let (shape, class) = marker(election);
-            let row = if is_loss(election) { &below } else { &strip };
+        for election in &run.elections {
+            let (_, class) = election.marker();
+            let row = if election.is_loss() { &below } else { &strip };
             let x = self.marker_extent(election);
             let subject = Rect { x, y: row.clone() };
             match area.place(&election.wordings, class, &subject, Side::Right) {
                 Some(label) => labels.push(label),
                 None => {
-                    let sample = Sample::Shape(shape, class.to_owned());
+                    let sample = election.sample();
                     let entry = election.wordings.last().map(|name| sample.named(name));
                     legend.extend(entry.filter(|entry| !legend.contains(entry)));
                 }
             }
         }
 
+        let key_lines = i32::from(self.size.plots < PlotSize::Tight);
+        let lines = self
+            .fixed_legend_lines()
+            .unwrap_or_else(|| self.legend_lines(&legend, 0) + key_lines);
+        let key = run.key.iter().filter(|it| entry_width(it) <= self.width);
+        legend.extend(key.cloned());
+
         Layout {
             segments,
             labels,
-            legend,
+            legend: self.entries_within(legend, 0, lines),
         }
+    }
+
+    /// A strip's segments, each with its end. A stay in the ELR that is too brief to draw does not
+    /// split the segment around it, or one crash would look like two.
+    fn joined_segments<'r>(&self, strip: &'r Strip) -> Vec<(&'r Segment, Millis)> {
+        let mut joined: Vec<(&Segment, Millis)> = Vec::new();
+        for next in &strip.segments {
+            if let [.., (before, end), (middle, _)] = &mut joined[..]
+                && let [others @ .., (State::InElr, _)] = &middle.states[..]
+                && before.states == others
+                && next.states == others
+                && self.x(next.from) - self.x(*end) < MIN_SEGMENT_WIDTH
+            {
+                *end = next.to;
+                joined.pop();
+            } else {
+                joined.push((next, next.to));
+            }
+        }
+        joined
     }
 
     /// Places a strip's segments so that none covers another. Words keep clear of `markers`.
@@ -189,10 +213,11 @@ impl ChartWriter<'_> {
     ) -> Vec<PlacedSegment<'r>> {
         let mut placed = Vec::new();
         let mut reached = 0;
-        let mut previous: Option<&Segment> = None;
-        for segment in &strip.segments {
-            let (start, mut end) = (self.x(segment.from), self.x(segment.to));
-            let before = previous.replace(segment).filter(|it| it.to == segment.from);
+        let mut previous: Option<(&Segment, Millis)> = None;
+        for (segment, to) in self.joined_segments(strip) {
+            let (start, mut end) = (self.x(segment.from), self.x(to));
+            let before = previous.replace((segment, to));
+            let before = before.and_then(|(it, to)| (to == segment.from).then_some(it));
             let is_new = |state| before.is_none_or(|it| !it.has(|own| own == state));
             if segment.has(|state| state.is_failure() && is_new(state)) {
                 end = end.max(start + MIN_SEGMENT_WIDTH);
@@ -227,14 +252,14 @@ impl ChartWriter<'_> {
         placed
     }
 
-    /// The legend of the states that a segment has no room to name. Below full size, it omits
-    /// those that another segment names.
+    /// The legend of the states that a segment has no room to name. Below full size and in live
+    /// play, it omits those that another segment names.
     fn unworded_states(&self, segments: &[PlacedSegment<'_>]) -> Vec<LegendEntry> {
         let mut legend = Vec::new();
         for placed in segments {
             for pair @ (state, word) in &placed.segment.states {
                 let is_named = match self.size.plots {
-                    PlotSize::Full => placed.worded.contains(pair),
+                    PlotSize::Full if !self.charts.form.is_live() => placed.worded.contains(pair),
                     _ => segments.iter().any(|other| other.worded.contains(pair)),
                 };
                 let entry = Sample::State(*state).named(word);
@@ -279,10 +304,8 @@ impl ChartWriter<'_> {
                 self.draw_tie(sent, election.at, row + 1, labels);
             }
         }
-        // The marker of an unclean or ELR election covers that of its loss.
-        let (losses, others): (Vec<_>, Vec<_>) = run.elections.iter().partition(|it| is_loss(it));
-        for election in losses.into_iter().chain(others) {
-            let (shape, class) = marker(election);
+        for election in &run.elections {
+            let (shape, class) = election.marker();
             self.draw_shape(shape, class, self.x(election.at), self.row_middle(row));
         }
         self.draw_labels(labels, 0);

@@ -92,7 +92,7 @@ fn a_loss_is_tied_to_its_election() {
         "Unclean election: broker 2",
         "Broker 2 leads without 10 acked records",
         "chart-tie",
-        "10 acked, then lost",
+        "m9–m18 acked, then lost",
         "10 readable, then lost",
         "waited, acked at 24.",
     ] {
@@ -116,4 +116,48 @@ fn the_plots_fill_the_height_of_their_view() {
         // A taller plot can take a label out of its legend, which frees that line.
         assert!(spare < 20, "{spare} of {height}");
     }
+}
+
+#[test]
+fn an_explanation_appears_only_where_it_is_true() {
+    let explanations = [
+        "ISR: in-sync replicas",
+        "ELR: eligible leader replicas",
+        "the first live broker in the replica list wins",
+        "waited for writes to resume",
+    ];
+    let drawn = |run: Run| {
+        let drawing = charts(&run).svg(0, 930);
+        explanations.map(|it| draws(&drawing, it))
+    };
+
+    let unclean = traffic("unclean.leader.election.enable=true elr=off");
+    assert_eq!(drawn(unclean), [true, false, true, true]);
+    let equal_outages = traffic("unclean.leader.election.enable=true elr=off acks=1");
+    assert!(!drawn(equal_outages)[3]);
+    assert_eq!(drawn(traffic("elr=on"))[..3], [true, true, false]);
+
+    // These records are written at once.
+    let stalled = "set acks=1 client=java replicas=1,2 min.insync.replicas=1\n\
+        traffic every 500ms for 60s\nat 2s pause-fetch 2";
+    assert_eq!(drawn(run(stalled)), [false; 4]);
+}
+
+#[test]
+fn a_peak_names_its_followers_unless_they_have_its_records() {
+    let burst = charts(&traffic("unclean.leader.election.enable=true elr=off"));
+    assert!(lag_line(&burst, "chart-broker-3").contains(&29));
+    assert!(!draws(&burst.svg(0, 930), "29 records"));
+
+    let both_down = run("set min.insync.replicas=1\nstop 2,3\nthen traffic every 500ms for 10s");
+    assert!(draws(
+        &charts(&both_down).svg(0, 930),
+        "Brokers 2 and 3: 20 records"
+    ));
+}
+
+#[test]
+fn a_moment_in_the_elr_does_not_split_a_crash() {
+    let markup = charts(&traffic("elr=on")).svg(0, 930).markup;
+    assert_eq!(markup.matches(">crashed<").count(), 1);
 }
