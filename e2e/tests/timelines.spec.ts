@@ -93,6 +93,32 @@ test("traffic opens in Charts, and a link keeps the choice of view", async ({ pa
   await expect(timelines(page).getByRole("table").first()).toBeVisible();
 });
 
+test("paused Charts reveal no later loss, and hold their layout when it happens", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await open(page, "?scenario=four-toggles-traffic&at=0&v=1#autoplay");
+  await button(page.getByRole("group", { name: "Playback" }), /^Pause/).click();
+  const charts = timelines(page).getByRole("slider");
+  const lastTitle = charts.getByText("Consumer visibility");
+  const before = await box(lastTitle);
+  const { width } = await box(charts);
+  const at = (fraction: number) => ({ position: { x: width * fraction, y: 10 } });
+
+  await charts.click(at(0.5));
+  await expect(charts).toContainText("writes still stopped");
+  for (const fraction of [0.25, 0.4, 0.9]) {
+    await charts.hover(at(fraction));
+    await expect(charts).toHaveAttribute("aria-valuetext", fraction < 0.3 ? /ack 4/ : /still waiting/);
+    expect(await timelines(page).innerHTML()).not.toMatch(/lost|leads without|Unclean|acked at/);
+  }
+
+  await charts.click(at(0.8));
+  await expect(charts).toContainText("m9–m18 acked, then lost");
+  expect(await box(lastTitle)).toEqual(before);
+  const now = Number(await charts.getAttribute("aria-valuenow"));
+  await page.keyboard.press("ArrowRight");
+  await expect(charts).toHaveAttribute("aria-valuenow", String(now + 500));
+});
+
 test("Charts has a strip for each broker, and fills the height of its panel", async ({ page }) => {
   await open(page, "?scenario=rolling-restart-traffic&v=1");
   for (const name of ["Broker 1", "Broker 2", "Broker 3", "Partition"]) await expect(timelines(page).getByText(name, { exact: true })).toBeInViewport();

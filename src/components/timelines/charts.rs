@@ -34,13 +34,26 @@ pub fn ChartsView(
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
+    // Everything below sees only the present during live play, so nothing can reveal the future.
+    let timelines: RunTimelines = shared_memo(move || {
+        let whole = timelines.get();
+        match lab.present.get() {
+            Some(now) => lab.peek(|session| views::timelines_up_to(session, &whole, now).into()),
+            None => whole,
+        }
+    });
     let charts = shared_memo(move || {
         let timelines = timelines.get();
         let options = options.get();
-        Arc::new(
-            lab.peek(|session| views::charts_from_timelines(text, session, &timelines, &options)),
-        )
+        let build = if lab.is_live.get() {
+            views::live_charts
+        } else {
+            views::charts_from_timelines
+        };
+        Arc::new(lab.peek(|session| build(text, session, &timelines, &options)))
     });
+    let live_layout = Memo::new(move |_| charts.read().live_layout());
+    let run_count = Memo::new(move |_| 1 + usize::from(lab.run_b.read().is_some()));
 
     let scroller = NodeRef::<Div>::new();
     let resized = Trigger::new();
@@ -48,7 +61,9 @@ pub fn ChartsView(
     // Charts that do not fit shrink and leave out ("fold") the strips, until the user unfolds them.
     let is_unfolded = RwSignal::new(false);
     let restore = move || {
-        charts.track();
+        if live_layout.read().is_none() {
+            charts.track();
+        }
         resized.track();
         let plots = if compact.get() || is_unfolded.get() {
             PlotSize::Compact
@@ -83,15 +98,16 @@ pub fn ChartsView(
     let shows_b = RwSignal::new(false);
 
     view! {
-        <Show when=move || timelines.read().len() == 2><RunChoice shows_b /></Show>
+        <Show when=move || run_count.get() == 2><RunChoice shows_b /></Show>
         <div
             class="timelines-scroll tl-charts"
+            class:tl-live=lab.is_live
             class:tl-shows-b=shows_b
             role="group"
             aria-label=say!(text, TabTimelines)
             node_ref=scroller
         >
-            <For each={move || 0..timelines.read().len()} key=|side| *side let:side>
+            <For each={move || 0..run_count.get()} key=|side| *side let:side>
                 <RunCharts side charts size timelines pointer resized on_unfold />
             </For>
         </div>
@@ -142,8 +158,14 @@ pub fn RunCharts(
     let drawing = Memo::new(move |_| charts.get().svg_at_size(side, width(), size.get()));
 
     let playhead = move || lab.playhead.get().at;
+    // Values that change ten times a second can be neither read nor listened to.
+    let is_running = Memo::new(move |_| lab.is_live.get() && lab.playing.get());
     let values = Memo::new(move |_| {
-        let at = pointer.get().unwrap_or_else(playhead);
+        let at = match pointer.get() {
+            Some(at) => charts.read().present().map_or(at, |now| at.min(now)),
+            None if is_running.get() => return String::new(),
+            None => playhead(),
+        };
         let values = timelines
             .get()
             .get(side)
@@ -183,12 +205,24 @@ pub fn RunCharts(
         let top = drawing.read().bottom_axis();
         format!("top:{top}px;translate:{}px;width:{}px", x.start, x.len())
     };
+    let upper_labels = Memo::new(move |_| drawing.read().upper_labels());
     let bottom_labels = Memo::new(move |_| {
         let handle = handle.get();
         drawing.read().bottom_labels_beside(handle.as_ref())
     });
 
-    let label = move || accessible_label(text, &charts.get(), side);
+    let label = move || accessible_label(text, &charts.get(), side, is_running.get());
+    let spoken_time = move || {
+        let time = move || {
+            let (from, to) = charts.read().range;
+            playhead().clamp(from, to)
+        };
+        if is_running.get() {
+            untrack(time)
+        } else {
+            time()
+        }
+    };
     let if_slider = move |value: Millis| (!is_still.get()).then_some(value.0);
 
     view! {
@@ -210,8 +244,8 @@ pub fn RunCharts(
                 aria-label=label
                 aria-valuemin=move || if_slider(charts.read().range.0)
                 aria-valuemax=move || if_slider(charts.read().range.1)
-                aria-valuenow=move || if_slider(playhead().min(charts.read().range.1).max(charts.read().range.0))
-                aria-valuetext=move || (!is_still.get()).then(|| values.get())
+                aria-valuenow=move || if_slider(spoken_time())
+                aria-valuetext=move || (!is_still.get() && !is_running.get()).then(|| values.get())
                 on:pointerdown=move |event| input.capture_pointer(&event)
                 on:pointermove=move |event| input.handle_pointer_move(&event)
                 on:pointerleave=move |_| input.point_at(None)
@@ -224,7 +258,8 @@ pub fn RunCharts(
                     width=width
                     viewBox=move || format!("0 0 {} {}", width(), drawing.read().height)
                 >
-                    <g inner_html=move || drawing.read().markup_without_bottom_labels() />
+                    <g inner_html=move || drawing.read().shapes() />
+                    <g inner_html=move || upper_labels.get() />
                     <g inner_html=move || bottom_labels.get() />
                 </svg>
                 <VerticalLine class="tl-pointer" x=pointer_x drawing />
@@ -237,13 +272,18 @@ pub fn RunCharts(
     }
 }
 
-fn accessible_label(text: &Text, charts: &Charts, side: usize) -> String {
+fn accessible_label(text: &Text, charts: &Charts, side: usize, is_running: bool) -> String {
+    let description = if is_running {
+        charts.describe_incidents(side)
+    } else {
+        charts.describe(side)
+    };
     let name = format!("{} {}", say!(text, TimelineCharts), charts.name(side));
     say!(
         text,
         TimelineDetail,
         a = name.trim_end().to_owned(),
-        b = charts.describe(side)
+        b = description
     )
 }
 

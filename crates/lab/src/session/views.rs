@@ -1,5 +1,6 @@
 //! Builds a session's timeline views, and the drawing options for its cluster and Messages views.
 
+use highwater_core::sim::Instant;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::messages::Layout;
 use highwater_diagram::part::Parts;
@@ -22,8 +23,14 @@ pub fn timeline_view(session: &Session) -> TimelineView {
 /// Builds the timeline of run A, and of run B during a comparison. Omits events hidden by an
 /// unanswered question.
 pub fn timelines(session: &Session) -> Vec<Timeline> {
-    let runs = session.runs();
-    runs.map(|result| result.timeline(session.until()))
+    timelines_until(session, session.until())
+}
+
+/// Like [`timelines`], but omits the events after `until`.
+pub fn timelines_until(session: &Session, until: Option<Instant>) -> Vec<Timeline> {
+    session
+        .runs()
+        .map(|result| result.timeline(until))
         .collect()
 }
 
@@ -71,14 +78,21 @@ pub fn timeline_options(session: &Session, panels: Parts) -> TimelineOptions {
 }
 
 pub fn story(text: &Text, session: &Session) -> Story {
-    story_from_timelines(text, session, &timelines(session), Parts::ALL)
+    story_from_timelines(
+        text,
+        session,
+        &timelines(session),
+        session.until(),
+        Parts::ALL,
+    )
 }
 
-/// Like [`story`], but reuses the result of [`timelines`] and draws only the given `parts`.
+/// Like [`story`], but reuses the result of [`timelines_until`] and draws only the given `parts`.
 pub fn story_from_timelines(
     text: &Text,
     session: &Session,
     timelines: &[Timeline],
+    until: Option<Instant>,
     parts: Parts,
 ) -> Story {
     let runs = sources(text, session, timelines)
@@ -93,7 +107,7 @@ pub fn story_from_timelines(
             impact: &result.impact,
         })
         .collect();
-    Story::new(&sources, session.shown(), session.until(), parts, text)
+    Story::new(&sources, session.shown(), until, parts, text)
 }
 
 pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
@@ -117,6 +131,33 @@ pub fn charts_from_timelines(
     options: &TimelineOptions,
 ) -> Charts {
     Charts::new(&sources(text, session, timelines), options, text)
+}
+
+/// Cuts the result of [`timelines`] at `present`, for [`live_charts`].
+pub fn timelines_up_to(
+    session: &Session,
+    timelines: &[Timeline],
+    present: Instant,
+) -> Vec<Timeline> {
+    let sides = session.runs().zip(timelines);
+    sides
+        .map(|(result, timeline)| timeline.up_to(&result.run, present))
+        .collect()
+}
+
+/// Builds a frame of live play from the result of [`timelines_up_to`].
+pub fn live_charts(
+    text: &Text,
+    session: &Session,
+    timelines: &[Timeline],
+    options: &TimelineOptions,
+) -> Charts {
+    Charts::live(
+        &sources(text, session, timelines),
+        options,
+        session.live_end(),
+        text,
+    )
 }
 
 /// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no

@@ -15,6 +15,8 @@ use crate::store::Lab;
 
 /// The value of `MouseEvent::buttons` while only the primary button is pressed.
 const PRIMARY_BUTTON: u16 = 1;
+/// How far an arrow key advances live play, whose charts have no later send to go to.
+const LIVE_STEP: Millis = Millis(500);
 
 /// The state of a [`RunCharts`](super::RunCharts) that its event handlers share.
 #[derive(Clone, Copy)]
@@ -71,6 +73,7 @@ impl ChartInput {
             .flat_map(|timeline| &timeline.sends)
             .map(|send| send.at)
             .chain(self.charts.read().bar_edges())
+            .chain(self.charts.read().present().map(|now| now.plus(LIVE_STEP)))
             .filter(|at| (from..=to).contains(at));
 
         let now = self.lab.playhead.get().at;
