@@ -95,6 +95,18 @@ export function frameTime(slider) {
 }
 
 /**
+ * The size in MB of the page's wasm memory. It never shrinks, so this is also its peak.
+ * @param {Page} page
+ * @returns {Promise<number>}
+ */
+export function wasmMemory(page) {
+  return page.locator("script[data-js]").evaluate(async (script) => {
+    const glue = await import(new URL(script.dataset.js ?? "", location.href).href);
+    return (await glue.default()).memory.buffer.byteLength / 1e6;
+  });
+}
+
+/**
  * The performance entries of one type so far.
  * @param {Page} page
  * @param {string} type

@@ -1,13 +1,13 @@
 // Loading, toggling and scrubbing in the lab and the widget.
 import { readFile } from "node:fs/promises";
-import { frameTime, report, timeOf, withPage } from "./harness.js";
+import { frameTime, report, timeOf, wasmMemory, withPage } from "./harness.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
 const LINK = "./?scenario=state-e&unclean.leader.election.enable=true&lang=en&v=1";
 const WIDGET = LINK.replace("?", "embed.html?");
 /** Each click reaches settings that have not run yet, so none finds its run in the cache. */
-const CLICKS = [
+export const CLICKS = [
   ["acks", "1"],
   ["acks", "0"],
   ["min.insync.replicas", "1"],
@@ -18,7 +18,7 @@ const CLICKS = [
   ["acks", "0"],
 ];
 /** The time between a paint and the next click, in which the page searches for fixes. */
-const REST_MS = 700;
+export const REST_MS = 700;
 
 /** @returns {Promise<void>} */
 export async function load() {
@@ -32,17 +32,17 @@ export async function load() {
 
 /**
  * Runs in the page: the time from a click, without a hover before it, until after the next paint.
- * @param {HTMLElement} radio
+ * @param {HTMLElement} control
  * @returns {Promise<number>}
  */
-async function timeToPaint(radio) {
+export async function timeToPaint(control) {
   const before = document.body.textContent;
   const start = performance.now();
-  radio.focus();
-  radio.click();
+  control.focus();
+  control.click();
   await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)));
   const end = performance.now();
-  if (document.body.textContent === before) throw new Error("the toggle changed nothing");
+  if (document.body.textContent === before) throw new Error("the click changed nothing");
   return end - start;
 }
 
@@ -52,7 +52,7 @@ async function timeToPaint(radio) {
  * @param {string[]} click The toggle's name and the value.
  * @returns {Promise<{ paint: number, mainThread: number }>} The time to paint, and the busy time until the next click.
  */
-async function toggle(page, [name, value]) {
+export async function toggle(page, [name, value]) {
   const group = page.getByRole("radiogroup", { name, exact: true }).first();
   const radio = await group.getByRole("radio", { name: value, exact: true, checked: false }).elementHandle();
   const devtools = await page.context().newCDPSession(page);
@@ -117,10 +117,6 @@ export function longRun() {
       await slider.fill("0");
       report(`scrubbing ${view}, p95 frame (ms)`, await slider.evaluate(frameTime));
     }
-    const bytes = await page.locator("script[data-js]").evaluate(async (script) => {
-      const glue = await import(new URL(script.dataset.js ?? "", location.href).href);
-      return (await glue.default()).memory.buffer.byteLength;
-    });
-    report("long run, wasm memory (MB)", bytes / 1e6);
+    report("long run, wasm memory (MB)", await wasmMemory(page));
   });
 }

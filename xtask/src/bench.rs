@@ -6,13 +6,17 @@ use anyhow::{Context, Result};
 use clap::Args;
 use xshell::{Cmd, Shell, cmd};
 
-use crate::figures::Budget::{self, AtLeast, AtMost, TimesBaseline};
+use crate::figures::Budget::{self, AtLeast, AtMost, TimesBaseline, TimesFigure};
 use crate::figures::{self, Samples};
 use crate::{LAST_RELEASE_COMMIT, browser, build, import_bench, paths, tools};
 
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 const PAGE_BENCHMARKS: &str = "e2e/bench/run.js";
+/// The page benchmarks that the baseline cannot run, each with its number of rounds. Memory does not
+/// depend on the machine's load, so one round settles it.
+const WITHOUT_BASELINE: [(&str, usize); 2] =
+    [("runningCluster", ROUNDS), ("runningClusterMemory", 1)];
 
 /// The budget of a measurement that must not get worse than the baseline. It leaves room for the
 /// noise that `--against-itself` shows.
@@ -21,17 +25,19 @@ const NO_REGRESSION: Budget = TimesBaseline(1.25);
 const NO_SLOWER_FRAMES: Budget = TimesBaseline(1.5);
 const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_REGRESSION);
 const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_REGRESSION);
+const LATER_TOGGLE: &str = "later toggle to paint, lab link (ms)";
+const SCRUBBING_CHARTS: &str = "scrubbing Charts, p95 frame (ms)";
 const PAGE_BUDGETS: &[(&str, Budget)] = &[
     ("gallery figure readable (ms)", AtMost(1500.0)),
     ("first toggle to paint, lab link (ms)", NO_REGRESSION),
-    ("later toggle to paint, lab link (ms)", NO_REGRESSION),
+    (LATER_TOGGLE, NO_REGRESSION),
     ("later toggle to paint, widget (ms)", NO_REGRESSION),
     ("main thread after a toggle (ms)", NO_REGRESSION),
     ("lab link to answer (ms)", NO_REGRESSION),
     ("widget to answer (ms)", NO_REGRESSION),
     ("lesson LCP (ms)", NO_REGRESSION),
     ("scrubbing Steps, p95 frame (ms)", NO_SLOWER_FRAMES),
-    ("scrubbing Charts, p95 frame (ms)", NO_SLOWER_FRAMES),
+    (SCRUBBING_CHARTS, NO_SLOWER_FRAMES),
     ("dragging lanes, p95 frame (ms)", NO_SLOWER_FRAMES),
     ("walkthrough, p95 frame (ms)", NO_SLOWER_FRAMES),
     ("long run, wasm memory (MB)", NO_REGRESSION),
@@ -40,6 +46,19 @@ const PAGE_BUDGETS: &[(&str, Budget)] = &[
     ("What if, first search (ms)", NO_REGRESSION),
     ("import, 10,000 partitions (ms)", NO_REGRESSION),
     ("import, wasm memory (MB)", NO_REGRESSION),
+    (
+        "click to paint, traffic (ms)",
+        TimesFigure(2.0, LATER_TOGGLE),
+    ),
+    (
+        "toggle to paint, traffic (ms)",
+        TimesFigure(2.0, LATER_TOGGLE),
+    ),
+    (
+        "playing traffic, p95 frame (ms)",
+        TimesFigure(1.0, SCRUBBING_CHARTS),
+    ),
+    ("five minutes, wasm memory (MB)", AtMost(100.0)),
 ];
 
 #[derive(Args)]
@@ -83,6 +102,7 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         model_benchmark_command(sh, &paths::root()),
         model_benchmark_command(sh, &checkout),
     )];
+    let mut unpaired = Vec::new();
 
     if !options.model && !options.check {
         browser::prepare(sh)?;
@@ -100,16 +120,20 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
                 page_benchmark_command(sh, &checkout.join("dist"), name)?,
             ));
         }
+        for (name, rounds) in WITHOUT_BASELINE {
+            unpaired.push((page_benchmark_command(sh, &paths::dist(), name)?, rounds));
+        }
     }
 
-    compare(&budgets, &pairs, |command| Ok(command.read()?))
+    compare(&budgets, &pairs, &unpaired, |command| Ok(command.read()?))
 }
 
 /// Measures each `(current, baseline)` pair in alternation, which exposes both to the same
-/// background load.
+/// background load. Each of `unpaired` has no baseline, and takes part in its number of rounds.
 fn compare<T>(
     budgets: &[(&str, Budget)],
     pairs: &[(T, T)],
+    unpaired: &[(T, usize)],
     measure: impl Fn(&T) -> Result<String>,
 ) -> Result<()> {
     let mut current = Samples::default();
@@ -119,6 +143,9 @@ fn compare<T>(
         for (ours, theirs) in pairs {
             current.add(&measure(ours)?)?;
             baseline.add(&measure(theirs)?)?;
+        }
+        for (ours, _) in unpaired.iter().filter(|(_, rounds)| round <= *rounds) {
+            current.add(&measure(ours)?)?;
         }
     }
     figures::judge(budgets, &current, &baseline)
@@ -140,7 +167,7 @@ fn import(sh: &Shell, baseline: &Path) -> Result<()> {
         ("CLI import, full report (ms)", NO_REGRESSION),
     ];
     let pair = (build(&paths::root())?, build(baseline)?);
-    compare(&budgets, &[pair], |cli| import_bench::measure(sh, cli))
+    compare(&budgets, &[pair], &[], |cli| import_bench::measure(sh, cli))
 }
 
 fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {

@@ -40,6 +40,8 @@ pub enum Budget {
     AtLeast(f64),
     /// At most this multiple of the baseline's median.
     TimesBaseline(f64),
+    /// At most this multiple of the median of another figure of the same build.
+    TimesFigure(f64, &'static str),
     Unlimited,
 }
 
@@ -56,6 +58,13 @@ pub fn judge(budgets: &[(&str, Budget)], current: &Samples, baseline: &Samples) 
                 value <= factor * baseline.median(name)?,
                 format!("at most {factor} ×"),
             ),
+            Budget::TimesFigure(factor, other) => {
+                let limit = factor * current.median(other)?;
+                (
+                    value <= limit,
+                    format!("at most {limit:.2}, {factor} × {other}"),
+                )
+            }
         };
 
         let comparison = baseline.median(name).map_or(String::new(), |base| {
@@ -80,10 +89,13 @@ mod tests {
     fn the_median_decides_and_a_miss_fails() {
         let (mut current, mut baseline) = (Samples::default(), Samples::default());
         current.add("load: 1\nload: 90\nload: 12").unwrap();
+        current.add("click: 6").unwrap();
         baseline.add("load: 10").unwrap();
         let met = |name, budget| judge(&[(name, budget)], &current, &baseline).is_ok();
         assert!(met("load", Budget::AtMost(12.0)) && met("load", Budget::TimesBaseline(1.25)));
         assert!(!met("load", Budget::AtMost(11.0)) && !met("load", Budget::TimesBaseline(1.1)));
+        assert!(met("load", Budget::TimesFigure(2.0, "click")));
+        assert!(!met("load", Budget::TimesFigure(1.9, "click")));
         assert!(!met("load", Budget::AtLeast(13.0)) && !met("unmeasured", Budget::AtMost(1.0)));
     }
 }
