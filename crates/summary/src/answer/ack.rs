@@ -1,7 +1,7 @@
 //! Traces an ack that the producer received back to the broker that sent it.
 
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
-use highwater_core::kafka::ids::{BrokerId, Offset};
+use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::record::Payload;
 use highwater_core::kafka::settings::Acks;
@@ -17,6 +17,8 @@ pub(super) struct Ack {
     pub broker: BrokerId,
     /// When the broker sent the response.
     pub sent: Since,
+    /// The event in which the producer received it.
+    pub received: EventId,
     pub acks: Acks,
     pub first_record: u64,
     /// The number of records in the batch.
@@ -60,6 +62,7 @@ impl Ack {
                 at: response.sent_at,
                 event: response.sent_event,
             },
+            received: event.id,
             acks: call.acks,
             first_record: first,
             count: call.batch.count,
