@@ -28,13 +28,18 @@ pub const LONGEST: usize = 8_000;
 /// A changelog of the model fixes after which a published link can give a different result.
 pub const CORRECTIONS: &str = include_str!("link/changes.txt");
 
-/// The scenario that opens when the URL has no lab parameters. The puzzle also starts from this
-/// scenario.
-pub const FRONT_PAGE_SCENARIO_ID: &str = "four-toggles";
+/// The scenario that opens when the URL has no lab parameters.
+pub const FRONT_PAGE_SCENARIO_ID: &str = "four-toggles-traffic";
 
 /// The query that opens a healthy, empty cluster, as the lab's New button does. The caller appends
 /// `&v=1`.
 pub const NEW_CLUSTER_QUERY: &str = "?script=set_client=java";
+
+/// A healthy cluster whose producer keeps sending.
+pub const RUNNING_CLUSTER_SCRIPT: &str = "set client=java\nat 0ms traffic every 500ms for 60s\n";
+
+/// The query that opens [`RUNNING_CLUSTER_SCRIPT`].
+pub const RUNNING_CLUSTER_QUERY: &str = "?script=set_client=java~0_traffic_every_500ms_for_60s&v=1";
 
 /// Whether a query has nothing but `lang`, `theme` and tracking parameters, and so opens the front
 /// page.
@@ -53,7 +58,7 @@ pub fn opens_front_page(query: &str) -> bool {
 /// Returns `query`, or the query of the front page's scenario if it [`opens_front_page`].
 pub fn query_or_front_page(query: &str) -> String {
     if opens_front_page(query) {
-        format!("?scenario={FRONT_PAGE_SCENARIO_ID}&v=1")
+        format!("?scenario={FRONT_PAGE_SCENARIO_ID}&at=end&v=1")
     } else {
         query.to_owned()
     }

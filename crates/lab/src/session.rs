@@ -21,10 +21,12 @@ pub mod naming;
 mod origin;
 pub mod outcomes;
 pub mod playback;
+pub mod present;
 mod prompt;
 mod run_cache;
 pub mod run_result;
 pub mod state;
+mod traffic;
 pub mod views;
 pub mod widget;
 

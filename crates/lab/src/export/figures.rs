@@ -157,7 +157,8 @@ impl<'a> Sections<'a> {
             TimelineView::Story => {
                 self.descriptions.push(say!(text, StoryInWords));
                 let timelines = views::timelines(session);
-                let story = views::story_from_timelines(text, session, &timelines, parts);
+                let story =
+                    views::story_from_timelines(text, session, &timelines, session.until(), parts);
                 picture::draw_story(text, &story, panels, width)
             }
             TimelineView::Steps => {

@@ -37,11 +37,14 @@ impl Session {
             Command::SetClient(client) => self.set_client(client),
             Command::EditText(text) => self.edit_text(&text),
             Command::New => self.new_cluster(),
-            Command::Act(_) | Command::ActOnZone(_) if !self.errors.is_empty() => {
+            Command::Act(_) | Command::ActOnZone(_) | Command::KeepSending(_)
+                if !self.errors.is_empty() =>
+            {
                 self.error = Some(CommandError::InvalidScript);
             }
             Command::Act(action) => self.act(action),
             Command::ActOnZone(action) => self.act_on_zone(action),
+            Command::KeepSending(is_on) => self.keep_sending(is_on),
             Command::FinishTyping => self.history.is_typing = false,
             Command::Undo => self.undo(),
             Command::Redo => self.redo(),
@@ -85,7 +88,10 @@ impl Session {
                 self.messages = shown;
                 self.reset_playhead_unless_placed();
             }
-            Command::Select(record) => self.selected = record.filter(|r| self.has_record(*r)),
+            Command::Select(record) => {
+                self.selected = record.filter(|r| self.has_record(*r));
+                self.is_selection_chosen = true;
+            }
             Command::ToggleFold(at) => {
                 if !self.unfolded.remove(&at) {
                     self.unfolded.insert(at);
@@ -109,6 +115,7 @@ impl Session {
             // The session is already in the requested state.
             Command::CloseB | Command::ShowMessages(_) => {}
         }
+        self.end_live_play_if_over();
     }
 
     /// Run A, then run B if there is one.
@@ -126,8 +133,14 @@ impl Session {
     pub(super) fn seek(&mut self, instant: Instant) {
         // Seeking to the current instant does not count as placing the playhead.
         let moved = instant != self.playhead;
+        let was_live = self.is_live();
         self.player.reset(self.player.positioned || moved);
         self.playhead = self.clamp_to_playback_range(instant);
+
+        // Live play only pauses, so that a rewind does not reveal the rest of the run.
+        if was_live && !self.is_finished() {
+            self.player.progress = Some(0.0);
+        }
     }
 
     fn seek_next_event(&mut self) {
@@ -254,6 +267,8 @@ impl Session {
     }
 
     fn restore(&mut self, point: UndoPoint) {
+        let playhead = self.playhead;
+        let is_same_script = self.script_id == point.script_id;
         self.remark = None;
         self.error = None;
         self.origin = point.origin;
@@ -274,19 +289,30 @@ impl Session {
         } else if point.overrides != self.overrides() {
             self.set_compared(point.overrides);
         }
+
+        // A playhead at the end does not skip restored traffic, so that Play continues with it.
+        if is_same_script && self.result.traffic.running_at(playhead.at).is_some() {
+            self.playhead = playhead;
+        }
     }
 
     /// Replaces run A with the run of `script`, and reruns B. A playhead that the user placed stays
     /// where it is, if that is still within the run. One at the end moves to the new end.
     pub(super) fn run_script(&mut self, script: Script) {
         let was_at_end = self.playhead >= self.end();
+        let was_live = self.is_live();
         let overrides = self
             .compared()
             .map(|b| b.overrides_keeping_toggles(&self.result.script, &script));
 
         self.result = self.cache.get_or_run(&script);
         self.scenario = Arc::new(script.into());
-        if !self.player.playing {
+        let goes_on = if was_live {
+            self.has_traffic()
+        } else {
+            self.player.playing
+        };
+        if !goes_on {
             self.player.stop(self.player.positioned);
         }
         if let Some(matrix) = &mut self.matrix {

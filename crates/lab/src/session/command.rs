@@ -52,10 +52,13 @@ pub enum Command {
     /// Opens a healthy, empty cluster.
     New,
     /// Adds a script step after the playhead, and plays the run from there until it waits for a
-    /// timeout.
+    /// timeout. Running traffic is extended, and plays on without such a stop.
     Act(Action),
     /// Like [`Command::Act`], for an action on a zone, such as `kill zone:a`.
     ActOnZone(String),
+    /// Starts traffic just after the playhead and plays it in Charts (`true`), or ends the running
+    /// traffic there.
+    KeepSending(bool),
     /// Ends a sequence of keystrokes, so that the next edit is undone separately.
     FinishTyping,
     /// Restores the script and run B's settings from before the last edit.

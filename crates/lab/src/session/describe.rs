@@ -34,7 +34,7 @@ pub fn explain_events_at(
         // timeline does not draw.
         if ids.iter().all(is_step) {
             let moments = result.moments.iter().filter(|(instant, _)| {
-                instant.at == at && session.until().is_none_or(|until| *instant <= until)
+                instant.at == at && session.horizon().is_none_or(|until| *instant <= until)
             });
             ids.extend(moments.map(|(_, id)| id));
         }

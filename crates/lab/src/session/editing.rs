@@ -3,6 +3,7 @@
 mod free_play;
 pub mod history;
 pub mod insert;
+mod keep_sending;
 pub mod lines;
 pub mod rewrite;
 mod statements;
@@ -107,7 +108,8 @@ impl Session {
     /// in, say, the scene of a crash stays in that scene. `playhead` is the position in the old
     /// run, `before`.
     fn move_to_matching_scene(&mut self, before: &RunResult, playhead: Instant) {
-        if self.player.playing || !self.player.positioned || !self.moves_by_scene() {
+        let keeps_time = self.player.playing || self.is_live();
+        if keeps_time || !self.player.positioned || !self.moves_by_scene() {
             return;
         }
 

@@ -1,10 +1,11 @@
 //! Plays a run back, either one scene at a time or one [playback step](steps) (a captioned event)
-//! at a time.
+//! at a time. A script with traffic plays on a linear clock instead, as `live` describes.
 //!
 //! The playhead jumps from one *frame* to the next: a playback step, the end of a scene or the end
 //! of playback. Between two frames, `player.progress` grows from 0 to 1 and drives the animation.
 //! `Millis` and `Instant` are simulated time, and an `f64` in ms is real time.
 
+mod live;
 pub mod moments;
 pub(super) mod pace;
 pub mod player;
@@ -43,6 +44,8 @@ pub enum Caption {
     /// `(scene index, whether the scene has ended)` at the playhead, for run A and run B. An entry
     /// is `None` if its run does not exist or has not reached its first scene.
     Scenes([Option<(usize, bool)>; 2]),
+    /// The current scene as far as it has got by this instant of live play.
+    Present(Instant),
     /// A caption for one event, when playback moves by [playback step](steps) instead of by scene.
     Event {
         /// The event to describe in run A and in run B. If their times differ, only the later one
@@ -91,7 +94,9 @@ impl Session {
         let mut last_scenes = self.runs().flat_map(|run| run.scenes.all().last());
         let is_over =
             |scene: &Scene| scene.start <= self.playhead && scene.end.at <= self.playhead.at;
-        if self.next_scene_end().is_none() || (!self.player.playing && last_scenes.all(is_over)) {
+        let has_ended =
+            self.next_scene_end().is_none() || (!self.player.playing && last_scenes.all(is_over));
+        if has_ended && !self.is_live() {
             Progress::Finished
         } else if self.player.playing {
             Progress::Playing
@@ -107,17 +112,23 @@ impl Session {
     }
 
     /// The animation's progress from the playhead to the next frame. `None` unless playback is
-    /// running or paused.
+    /// running or paused. Paused live play has none, and shows exactly the playhead.
     pub fn motion(&self) -> Option<Motion> {
-        Some(Motion {
-            fraction: self.player.progress?,
-            until: self.next_frame().at,
-        })
+        let fraction = self.player.progress?;
+        let until = if self.is_live() {
+            self.player.playing.then(|| self.next_tick())?
+        } else {
+            self.next_frame().at
+        };
+        Some(Motion { until, fraction })
     }
 
     /// True during playback, even if paused, and while the user is partway through stepping from
-    /// event to event.
+    /// event to event. False while live play runs, where a message would only flash.
     pub fn shows_messages_in_transit(&self) -> bool {
+        if self.is_live() {
+            return !self.player.playing;
+        }
         self.player.progress.is_some() || !(self.moves_by_scene() || self.is_finished())
     }
 
@@ -219,6 +230,9 @@ impl Session {
 
     /// Whether playback has nothing more to show before the end of the visible time range.
     pub(super) fn is_finished(&self) -> bool {
+        if self.has_traffic() {
+            return self.playhead.at >= self.live_end();
+        }
         if self.moves_by_scene() {
             return self.playhead >= self.last() || self.next_scene_end().is_none();
         }
@@ -230,6 +244,10 @@ impl Session {
 
     /// Chooses the scene or the event that the caption below the playback controls describes.
     pub fn caption(&self) -> Caption {
+        if self.is_live() && (self.player.playing || self.moves_by_scene()) {
+            return Caption::Present(self.horizon().unwrap_or(self.playhead));
+        }
+
         let runs = [
             Some(&*self.result),
             self.compared.as_ref().map(|b| &*b.result),
@@ -303,6 +321,9 @@ impl Session {
     pub(super) fn advance(&mut self, elapsed: f64) {
         if !elapsed.is_finite() {
             return;
+        }
+        if self.is_live() {
+            return self.advance_live(elapsed);
         }
 
         let stop = self.next_button_target();

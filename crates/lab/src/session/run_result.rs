@@ -1,6 +1,6 @@
 //! The result of running a scenario.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::{EventId, Millis};
@@ -19,6 +19,8 @@ use super::editing::insert;
 use super::playback::moments::Moments;
 use super::playback::pace::PlaybackSlowdowns;
 use super::playback::steps::PlaybackSteps;
+use super::present::OutcomeHistory;
+use super::traffic::TrafficPeriods;
 
 /// The most cells that a log shows when it has half of the view's width, as in a comparison or the
 /// tree layout.
@@ -48,6 +50,9 @@ pub struct RunResult {
     pub pace: PlaybackSlowdowns,
     /// The simulated start time of each step. It is estimated for a step that never ran.
     pub times: Vec<Millis>,
+    pub(super) traffic: TrafficPeriods,
+    /// Computed when live play first needs it.
+    pub(super) history: OnceLock<OutcomeHistory>,
 }
 
 impl RunResult {
@@ -71,6 +76,8 @@ impl RunResult {
             scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
             playback_steps: PlaybackSteps::new(&run, &verdict.chain),
             pace: PlaybackSlowdowns::new(&run),
+            traffic: TrafficPeriods::of(&run),
+            history: OnceLock::new(),
             summary,
             script,
             impact,
@@ -179,6 +186,15 @@ impl RunResult {
             instant,
             columns - u64::from(extra_digits),
         )
+    }
+
+    /// The latest instant up to `now` at which the cluster view needs a new snapshot, if it hides
+    /// the messages in transit: that of an event, or a whole second, so that countdowns appear.
+    pub fn last_cluster_change(&self, now: Instant) -> Instant {
+        let past = &self.run.events[..self.run.events_before(now)];
+        let second = Millis(now.at.0 - now.at.0 % 1_000);
+        let at = past.last().map_or(second, |event| event.at.max(second));
+        Instant::end_of(at).min(now)
     }
 
     /// The instant after all events at time `at`, clamped to the end of the run.

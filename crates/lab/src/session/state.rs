@@ -113,6 +113,8 @@ pub struct Session {
     pub(super) playhead: Instant,
     /// The number of the highlighted record.
     pub(super) selected: Option<u64>,
+    /// Whether the user selected that record.
+    pub(super) is_selection_chosen: bool,
     /// The start times of the expanded idle periods.
     pub(super) unfolded: Set<Millis>,
     /// The playback slider's time scale, on which idle periods are collapsed.
@@ -175,6 +177,7 @@ impl Session {
             player: Player::default(),
             playhead: Instant::default(),
             selected: None,
+            is_selection_chosen: false,
             unfolded,
             opened: None,
             window: Window::default(),
@@ -267,6 +270,10 @@ impl Session {
 
     /// The number of the record that the views highlight: 1 for m1.
     pub fn selected(&self) -> Option<u64> {
+        // The default selection is a lost record, which live play must not point out early.
+        if self.is_live() && !self.is_selection_chosen {
+            return None;
+        }
         self.selected
     }
 
@@ -307,6 +314,7 @@ impl Session {
     /// Resets the selection and the playhead to their defaults.
     pub fn focus_on_outcome(&mut self) {
         self.selected = self.default_selection();
+        self.is_selection_chosen = false;
         self.playhead = self.default_playhead();
     }
 

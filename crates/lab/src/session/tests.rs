@@ -7,6 +7,8 @@ mod cluster_states;
 mod comparison;
 mod editing;
 mod guidance;
+mod live;
+mod live_properties;
 mod matrix;
 mod named_settings;
 mod playback;

@@ -227,6 +227,10 @@ impl Session {
 
     /// Converts a time to a slider position between 0 and `length`.
     pub fn slider_position(&self, at: Millis, length: Tenths) -> Tenths {
+        if let Some(span) = self.linear_slider_span() {
+            return (at.since(self.window.from).0 as f64 / span * f64::from(length)) as Tenths;
+        }
+
         let (from, to) = self.slider_range();
         let place = self.clock.y(at).saturating_sub(from);
         let span = i64::from(to.saturating_sub(from)).max(1);
@@ -237,11 +241,22 @@ impl Session {
     /// Converts a slider position between 0 and `length` to the instant after all events at that
     /// position's time.
     pub fn instant_at_slider(&self, place: Tenths, length: Tenths) -> Instant {
+        if let Some(span) = self.linear_slider_span() {
+            let elapsed = Millis((span * f64::from(place) / f64::from(length.max(1))) as u64);
+            return self.instant_after_events_at(self.window.from.plus(elapsed));
+        }
+
         let (from, to) = self.slider_range();
         let span = i64::from(to.saturating_sub(from));
         let scaled = i64::from(place) * span / i64::from(length.max(1));
         let scaled = Tenths::try_from(scaled).unwrap_or_default();
         self.instant_after_events_at(self.clock.time_at(from.saturating_add(scaled)))
+    }
+
+    /// The simulated ms that the slider covers during live play, when it is to scale.
+    fn linear_slider_span(&self) -> Option<f64> {
+        self.is_live()
+            .then(|| self.live_end().since(self.window.from).0 as f64)
     }
 
     /// The start and end of the visible time range, as positions on [`Session::clock`].

@@ -19,6 +19,10 @@ impl Session {
     /// Adds a script step after the playhead, and plays the run from there.
     pub(in crate::session) fn act(&mut self, action: Action) {
         let at = self.action_time(matches!(action, Action::Produce(_)));
+        self.act_at(action, at);
+    }
+
+    pub(super) fn act_at(&mut self, action: Action, at: Millis) {
         // With zones or voters, printed steps would be expanded twice, so edit the statements.
         if self.result.script.depends_on_placement() {
             return self.insert_and_play_action(print_action(&action), at);
@@ -59,24 +63,44 @@ impl Session {
     }
 
     /// Loads the edited script `text` and plays it from the added step, whose index `new_step`
-    /// returns. If `text` is invalid, reports the first error and keeps the current script.
-    fn load_and_play_step(&mut self, mut text: String, new_step: impl FnOnce(&Script) -> usize) {
+    /// returns.
+    fn load_and_play_step(&mut self, text: String, new_step: impl FnOnce(&Script) -> usize) {
+        let Some((script, text)) = self.parse_clicked_script(text) else {
+            return;
+        };
+        let (script, text) = self
+            .extend_traffic(&script, &text)
+            .unwrap_or((script, text));
+
+        let index = new_step(&script);
+        let clicked_at = self.just_after_playhead();
+        self.begin_edit();
+        self.load_script(script, text.into());
+        if self.has_traffic() {
+            self.play(Some(self.instant_after_events_at(clicked_at)), None);
+        } else {
+            self.play_from_step(index);
+        }
+    }
+
+    /// Parses a script that a click has edited. If it is invalid, reports the first error.
+    pub(super) fn parse_clicked_script(&mut self, mut text: String) -> Option<(Script, String)> {
         // The title of a built-in scenario or recording no longer describes the edited script.
         if naming::script_with_same_title(self).is_some() {
             text = lines::without_title(&text);
         }
-        let script = match Script::parse(&text) {
-            Ok(script) => script,
+        match Script::parse(&text) {
+            Ok(script) => Some((script, text)),
             Err(errors) => {
                 self.error = errors.into_iter().next().map(CommandError::Step);
-                return;
+                None
             }
-        };
+        }
+    }
 
-        let index = new_step(&script);
-        self.begin_edit();
-        self.load_script(script, text.into());
-        self.play_from_step(index);
+    /// The earliest time at which a new step changes no event up to the playhead.
+    pub(super) fn just_after_playhead(&self) -> Millis {
+        self.playhead.at.plus(Millis(1))
     }
 
     /// Plays from the step at `index`, if it ran, until the cluster waits for a timeout.
@@ -106,6 +130,10 @@ impl Session {
 
     /// Chooses the simulated time of the step that a user action adds.
     fn action_time(&self, is_send: bool) -> Millis {
+        if self.has_traffic() {
+            return self.just_after_playhead();
+        }
+
         // Only a send may be added at 0 ms. A fault at 0 ms would happen before the first fetches,
         // which tell the leader that its followers are in sync.
         if is_send && self.scenario.steps.is_empty() {

@@ -1,11 +1,11 @@
-//! Adds a step to a script that uses zones or KRaft voters.
+//! Edits a script's statements, as they were written.
 //!
-//! In such a script, one statement can expand to several steps: `kill zone:a` also stops the zone's
-//! controllers, for example. If those steps were printed, the parser would expand them again, so
-//! this module edits the statements instead.
+//! With zones or KRaft voters, one statement can expand to several steps: `kill zone:a` also stops
+//! the zone's controllers, for example. If those steps were printed, the parser would expand them
+//! again.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::{Script, When, print_when};
+use highwater_core::scenario::{Script, Statement, When, print_when};
 
 use super::lines;
 use super::rewrite::push_lines_with_repeats;
@@ -90,4 +90,66 @@ fn split_script(
         }
     }
     (header, entries, comments)
+}
+
+/// Changes to a script's statements. Each method names a statement by the index of its first step.
+pub(super) struct StatementEdits<'a> {
+    original: &'a [Statement],
+    edited: Vec<Statement>,
+}
+
+impl<'a> StatementEdits<'a> {
+    pub fn new(script: &'a Script) -> Self {
+        StatementEdits {
+            original: script.statements(),
+            edited: script.statements().to_vec(),
+        }
+    }
+
+    fn find(&mut self, step: usize) -> Option<&mut Statement> {
+        self.edited
+            .iter_mut()
+            .find(|found| found.steps.start == step)
+    }
+
+    pub fn set_action(&mut self, step: usize, action: &str) {
+        if let Some(statement) = self.find(step) {
+            statement.action = action.into();
+        }
+    }
+
+    /// Gives a statement a fixed time.
+    pub fn pin(&mut self, step: usize, at: Millis) {
+        if let Some(statement) = self.find(step) {
+            statement.when = When::At(at);
+        }
+    }
+
+    pub fn remove(&mut self, step: usize) {
+        self.edited.retain(|kept| kept.steps.start != step);
+    }
+
+    /// Rewrites the changed lines of the script's `text`. Their comments move above them.
+    pub fn apply(&self, text: &str) -> String {
+        let mut out = String::with_capacity(text.len());
+        for (line, number) in text.lines().zip(1..) {
+            let edited = on_line(&self.edited, number);
+            if edited == on_line(self.original, number) {
+                out.extend([line, "\n"]);
+                continue;
+            }
+
+            if let Some(comment) = lines::comment(line) {
+                out.extend([comment, "\n"]);
+            }
+            let print = |one: &Statement| format!("{} {}", print_when(one.when), one.action);
+            push_lines_with_repeats(&mut out, &edited.iter().map(print).collect::<Vec<_>>());
+        }
+        out
+    }
+}
+
+fn on_line(statements: &[Statement], line: u32) -> &[Statement] {
+    let rest = &statements[statements.partition_point(|statement| statement.line < line)..];
+    &rest[..rest.partition_point(|statement| statement.line == line)]
 }

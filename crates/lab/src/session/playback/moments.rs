@@ -23,15 +23,20 @@ impl Moments {
         Moments { list }
     }
 
+    /// The number of significant events at or before `instant`.
+    pub fn count_up_to(&self, instant: Instant) -> usize {
+        self.list.partition_point(|(moment, _)| *moment <= instant)
+    }
+
     /// The last significant event at or before `instant`.
     pub fn at(&self, instant: Instant) -> Option<(Instant, EventId)> {
-        let count = self.list.partition_point(|(moment, _)| *moment <= instant);
+        let count = self.count_up_to(instant);
         self.list.get(count.checked_sub(1)?).copied()
     }
 
     /// The first significant event after `instant`.
     pub fn next(&self, instant: Instant) -> Option<(Instant, EventId)> {
-        let count = self.list.partition_point(|(moment, _)| *moment <= instant);
+        let count = self.count_up_to(instant);
         self.list.get(count).copied()
     }
 

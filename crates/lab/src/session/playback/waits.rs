@@ -1,5 +1,5 @@
 //! After a click, playback stops where the cluster begins to wait for a follower's or a client's
-//! timeout, so that the user can act before it expires.
+//! timeout, so that the user can act before it expires. [Live play](super::live) never stops.
 //!
 //! A *wait* is the range from that stop to the timeout. `after` is the time of the click, or of the
 //! last timeout that the user let pass. A scene's `opening` is what started it, such as a script
@@ -46,6 +46,10 @@ impl Session {
 
     /// The wait at which playback stops or has stopped, from its beginning to its timeout.
     pub(in crate::session) fn next_wait(&self) -> Option<Range<Instant>> {
+        if self.has_traffic() {
+            return None;
+        }
+
         let after = self.player.waits_after?;
         let waits = self.runs().filter_map(|result| {
             first_wait(result, after, self.playhead)

@@ -82,7 +82,13 @@ fn playback_captions_every_cause_of_the_verdict() {
     for entry in library::entries() {
         let mut session = in_steps(entry.id);
         session.apply(Command::PlayPause);
-        let mut frames = finish(&mut session);
+        let mut frames = Vec::new();
+        // Live play stops at no event, but the Next button does.
+        while session.is_live() {
+            session.apply(Command::Seek(session.next_button_target()));
+            frames.push(session.playhead());
+        }
+        frames.extend(finish(&mut session));
         assert!(frames.is_sorted());
         frames.dedup();
         let captions: Vec<_> = frames
@@ -91,7 +97,7 @@ fn playback_captions_every_cause_of_the_verdict() {
                 session.apply(Command::Seek(frame));
                 match session.caption() {
                     Caption::Event { events, .. } => events[0],
-                    Caption::Scenes(_) => None,
+                    Caption::Scenes(_) | Caption::Present(_) => None,
                 }
             })
             .collect();
@@ -179,7 +185,7 @@ fn the_routine_of_a_scene_takes_at_most_three_seconds_while_the_answer_waits() {
         let mut frames = vec![0; session.result().scenes.all().len()];
         while session.playing() {
             assert_eq!(session.progress(), Progress::Playing, "{}", entry.id);
-            if session.min_frame_ms() == 0.0 {
+            if session.min_frame_ms() == 0.0 && !session.is_live() {
                 frames[session.result().scenes.index_at(session.playhead())] += 1;
             }
             session.apply(Command::Tick(20.0));

@@ -21,9 +21,10 @@ fn traffic_outlives_clicks_settings_links_and_undo() {
             set("kafka.version", "2.8"),
         ] {
             session.apply(edit);
+            // The click has extended the traffic.
             let traffic = session.scenario().steps[0].action.traffic();
-            assert_eq!(traffic, Some(Traffic::new(Millis(300), Millis(5_000))));
-            assert_eq!(session.result().verdict.records.len(), 16);
+            assert_eq!(traffic, Some(Traffic::new(Millis(300), Millis(65_000))));
+            assert_eq!(session.result().verdict.records.len(), 216);
 
             let linked = Session::from_link(&session.link(None));
             assert_eq!(linked.scenario(), session.scenario());

@@ -1,0 +1,231 @@
+//! Describes one instant of live play: the answer's tiles, the caption and the announcements for
+//! screen readers. None of them mentions anything later.
+
+mod history;
+
+use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::sim::Instant;
+use highwater_diagram::story;
+use highwater_i18n::answer::{Part, PartText, Severity};
+use highwater_i18n::impact::duration;
+use highwater_i18n::{Arg, Text, say};
+use highwater_summary::losses::UnnamedLoss;
+use highwater_summary::scenes::Scene;
+
+use super::RunResult;
+pub(super) use history::OutcomeHistory;
+use history::{ServiceHistory, ServiceState};
+
+/// A run as far as it has got by an instant.
+#[derive(Clone, Copy, Debug)]
+pub struct Present<'a> {
+    text: &'a Text,
+    result: &'a RunResult,
+    history: &'a OutcomeHistory,
+    instant: Instant,
+    /// The first event that has not happened.
+    next_event: EventId,
+}
+
+/// The content of one tile.
+struct Status {
+    /// Names the state, in words that stay the same while it lasts.
+    state: String,
+    /// The state with its growing count or time, if it has one.
+    counted: Option<String>,
+    note: Option<String>,
+    severity: Severity,
+}
+
+impl Status {
+    fn new(severity: Severity, state: String) -> Status {
+        Status {
+            state,
+            counted: None,
+            note: None,
+            severity,
+        }
+    }
+}
+
+impl<'a> Present<'a> {
+    pub fn new(text: &'a Text, result: &'a RunResult, instant: Instant) -> Present<'a> {
+        Present {
+            text,
+            result,
+            history: result.history.get_or_init(|| OutcomeHistory::of(result)),
+            instant,
+            next_event: EventId(result.run.events_before(instant) as u32),
+        }
+    }
+
+    /// One of the answer's tiles, such as "Writes: stopped for 3 s".
+    pub fn tile(self, part: Part) -> PartText {
+        let (name, status) = self.named_status(part);
+        PartText {
+            name,
+            value: status.counted.unwrap_or(status.state),
+            note: status.note.unwrap_or_default(),
+            severity: status.severity,
+        }
+    }
+
+    /// A tile for screen readers, such as "Writes: stopped". It changes only with the state.
+    pub fn announcement(self, part: Part) -> String {
+        let (name, status) = self.named_status(part);
+        say!(self.text, AnswerLine, name, value = status.state)
+    }
+
+    /// The time and title of the current scene. `None` before the first.
+    pub fn title(self) -> Option<String> {
+        let Present { text, result, .. } = self;
+        let scene = self.scene()?;
+        let title = story::scene_title(text, &result.run, result.index(), &scene, self.instant);
+        Some(match scene.start.at {
+            Millis(0) => title,
+            start => say!(text, LiveSceneAt, time = duration(start), title),
+        })
+    }
+
+    /// The [title](Present::title) of the current scene, and its effects so far.
+    pub fn caption(self) -> Option<String> {
+        let Present { text, result, .. } = self;
+        let effects =
+            story::describe_consequences(text, &result.run, result.index(), &self.scene()?);
+        let parts = [self.title()?, effects]
+            .into_iter()
+            .filter(|part| !part.is_empty());
+        Some(text.sentences(parts.map(|sentence| say!(text, FullStop, sentence))))
+    }
+
+    /// The current scene, without its later steps and events.
+    fn scene(self) -> Option<Scene> {
+        let mut scene = self.result.scenes.at(self.instant).clone();
+        if scene.start > self.instant {
+            return None;
+        }
+
+        let has_begun = |step: &u32| {
+            let event = self.result.run.steps[*step as usize].event;
+            event.is_some_and(|event| event < self.next_event)
+        };
+        scene.steps.retain(has_begun);
+        scene.quorum_steps.retain(has_begun);
+        scene.events.end = self
+            .next_event
+            .0
+            .clamp(scene.events.start, scene.events.end);
+        scene.end = scene.end.min(self.instant);
+        Some(scene)
+    }
+
+    /// The facts whose events have happened.
+    fn so_far<T: Copy>(self, facts: &[(EventId, T)]) -> Vec<T> {
+        let past = facts.iter().filter(|(event, _)| *event < self.next_event);
+        past.map(|(_, fact)| *fact).collect()
+    }
+
+    fn named_status(self, part: Part) -> (String, Status) {
+        let text = self.text;
+        match part {
+            Part::Data => (say!(text, AnswerData), self.data()),
+            Part::Copies => (say!(text, AnswerCopies), self.copies()),
+            Part::Writes => (say!(text, AnswerWrites), self.writes()),
+            Part::Reads => (say!(text, AnswerReads), self.service(&self.history.reads)),
+        }
+    }
+
+    fn data(self) -> Status {
+        let text = self.text;
+        let lost = self.so_far(&self.history.lost);
+        let mut n = lost.len() as u64;
+        let mut marker = None;
+        for loss in self.so_far(&self.result.summary.unnamed_losses) {
+            match loss {
+                UnnamedLoss::Offsets(from, to) => n = n.saturating_add(to.since(from)),
+                UnnamedLoss::Marker { commit: true } => {
+                    marker = Some(say!(text, AnswerCommitMarkerLost))
+                }
+                UnnamedLoss::Marker { commit: false } => {
+                    marker = Some(say!(text, AnswerAbortMarkerLost))
+                }
+            }
+        }
+
+        if n > 0 {
+            let records = Arg::RecordList(&lost);
+            return Status {
+                counted: Some(say!(text, AnswerLostCount, n)),
+                note: (!lost.is_empty()).then(|| say!(text, LiveLostRecords, records)),
+                ..Status::new(Severity::Loss, say!(text, LiveLost))
+            };
+        }
+        if let Some(marker) = marker {
+            return Status::new(Severity::Loss, marker);
+        }
+
+        let duplicated = self.so_far(&self.history.duplicated);
+        if duplicated.is_empty() {
+            return Status::new(Severity::Good, say!(text, LiveNoLoss));
+        }
+        let records = Arg::RecordList(&duplicated);
+        Status::new(Severity::Warning, say!(text, AnswerDuplicated, records))
+    }
+
+    fn copies(self) -> Status {
+        let text = self.text;
+        let acks = self.so_far(&self.history.copies).into_iter();
+        let Some(copies) = acks.min_by_key(|copies| copies.fewest) else {
+            return Status::new(Severity::Neutral, say!(text, LiveNoAck));
+        };
+        let state = say!(
+            text,
+            AnswerCopiesOf,
+            n = copies.fewest,
+            total = copies.replicas
+        );
+        Status::new(copies.severity(), state)
+    }
+
+    fn writes(self) -> Status {
+        let mut status = self.service(&self.history.writes);
+        let failed = self.history.failed.iter();
+        let n: u64 = failed
+            .filter(|(at, _)| *at <= self.instant.at)
+            .map(|(_, count)| count)
+            .sum();
+        if n > 0 {
+            status.note = Some(say!(self.text, AnswerFailed, n));
+            status.severity = Severity::Warning;
+        }
+        status
+    }
+
+    fn service(self, history: &ServiceHistory) -> Status {
+        let text = self.text;
+        let now = self.instant.at;
+        match history.state(now) {
+            ServiceState::Stopped(time) => Status {
+                counted: whole_seconds(time).map(|time| say!(text, LiveStoppedFor, time)),
+                ..Status::new(Severity::Warning, say!(text, LiveStopped))
+            },
+            ServiceState::Delayed(time) => Status {
+                note: whole_seconds(time).map(|time| say!(text, LiveWaited, time)),
+                ..Status::new(Severity::Warning, say!(text, LiveDelayed))
+            },
+            ServiceState::Running => Status {
+                note: history
+                    .last_outage(now)
+                    .map(|time| say!(text, LiveLastOutage, time = duration(time))),
+                ..Status::new(Severity::Good, say!(text, LiveRunning))
+            },
+        }
+    }
+}
+
+/// Formats a growing time without its fraction, which would be too fast to read. `None` in the
+/// first second.
+fn whole_seconds(time: Millis) -> Option<String> {
+    let whole = time.0 - time.0 % 1_000;
+    (whole > 0).then(|| duration(Millis(whole)))
+}
