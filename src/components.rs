@@ -10,6 +10,7 @@ pub mod inline_code;
 pub mod inspector;
 pub mod job;
 pub mod legend;
+pub mod live;
 pub mod messages;
 pub mod playback;
 pub mod prevention;

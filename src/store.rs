@@ -23,9 +23,11 @@ pub struct Lab {
     // it.
     /// Notifies when the script or either run is replaced.
     content_changed: Trigger,
-    /// Notifies when another record is selected, or playback starts or stops.
+    /// Notifies when another record is selected, or playback or live play starts or stops.
     mode_changed: Trigger,
     frame_passed: Trigger,
+    /// Notifies when the user switches Keep sending on, so that the page can show Charts.
+    pub sending_started: Trigger,
     /// The text in the editor, which may be invalid.
     pub script: Memo<Arc<str>>,
     /// The run of the last valid script.
@@ -38,6 +40,10 @@ pub struct Lab {
     pub selected: Memo<Option<u64>>,
     pub playhead: Memo<Instant>,
     pub playing: Memo<bool>,
+    /// See [`Session::present`].
+    pub present: Memo<Option<Instant>>,
+    /// Whether there is a `present`.
+    pub is_live: Memo<bool>,
     /// The record under the pointer or the keyboard focus.
     pub hovered: RwSignal<Option<u64>>,
     /// One list of legend entries for each view on screen. The first view merges all lists into a
@@ -62,6 +68,7 @@ impl Lab {
             content_changed,
             mode_changed,
             frame_passed: Trigger::new(),
+            sending_started: Trigger::new(),
             script: shared_memo(move || read_tracking(content_changed).text().clone()),
             run,
             run_b: Memo::new_with_compare(
@@ -75,6 +82,8 @@ impl Lab {
             selected: Memo::new(move |_| read_tracking(mode_changed).selected()),
             playhead: Memo::new(move |_| session.read().playhead()),
             playing: Memo::new(move |_| read_tracking(mode_changed).playing()),
+            present: Memo::new(move |_| session.read().present()),
+            is_live: Memo::new(move |_| read_tracking(mode_changed).is_live()),
             hovered: RwSignal::new(None),
             legends: RwSignal::new(Vec::new()),
         }
@@ -82,6 +91,9 @@ impl Lab {
 
     /// Applies a command to the session and notifies the signals that it affects.
     pub fn dispatch(self, command: Command) {
+        if matches!(command, Command::KeepSending(true)) {
+            self.sending_started.notify();
+        }
         self.update(|session| session.apply(command));
     }
 
@@ -110,7 +122,7 @@ impl Lab {
     }
 
     fn notify_after(self, change: impl FnOnce()) {
-        let mode = |session: &Session| (session.selected(), session.playing());
+        let mode = |session: &Session| (session.selected(), session.playing(), session.is_live());
         // A timer or a download can finish after its lab has been removed.
         if self.is_disposed() {
             return;

@@ -8,11 +8,14 @@ use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, say};
 use highwater_lab::session::playback::Caption;
 use highwater_lab::session::playback::player::SPEEDS;
+use highwater_lab::session::present::Present;
 use highwater_lab::session::{Command, RunResult, Session};
 use leptos::ev;
 use leptos::prelude::*;
 
+use super::live::Announcements;
 use crate::browser::focus;
+use crate::browser::observe::on_window;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
 
@@ -30,19 +33,30 @@ pub fn use_frame_loop() {
     let lab = use_lab();
     // Each frame notifies this trigger, which reruns the effect to request the next frame.
     let frame = Trigger::new();
+    // Time counts from the previous frame, so that rendering does not slow the clock down.
+    let previous_frame = StoredValue::new(None);
     Effect::new(move || {
         frame.track();
         if !lab.playing.get() {
+            previous_frame.set_value(None);
             return;
         }
 
-        let requested = js_sys::Date::now();
+        let since = previous_frame.get_value().unwrap_or_else(js_sys::Date::now);
         let request = request_animation_frame_with_handle(move || {
+            let now = js_sys::Date::now();
+            previous_frame.set_value(Some(now));
             frame.notify();
-            lab.tick(js_sys::Date::now() - requested);
+            lab.tick(now - since);
         });
         if let Ok(request) = request {
             on_cleanup(move || request.cancel());
+        }
+    });
+
+    on_window(ev::visibilitychange, move |_| {
+        if document().hidden() && lab.peek(Session::is_live) {
+            lab.dispatch(Command::Pause);
         }
     });
 }
@@ -68,6 +82,7 @@ pub fn Playback(
     view! {
         <div class="player" role="group" aria-label=say!(text, PlayerName)>
             <PlaybackControls space_key />
+            <Announcements />
             <p class="player-caption" aria-live=live aria-atomic="true">
                 <Show when=move || note.read().is_some() fallback=CaptionView>
                     {move || note.get()}
@@ -171,6 +186,15 @@ fn Scrubber() -> impl IntoView {
         _ => session.slider_position(session.playhead().at, SCRUBBER_STEPS),
     });
 
+    // A screen reader would read out every tick of a focused slider.
+    let spoken_time = move || {
+        if lab.is_live.get() && lab.playing.get() {
+            say!(text, LiveRunning)
+        } else {
+            millis(lab.playhead.get().at)
+        }
+    };
+
     let on_input = move |event| {
         lab.dispatch(match event_target_value(&event).parse().unwrap_or(0) {
             0 => Command::First,
@@ -202,7 +226,7 @@ fn Scrubber() -> impl IntoView {
             value=position.get_untracked()
             prop:value=move || position.get()
             aria-label=say!(text, PlayerPosition)
-            aria-valuetext=move || millis(lab.playhead.get().at)
+            aria-valuetext=spoken_time
             on:input=on_input
             on:keydown=on_key
         />
@@ -216,7 +240,7 @@ pub fn CaptionView() -> impl IntoView {
     let text = use_text();
     let caption = lab.select(Session::caption);
     let time = move || match caption.get() {
-        Caption::Scenes(_) => None,
+        Caption::Scenes(_) | Caption::Present(_) => None,
         Caption::Event { skipped, .. } => Some(view! {
             <b>{move || millis(lab.playhead.get().at)}</b>" "
             {skipped.map(|time| view! {
@@ -225,29 +249,53 @@ pub fn CaptionView() -> impl IntoView {
         }),
     };
 
-    view! { {time}{move || with_non_breaking_durations(&caption_text(text, lab, caption.get()))} }
+    let clock = move || {
+        let Caption::Present(_) = caption.get() else {
+            return None;
+        };
+        let tenths = lab.playhead.get().at.0 / 100;
+        Some(
+            view! { <b class="player-clock">{format!("{}.{} s", tenths / 10, tenths % 10)}</b>" " },
+        )
+    };
+    let words = move || with_non_breaking_durations(&caption_text(text, lab, caption.get()));
+
+    view! { {time}{clock}{words} }
 }
 
-/// The caption for all runs. It names A and B only if their captions differ. Reactive.
+/// The caption for all runs. Reactive.
 fn caption_text(text: &Text, lab: Lab, caption: Caption) -> String {
     let a = lab.run.get();
-    let b = lab.run_b.get();
     let limit = lab.peek(Session::until).unwrap_or(a.end());
-    let in_a = caption_for_run(text, &a, caption, 0, limit);
-    let in_b = b
-        .as_ref()
-        .and_then(|b| caption_for_run(text, &b.result, caption, 1, limit));
+    let describe =
+        |is_b| caption_for_run(text, &lab.result(is_b), caption, usize::from(is_b), limit);
 
-    match (in_a, in_b) {
-        (None, None) if a.run.steps.is_empty() => say!(text, PlayerEmpty),
-        (None, None) => say!(text, PlayerStart),
-        (Some(in_a), in_b) if b.is_none() || in_b.as_ref() == Some(&in_a) => in_a,
-        (in_a, in_b) => text.sentences(
-            [("A", in_a), ("B", in_b)]
-                .into_iter()
-                .filter_map(|(run, words)| Some(say!(text, InRun, run, text = words?))),
-        ),
+    match name_differing_runs(text, lab, describe) {
+        Some(words) => words,
+        None if a.run.steps.is_empty() => say!(text, PlayerEmpty),
+        None => say!(text, PlayerStart),
     }
+}
+
+/// Describes run A (`false`) and any run B (`true`), and names them only if they differ. Reactive.
+pub(super) fn name_differing_runs(
+    text: &Text,
+    lab: Lab,
+    describe: impl Fn(bool) -> Option<String>,
+) -> Option<String> {
+    let in_a = describe(false);
+    if lab.run_b.read().is_none() {
+        return in_a;
+    }
+    let in_b = describe(true);
+    if in_a == in_b {
+        return in_a;
+    }
+
+    let named = [("A", in_a), ("B", in_b)]
+        .into_iter()
+        .filter_map(|(run, words)| Some(say!(text, InRun, run, text = words?)));
+    Some(text.sentences(named))
 }
 
 /// The caption of run A (`side` 0) or run B (`side` 1), if it has one. Script steps after `limit`
@@ -261,6 +309,7 @@ fn caption_for_run(
 ) -> Option<String> {
     let run = &result.run;
     match caption {
+        Caption::Present(now) => Present::new(text, result, now).caption(),
         Caption::Scenes(scenes) => {
             if run.steps.is_empty() {
                 return None;

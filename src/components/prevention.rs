@@ -15,14 +15,16 @@ use crate::store::{Lab, use_lab};
 
 /// The "Prevented by" line, which lists setting changes that would have avoided the run's
 /// [`Problem`], such as lost records. Its space is reserved during the search and during playback,
-/// so that the layout does not shift.
+/// so that the layout does not shift. Live play leaves it out, because even its space tells of a
+/// problem.
 #[component]
 pub fn PreventedByLine() -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
 
-    let is_allowed =
-        lab.select(|session| session.until().is_none() && session.compared().is_none());
+    let is_allowed = lab.select(|session| {
+        session.until().is_none() && session.compared().is_none() && !session.is_live()
+    });
     let problem = Memo::new(move |_| lab.run.with(|run| Problem::of(run.answer(), &run.verdict)));
     let is_shown = Memo::new(move |_| is_allowed.get() && problem.read().is_some());
     let progress = lab.select(Session::progress);
@@ -45,7 +47,7 @@ pub fn PreventedByLine() -> impl IntoView {
             hidden=move || !is_shown.get()
             aria-busy=move || found.read().is_none().to_string()
         >
-            {lines}
+            {move || is_shown.get().then(lines)}
         </p>
     }
 }

@@ -13,13 +13,13 @@ use crate::store::use_lab;
 
 const PAGE_SIZE: usize = 100;
 
-/// Shows a table of record outcomes for each run. It is hidden during a prediction question, whose
-/// answer it would reveal.
+/// Shows a table of record outcomes for each run. It is hidden during a prediction question and live
+/// play, because it tells how the run ends.
 #[component]
 pub fn RecordsTable() -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let revealed = lab.select(|session| session.until().is_none());
+    let revealed = lab.select(|session| session.horizon().is_none());
     let limit = RwSignal::new(PAGE_SIZE);
     let remaining = move || {
         lab.run

@@ -11,6 +11,7 @@ mod table;
 
 use std::sync::Arc;
 
+use highwater_core::sim::Instant;
 use highwater_diagram::part::Parts;
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::TimelineView;
@@ -28,14 +29,16 @@ use story::StoryView;
 /// The timeline of run A, and of run B during a comparison.
 pub type RunTimelines = Memo<Arc<[Timeline]>>;
 
-/// Derives the timelines of the [`Lab`](crate::store::Lab) in context. Moving the playhead does not
-/// recompute them.
-pub fn use_timelines() -> RunTimelines {
+/// Derives the timelines of the [`Lab`](crate::store::Lab) in context, up to the instant that
+/// `limit` gives.
+pub fn use_timelines(limit: fn(&Session) -> Option<Instant>) -> RunTimelines {
     let lab = use_lab();
-    let until = lab.select(Session::until);
+    let until = lab.select(limit);
     shared_memo(move || {
-        let _ = (lab.run.get(), lab.run_b.get(), until.get());
-        lab.peek(views::timelines).into()
+        let _ = (lab.run.get(), lab.run_b.get());
+        let until = until.get();
+        lab.peek(|session| views::timelines_until(session, until))
+            .into()
     })
 }
 
@@ -62,7 +65,11 @@ pub fn Timelines(
     has_switch: Signal<bool>,
 ) -> impl IntoView {
     let lab = use_lab();
-    let timelines = use_timelines();
+    let timelines = use_timelines(|session| match views::timeline_view(session) {
+        // Charts cuts the finished run at the present by itself, on every tick.
+        TimelineView::Charts => session.until(),
+        TimelineView::Story | TimelineView::Steps => session.horizon(),
+    });
     let options = lab.select(move |session| views::timeline_options(session, panels.get()));
     let timeline_view = lab.select(views::timeline_view);
 

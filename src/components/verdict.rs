@@ -4,16 +4,18 @@
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{self, Part, PartText, Severity};
 use highwater_i18n::say;
-use highwater_lab::session::Session;
 use highwater_lab::session::playback::Progress;
+use highwater_lab::session::present::Present;
 use leptos::prelude::*;
 
+use super::live::AnswerLater;
 use super::remark::SettingChangeRemark;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
 /// Shows the outcome of run A, and of run B during a comparison. It is hidden while
-/// [`Session::until`] is set, so that it does not give away the answer to a prediction question.
+/// `Session::until` is set, so that it does not give away the answer to a prediction question.
+/// During live play, it has only the tiles of the present.
 #[component]
 pub fn Verdict(
     /// Says that the answer looks ahead while the playhead is before the end, for a user who can
@@ -24,19 +26,18 @@ pub fn Verdict(
     let lab = use_lab();
     let text = use_text();
     let revealed = lab.select(|session| session.until().is_none());
-    let progress = lab.select(Session::progress);
+    let progress = lab.select(|session| (!session.is_live()).then(|| session.progress()));
     let is_comparing = Memo::new(move |_| lab.run_b.read().is_some());
 
-    let content = move || {
+    let explanation = move || {
         let label = if looks_ahead {
             say!(text, EndResultAhead)
         } else {
             say!(text, EndResult)
         };
         view! {
-            <dl class="answer">{Part::ALL.map(|part| view! { <AnswerTile part /> })}</dl>
             <div class="verdict-words">
-                <small class="verdict-label" hidden=move || progress.get() != Progress::Midway>
+                <small class="verdict-label" hidden=move || progress.get() != Some(Progress::Midway)>
                     {label}
                 </small>
                 <CauseLine is_b=false is_comparing />
@@ -50,14 +51,18 @@ pub fn Verdict(
     view! {
         <div
             class="verdict"
+            class:verdict-live=lab.is_live
             class:verdict-pair=is_comparing
-            class:verdict-forecast=move || looks_ahead && progress.get() == Progress::Midway
-            class:verdict-waiting=move || progress.get() == Progress::Playing
+            class:verdict-forecast=move || looks_ahead && progress.get() == Some(Progress::Midway)
+            class:verdict-waiting=move || progress.get() == Some(Progress::Playing)
             hidden=move || !revealed.get()
             role="status"
             aria-label=say!(text, VerdictLabel)
         >
-            <Show when=move || revealed.get()>{content}</Show>
+            <Show when=move || revealed.get()>
+                <dl class="answer">{Part::ALL.map(|part| view! { <AnswerTile part /> })}</dl>
+                <Show when=move || !lab.is_live.get() fallback=AnswerLater>{explanation}</Show>
+            </Show>
         </div>
     }
 }
@@ -72,15 +77,22 @@ pub fn severity_class(severity: Severity) -> &'static str {
 }
 
 /// Shows the data, copies, writes or reads result of run A. During a comparison it adds run B's
-/// result, if that is better or worse.
+/// result, if that is better or worse. During live play it shows the present.
 #[component]
 pub fn AnswerTile(part: Part) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
 
-    let a = Memo::new(move |_| answer::format_part(text, lab.run.read().answer(), part));
+    let a = Memo::new(move |_| match lab.present.get() {
+        Some(now) => Present::new(text, &lab.run.get(), now).tile(part),
+        None => answer::format_part(text, lab.run.read().answer(), part),
+    });
     let b = Memo::new(move |_| {
         let compared = lab.run_b.get()?;
+        if let Some(now) = lab.present.get() {
+            let b = Present::new(text, &compared.result, now).tile(part);
+            return (b != a.get()).then_some(b);
+        }
         let b = compared.result.answer();
         b.differs(lab.run.read().answer(), part)
             .then(|| answer::format_part(text, b, part))
@@ -99,7 +111,11 @@ pub fn AnswerTile(part: Part) -> impl IntoView {
     let differs = move || b.read().is_some();
     let is_shared = move || !differs() && lab.run_b.read().is_some();
     view! {
-        <div class=move || if differs() { "differs" } else { severity_class(a.read().severity) }>
+        <div
+            class=move || if differs() { "differs" } else { severity_class(a.read().severity) }
+            // `Announcements` speaks for a tile that counts up.
+            aria-live=move || lab.is_live.get().then_some("off")
+        >
             <dt>
                 {move || a.read().name.clone()}
                 {move || differs().then(|| view! { " "<em>{say!(text, AnswerDiffers)}</em> })}

@@ -110,7 +110,7 @@ fn Content(widget: Widget) -> impl IntoView {
         {figure.answer.then(|| view! { <Verdict /><Clamp><PreventedByLine /></Clamp> })}
         <Diagrams parts=figure.parts expanded=widget.expanded />
         <Playback note />
-        <Show when=move || widget.expanded.get() && !asking.get()>
+        <Show when=move || widget.expanded.get() && !asking.get() && !lab.is_live.get()>
             <details class="widget-details" open=has_few_records>
                 <summary>{say!(text, WidgetDetails)}</summary>
                 <RecordsTable />

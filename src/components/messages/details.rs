@@ -12,6 +12,7 @@ use super::state::MessagesState;
 use crate::browser::focus;
 use crate::components::field_list::FieldList;
 use crate::i18n::use_text;
+use crate::store::use_lab;
 
 const PANEL_ID: &str = "message-details";
 
@@ -74,7 +75,16 @@ fn counterpart(state: MessagesState, run: &Run, record: &MessageRecord) -> Optio
         None => say!(text, MessageResponse),
     };
 
-    let content = match messages::counterpart(run, record.id) {
+    let other = messages::counterpart(run, record.id);
+    // Live play does not tell whether or how a request will be answered.
+    let lab = use_lab();
+    let sent = other.map(|other| run.after(other.sent_event));
+    let is_ahead = move || {
+        let present = lab.present.get();
+        present.is_some_and(|now| sent.is_none_or(|sent| sent > now))
+    };
+
+    let content = match other {
         Some(other) => {
             let id = other.id;
             let summary = messages::summary(text, run, other);
@@ -88,7 +98,7 @@ fn counterpart(state: MessagesState, run: &Run, record: &MessageRecord) -> Optio
         None => say!(text, MessageNoResponse).into_any(),
     };
 
-    Some(view! { <h3>{heading}</h3><p>{content}</p> }.into_any())
+    Some(view! { <h3 hidden=is_ahead>{heading}</h3><p hidden=is_ahead>{content}</p> }.into_any())
 }
 
 fn effects(state: MessagesState, run: &Run, record: &MessageRecord) -> AnyView {

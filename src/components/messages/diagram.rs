@@ -6,7 +6,7 @@ use highwater_diagram::clock::SegmentKind;
 use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::messages::{Diagram, Layout, MessageRow, RowKind};
 use highwater_diagram::part::Parts;
-use highwater_lab::session::{Command, views};
+use highwater_lab::session::{Command, Session, views};
 use leptos::html::Div;
 use leptos::prelude::*;
 
@@ -45,7 +45,7 @@ pub fn SequenceDiagrams(
     compact: Signal<bool>,
 ) -> impl IntoView {
     let lab = use_lab();
-    let timelines = use_timelines();
+    let timelines = use_timelines(Session::horizon);
     view! {
         <div class="messages-runs">
             <RunDiagram is_b=false timelines overlay compact />
@@ -184,6 +184,7 @@ fn use_diagram(
     let parts = use_context::<Parts>().unwrap_or_default();
     let layout = lab.select(move |session| Layout {
         brief: brief.get(),
+        until: session.horizon(),
         ..views::message_layout(session, width.get(), parts)
     });
     let clock = shared_memo(move || lab.with(|session| session.clock().clone()));

@@ -33,15 +33,20 @@ fn PagedMessageList(state: MessagesState) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
 
+    let horizon = lab.select(|session| session.horizon());
     let listed = Memo::new(move |_| {
         let side = state.active_run_messages();
         let idle = state.show_idle.get();
         let result = side.result.get();
         let index = side.index.get();
+        let horizon = horizon.get();
         let shown = result
             .run
             .messages
             .iter()
+            .take_while(|record| {
+                horizon.is_none_or(|last| result.run.after(record.sent_event) <= last)
+            })
             .filter(|record| idle || !index.is_idle(record.id));
         shown
             .map(|record| (record.id, record.sent_at))

@@ -82,7 +82,7 @@ impl StoryState {
     }
 }
 
-/// Derives the story of the [`Lab`] in context. Moving the playhead does not recompute it.
+/// Derives the story of the [`Lab`] in context. Only in live play does the playhead change it.
 fn use_story(timelines: RunTimelines, options: Memo<TimelineOptions>) -> Memo<Arc<Story>> {
     let lab = use_lab();
     let text = use_text();
@@ -92,7 +92,9 @@ fn use_story(timelines: RunTimelines, options: Memo<TimelineOptions>) -> Memo<Ar
         let timelines = timelines.get();
         // The story depends on the session's time range, which `peek` does not track.
         let _ = range.get();
-        Arc::new(lab.peek(|session| views::story_from_timelines(text, session, &timelines, parts)))
+        Arc::new(lab.peek(|session| {
+            views::story_from_timelines(text, session, &timelines, session.horizon(), parts)
+        }))
     })
 }
 

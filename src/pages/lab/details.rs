@@ -10,6 +10,7 @@ use super::matrix::MatrixView;
 use super::recording::RecordingView;
 use super::state::{DetailView, use_page};
 use crate::components::inspector::Inspector;
+use crate::components::live::AnswerLater;
 use crate::components::records::RecordsTable;
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
@@ -49,6 +50,14 @@ pub fn DetailsTab() -> impl IntoView {
     let on_change = Callback::new(move |view| page.detail.set(Some(view)));
 
     let content = move || match shown.get() {
+        DetailView::Difference
+        | DetailView::Recording
+        | DetailView::Records
+        | DetailView::Matrix
+            if page.lab.is_live.get() =>
+        {
+            view! { <AnswerLater /> }.into_any()
+        }
         DetailView::Difference => view! { <Difference /> }.into_any(),
         DetailView::Recording => view! { <RecordingView /> }.into_any(),
         DetailView::Records => view! { <RecordWaitExplanation /><RecordsTable /> }.into_any(),

@@ -102,7 +102,14 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let limit = RwSignal::new(PAGE_SIZE);
-    let remaining = move || lab.run.read().moments.len().saturating_sub(limit.get());
+    let count = lab.select(|session| {
+        let moments = &session.result().moments;
+        session
+            .horizon()
+            .map_or(moments.len(), |last| moments.count_up_to(last))
+    });
+    let listed = Memo::new(move |_| count.get().min(limit.get()));
+    let remaining = move || count.get().saturating_sub(limit.get());
 
     let content = Signal::derive(move || {
         let result = lab.run.get();
@@ -119,7 +126,7 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
         let events = result
             .moments
             .iter()
-            .take(limit.get())
+            .take(listed.get())
             .filter_map(|(_, id)| result.event(id));
         events
             .map(|event| {

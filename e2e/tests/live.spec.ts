@@ -1,0 +1,102 @@
+// A script with traffic plays on a linear clock, and shows only the present.
+import type { Page } from "@playwright/test";
+import { expectAccessible } from "../helpers/axe";
+import { button, editor, playhead, showDetails, showTab, timelines, toggle, verdict } from "../helpers/lab";
+import { expect, open, ready, test } from "../helpers/page";
+
+const LOSS = "?scenario=four-toggles-traffic&v=1";
+
+const broker = (page: Page, id: number) => page.getByRole("group", { name: `Broker ${id}`, exact: true });
+const keepSending = (page: Page) => page.getByRole("switch", { name: "Keep sending" });
+const setSpeed = (page: Page, speed: string) => page.getByRole("combobox", { name: "Speed" }).selectOption(speed);
+
+test("a visitor crashes a leader under load in two clicks, and shares the incident", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await open(page);
+  await page.getByRole("link", { name: "Break a running cluster" }).click();
+  await expect(keepSending(page)).toBeChecked();
+  await expect(verdict(page)).toContainText("3 of 3");
+  await button(broker(page, 1), "Crash").click();
+  await expect(verdict(page)).toContainText(/stopped for \d\ss/);
+  await expect(page.getByRole("log").getByText("Writes: stopped", { exact: true })).toBeAttached();
+
+  await setSpeed(page, "2");
+  await expect(verdict(page)).toContainText("last outage");
+  await button(broker(page, 1), "Restart").click();
+  await toggle(page, "acks", "1").check();
+  await expect(verdict(page)).toContainText("1 of 3");
+  await expect(button(page.getByRole("group", { name: "Playback" }), "Pause")).toBeVisible();
+
+  await button(page, "Share").click();
+  await button(page, "Copy link").click();
+  await expect(button(page, "Copied")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await playhead(page).press("End");
+  await expect(verdict(page)).toContainText("nothing lost");
+  const answer = verdict(page).locator("dd, .verdict-cause");
+  const expected = await answer.allTextContents();
+
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await ready(page);
+  await expect(answer).toHaveText(expected);
+  await showTab(page, "Script");
+  await expect(editor(page)).toHaveValue(/acks=1.*traffic every.*kill 1.*start 1/s);
+});
+
+test("with reduced motion it waits for Play, and no view tells of the later loss", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, `${LOSS}#autoplay`);
+  await expect(verdict(page)).toContainText("no ack up to now");
+  await expect(button(page, "Play")).toBeVisible();
+  await playhead(page).fill("3000");
+  await expect(playhead(page)).toHaveAttribute("aria-valuetext", "12 s");
+  await expect(verdict(page)).toContainText("no loss up to now");
+  await expect(page).not.toHaveTitle(/lost/);
+  await expectAccessible(page);
+
+  const expectNoEnding = () => expect(page.getByRole("main")).not.toContainText(/(were|then|records|m18) lost|lost (after|silently)|Prevented by|m80/);
+  for (const name of ["Story", "Steps", "Charts"]) {
+    await page.getByRole("radio", { name, exact: true }).check();
+    await expectNoEnding();
+  }
+  for (const name of ["Events", "All settings compared", "Records"]) {
+    await showDetails(page, name);
+    await expectNoEnding();
+  }
+
+  await button(page.getByRole("tabpanel"), "Skip to the end").click();
+  await expect(verdict(page)).toContainText("m9–m18 lost after their acks");
+});
+
+test("Keep sending opens Charts, a hidden tab pauses it, and switching it off gives the answer", async ({ page }) => {
+  await open(page, "?script=set_client=java&v=1");
+  await showTab(page, "Script");
+  await keepSending(page).click();
+  await expect(timelines(page)).toBeVisible();
+  await expect(verdict(page)).toContainText("3 of 3");
+
+  // Playwright keeps every page visible.
+  await page.evaluate(() => {
+    Object.defineProperty(document, "hidden", { value: true });
+    document.dispatchEvent(new Event("visibilitychange", { bubbles: true }));
+  });
+  await expect(button(page, "Play")).toBeVisible();
+  await expect(verdict(page)).toContainText("no loss up to now");
+
+  await keepSending(page).click();
+  await expect(keepSending(page)).not.toBeChecked();
+  await expect(verdict(page)).toContainText("nothing lost");
+});
+
+test("a widget waits for Play, and then plays both compared runs live", async ({ page }) => {
+  await open(page, `embed.html${LOSS}&b.elr=on`);
+  await expect(verdict(page)).toContainText("lost after their acks");
+  await button(page, "Play").click();
+  await expect(verdict(page)).toContainText("no loss up to now");
+  await playhead(page).fill("9000");
+  await expect(verdict(page)).toContainText(/A 10 records lost.*B no loss up to now/);
+
+  await setSpeed(page, "8");
+  await button(page, "Play").click();
+  await expect(verdict(page)).toContainText("lost after their acks");
+});
