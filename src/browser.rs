@@ -7,6 +7,7 @@ pub mod download;
 pub mod fetch;
 pub mod fit;
 pub mod focus;
+pub mod history;
 pub mod host;
 pub mod observe;
 pub mod popover;

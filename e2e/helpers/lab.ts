@@ -15,7 +15,10 @@ export async function showDetails(page: Page, name: string) {
   await page.getByRole("radio", { name, exact: true }).check();
 }
 
-/** The lab with the front page's scenario. */
+export const frontCharts = (page: Page) => page.getByRole("img", { name: /^Charts/ });
+export const stepByStep = (page: Page) => page.getByRole("radio", { name: "Step by step" });
+
+/** The lab with the scenario of the front page's "Step by step". */
 export const LAB = "?scenario=four-toggles&v=1";
 
 export const toggle = (page: Page, name: string, value: string) =>

@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 
 export const labelFaults = (page: Page): Promise<string[]> =>
-  page.locator(".timelines-scroll").first().evaluate((root) => {
+  page.locator(".timelines-scroll, .front-charts").first().evaluate((root) => {
     root.scrollTo(0, 0);
     const faults: string[] = [];
     // With many brokers the lanes scroll under the clients' lanes by design.

@@ -39,9 +39,12 @@ for (const query of [LOSS, `${LOSS}&b.acks=all&lang=ko`, "scenario=crash-or-shut
 test("nothing is cut off on the front page", async ({ page }) => {
   for (const lang of LANGUAGES) {
     await open(page, `?lang=${lang}`);
-    for (const size of [PHONE, LAPTOP]) {
-      await page.setViewportSize(size);
-      await expectWhole(page, `${lang} at ${size.width} px`);
+    for (const view of [0, 1]) {
+      await page.locator(".front-views").getByRole("radio").nth(view).check();
+      for (const size of [PHONE, LAPTOP]) {
+        await page.setViewportSize(size);
+        await expectWhole(page, `${lang}, view ${view} at ${size.width} px`);
+      }
     }
   }
 });

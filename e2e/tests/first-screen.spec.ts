@@ -1,5 +1,6 @@
 // What visitors see before the wasm has loaded.
-import { expect, open, ready, test } from "../helpers/page";
+import { frontCharts, verdict } from "../helpers/lab";
+import { expect, fits, open, ready, test } from "../helpers/page";
 import { holdWasm } from "../helpers/wasm";
 
 async function holdApp(page) {
@@ -27,9 +28,9 @@ const layout = (page) =>
   );
 
 for (const [locale, word] of [
-  ["en-GB", "m2 lost after its ack"],
-  ["ko-KR", "ack 받은 m2 유실"],
-  ["zh-CN", "m2 确认后丢失"],
+  ["en-GB", "m9–m18 lost after their acks"],
+  ["ko-KR", "ack 받은 m9–m18 유실"],
+  ["zh-CN", "m9–m18 确认后丢失"],
 ]) {
   test.describe(locale, () => {
     test.use({ locale });
@@ -48,6 +49,21 @@ for (const [locale, word] of [
     });
   });
 }
+
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
+  test("the front page has its answer and one legible drawing at every size", async ({ page }) => {
+    await page.goto("./");
+    await expect(verdict(page)).toContainText("m9–m18 lost after their acks");
+    const drawing = frontCharts(page).locator("svg:visible");
+    for (const [width, height] of [[360, 640], [600, 900], [768, 1024], [1000, 700], [1366, 650], [1280, 800], [1920, 1080]]) {
+      await page.setViewportSize({ width, height });
+      await expect(drawing).toContainText(/leads without 10 acked records.*Producer acks.*Follower HW lag.*Consumer visibility/);
+      expect(await drawing.evaluate((svg: SVGSVGElement) => svg.getScreenCTM()?.a), `the scale at ${width} px`).toBeGreaterThan(0.88);
+      await fits(page);
+    }
+  });
+});
 
 test("a link never shows the default scenario, and its language loads beside the wasm", async ({ page }) => {
   const start = await holdApp(page);

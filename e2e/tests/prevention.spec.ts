@@ -33,7 +33,7 @@ test("a click also edits the config step that would undo the change", async ({ p
 
 test("it gives away neither the front page's puzzle nor a question", async ({ page, site }) => {
   await open(page);
-  await expect(verdict(page)).toContainText("m2 lost");
+  await expect(verdict(page)).toContainText("m9–m18 lost");
   await expect(line(page)).toBeHidden();
   await site.visit(site.lab(`question="lost"`, "?scenario=empty-disk&v=1"), COLUMN);
   await fits(page);

@@ -114,7 +114,7 @@ test("each platform saves the picture that its snippet names, and a long URL is 
 test("a ready figure is four clicks from the front page, and its results open their stories @phone", async ({ page, site, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page);
-  await page.getByRole("link", { name: /^Break it yourself/ }).click();
+  await page.getByRole("link", { name: /^Break a running cluster/ }).click();
   await button(page, "Share").click();
   await page.getByRole("link", { name: "Ready figures" }).click();
   const figure = page.getByRole("region", { name: "min.insync.replicas 2 or 1" });

@@ -1,7 +1,7 @@
 // The Story view.
 import type { Locator } from "@playwright/test";
 import { expectAccessible, expectContrast } from "../helpers/axe";
-import { box, button, LAB, story, timelines, toggle } from "../helpers/lab";
+import { box, button, LAB, stepByStep, story, timelines, toggle } from "../helpers/lab";
 import { expect, open, test } from "../helpers/page";
 
 const scene = (page, title: string) => story(page).getByRole("row").filter({ has: page.getByRole("rowheader").filter({ hasText: title }) });
@@ -10,6 +10,7 @@ for (const [place, address, play] of [["the front page", "", "Play it"], ["the l
   test(`playback keeps the current scene in view on ${place} @phone`, async ({ page, isMobile }) => {
     await page.setViewportSize(isMobile ? { width: 390, height: 664 } : { width: 1366, height: 650 });
     await open(page, address);
+    if (address !== LAB) await stepByStep(page).check();
     const player = page.getByRole("group", { name: "Playback" });
     const expectClear = async (row: Locator) => {
       await expect(row).toBeInViewport({ ratio: 0.95 });

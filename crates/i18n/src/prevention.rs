@@ -173,10 +173,15 @@ pub fn format_remedy_lines(text: &Text, prevention: &Prevention) -> Vec<String> 
 /// more send fails." A previously lost record that is now rejected or unacknowledged does not count
 /// as saved.
 pub fn describe_prevented_problem(text: &Text, problem: &Problem, costs: &[ChangeCost]) -> String {
+    describe_gain_and_costs(text, problem, main_costs(costs))
+}
+
+/// Like [`describe_prevented_problem`], but the caller chooses the costs to show.
+pub fn describe_gain_and_costs(text: &Text, problem: &Problem, costs: Vec<&ChangeCost>) -> String {
     let mut saved = problem.records().to_vec();
     let mut not_saved = Vec::new();
     let mut others = Vec::new();
-    for each in main_costs(costs) {
+    for each in costs {
         let failed = each.failed_records();
         if failed.is_empty() || !matches!(problem, Problem::Loss(_)) {
             others.push(describe_side_effect(text, each));

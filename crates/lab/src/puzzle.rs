@@ -1,16 +1,75 @@
-//! The front page's puzzle: find settings that prevent the loss of a record without making another
+//! The front page's puzzles: find settings that prevent the loss of records without making another
 //! result worse.
 
 use std::sync::Arc;
 
+use highwater_core::kafka::settings::Settings;
 use highwater_i18n::arg::Arg;
 use highwater_i18n::{Text, prevention, say};
-use highwater_summary::prevention::{ChangeCost, Problem};
+use highwater_summary::prevention::{ChangeCost, Problem, Slowdown, main_costs};
 
-use crate::link;
-use crate::session::{RunResult, Session};
+use crate::link::{self, Content, Playhead, View};
+use crate::session::{RunResult, Session, library, naming};
+use crate::toggle::Toggle;
 
-/// The front page's initial run, and the record loss that the reader has to prevent.
+/// A view of the front page. Both show the same failures, each with its own scenario and puzzle.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum FrontView {
+    /// Steady traffic, in Charts.
+    #[default]
+    OverTime,
+    /// Three records, in Story.
+    StepByStep,
+}
+
+impl FrontView {
+    pub const ALL: [FrontView; 2] = [FrontView::OverTime, FrontView::StepByStep];
+
+    /// The view whose scenario is open, with any settings.
+    pub fn of(session: &Session) -> Option<FrontView> {
+        let id = naming::library_entry(session)?.id;
+        FrontView::ALL
+            .into_iter()
+            .find(|view| view.scenario_id() == id)
+    }
+
+    fn scenario_id(self) -> &'static str {
+        match self {
+            FrontView::OverTime => link::FRONT_PAGE_SCENARIO_ID,
+            FrontView::StepByStep => "four-toggles",
+        }
+    }
+
+    /// The query that opens this view with the four toggles as `settings` has them.
+    pub fn link(self, settings: &Settings) -> String {
+        let toggles = Toggle::ALL.map(|toggle| (toggle.name(), toggle.value(settings)));
+        link::write(&View {
+            content: Content::Library(self.scenario_id().to_owned()),
+            settings: toggles.into_iter().collect(),
+            // Story opens at its end anyway, and a playhead would turn it into Steps.
+            playhead: (self == FrontView::OverTime).then_some(Playhead::End),
+            ..View::default()
+        })
+    }
+
+    pub fn label(self, text: &Text) -> String {
+        match self {
+            FrontView::OverTime => say!(text, FrontOverTime),
+            FrontView::StepByStep => say!(text, FrontStepByStep),
+        }
+    }
+
+    /// Describes the scenario's sends and failures.
+    pub fn setup(self, text: &Text) -> String {
+        let sends = match self {
+            FrontView::OverTime => say!(text, FrontTraffic),
+            FrontView::StepByStep => say!(text, FrontThreeRecords),
+        };
+        text.sentences([sends, say!(text, FrontSetup)])
+    }
+}
+
+/// A view's initial run, and the record loss that the reader has to prevent.
 #[derive(Clone, Debug)]
 pub struct Puzzle {
     start: Arc<RunResult>,
@@ -22,23 +81,28 @@ pub struct Puzzle {
 pub enum PuzzleState {
     /// The reader's settings equal those of the initial run.
     Untouched,
-    /// A record that the initial run loses is still lost.
-    StillLost,
+    /// A record that the initial run loses is still lost. The listed records are now lost too.
+    StillLost(Vec<u64>),
     /// The settings prevent the initial run's record loss, but make the listed results worse.
     SolvedWithDrawbacks(Vec<ChangeCost>),
     /// The settings prevent the initial run's record loss, and make no other result worse.
     Solved,
 }
 
-impl Default for Puzzle {
-    fn default() -> Puzzle {
-        let start = Session::new(link::FRONT_PAGE_SCENARIO_ID).result().clone();
+impl Puzzle {
+    /// The puzzle of `view`. It reuses the run of `session` if that is the initial one, as it is
+    /// when the page loads.
+    pub fn new(view: FrontView, session: &Session) -> Puzzle {
+        let id = view.scenario_id();
+        let start = if library::find(id).is_some_and(|entry| *entry.text == **session.text()) {
+            session.result().clone()
+        } else {
+            Session::new(id).result().clone()
+        };
         let loss = Problem::Loss(start.answer().data.lost_records().to_vec());
         Puzzle { start, loss }
     }
-}
 
-impl Puzzle {
     /// Compares `attempt`, a run of the puzzle's script with the reader's settings, with the
     /// initial run.
     pub fn judge(&self, attempt: &RunResult) -> PuzzleState {
@@ -47,13 +111,11 @@ impl Puzzle {
         }
 
         let lost = attempt.answer().data.lost_records();
-        if self
-            .loss
-            .records()
+        let (still_lost, newly_lost): (Vec<u64>, Vec<u64>) = lost
             .iter()
-            .any(|record| lost.contains(record))
-        {
-            return PuzzleState::StillLost;
+            .partition(|record| self.loss.records().contains(record));
+        if !still_lost.is_empty() {
+            return PuzzleState::StillLost(newly_lost);
         }
 
         let runs = [self.start.analyzed(), attempt.analyzed()];
@@ -71,9 +133,12 @@ impl Puzzle {
         let records = Arg::RecordList(self.loss.records());
         match state {
             PuzzleState::Untouched => say!(text, PuzzleTask, records),
-            PuzzleState::StillLost => say!(text, PuzzleStillLost, records),
+            PuzzleState::StillLost(more) if more.is_empty() => say!(text, PuzzleStillLost, records),
+            PuzzleState::StillLost(more) => {
+                say!(text, PuzzleMoreLost, records, list = Arg::RecordList(more))
+            }
             PuzzleState::SolvedWithDrawbacks(costs) => text.sentences([
-                prevention::describe_prevented_problem(text, &self.loss, costs),
+                prevention::describe_gain_and_costs(text, &self.loss, shown_costs(costs)),
                 say!(text, PuzzleAgain, records),
             ]),
             PuzzleState::Solved => say!(text, PuzzleSolved, records),
@@ -81,64 +146,14 @@ impl Puzzle {
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use highwater_core::kafka::event::EventKind;
-    use highwater_core::sim::matrix::combinations;
-
-    use super::*;
-    use crate::session::comparison::toggles_as_overrides;
-
-    #[test]
-    fn it_is_solved_exactly_when_m2_is_kept_and_service_resumes() {
-        let (puzzle, text) = (Puzzle::default(), Text::english());
-        let mut solutions = Vec::new();
-        for toggles in combinations(puzzle.start.script.settings()) {
-            let change = toggles_as_overrides(toggles);
-            let values: Vec<_> = change.pairs().map(|(_, value)| value.to_owned()).collect();
-            let script = change.apply(&puzzle.start.script).unwrap();
-            let run = RunResult::of_script(script);
-            let (state, answer) = (puzzle.judge(&run), run.answer());
-            let message = puzzle.message(&text, &state);
-            let m2 = &run.verdict.records[1];
-            let is_lost = answer.data.lost_records().contains(&2);
-            let has_endless_outage = answer.writes.endless || answer.reads.endless;
-            let is_harmless = answer.data.lost_records().is_empty() && !has_endless_outage;
-            let place = format!("{values:?}: {message}");
-            assert_eq!(
-                state == PuzzleState::Solved,
-                m2.acknowledged.is_some() && is_harmless,
-                "{place}"
-            );
-            assert_eq!(
-                matches!(state, PuzzleState::Untouched | PuzzleState::StillLost),
-                is_lost,
-                "{place}"
-            );
-            assert_eq!(message.contains("refused"), m2.is_refused(), "{place}");
-            assert_eq!(
-                message.contains("stay stopped"),
-                has_endless_outage && !is_lost,
-                "{place}"
-            );
-            assert_eq!(
-                message.contains("ELR"),
-                state == PuzzleState::Solved,
-                "{place}"
-            );
-            let is_elected_from_elr = run.run.events.iter().any(|event| {
-                matches!(&event.kind, EventKind::PartitionChanged { before, after, .. }
-                    if after.leader.is_some_and(|leader| before.elr.contains(leader)))
-            });
-            assert!(
-                is_elected_from_elr || state != PuzzleState::Solved,
-                "{place}"
-            );
-            solutions.extend((state == PuzzleState::Solved).then(|| values.join(" ")));
-        }
-        solutions.sort();
-        assert_eq!(solutions, ["all 2 false on", "all 2 true on"]);
-        let opened = Session::from_link(&link::query_or_front_page(""));
-        assert_eq!(puzzle.judge(opened.result()), PuzzleState::Untouched);
-    }
+/// The main costs, and every outage that grew, because the tiles beside the reply show each one.
+fn shown_costs(costs: &[ChangeCost]) -> Vec<&ChangeCost> {
+    let main = main_costs(costs);
+    let is_shown = |cost: &&ChangeCost| {
+        main.contains(cost) || matches!(cost, ChangeCost::Slower(_, Slowdown::Outage { .. }))
+    };
+    costs.iter().filter(is_shown).collect()
 }
+
+#[cfg(test)]
+mod tests;

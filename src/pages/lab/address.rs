@@ -11,6 +11,7 @@ use wasm_bindgen::JsValue;
 
 use super::share::with_shown_draft;
 use super::state::Page;
+use crate::browser::history::{FRONT_PAGE_STATE, is_front_page_entry};
 use crate::browser::observe::on_window;
 use crate::browser::root::{prefers_reduced_motion, query};
 use crate::i18n::use_language;
@@ -19,22 +20,6 @@ use crate::route::AUTOPLAY_FRAGMENT;
 /// The minimum time between URL updates, because browsers limit how often a page may change its
 /// URL.
 const THROTTLE_MS: u32 = 350;
-
-/// The state of a history entry that shows the front page. A reload and Back keep it, but a link
-/// does not carry it.
-const FRONT_PAGE_STATE: &str = "front";
-
-/// Whether the current history entry is the front page's: its address is bare, or the visitor made
-/// it there.
-pub fn is_front_page_entry() -> bool {
-    // Static rendering always returns here, before it would need a window.
-    if link::opens_front_page(&query()) {
-        return true;
-    }
-
-    let state = window().history().and_then(|history| history.state());
-    state.is_ok_and(|state| state == FRONT_PAGE_STATE)
-}
 
 fn history_state(page: Page) -> JsValue {
     if page.is_front.get_untracked() {
@@ -79,14 +64,15 @@ impl EntryKey {
 }
 
 /// Plays the run from its start if the URL ends in [`AUTOPLAY_FRAGMENT`], unless the user prefers
-/// reduced motion.
+/// reduced motion. A script with traffic then waits at its start.
 pub fn autoplay_if_requested(page: Page) {
     Effect::new(move || {
-        if location()
-            .hash()
-            .is_ok_and(|hash| hash == AUTOPLAY_FRAGMENT)
-            && !prefers_reduced_motion()
-        {
+        if location().hash().unwrap_or_default() != AUTOPLAY_FRAGMENT {
+            return;
+        }
+        if prefers_reduced_motion() {
+            page.lab.update(Session::cue_live_play);
+        } else {
             untrack(|| page.lab.play_from_start());
         }
     });

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_i18n::Text;
 use highwater_lab::figure::FigureSpec;
-use highwater_lab::link::FRONT_PAGE_SCENARIO_ID;
+use highwater_lab::puzzle::FrontView;
 use highwater_lab::session::{Command, Session, naming};
 use leptos::prelude::*;
 
@@ -110,6 +110,13 @@ impl Page {
         });
 
         let chosen_tab = RwSignal::new(Tab::Timelines);
+        Effect::new(move || {
+            lab.sending_started.track();
+            // In a comparison the cluster is a tab, and the user still needs its buttons.
+            if chosen_tab.get_untracked() != Tab::Cluster {
+                chosen_tab.set(Tab::Timelines);
+            }
+        });
         // The messages view is part of a link, so the session decides whether it is open.
         let messages = lab.select(|session| session.messages);
         let tab = Memo::new(move |_| match chosen_tab.get() {
@@ -190,11 +197,9 @@ impl Page {
     }
 }
 
-/// Whether the session has the front page's scenario, without a script error or a run B.
+/// Whether the session has a scenario of the front page, without a script error or a run B.
 fn has_front_scenario(session: &Session) -> bool {
-    naming::library_entry(session).is_some_and(|entry| entry.id == FRONT_PAGE_SCENARIO_ID)
-        && session.errors().is_empty()
-        && session.compared().is_none()
+    FrontView::of(session).is_some() && session.errors().is_empty() && session.compared().is_none()
 }
 
 /// Returns the focus to a dialog's toolbar button when the dialog closes.

@@ -130,7 +130,11 @@ fn only_a_bare_address_opens_the_front_page() {
         "?utm_source=chat",
         "?theme=dark&fbclid=1",
     ] {
-        assert_eq!(origin(query), Origin::Library("four-toggles"), "{query}");
+        assert_eq!(
+            origin(query),
+            Origin::Library("four-toggles-traffic"),
+            "{query}"
+        );
     }
     for query in ["?v=1", "?lang=ko&v=1", "?acks=all", "?ackz=1"] {
         assert_eq!(
