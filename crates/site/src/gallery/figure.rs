@@ -5,10 +5,11 @@ use std::fs;
 
 use anyhow::{Context, Result, ensure};
 use highwater_i18n::Text;
+use highwater_i18n::answer::Part;
 use highwater_lab::figure::{FigureSpec, TableEntry};
 use highwater_lab::link::{query, script};
-use highwater_lab::session::Session;
 use highwater_lab::session::outcomes::Outcomes;
+use highwater_lab::session::{Command, Session};
 use highwater_lab::snippet::{Embed, EmbedForm};
 use highwater_lab::toggle::Toggle;
 use highwater_lessons::content::Lesson;
@@ -149,6 +150,7 @@ impl GalleryFigure {
 
         let (session, form) = EmbedForm::of_widget(&query, text.locale());
         check_settings_in_caption(text, &session, &form.figure)?;
+        check_toggles(&session, &form.figure)?;
         Ok(GalleryFigure {
             id: entry.id.clone(),
             query,
@@ -210,6 +212,36 @@ fn check_settings_in_caption(text: &Text, session: &Session, figure: &FigureSpec
         ensure!(
             has_toggle || figure.caption.contains(&setting) || !figure.heading.contains(&setting),
             "found {setting} only in the heading, expected it in the caption too"
+        );
+    }
+    Ok(())
+}
+
+/// Fails if the figure offers a toggle with which the reader cannot change its answer.
+fn check_toggles(session: &Session, figure: &FigureSpec) -> Result<()> {
+    // A table shows no toggles.
+    if !figure.rows.is_empty() {
+        return Ok(());
+    }
+
+    let before = session.result().answer();
+    for toggle in &figure.controls {
+        let name = toggle.name();
+        let changes_answer = |value| {
+            let mut flipped = session.clone();
+            flipped.apply(Command::SetSetting {
+                name: name.to_owned(),
+                value,
+            });
+            let after = flipped.result().answer();
+            Part::ALL
+                .into_iter()
+                .any(|part| after.differs(before, part))
+        };
+        let values = toggle.values(&session.scenario().settings);
+        ensure!(
+            values.into_iter().any(changes_answer),
+            "found one answer for every value of {name}, expected a toggle that changes it"
         );
     }
     Ok(())
