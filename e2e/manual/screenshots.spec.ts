@@ -1,7 +1,7 @@
 // The manual's pictures. Each test follows the manual's instructions, and saves the picture that its title names.
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import { button, editor, LAB, showDetails, showTab, toggle, verdict } from "../helpers/lab";
+import { button, editor, LAB, showDetails, showTab, stepByStep, toggle, verdict } from "../helpers/lab";
 import { expect, open, ready, test } from "../helpers/page";
 import { openBuilder, snippetOf } from "../helpers/share";
 import { continueButton, sentence } from "../helpers/walkthrough";
@@ -35,15 +35,18 @@ async function openExample(page: Page, name: string) {
   await editor(page).blur();
 }
 
-picture("front-page", 820, async (page) => {
+// This is also the site's link preview, which chats crop to about 1.9:1.
+picture("front-page", 800, async (page) => {
+  await page.setViewportSize({ width: 1500, height: 800 });
   await open(page);
-  await expect(verdict(page)).toContainText("m2 lost after its ack");
+  await expect(verdict(page)).toContainText("m9–m18 lost after their acks");
   return page;
 });
 
 picture("elr-on", 820, async (page) => {
   await open(page);
   await toggle(page, "Eligible leader replicas (ELR)", "on").check();
+  await stepByStep(page).check();
   await expect(verdict(page)).toContainText("nothing lost");
   return page;
 });
@@ -58,12 +61,17 @@ picture("lesson", 560, async (page) => {
 });
 
 picture("lab", 800, async (page) => {
+  const reaches = (seconds: number) =>
+    expect.poll(async () => Number.parseFloat(await page.locator(".player-clock").innerText()), SLOW).toBeGreaterThan(seconds);
   await open(page, LAB);
   await button(page, "New").click();
-  await button(page, "Send a record").click();
-  await playbackEnds(page);
+  await page.getByRole("switch", { name: "Keep sending" }).click();
+  await reaches(4);
   await button(group(page, "Broker 1"), "Crash").click();
-  await expect(group(page, "Broker 2").getByText("leader", { exact: true })).toBeVisible(SLOW);
+  await reaches(18);
+  await button(group(page, "Broker 1"), "Restart").click();
+  await reaches(25);
+  await page.getByRole("switch", { name: "Keep sending" }).click();
   await playbackEnds(page);
   return page;
 });

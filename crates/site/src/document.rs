@@ -9,7 +9,7 @@ use leptos::prelude::*;
 
 use crate::shell::Shell;
 
-/// The link preview of pages without their own: a screenshot of the lab.
+/// The link preview of pages without their own: a screenshot of the front page.
 pub const DEFAULT_PREVIEW: &str = "preview.png";
 
 #[derive(Clone)]

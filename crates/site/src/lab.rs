@@ -17,7 +17,7 @@ pub fn write(site: &Site) -> Result<()> {
         route: Route::Lab,
         locale: Locale::En,
         title: say!(text, FrontQuestion),
-        description: "Run a small Kafka cluster in the page, break it where you like, and see which records survive and why.".to_owned(),
+        description: "Flip four Kafka settings, and see producer acks, follower lag and consumer visibility through a leader's crash. Then break a running cluster yourself.".to_owned(),
         preview: None,
     };
 
