@@ -237,7 +237,15 @@ impl ChartWriter<'_> {
             // The role is the first word to go, because its fill is the easiest to recognize.
             let states = &segment.states;
             let endings = (0..states.len()).map(|skipped| &states[skipped..]);
-            let worded = endings.chain(states.chunks(1).rev()).find(fits);
+            // A role's word alone would cover the pattern of a failure, and so hide it.
+            let hides_no_failure = |worded: &&[(State, String)]| {
+                !segment.has(State::is_failure)
+                    || worded
+                        .iter()
+                        .any(|(it, _)| it.is_failure() || fill(*it).is_none())
+            };
+            let choices = endings.chain(states.chunks(1).rev());
+            let worded = choices.filter(hides_no_failure).find(fits);
 
             placed.push(PlacedSegment {
                 segment,

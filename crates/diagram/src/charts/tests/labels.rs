@@ -161,3 +161,20 @@ fn a_moment_in_the_elr_does_not_split_a_crash() {
     let markup = charts(&traffic("elr=on")).svg(0, 930).markup;
     assert_eq!(markup.matches(">crashed<").count(), 1);
 }
+
+#[test]
+fn a_paused_follower_is_never_named_by_its_role_alone() {
+    let paused = charts(&run(
+        "set replicas=1,2\nat 0 pause-fetch 2\nat 0 traffic every 1s for 60s\nat 9s kill 2",
+    ));
+    for width in (340..1_400).step_by(40) {
+        let drawing = paused.svg(0, width);
+        let mut texts = drawing
+            .texts
+            .iter()
+            .map(|it| &drawing.markup[it.bytes.clone()]);
+        let on_strip = texts.find(|it| it.contains("chart-in-sync") && it.contains(">in sync<"));
+        assert_eq!(on_strip, None, "{width}");
+        assert!(draws(&drawing, "not fetching"), "{width}");
+    }
+}
