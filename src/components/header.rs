@@ -4,12 +4,11 @@
 //! `src/boot/preferences.js` applies the theme and stores the choices.
 
 use highwater_i18n::{Locale, say};
-use highwater_lab::link;
 use leptos::prelude::*;
 use leptos::{ev, html, task};
 
 use super::reload::ReloadHint;
-use crate::browser::root;
+use crate::browser::history;
 use crate::i18n::{Localized, use_language, use_text};
 use crate::route::{Route, use_route};
 
@@ -47,7 +46,7 @@ fn Navigation() -> impl IntoView {
         let current = match (&route, &target) {
             (Route::Lesson(_), Route::Course) => Some("true"),
             // The front page also has the route `Route::Lab`, but must not highlight the Lab link.
-            (Route::Lab, _) if link::opens_front_page(&root::query()) => None,
+            (Route::Lab, _) if history::is_front_page_entry() => None,
             _ => (route == target).then_some("page"),
         };
         let href = match target {
@@ -60,10 +59,7 @@ fn Navigation() -> impl IntoView {
     view! {
         <a class="skip" href="#main">{say!(text, SkipToContent)}</a>
         <a class="word" href=route.href(&Route::Lab, text.locale())>
-            <svg viewBox="0 0 22 22" aria-hidden="true">
-                <path class="logo-hw" d="M1 5h7v6h7v6h6" />
-                <path class="logo-leo" d="M3 2h8v6h7v6h4" />
-            </svg>
+            <img src=format!("{}favicon.svg", route.root()) alt="" width="24" height="24" />
             "Highwater"
         </a>
         <button class="btn plain nav-button" popovertarget="site-nav">{say!(text, NavMenu)}</button>
