@@ -131,6 +131,17 @@ fn is_zone_up(snapshot: &ClusterSnapshot, zone: &Zone) -> bool {
 }
 
 impl ControlSet {
+    /// The menu item that was `earlier` at another instant, with the present offsets. `None` if it
+    /// no longer applies.
+    pub fn current_menu_item(&self, earlier: &Control) -> Option<&Control> {
+        // Retention is the only item whose label has an offset.
+        let is_retention =
+            |item: &Control| matches!(item.command, Command::Act(Action::Retention(_)));
+        self.menu.iter().find(|item| {
+            item.label == earlier.label || (is_retention(item) && is_retention(earlier))
+        })
+    }
+
     fn add_button(&mut self, label: String, action: Action) {
         let command = Command::Act(action);
         self.buttons.push(Control { label, command });

@@ -68,8 +68,10 @@ fn ActionMenu(controls: Memo<ControlSet>, name: Signal<String>) -> impl IntoView
     let is_open = RwSignal::new(false);
 
     let open = move |event: ev::MouseEvent| {
-        // Pause playback, so that the menu's items stay valid while the user chooses.
-        lab.dispatch(Command::Pause);
+        // Playback without traffic skips ahead, so the moment would pass while the user chooses.
+        if !lab.is_live.get_untracked() {
+            lab.dispatch(Command::Pause);
+        }
         is_open.set(true);
         position.set(popover::style_near(&event_target(&event), MENU_WIDTH));
     };
@@ -80,15 +82,22 @@ fn ActionMenu(controls: Memo<ControlSet>, name: Signal<String>) -> impl IntoView
         )
     };
 
-    let item = move |control: Control| {
-        let label = control.label.clone();
+    // The items keep their places while the menu is open. One that no longer applies is dimmed.
+    let item = move |listed: Control| {
+        let label = listed.label.clone();
+        let current = Signal::derive(move || controls.read().current_menu_item(&listed).cloned());
         let act = move |_| {
-            if let Some(menu) = menu.get() {
+            if let (Some(control), Some(menu)) = (current.get(), menu.get()) {
                 let _ = menu.hide_popover();
+                lab.dispatch(control.command);
             }
-            lab.dispatch(control.command.clone());
         };
-        view! { <button type="button" on:click=act>{label}</button> }
+        let is_disabled = move || current.get().is_none().to_string();
+        view! {
+            <button type="button" aria-disabled=is_disabled on:click=act>
+                {move || current.get().map_or_else(|| label.clone(), |control| control.label)}
+            </button>
+        }
     };
 
     // Listen on the wrapper `<div>`, because the "⋯" button keeps the focus on opening, so its keys
@@ -124,7 +133,8 @@ fn ActionMenu(controls: Memo<ControlSet>, name: Signal<String>) -> impl IntoView
             >
                 {move || {
                     is_open.get().then(|| view! {
-                        <p>{name}</p> {controls.get().menu.into_iter().map(item).collect_view()}
+                        <p>{name}</p>
+                        {controls.get_untracked().menu.into_iter().map(item).collect_view()}
                     })
                 }}
             </div>

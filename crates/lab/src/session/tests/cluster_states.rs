@@ -14,6 +14,7 @@ use highwater_diagram::view::Source;
 use highwater_i18n::{Text, every_language};
 
 use super::cluster_marks::{at, broker, draw_at_end, status};
+use crate::controls::Controls;
 use crate::session::RunResult;
 
 fn simulate(script: &str) -> Arc<RunResult> {
@@ -239,4 +240,45 @@ fn a_lane_says_no_leader_only_once_no_broker_has_the_badge() {
             .describe(0);
         assert!(labels.contains(expected), "{fault} at {ms}: {labels}");
     }
+}
+
+#[test]
+fn an_open_menu_follows_the_running_cluster() {
+    let result = simulate("traffic every 500ms for 8s\nat 6s kill 1");
+    for text in every_language().iter() {
+        let [opened, later, crashed] = [2_200, 4_200, 7_000].map(|ms| {
+            let snapshot = result.cluster_snapshot(result.settle(Millis(ms)), false);
+            Controls::ALL.node_controls(text, &snapshot, broker(1))
+        });
+
+        assert_ne!(opened.menu, later.menu);
+        for (index, item) in opened.menu.iter().enumerate() {
+            assert_eq!(later.current_menu_item(item), Some(&later.menu[index]));
+        }
+        let shut_down = &opened.menu[0];
+        assert_eq!(crashed.current_menu_item(shut_down), None);
+    }
+}
+
+#[test]
+fn live_play_skips_only_snapshots_that_look_the_same() {
+    let result = simulate(
+        "set client=java\ntraffic every 500ms for 20s\nat 2s pause-fetch 3\nat 3s kill 1\nat 15s start 1",
+    );
+    let mut instants = Vec::new();
+    for tick in 0..200 {
+        let now = Instant::end_of(Millis(tick * 100));
+        let changed = result.last_cluster_change(now);
+        let [exact, reused] = [now, changed].map(|instant| {
+            let mut snapshot = result.cluster_snapshot(instant, false);
+            snapshot.keep_only_held_messages();
+            snapshot.at = now.at;
+            snapshot
+        });
+        assert_eq!(exact, reused, "at tick {tick}");
+        instants.push(changed);
+    }
+
+    instants.dedup();
+    assert!(instants.len() < 150, "{} snapshots", instants.len());
 }
