@@ -7,6 +7,7 @@ mod actions;
 mod board;
 mod card;
 mod extras;
+mod icon;
 mod log;
 mod network;
 mod timer;
@@ -36,8 +37,7 @@ use super::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Replacement names and extra buttons for a [`ClusterView`]. Lessons and challenges provide this
-/// as context.
+/// Replacement names and extra buttons for a [`ClusterView`]. A page provides this as context.
 #[derive(Clone, Default)]
 pub struct ClusterOverrides {
     /// Labels to show instead of the default names of runs A and B.
@@ -69,14 +69,26 @@ pub fn ClusterView(
     let text = use_text();
     let is_comparing = Memo::new(move |_| lab.run_b.read().is_some());
     let shows_messages = lab.select(Session::shows_messages_in_transit);
+    // Under traffic the labels change all the time, which must not move the buttons.
+    let is_steady =
+        move || controls.get() != Controls::NONE && lab.run.read().run.scenario.has_traffic();
     let extras = StoredValue::new(extras);
 
     let board = move |is_b: bool, hw_guess| {
+        // Most ticks of live play pass no event, and a snapshot replays part of the run.
+        let instant = Memo::new(move |_| {
+            let now = lab.playhead.get();
+            if lab.is_live.get() && lab.playing.get() {
+                lab.result(is_b).last_cluster_change(now)
+            } else {
+                now
+            }
+        });
         let snapshot = Memo::new(move |_| {
             let is_half_width = is_comparing.get() || parts.get().tree;
             let mut snapshot = lab
                 .result(is_b)
-                .cluster_snapshot(lab.playhead.get(), is_half_width);
+                .cluster_snapshot(instant.get(), is_half_width);
             if !shows_messages.get() {
                 snapshot.keep_only_held_messages();
             }
@@ -119,6 +131,7 @@ pub fn ClusterView(
         <div
             class="cluster-view"
             class:cl-playing=lab.playing
+            class:cl-steady=is_steady
             role="group"
             aria-label=say!(text, ClusterName)
         >

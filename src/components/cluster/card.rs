@@ -11,6 +11,7 @@ use leptos::prelude::*;
 use super::ClusterOverrides;
 use super::actions::ActionBar;
 use super::board::Board;
+use super::icon::NodeIcon;
 use super::log::ReplicaLog;
 use super::timer::TimeoutCountdown;
 use crate::i18n::use_text;
@@ -62,12 +63,20 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         let tall = if has_status_line() { " cl-tall" } else { "" };
         format!("{}{log}{tall}", labels::card_class(snapshot, node, parts))
     });
+    let kind = match node {
+        Node::Producer => "producer",
+        Node::Broker(_) => "broker",
+        Node::Consumer => "consumer",
+        Node::Controller => "controller",
+    };
     let is_subject = move || board.extra(|extras| extras.is_subject(board, node)) == Some(true);
 
     view! {
-        <div class=class data-subject=is_subject role="group" aria-label=name.clone()>
+        <div class=class data-node=kind data-subject=is_subject role="group" aria-label=name.clone()>
             <div class="cl-head">
-                <b data-term=(node == Node::Controller).then_some("controller")>{name.clone()}</b>
+                <b data-term=(node == Node::Controller).then_some("controller")>
+                    <NodeIcon node />{name.clone()}
+                </b>
                 <Badges labels=roles focusable />
             </div>
             <Show when=move || has_log.get()>
