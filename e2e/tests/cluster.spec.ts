@@ -175,7 +175,7 @@ test("stepping by scene leads to the lost record with whole captions @phone", as
   await player(page).getByRole("slider").press("Home");
   for (let scene = 1; scene <= 8; scene++) {
     await press(button(player(page), "Step forward"));
-    await expect(player(page).getByRole("paragraph")).toBeInViewport({ ratio: 0.99 });
+    await expect(player(page).locator(".player-caption")).toBeInViewport({ ratio: 0.99 });
   }
   await expect(player(page)).toContainText("Broker 1 restarts");
   await expect(log(page, 1)).toHaveAccessibleName(/^HW 3, LEO 3/);

@@ -16,9 +16,23 @@ where
     }
 }
 
-struct SizeObserver {
+/// Observes the size of an element until it is dropped.
+pub(super) struct SizeObserver {
     observer: ResizeObserver,
     _callback: Closure<dyn Fn()>,
+}
+
+impl SizeObserver {
+    /// Calls `on_resize` after each layout that resizes `element`, before it is painted.
+    pub(super) fn new(element: &Element, on_resize: impl Fn() + 'static) -> Option<SizeObserver> {
+        let callback = Closure::<dyn Fn()>::new(on_resize);
+        let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
+        observer.observe(element);
+        Some(SizeObserver {
+            observer,
+            _callback: callback,
+        })
+    }
 }
 
 impl Drop for SizeObserver {
@@ -47,15 +61,7 @@ pub fn use_size(find: impl Fn() -> Option<Element> + 'static) -> Memo<(u32, u32)
         measure();
 
         // Rendering inside the observer's callback would be reported as a resize loop.
-        let callback = Closure::<dyn Fn()>::new(move || {
-            request_animation_frame(measure.clone());
-        });
-        let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
-        observer.observe(&element);
-        Some(SizeObserver {
-            observer,
-            _callback: callback,
-        })
+        SizeObserver::new(&element, move || request_animation_frame(measure.clone()))
     });
     Memo::new(move |_| size.get())
 }

@@ -7,6 +7,7 @@ mod dialog;
 mod events;
 mod files;
 mod front;
+mod keep_sending;
 mod keyboard;
 mod matrix;
 mod notices;
@@ -17,6 +18,7 @@ mod settings;
 mod share;
 mod state;
 mod toolbar;
+mod viewport;
 mod workspace;
 
 use highwater_i18n::say;
@@ -25,7 +27,7 @@ use highwater_lab::link;
 use highwater_lab::session::Session;
 use leptos::prelude::*;
 
-use crate::browser::root;
+use crate::browser::{history, root};
 use crate::components::clamp::Clamp;
 use crate::components::playback::Playback;
 use crate::components::prevention::PreventedByLine;
@@ -49,7 +51,7 @@ use workspace::Workspace;
 pub fn LabPage() -> impl IntoView {
     let query = root::query();
     let lab = Lab::new(Session::from_link(&link::query_or_front_page(&query)));
-    let page = Page::new(lab, address::is_front_page_entry());
+    let page = Page::new(lab, history::is_front_page_entry());
     let language = use_language();
     provide_context(lab);
     provide_context(page);
@@ -58,6 +60,8 @@ pub fn LabPage() -> impl IntoView {
         let text = language.text();
         let title = if page.is_front.get() {
             say!(text, FrontQuestion)
+        } else if lab.is_live.get() {
+            page.name.get()
         } else {
             format!(
                 "{} · {}",
@@ -87,12 +91,14 @@ fn LabLayout() -> impl IntoView {
     view! {
         <main id="main" class="lab" class:lab-pair=use_page().comparing tabindex="-1">
             <Toolbar />
-            <Notices />
-            <Clamp>
-                <Verdict looks_ahead=true />
-                <PreventedByLine />
-                <RunWarnings only=WarningSeverity::Note />
-            </Clamp>
+            <div class="lab-answer">
+                <Notices />
+                <Clamp>
+                    <Verdict looks_ahead=true />
+                    <PreventedByLine />
+                    <RunWarnings only=WarningSeverity::Note />
+                </Clamp>
+            </div>
             <Workspace />
             <div class="lab-playback"><Playback space_key=true /></div>
             <Modals />

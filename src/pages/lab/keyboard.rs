@@ -12,7 +12,7 @@ use crate::browser::observe::on_window;
 /// Matches a popover menu, or the button of an open popover menu.
 const OPEN_MENU_SELECTOR: &str = "[popover], [popovertarget]:has(+ :popover-open)";
 
-fn is_within(event: &Event, selector: &str) -> bool {
+pub fn is_within(event: &Event, selector: &str) -> bool {
     let target = event
         .target()
         .and_then(|target| target.dyn_into::<Element>().ok());

@@ -1,16 +1,20 @@
 //! The cluster and the tabbed views beside it.
 
+use highwater_core::kafka::message::Node;
 use highwater_i18n::{Key, say};
 use highwater_lab::controls::Controls;
 use highwater_lab::session::{Command, Session};
+use leptos::context::Provider;
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 
 use super::details::DetailsTab;
+use super::keep_sending::KeepSending;
 use super::script::ScriptView;
 use super::state::{Tab, use_page};
-use crate::browser::{focus, scroll};
-use crate::components::cluster::ClusterView;
+use super::viewport;
+use crate::browser::focus;
+use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::messages::MessagesView;
 use crate::components::timelines::{TimelineStyleSwitch, Timelines};
 use crate::i18n::use_text;
@@ -29,18 +33,14 @@ const TABS: [(Tab, Key); 5] = [
 #[component]
 pub fn Workspace() -> impl IntoView {
     let page = use_page();
-    // Scroll to the views when playback starts, because on a short screen they are below the
-    // viewport.
-    Effect::new(move || {
-        if page.lab.playing.get() {
-            scroll::reveal_unless_passed(".lab-cluster .cl-boards, .lab-views");
-        }
-    });
+    let is_docked = viewport::use_docked_charts(page);
+    viewport::reveal_playback(page);
+    viewport::anchor_cluster(page);
 
     view! {
-        <div class="lab-workspace">
+        <div class="lab-workspace" class:lab-docked=is_docked>
             <Show when=move || !page.comparing.get()>
-                <div class="lab-cluster"><ClusterView controls=Controls::ALL /></div>
+                <div class="lab-cluster"><Cluster /></div>
             </Show>
             <div class="lab-views">
                 <div class="lab-tabbar">
@@ -48,7 +48,7 @@ pub fn Workspace() -> impl IntoView {
                     <Show when=move || page.tab.get() == Tab::Timelines>
                         <TimelineStyleSwitch />
                     </Show>
-                    <UndoButtons />
+                    <div class="lab-undo"><UndoButtons /></div>
                 </div>
                 <For each=move || [page.tab.get()] key=|tab| *tab let:tab><TabPanel tab /></For>
             </div>
@@ -57,9 +57,18 @@ pub fn Workspace() -> impl IntoView {
 }
 
 #[component]
+fn Cluster() -> impl IntoView {
+    let overrides = ClusterOverrides {
+        buttons: vec![(Node::Producer, ViewFn::from(KeepSending))],
+        ..ClusterOverrides::default()
+    };
+    view! { <Provider value=overrides><ClusterView controls=Controls::ALL /></Provider> }
+}
+
+#[component]
 fn TabPanel(tab: Tab) -> impl IntoView {
     let content = match tab {
-        Tab::Cluster => view! { <ClusterView controls=Controls::ALL /> }.into_any(),
+        Tab::Cluster => view! { <Cluster /> }.into_any(),
         Tab::Timelines => view! { <Timelines has_switch=false /> }.into_any(),
         Tab::Messages => view! { <MessagesView /> }.into_any(),
         Tab::Details => view! { <DetailsTab /> }.into_any(),

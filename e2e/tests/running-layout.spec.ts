@@ -1,0 +1,154 @@
+// The lab's buttons hold still, and stay beside the charts, while records flow.
+import type { Locator, Page } from "@playwright/test";
+import { expectAccessible } from "../helpers/axe";
+import { box, button, LAB, playhead, timelines, verdict } from "../helpers/lab";
+import { expect, fits, open, test } from "../helpers/page";
+
+const DESKTOP = { width: 1440, height: 900 };
+const LAPTOP = { width: 1366, height: 650 };
+const PHONE = { width: 390, height: 664 };
+const HEALTHY = "?script=set_client=java~0_traffic_every_500ms_for_60s&v=1";
+const INCIDENTS = `set client=java acks=1 unclean.leader.election.enable=true
+at 0ms traffic every 200ms for 60s
+at 3s pause-fetch 3
+at 6s isolate 1
+at 20s heal 1
+at 24s kill 2
+at 26s kill 1
+at 40s start 1 no-wait
+at 44s start 2 no-wait`;
+
+const card = (page: Page, name: string) => page.getByRole("group", { name, exact: true });
+const keepSending = (page: Page) => page.getByRole("switch", { name: "Keep sending" });
+const position = async (page: Page) => Number(await playhead(page).inputValue());
+
+async function centre(control: Locator): Promise<[number, number]> {
+  const { x, y, width, height } = await box(control);
+  return [x + width / 2, y + height / 2];
+}
+
+/** Whether the element is on screen with nothing over its middle. */
+const isExposed = (control: Locator) =>
+  control.evaluate((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  });
+
+async function play(page: Page, query: string): Promise<void> {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await open(page, `${query}#autoplay`);
+  await playsOn(page);
+}
+
+async function playsOn(page: Page): Promise<void> {
+  const before = await position(page);
+  await expect.poll(() => position(page)).toBeGreaterThan(before + 100);
+}
+
+for (const [row, size] of [PHONE, LAPTOP, DESKTOP].entries()) {
+  for (const [column, lang] of ["en", "ko", "zh"].entries()) {
+    test(`no card or button moves through 300 records, at ${size.width} px in ${lang} ${row === column ? "" : "@full"}`, async ({ page }) => {
+      await page.setViewportSize(size);
+      await play(page, `?${new URLSearchParams({ script: INCIDENTS, lang, v: "1" })}`);
+      await page.locator(".player select").selectOption("8");
+
+      const { layouts, texts } = await page.locator(".lab-cluster .cluster-view").evaluate(async (cluster) => {
+        // The elements are found once, so one that is replaced loses its position.
+        const parts = [...cluster.querySelectorAll(".cl-card, [role=switch], .cl-actions > .btn:last-of-type, [popovertarget]")];
+        const corner = (part: Element) => [part.getBoundingClientRect().right, part.getBoundingClientRect().top].map(Math.round);
+        const [layouts, texts] = [new Set<string>(), new Set<string | null>()];
+        while (cluster.matches(".cl-playing")) {
+          layouts.add(parts.map(corner).join(" "));
+          texts.add(cluster.textContent);
+          await new Promise(requestAnimationFrame);
+        }
+        return { layouts: [...layouts], texts: [...texts] };
+      });
+      expect(texts.length).toBeGreaterThan(10);
+      expect(texts.at(-1)).toMatch(/m[23]\d\d/);
+      expect(layouts).toHaveLength(1);
+      await fits(page);
+    });
+  }
+
+  test(`the brokers' buttons are beside the charts, and one spot crashes and restarts, at ${size.width} px`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await play(page, HEALTHY);
+    const spot = await centre(button(card(page, "Broker 1"), "Crash"));
+
+    for (const next of ["Restart", "Crash"]) {
+      await page.mouse.click(...spot, { delay: 250 });
+      await playsOn(page);
+      await expect(button(card(page, "Broker 1"), next)).toBeFocused();
+      for (const broker of [1, 2, 3]) expect(await isExposed(button(card(page, `Broker ${broker}`), /Crash|Restart/))).toBe(true);
+
+      // The acks chart ends at the next one's title. Each tick replaces the titles, so they are found and measured in one step.
+      const [acksTop, acksBottom] = await timelines(page).evaluate((charts) => {
+        const texts = [...charts.querySelectorAll("text")];
+        return ["Producer acks", "Follower HW lag"].map((title) => texts.find((text) => text.textContent === title)?.getBoundingClientRect().top);
+      });
+      const all = await box(timelines(page));
+      expect(acksTop).toBeGreaterThan(0);
+      expect(size === PHONE ? acksBottom : all.y + all.height).toBeLessThanOrEqual((await box(card(page, "Playback"))).y);
+    }
+    await expect(page).toHaveURL(/kill_1.*start_1/);
+  });
+
+  test(`no blank band follows a short answer, and a longer one moves no button, at ${size.width} px`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await open(page, LAB);
+    await button(page, "New").click();
+    await expect(verdict(page)).toContainText("Send a record");
+    const lastLine = await box(button(page, "Full verdict"));
+    const below = await box(size === PHONE ? card(page, "Producer") : page.getByRole("tablist"));
+    expect(below.y - lastLine.y - lastLine.height).toBeLessThan(16);
+
+    await button(page, "Undo").evaluate((undo) => undo.scrollIntoView({ block: "center" }));
+    const before = await box(keepSending(page));
+    await page.mouse.click(...(await centre(button(page, "Undo"))));
+    await expect(page.locator(".prevention").getByRole("button").first()).toBeAttached();
+    await expect.poll(async () => Math.abs((await box(keepSending(page))).y - before.y)).toBeLessThan(1.5);
+  });
+}
+
+test("a long tile leaves room for the fix beside the cluster", async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await open(page, "?script=set_acks=1~0_pause-fetch_2~0_pause-fetch_3~1s_produce~2s_kill_1&v=1");
+  await expect(button(page, "acks=all")).toBeInViewport();
+});
+
+test("an open menu keeps its items and focus while the cluster runs", async ({ page }) => {
+  await play(page, HEALTHY.replace("&", "~20s_kill_1&"));
+  await button(page, "More actions for Broker 1").click();
+  const [shutDown, last] = [0, -1].map((index) => page.locator(":popover-open").getByRole("button").nth(index));
+  await expect(shutDown).toBeEnabled();
+  await page.keyboard.press("End");
+  const before = await box(last);
+
+  await page.getByLabel("Speed").selectOption("8");
+  await expect(shutDown).toBeDisabled({ timeout: 30_000 });
+  await expect(last).toBeFocused();
+  expect(await box(last)).toEqual(before);
+});
+
+test("Keep sending starts and stops the traffic @phone", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await open(page, "?script=set_client=java&v=1");
+  await expect(keepSending(page)).not.toBeChecked();
+  await keepSending(page).press("Enter");
+  await expect(keepSending(page)).toBeChecked();
+  await expect(card(page, "Consumer")).toContainText(/read m1–m\d/);
+  expect(await isExposed(keepSending(page))).toBe(true);
+  await page.keyboard.press("Enter");
+  await expect(keepSending(page)).not.toBeChecked();
+  await expect(timelines(page).getByText("Producer acks", { exact: true })).toBeInViewport();
+  await expectAccessible(page);
+});
+
+test("each kind of node has its own icon, and the logo is the favicon", async ({ page }) => {
+  await open(page, HEALTHY);
+  const icons = ["Producer", "Broker 1", "Consumer", "Controller"].map((name) => card(page, name).locator("path").getAttribute("d"));
+  expect(new Set(await Promise.all(icons)).size).toBe(4);
+  const favicon = await page.locator("link[rel=icon]").evaluate((link: HTMLLinkElement) => link.href);
+  await expect(page.getByRole("link", { name: "Highwater" }).locator("img")).toHaveJSProperty("currentSrc", favicon);
+});
