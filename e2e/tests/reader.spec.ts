@@ -15,7 +15,7 @@ test("Play can be followed where the story is taller than the screen @mobile", a
   const place = await box(player);
 
   await player.getByRole("button", { name: "Play" }).tap();
-  await expect(player.getByRole("paragraph")).toBeInViewport({ ratio: 0.99 });
+  await expect(player.locator(".player-caption")).toBeInViewport({ ratio: 0.99 });
   await player.getByRole("button", { name: "Pause" }).tap();
   await player.getByRole("slider").press("Home");
   await player.getByRole("button", { name: "Step forward" }).tap();
