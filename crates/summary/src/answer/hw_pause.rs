@@ -9,13 +9,8 @@ use crate::interval::Period;
 use crate::outages::ServiceOutage;
 use crate::trial::RelativeOutcome;
 
-/// Computes [`Answer::hw_pause`](super::Answer::hw_pause). A pause only qualifies the `reported`
-/// delay of reads, so there is none without such a delay.
+/// Computes [`Answer::hw_pause`](super::Answer::hw_pause). `reported` is the delay of reads.
 pub(super) fn find(facts: Facts<'_>, writes: &[ServiceOutage], reported: Millis) -> Option<Period> {
-    if reported == Millis(0) {
-        return None;
-    }
-
     let holds_hw = facts.settings().rules.hw_gated_by_min_isr;
     facts
         .impact
@@ -27,7 +22,8 @@ pub(super) fn find(facts: Facts<'_>, writes: &[ServiceOutage], reported: Millis)
         .filter_map(|outage| pause_around(facts, writes, Period::from(&outage.wait)))
         .filter(|pause| {
             let felt = time_since_first_send(facts, *pause);
-            RelativeOutcome::compare_durations(reported, felt) == RelativeOutcome::Worse
+            felt >= LONG_WAIT
+                && RelativeOutcome::compare_durations(reported, felt) == RelativeOutcome::Worse
         })
         .max_by_key(|pause| pause.length())
 }
