@@ -124,7 +124,7 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         ),
         (
             "set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1 / at 20s kill 2,3",
-            "m1 lost … still stopped (the latest of 2 outages … With acks=1 … Writes are still stopped: the controller",
+            "m1 lost … still stopped (the latest of 2 outages … With acks=1 … Writes are still stopped: no replica was eligible to lead",
         ),
         // The consumer's next metadata refresh would end this one.
         (

@@ -45,16 +45,16 @@ pub enum WaitReason {
     NoController { quorum: bool },
     /// The KRaft quorum had lost its active controller, and was electing another.
     ControllerElection,
-    /// Only the `awaited` brokers could be elected. The `out_of_sync` ones were up, but unclean
-    /// election was off or ignored.
+    /// The return of any `awaited` broker would have allowed an election. The `out_of_sync` ones
+    /// were up, but unclean election was off or ignored.
     NoCandidate {
         awaited: BrokerSet,
         out_of_sync: BrokerSet,
         /// One of `out_of_sync` that ELR's rules, or its absence, kept from being elected.
         excluded: Option<Exclusion>,
-        /// Whether the controller ignores `unclean.leader.election.enable`, as KRaft does before
-        /// Kafka 3.9.
-        is_unclean_ignored: bool,
+        /// Whether `unclean.leader.election.enable=false` decided a major part of the wait. KRaft
+        /// ignores that setting before Kafka 3.9.
+        is_due_to_setting: bool,
     },
     /// Unclean election was on, but every replica was unregistered, fenced or in controlled
     /// shutdown.

@@ -102,11 +102,8 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
             awaited,
             out_of_sync,
             excluded,
-            is_unclean_ignored,
-        } => {
-            let is_unclean_off = !out_of_sync.is_empty() && !is_unclean_ignored;
-            describe_missing_candidate(text, awaited, out_of_sync, *excluded, is_unclean_off)
-        }
+            is_due_to_setting,
+        } => describe_missing_candidate(text, awaited, out_of_sync, *excluded, *is_due_to_setting),
         WaitReason::ControllerElection => say!(text, CauseControllerElection),
         WaitReason::Connecting(broker) => say!(text, CauseConnecting, broker),
         WaitReason::ConsumerConnecting(broker) => say!(text, CauseConsumerConnecting, broker),
@@ -242,7 +239,7 @@ fn describe_missing_candidate(
     awaited: &BrokerSet,
     out_of_sync: &BrokerSet,
     excluded: Option<Exclusion>,
-    is_unclean_off: bool,
+    is_due_to_setting: bool,
 ) -> String {
     let brokers = either(text, awaited.iter().map(|id| id.to_string()).collect());
     let mut cause = if awaited.is_empty() {
@@ -260,7 +257,7 @@ fn describe_missing_candidate(
         )
     };
 
-    if is_unclean_off {
+    if is_due_to_setting {
         let limit = "unclean.leader.election.enable=false";
         cause = say!(text, CauseWithLimit, cause, limit);
     }

@@ -2,13 +2,13 @@
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
+use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 
-use super::{Exclusion, WaitCause, WaitReason};
+use super::{Exclusion, WaitCause, WaitReason, is_major_part};
 use crate::facts::{Facts, NOTICEABLE};
-use crate::interval::Interval;
+use crate::interval::{FOREVER, Interval};
 use crate::timeout::Timeout;
 
 /// Explains an interval in which the leader `broker` was down (if `dead`) or unresponsive.
@@ -150,12 +150,45 @@ pub fn explain_no_candidate(
         .minus(&controller.partition.isr)
         .minus(&controller.partition.elr);
     let cause = WaitReason::NoCandidate {
-        awaited: awaited.clone(),
+        awaited: sufficient_candidates(earlier, awaited, &controller.partition.elr),
+        is_due_to_setting: settings.rules.reads_unclean_config()
+            && out_of_sync
+                .iter()
+                .any(|id| was_up_for_long(facts, interval, id)),
         out_of_sync,
         excluded: Exclusion::during_outage(facts, earlier, state.cluster(), &ineligible),
-        is_unclean_ignored: !settings.rules.reads_unclean_config(),
     };
     cause.into()
+}
+
+/// The `candidates` whose return alone ends the wait. A member of the `elr` that crashed leaves it
+/// when it registers, and the controller then waits for the others.
+fn sufficient_candidates(earlier: &[Event], candidates: &BrokerSet, elr: &BrokerSet) -> BrokerSet {
+    let has_crashed = |id| {
+        let latest = earlier.iter().rev().find_map(|event| match event.kind {
+            EventKind::BrokerStopped { broker, how, .. } if broker == id => {
+                Some(how != Stop::Clean)
+            }
+            EventKind::BrokerRegistered { broker, .. } if broker == id => Some(false),
+            _ => None,
+        });
+        latest == Some(true)
+    };
+    candidates
+        .iter()
+        .filter(|id| candidates.len() == 1 || !elr.contains(*id) || !has_crashed(*id))
+        .collect()
+}
+
+/// Whether `broker`, which is up when the `wait` ends, was up for a major part of it.
+fn was_up_for_long(facts: Facts<'_>, wait: &Interval, broker: BrokerId) -> bool {
+    let uptimes = facts
+        .index
+        .spans(|status| (!status.down.contains(broker)).then_some(()));
+    uptimes
+        .iter()
+        .filter_map(|span| wait.clipped(span.start, span.end.unwrap_or(FOREVER)))
+        .any(|part| is_major_part(part.length(), wait.length()))
 }
 
 /// The replicas that are registered, unfenced and not shutting down.
