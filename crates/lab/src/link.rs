@@ -35,10 +35,7 @@ pub const FRONT_PAGE_SCENARIO_ID: &str = "four-toggles-traffic";
 /// `&v=1`.
 pub const NEW_CLUSTER_QUERY: &str = "?script=set_client=java";
 
-/// A healthy cluster whose producer keeps sending.
-pub const RUNNING_CLUSTER_SCRIPT: &str = "set client=java\nat 0ms traffic every 500ms for 60s\n";
-
-/// The query that opens [`RUNNING_CLUSTER_SCRIPT`].
+/// The query that opens a healthy cluster whose producer keeps sending.
 pub const RUNNING_CLUSTER_QUERY: &str = "?script=set_client=java~0_traffic_every_500ms_for_60s&v=1";
 
 /// Whether a query has nothing but `lang`, `theme` and tracking parameters, and so opens the front

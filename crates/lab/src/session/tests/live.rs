@@ -9,11 +9,12 @@ use highwater_summary::trial::SettingsChange;
 
 use super::playback::{finish, new_cluster};
 use super::{at, open, set};
-use crate::link::{RUNNING_CLUSTER_QUERY, RUNNING_CLUSTER_SCRIPT};
+use crate::link::RUNNING_CLUSTER_QUERY;
 use crate::session::playback::Progress;
 use crate::session::present::Present;
 use crate::session::{Command, Session, views};
 
+const RUNNING_CLUSTER_SCRIPT: &str = "set client=java\nat 0ms traffic every 500ms for 60s\n";
 const CRASH: Command = Command::Act(Action::Kill(BrokerId(1)));
 
 pub(super) fn playing_from(script: &str, ms: u64) -> Session {
