@@ -1,7 +1,7 @@
 //! The playback bar and the frame loop that drives it.
 
 use highwater_core::sim::Instant;
-use highwater_diagram::{story, with_non_breaking_durations};
+use highwater_diagram::{clock_time, story, with_non_breaking_durations};
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::impact::duration;
@@ -253,10 +253,8 @@ pub fn CaptionView() -> impl IntoView {
         let Caption::Present(_) = caption.get() else {
             return None;
         };
-        let tenths = lab.playhead.get().at.0 / 100;
-        Some(
-            view! { <b class="player-clock">{format!("{}.{} s", tenths / 10, tenths % 10)}</b>" " },
-        )
+        let time = clock_time(lab.playhead.get().at);
+        Some(view! { <b class="player-clock">{time}</b>" " })
     };
     let words = move || with_non_breaking_durations(&caption_text(text, lab, caption.get()));
 

@@ -26,7 +26,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::Text;
 use highwater_i18n::arg::millis;
 
-use crate::steps::labels::duration;
+use crate::steps::labels::{clock_time, duration};
 use crate::view::{Panel, Source, TimelineOptions, all_brokers};
 pub use drawing::ChartDrawing;
 use elections::{ElectionMark, election_marks};
@@ -210,8 +210,7 @@ impl Charts {
         let origin = self.origin();
         match self.form {
             Form::Full => millis(at),
-            // A fixed number of decimals keeps the running clock from changing its width.
-            Form::Live { .. } => format!("{}.{} s", at.0 / 1000, at.0 % 1000 / 100),
+            Form::Live { .. } => clock_time(at),
             Form::Lanes { .. } if at < origin => format!("−{}", duration(origin.since(at))),
             Form::Lanes { .. } => duration(at.since(origin)),
         }

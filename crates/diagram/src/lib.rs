@@ -25,4 +25,4 @@ pub mod svg;
 pub mod timeline;
 pub mod view;
 
-pub use steps::labels::with_non_breaking_durations;
+pub use steps::labels::{clock_time, with_non_breaking_durations};

@@ -32,6 +32,11 @@ pub fn duration(time: Millis) -> String {
     highwater_i18n::impact::duration(time).replace(' ', "\u{a0}")
 }
 
+/// Formats the time of a running clock. The fixed decimal keeps its width from changing.
+pub fn clock_time(at: Millis) -> String {
+    format!("{}.{} s", at.0 / 1000, at.0 % 1000 / 100)
+}
+
 /// Makes the space in each duration, such as "500 ms", non-breaking, so that the number and unit
 /// wrap together.
 pub fn with_non_breaking_durations(sentence: &str) -> String {
