@@ -148,6 +148,29 @@ for (const width of [390, 700]) {
   });
 }
 
+test("a post scrolls to the caption even if it applies an outdated height first", async ({ page, site }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(site.put("/post", post(`<iframe src="${site.at(`${EPOCHS}?embed`)}" width="100%" height="500" style="border:0"></iframe>`)));
+  const frame = page.frameLocator("iframe");
+  const body = frame.locator("body");
+  const contentHeight = () => body.evaluate((element) => Math.ceil(element.getBoundingClientRect().height));
+  await ready(frame);
+
+  const outdated = await contentHeight();
+  await continueButton(frame).dispatchEvent("click");
+  await expect(caption(frame)).toBeInViewport({ ratio: 0.99 });
+  const current = await contentHeight();
+  expect(current).toBeGreaterThan(outdated);
+
+  for (const height of [outdated, current]) {
+    await page.locator("iframe").evaluate((element, value) => element.setAttribute("height", `${value}`), height);
+    await expect.poll(() => body.evaluate(() => innerHeight)).toBe(height);
+    await settle(page);
+  }
+  await expect(caption(frame)).toBeInViewport({ ratio: 0.99 });
+});
+
 for (const width of [390, 700, 1000]) {
   test(`a frame ${width} px wide keeps its height from sentence to sentence`, async ({ page, site }) => {
     await page.emulateMedia({ reducedMotion: "reduce" });

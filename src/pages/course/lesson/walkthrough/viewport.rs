@@ -74,23 +74,28 @@ fn focus_after_last_sentence(index: usize, number: usize) {
     });
 }
 
-/// Returns a [`scroll::to_each`] that scrolls again once the host page has fitted this page's frame
-/// to new content.
+/// Returns a [`scroll::to_each`] that scrolls again whenever the host page changes the height of
+/// this page's frame, until the content fits. A host may apply an outdated height first.
 fn use_reveal() -> impl Fn(Selectors) + Copy + 'static {
-    let pending = StoredValue::<Selectors>::new(&[]);
-    on_window(ev::resize, move |_| {
-        scroll::to_each(pending.get_value());
-        pending.set_value(&[]);
-    });
-
-    move |selectors| {
+    // The last targets, and the height of the frame that was too short for them.
+    let pending = StoredValue::new(None);
+    let reveal = move |selectors: Selectors| {
         scroll::to_each(selectors);
 
-        let height = scroll::bounds("body").map_or(0.0, |body| body.height());
-        if is_framed() && height > scroll::window_height() {
-            pending.try_set_value(selectors);
+        let frame_height = scroll::window_height();
+        let content_height = scroll::bounds("body").map_or(0.0, |body| body.height());
+        let awaits_host = is_framed() && content_height > frame_height;
+        pending.try_set_value(awaits_host.then_some((selectors, frame_height)));
+    };
+
+    on_window(ev::resize, move |_| {
+        if let Some((selectors, frame_height)) = pending.get_value()
+            && (scroll::window_height() - frame_height).abs() >= 1.0
+        {
+            reveal(selectors);
         }
-    }
+    });
+    reveal
 }
 
 /// Calls `act` each time that `condition` turns true, once the change has been rendered.
