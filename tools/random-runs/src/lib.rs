@@ -221,7 +221,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
         "prevented incidents",
         41,
         incidents::scenario_with_occasional_sends,
-        prevention::check_prevention_advice,
+        prevention::check_advice_of_long_run,
     ),
     experiment(
         "prevented at any send rate",

@@ -33,8 +33,18 @@ const TIME_FOR_TIMERS: Millis = Millis(1_200_000);
 /// loses a record, weakens a safeguard or has another cost without saying so, or has a different
 /// outcome than the advice predicts.
 pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
+    check_advice_within(scenario, MOST_EVENTS)
+}
+
+/// [`check_prevention_advice`] for scripts that wait for minutes, whose idle fetches alone exceed
+/// [`MOST_EVENTS`].
+pub(crate) fn check_advice_of_long_run(scenario: &Scenario) -> Result<u64, String> {
+    check_advice_within(scenario, 3 * MOST_EVENTS)
+}
+
+fn check_advice_within(scenario: &Scenario, most_events: u32) -> Result<u64, String> {
     let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
-    let run = sim::run_watched(script.scenario(), MOST_EVENTS, &mut |_, _| {});
+    let run = sim::run_watched(script.scenario(), most_events, &mut |_, _| {});
     if run.cut_off {
         return Ok(0);
     }
