@@ -142,6 +142,8 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
             "highwater:1?theme=dark",
             "highwater:1?at=530.2&play=on",
             "highwater:1?lang=ko&at=end",
+            // Most edits of a long number leave a valid time.
+            "highwater:1?at=0000000000012",
             "highwater:1?acks=all&elr=off&min.insync.replicas=2",
             "highwater:1?start=5&__proto__=1&constructor.prototype=%EB%86%92",
         ],
