@@ -76,6 +76,17 @@ impl<'a> Present<'a> {
         say!(self.text, AnswerLine, name, value = status.state)
     }
 
+    /// The line under the tiles: what holds the application up now, and what will end that. It has
+    /// no countdown, because screen readers hear every change.
+    pub fn cause(self) -> String {
+        say!(self.text, LiveAnswerLater)
+    }
+
+    /// Whether nothing has gone wrong yet. A view with buttons then suggests a fault to try.
+    pub fn is_before_any_fault(self) -> bool {
+        false
+    }
+
     /// The time and title of the current scene. `None` before the first.
     pub fn title(self) -> Option<String> {
         let Present { text, result, .. } = self;
