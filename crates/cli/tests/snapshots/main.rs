@@ -1,10 +1,13 @@
-//! Snapshots of what visitors read: every built-in scenario with each flip of a toggle, and What
-//! if's default table.
+//! Snapshots of what visitors read: every built-in scenario with each flip of a toggle, seeded
+//! sessions in the running cluster, and What if's default table.
 //!
 //! `UPDATE_EXPECT=1 cargo test --test snapshots` rewrites the files. Check each difference against
 //! the events, which `highwater run scenarios/NAME.hw --set NAME=VALUE` prints, before you commit
-//! it.
+//! it. A session's snapshot begins with its script.
 
+mod sessions;
+
+use std::fs;
 use std::path::Path;
 use std::process::Command;
 
@@ -17,6 +20,8 @@ use highwater_lab::toggle::Toggle;
 /// The scenarios whose snapshots have every combination of the toggles.
 const FULLY_COMBINED: [&str; 2] = ["four-toggles", "four-toggles-traffic"];
 
+const SESSION_COUNT: u64 = 40;
+
 /// The toggles that differ from the scenario's own values, each as `name=value`.
 type Flips = Vec<String>;
 
@@ -24,6 +29,19 @@ type Flips = Vec<String>;
 fn built_in_scenarios() {
     for entry in test_sample::of(library::entries()) {
         assert_snapshot(entry.id, &describe_scenario(entry.id));
+    }
+}
+
+#[test]
+fn seeded_sessions() {
+    for seed in test_sample::of(1..=SESSION_COUNT) {
+        let script = sessions::script(seed);
+        let file = format!("{}/session-{seed}.hw", env!("CARGO_TARGET_TMPDIR"));
+        fs::write(&file, &script).expect("a writable folder");
+
+        let (_, answer) = story_and_answer(&file, &[]);
+        let name = format!("sessions/{seed:02}");
+        assert_snapshot(&name, &format!("{script}\n{answer}"));
     }
 }
 
@@ -40,7 +58,8 @@ fn assert_snapshot(name: &str, actual: &str) {
 /// The scenario's story and full verdict, then each distinct answer below the flips that give it.
 fn describe_scenario(id: &str) -> String {
     let session = Session::new(id);
-    let (story, own_answer) = story_and_answer(id, &[]);
+    let file = format!("scenarios/{id}.hw");
+    let (story, own_answer) = story_and_answer(&file, &[]);
     let verdict = session.result().headline(&Text::english());
 
     let most_flips = if FULLY_COMBINED.contains(&id) {
@@ -51,7 +70,7 @@ fn describe_scenario(id: &str) -> String {
     let mut answers = vec![("## As written\n".to_owned(), own_answer)];
     for flips in combinations(&session.scenario().settings, most_flips) {
         let heading = format!("## {}\n", flips.join(" "));
-        let (_, answer) = story_and_answer(id, &flips);
+        let (_, answer) = story_and_answer(&file, &flips);
         match answers.iter_mut().find(|(_, known)| *known == answer) {
             Some((headings, _)) => headings.push_str(&heading),
             None => answers.push((heading, answer)),
@@ -94,9 +113,8 @@ fn combinations(settings: &Settings, most_flips: usize) -> Vec<Flips> {
 }
 
 /// Splits the output of `run --story`. The answer includes the remedies and warnings.
-fn story_and_answer(id: &str, flips: &[String]) -> (String, String) {
-    let file = format!("scenarios/{id}.hw");
-    let mut arguments = vec!["run", &file, "--story"];
+fn story_and_answer(file: &str, flips: &[String]) -> (String, String) {
+    let mut arguments = vec!["run", file, "--story"];
     for flip in flips {
         arguments.extend(["--set", flip]);
     }
