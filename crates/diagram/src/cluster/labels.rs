@@ -146,8 +146,8 @@ pub fn link_label(text: &Text, link: &Link) -> String {
     }
 }
 
-/// The countdown drawn on `node`, such as "session expires in 4.5 s". On the controller, the label
-/// also names the broker.
+/// The countdown drawn on `node`, such as "session expires in 4.5 s". An overdue one names the
+/// periodic check that it waits for. On the controller, the label also names the broker.
 pub fn timer_label(text: &Text, timer: Timer, node: Node, now: Millis) -> Label {
     // Always show one decimal, so that the label's width does not change on every tick of the
     // countdown.

@@ -439,11 +439,7 @@ impl ClusterSnapshot {
     /// go on the controller, or on their broker if `parts` hides the controller.
     pub fn timer_shown_on(&self, node: Node, parts: Parts) -> Option<Timer> {
         let shows_lag = parts.has(FigurePart::Isr) && !parts.masks(Mask::Isr) && !parts.tree;
-        let all = self
-            .timers
-            .iter()
-            .copied()
-            .filter(|timer| !timer.is_outdated);
+        let all = self.timers.iter().copied().filter(|timer| !timer.is_hidden);
         let mut timers = all.filter(|timer| shows_lag || timer.kind == TimerKind::Session);
         let is_on_controller =
             |timer: &Timer| parts.has(FigurePart::Controller) && timer.kind == TimerKind::Session;

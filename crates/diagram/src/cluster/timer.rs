@@ -27,9 +27,10 @@ pub struct Timer {
     pub broker: BrokerId,
     pub deadline: Millis,
     limit: Millis,
-    /// Whether the follower has rejoined the ISR since the deadline. Rejoining needs only the HW
-    /// and does not reset the timer.
-    pub(super) is_outdated: bool,
+    /// Whether the cards leave out this lag timer, because they could not promise a removal: the
+    /// leader cannot change the ISR, or the follower has rejoined it since the deadline. Rejoining
+    /// needs only the HW and does not reset the timer.
+    pub(super) is_hidden: bool,
 }
 
 impl Timer {
@@ -62,8 +63,9 @@ pub(super) fn timers_to_show(
                 broker: replica.id,
                 deadline,
                 limit: timeout.limit,
-                is_outdated: timeout.kind == TimerKind::Lag
-                    && has_rejoined_since(events, replica.id, deadline),
+                is_hidden: timeout.kind == TimerKind::Lag
+                    && (!can_leader_change_isr(simulation)
+                        || has_rejoined_since(events, replica.id, deadline)),
             });
         }
     }
@@ -132,6 +134,18 @@ fn is_unresponsive_to(simulation: &Simulation, replica: &Replica, other: Node) -
         || replica.blackholed
         || simulation.network.is_cut(node, other)
         || simulation.network.is_held(node, other)
+}
+
+/// Whether the leader reaches the controller, which has to accept every change of the ISR.
+fn can_leader_change_isr(simulation: &Simulation) -> bool {
+    let controller = &simulation.cluster.controller;
+    let reaches_controller = |id| {
+        let leader = Node::Broker(id);
+        !simulation.is_unresponsive(id)
+            && !simulation.network.is_cut(leader, Node::Controller)
+            && !simulation.network.is_held(leader, Node::Controller)
+    };
+    controller.running && controller.partition.leader.is_some_and(reaches_controller)
 }
 
 fn has_rejoined_since(events: &[Event], broker: BrokerId, time: Millis) -> bool {
