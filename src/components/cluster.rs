@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{Row, labels, wires};
+use highwater_diagram::cluster::{Row, busy_links, labels, wires};
 use highwater_diagram::marks::LegendEntry;
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::{Text, say};
@@ -95,12 +95,17 @@ pub fn ClusterView(
             snapshot
         });
         let rows = Memo::new(move |_| snapshot.read().rows_grouped_by_zone(parts.get()));
+        let busy_links = Memo::new(move |_| match lab.present.get() {
+            Some(now) => busy_links(&lab.result(is_b).run, now, &snapshot.read().links),
+            None => Vec::new(),
+        });
 
         Board {
             is_b,
             snapshot,
             rows,
             wires: Memo::new(move |_| wires(&snapshot.read().links, &rows.read())),
+            busy_links,
             parts,
             controls,
             hw_guess,

@@ -6,6 +6,7 @@
 
 mod clients;
 mod drawing;
+mod flow;
 pub mod history;
 pub mod labels;
 mod log;
@@ -18,6 +19,7 @@ mod zones;
 
 pub use clients::{Consumer, Records, SendState, Sent};
 pub use drawing::draw_cluster;
+pub use flow::busy_links;
 pub use log::Cell;
 pub use network::{Flight, FlightState, Link, LinkState, Motion};
 pub use snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};

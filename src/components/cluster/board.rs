@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{ClusterSnapshot, Replica, Row, Wire};
+use highwater_diagram::cluster::{ClusterSnapshot, Link, Replica, Row, Wire};
 use highwater_diagram::part::Parts;
 use highwater_lab::controls::Controls;
 use leptos::prelude::*;
@@ -18,6 +18,8 @@ pub struct Board {
     pub snapshot: Memo<ClusterSnapshot>,
     pub rows: Memo<Vec<Row>>,
     pub wires: Memo<Vec<Wire>>,
+    /// The connections that carry records during live play.
+    pub busy_links: Memo<Vec<Link>>,
     pub parts: Signal<Parts>,
     pub controls: Signal<Controls>,
     pub hw_guess: Option<Callback<Offset>>,

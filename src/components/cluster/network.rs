@@ -17,8 +17,9 @@ pub fn Network(board: Board) -> impl IntoView {
     let wire = move |wire: Wire| {
         let class = format!("cl-wire cl-link {}", labels::link_class(wire.link.state));
         let style = connection_style(wire.rows, Some(&wire));
+        let flow = move || board.record_flow(wire.link.from);
         view! {
-            <div class=class style=style aria-hidden="true">
+            <div class=class style=style data-flow=flow aria-hidden="true">
                 <span>{labels::link_label(text, &wire.link)}</span>
             </div>
         }
@@ -66,6 +67,16 @@ fn select_flights(board: Board, keep: fn(&Flight) -> bool) -> Memo<Vec<Flight>> 
 }
 
 impl Board {
+    /// The `data-flow` of the connection that starts at `node`: the messages in which its records
+    /// travel. `None` while it carries none. Reactive.
+    pub fn record_flow(self, node: Node) -> Option<&'static str> {
+        let is_busy = self.busy_links.read().iter().any(|link| link.from == node);
+        is_busy.then_some(match node {
+            Node::Producer => "requests",
+            _ => "responses",
+        })
+    }
+
     /// The inline style of a `.cl-wire` from one node to another. `None` unless both are drawn.
     /// Reactive.
     pub fn connection_style(self, from: Node, to: Node) -> Option<String> {

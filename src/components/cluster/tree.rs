@@ -19,8 +19,10 @@ pub fn ClusterTree(board: Board) -> impl IntoView {
             Some(node) => view! { <Card board node /> }.into_any(),
             None => view! { <TopicCard board /> }.into_any(),
         };
-        let arrow = arrow
-            .map(|(state, label)| view! { <span class=labels::link_class(state)>{label}</span> });
+        let flow = move || board.record_flow(node?);
+        let arrow = arrow.map(|(state, label)| {
+            view! { <span class=labels::link_class(state) data-flow=flow>{label}</span> }
+        });
         view! { <div>{card}<p class="cl-branch" aria-hidden="true">{arrow}</p></div> }
     };
     let level = move |branches: Vec<TreeBox>| {

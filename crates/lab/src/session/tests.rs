@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod cluster;
+mod cluster_live;
 mod cluster_marks;
 mod cluster_states;
 mod comparison;
