@@ -1,9 +1,11 @@
 //! The parts of a page that only live play needs.
 
+use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::Part;
 use highwater_i18n::say;
 use highwater_lab::session::Command;
 use highwater_lab::session::present::Present;
+use leptos::html::P;
 use leptos::prelude::*;
 
 use super::playback::{PLAY_BUTTON_ID, name_differing_runs};
@@ -11,21 +13,79 @@ use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
+/// The line under the live tiles, which says what holds the application up now. Compared runs get a
+/// line each if their causes differ. Its height is fixed, so a long text scrolls.
+#[component]
+pub fn PresentCause(
+    /// Whether the brokers have Crash and Pause buttons, which the line may then suggest.
+    #[prop(optional)]
+    has_buttons: bool,
+) -> impl IntoView {
+    let lab = use_lab();
+    let text = use_text();
+
+    // A memo, so that screen readers hear the line only when its words change.
+    let lines = Memo::new(move |_| {
+        let Some(now) = lab.present.get() else {
+            return Vec::new();
+        };
+        let describe = |is_b| {
+            let result = lab.result(is_b);
+            let present = Present::new(text, &result, now);
+            let suggests_fault = has_buttons && present.is_before_any_fault();
+            let suggestion = suggests_fault.then(|| say!(text, LiveTryFault));
+            let sentences = std::iter::once(present.cause()).chain(suggestion);
+            text.sentences(sentences.filter(|sentence| !sentence.is_empty()))
+        };
+
+        let a = describe(false);
+        let is_comparing = lab.run_b.read().is_some();
+        match is_comparing.then(|| describe(true)) {
+            Some(b) if b != a => vec![(Some("A"), a), (Some("B"), b)],
+            _ => vec![(None, a)],
+        }
+    });
+
+    let node = NodeRef::<P>::new();
+    Effect::new(move || {
+        lines.track();
+        if let Some(node) = node.get() {
+            node.set_scroll_top(0);
+        }
+    });
+
+    let line = |(letter, words): (Option<&'static str>, String)| {
+        view! {
+            <span>
+                {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
+                {with_non_breaking_durations(&words)}" "
+            </span>
+        }
+    };
+    view! {
+        <p class="present-cause" node_ref=node>
+            <span role="status" aria-live="polite" aria-label=say!(text, LiveCauseLabel)>
+                {move || lines.get().into_iter().map(line).collect_view()}
+            </span>
+            <SkipToEnd />
+        </p>
+    }
+}
+
 /// Takes the place of content that would tell how the run ends.
 #[component]
 pub fn AnswerLater() -> impl IntoView {
+    view! { <p class="answer-later">{say!(use_text(), LiveAnswerLater)}" "<SkipToEnd /></p> }
+}
+
+#[component]
+fn SkipToEnd() -> impl IntoView {
     let lab = use_lab();
-    let text = use_text();
     let skip = move |_| {
         focus::without_scrolling(PLAY_BUTTON_ID);
         lab.dispatch(Command::Last);
     };
-    view! {
-        <p class="answer-later">
-            {say!(text, LiveAnswerLater)}" "
-            <button type="button" class="link" on:click=skip>{say!(text, LiveSkip)}</button>
-        </p>
-    }
+    view! { <button type="button" class="link" on:click=skip>{say!(use_text(), LiveSkip)}</button> }
 }
 
 /// Tells screen readers of each new scene, and of each tile whose state changes.

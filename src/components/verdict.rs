@@ -8,20 +8,23 @@ use highwater_lab::session::playback::Progress;
 use highwater_lab::session::present::Present;
 use leptos::prelude::*;
 
-use super::live::AnswerLater;
+use super::live::PresentCause;
 use super::remark::SettingChangeRemark;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
 /// Shows the outcome of run A, and of run B during a comparison. It is hidden while
 /// `Session::until` is set, so that it does not give away the answer to a prediction question.
-/// During live play, it has only the tiles of the present.
+/// During live play, it has the tiles and the cause of the present.
 #[component]
 pub fn Verdict(
     /// Says that the answer looks ahead while the playhead is before the end, for a user who can
     /// still change the run there.
     #[prop(optional)]
     looks_ahead: bool,
+    /// Whether the page's brokers have Crash and Pause buttons.
+    #[prop(optional)]
+    has_buttons: bool,
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
@@ -61,7 +64,9 @@ pub fn Verdict(
         >
             <Show when=move || revealed.get()>
                 <dl class="answer">{Part::ALL.map(|part| view! { <AnswerTile part /> })}</dl>
-                <Show when=move || !lab.is_live.get() fallback=AnswerLater>{explanation}</Show>
+                <Show when=move || lab.is_live.get() fallback=explanation>
+                    <PresentCause has_buttons />
+                </Show>
             </Show>
         </div>
     }

@@ -88,13 +88,20 @@ pub fn LabPage() -> impl IntoView {
 
 #[component]
 fn LabLayout() -> impl IntoView {
+    let page = use_page();
     view! {
-        <main id="main" class="lab" class:lab-pair=use_page().comparing tabindex="-1">
+        <main
+            id="main"
+            class="lab"
+            class:lab-pair=page.comparing
+            class:lab-live=page.lab.is_live
+            tabindex="-1"
+        >
             <Toolbar />
             <div class="lab-answer">
                 <Notices />
                 <Clamp>
-                    <Verdict looks_ahead=true />
+                    <Verdict looks_ahead=true has_buttons=true />
                     <PreventedByLine />
                     <RunWarnings only=WarningSeverity::Note />
                 </Clamp>

@@ -1,37 +1,36 @@
 //! Keeps the cluster's buttons on screen, and in place, where the page has to scroll.
 
-use highwater_diagram::view::TimelineView;
-use highwater_lab::session::{Session, views};
 use leptos::ev;
 use leptos::prelude::*;
 use web_sys::Event;
 
 use super::keyboard::is_within;
-use super::state::{Page, Tab};
+use super::state::Page;
 use crate::browser::observe::on_window;
 use crate::browser::scroll;
 
-/// Whether a narrow screen shows the top of Charts over the cluster. That begins when a script with
-/// traffic plays, and outlasts the playback, so that the result stays on screen.
-pub fn use_docked_charts(page: Page) -> Memo<bool> {
-    let lab = page.lab;
-    let script_id = lab.select(Session::script_id);
-    let played_script = Memo::new(move |previous: Option<&Option<u64>>| {
-        if lab.is_live.get() {
-            Some(script_id.get())
-        } else {
-            previous.copied().flatten()
+/// In one column, live play pins the tiles over the cluster. When it ends, the answer returns to its
+/// place above, and the page follows it unless the user has scrolled on to the views.
+pub fn reveal_answer(page: Page) {
+    let was_pinned_over_cluster = || {
+        let answer = scroll::bounds(".lab-answer .clamp")?;
+        let cluster = scroll::bounds(".lab-cluster")?;
+        Some(answer.left() < cluster.right() && cluster.bottom() > scroll::window_height() / 2.0)
+    };
+    Effect::new(move |was_live: Option<bool>| {
+        let is_live = page.lab.is_live.get();
+        if was_live == Some(true) && !is_live {
+            // Wait until `anchor_cluster` has made up for the answer's new height.
+            request_animation_frame(move || {
+                request_animation_frame(move || {
+                    if was_pinned_over_cluster() == Some(true) {
+                        scroll::to_each(&[".lab-answer .clamp"]);
+                    }
+                });
+            });
         }
+        is_live
     });
-    let view = lab.select(views::timeline_view);
-
-    Memo::new(move |_| {
-        played_script.get() == Some(script_id.get())
-            && lab.run.read().run.scenario.has_traffic()
-            && page.tab.get() == Tab::Timelines
-            && view.get() == TimelineView::Charts
-            && !page.comparing.get()
-    })
 }
 
 /// Scrolls to the cluster when playback starts. With traffic it does so only once, because the user

@@ -33,12 +33,12 @@ const TABS: [(Tab, Key); 5] = [
 #[component]
 pub fn Workspace() -> impl IntoView {
     let page = use_page();
-    let is_docked = viewport::use_docked_charts(page);
     viewport::reveal_playback(page);
+    viewport::reveal_answer(page);
     viewport::anchor_cluster(page);
 
     view! {
-        <div class="lab-workspace" class:lab-docked=is_docked>
+        <div class="lab-workspace">
             <Show when=move || !page.comparing.get()>
                 <div class="lab-cluster"><Cluster /></div>
             </Show>
