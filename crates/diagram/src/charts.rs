@@ -17,6 +17,7 @@ mod sends;
 mod series;
 mod size;
 mod strips;
+mod terms;
 #[cfg(test)]
 mod tests;
 mod values;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use highwater_core::kafka::settings::Settings;
 use highwater_i18n::arg::Arg;
 use highwater_i18n::{Text, prevention, say};
+use highwater_summary::Finding;
 use highwater_summary::prevention::{ChangeCost, Problem, Slowdown, main_costs};
 
 use crate::link::{self, Content, Playhead, View};
@@ -101,6 +102,27 @@ impl Puzzle {
         };
         let loss = Problem::Loss(start.answer().data.lost_records().to_vec());
         Puzzle { start, loss }
+    }
+
+    /// Says in one sentence, which names no setting, why the initial run loses its records. `None`
+    /// unless a broker from outside the ISR was elected instead of one that had them.
+    pub fn explain_loss(&self, text: &Text) -> Option<String> {
+        let [
+            Finding::UncleanLoss { broker, .. },
+            Finding::PassedOver { records, exclusion },
+            ..,
+        ] = &self.start.answer().reasons[..]
+        else {
+            return None;
+        };
+        let records = Arg::RecordList(records);
+        Some(say!(
+            text,
+            PuzzleCause,
+            records,
+            broker = *broker,
+            other = exclusion.broker
+        ))
     }
 
     /// Compares `attempt`, a run of the puzzle's script with the reader's settings, with the

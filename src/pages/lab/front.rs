@@ -19,6 +19,7 @@ use self::charts::StillCharts;
 use super::notices::Notices;
 use crate::browser::{focus, scroll};
 use crate::components::cluster::ClusterView;
+use crate::components::live::PresentCause;
 use crate::components::playback::{PLAY_BUTTON_ID, PLAY_ICON, Playback};
 use crate::components::segmented::Segmented;
 use crate::components::timelines::Timelines;
@@ -94,6 +95,7 @@ pub fn FrontPage() -> impl IntoView {
                 <div class="front-side">
                     // Under traffic the tiles follow playback. Otherwise they would tell its end.
                     <Show when=move || is_over_time() || !is_watching.get()><FrontAnswerTiles /></Show>
+                    <Show when=move || lab.is_live.get()><PresentCause /></Show>
                     <PuzzleStatus puzzle state has_watched />
                     <Show when=move || is_watching.get()>
                         <ClusterView parts=Parts::ALL.without(HIDDEN_FIGURE_PARTS) />
@@ -103,8 +105,7 @@ pub fn FrontPage() -> impl IntoView {
                     <Timelines has_switch=false />
                 </Show>
                 <div class="front-more">
-                    // The initial run's cause would give away the puzzle.
-                    <Show when=move || state.get() != PuzzleState::Untouched><Cause /></Show>
+                    <Cause puzzle state />
                     <NextPageLinks />
                 </div>
             </div>
@@ -165,10 +166,17 @@ fn PuzzleStatus(
 }
 
 #[component]
-fn Cause() -> impl IntoView {
+fn Cause(puzzle: Memo<Arc<Puzzle>>, state: Memo<PuzzleState>) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let cause = move || answer::explain_cause(text, lab.run.get().answer());
+    let cause = move || {
+        // The initial run's own cause names settings, which would give away the puzzle.
+        if *state.read() == PuzzleState::Untouched {
+            puzzle.get().explain_loss(text).unwrap_or_default()
+        } else {
+            answer::explain_cause(text, lab.run.get().answer())
+        }
+    };
     view! { <p class="front-cause">{move || with_non_breaking_durations(&cause())}</p> }
 }
 

@@ -1,4 +1,5 @@
-use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::sim::matrix::combinations;
 use highwater_diagram::part::Parts;
 use highwater_diagram::view::TimelineView;
@@ -76,6 +77,44 @@ fn every_reply_is_true_and_only_elr_solves_a_puzzle() {
         }
         solutions.sort();
         assert_eq!(solutions, ["all 2 false on", "all 2 true on"], "{view:?}");
+    }
+}
+
+#[test]
+fn the_opening_sentence_explains_the_loss_by_the_events_and_names_no_setting() {
+    for (view, expected) in [
+        (
+            FrontView::OverTime,
+            "m9–m18 were acknowledged while broker 2 was out of sync, and broker 2 later became \
+             leader instead of broker 3, which had them.",
+        ),
+        (
+            FrontView::StepByStep,
+            "m2 was acknowledged while broker 2 was out of sync, and broker 2 later became leader \
+             instead of broker 3, which had it.",
+        ),
+    ] {
+        let puzzle = Puzzle::new(view, &front_page());
+        assert_eq!(puzzle.explain_loss(&Text::english()).unwrap(), expected);
+        for text in highwater_i18n::every_language() {
+            let sentence = puzzle.explain_loss(&text).unwrap().to_lowercase();
+            assert!(!sentence.contains("elr") && !sentence.contains("unclean"));
+        }
+
+        let (winner, holder) = (BrokerId(2), BrokerId(3));
+        let run = &puzzle.start.run;
+        let is_election = |event: &&Event| matches!(&event.kind, EventKind::PartitionChanged { after, .. } if after.leader == Some(winner));
+        let election = run.after(run.events.iter().find(is_election).unwrap().id);
+        for record in puzzle.loss.records() {
+            let record = &puzzle.start.verdict.records[*record as usize - 1];
+            let ack = run.after(record.acknowledged.unwrap().event);
+            let isr = puzzle.start.cluster_snapshot(ack, false).partition.isr;
+            assert!(ack < election && !isr.contains(winner), "{view:?}");
+
+            let state = run.at(election);
+            let has_it = |id| state.cluster().broker(id).unwrap().leo() > record.appended[0].offset;
+            assert!(has_it(holder) && !has_it(winner), "{view:?}");
+        }
     }
 }
 
@@ -160,5 +199,19 @@ fn the_charts_fill_a_given_height() {
                 "{width}×{height}: {drawn}"
             );
         }
+    }
+}
+
+#[test]
+fn the_charts_mark_their_terms_in_every_language() {
+    for text in highwater_i18n::every_language() {
+        let drawing = views::charts(&text, &front_page(), Parts::ALL).svg_within(0, 900, 570);
+        let mut marked = drawing.markup_with_terms(&text).replace("</tspan>", "");
+        for id in ["hw", "leo"] {
+            let tag = format!(r#"<tspan class="term" data-term="{id}">"#);
+            assert!(marked.contains(&tag), "{id} in {}", text.locale().tag());
+            marked = marked.replace(&tag, "");
+        }
+        assert_eq!(marked, drawing.markup);
     }
 }
