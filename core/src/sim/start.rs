@@ -64,41 +64,55 @@ pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<Ope
 
 /// Sets up the initial leader as if it had been leading for a while, with its epoch starting at
 /// offset `epoch_start`. If its HW equals the lowest LEO in the ISR, it also starts out knowing
-/// each ISR member's LEO.
+/// the LEO of each ISR member whose log agrees with its own. Kafka ignores the offset of a fetch
+/// that diverges (`Partition.fetchRecords`).
 pub(super) fn establish_leader(
     cluster: &mut Cluster,
     leader: BrokerId,
     epoch_start: Option<Offset>,
 ) {
-    let replicas: Vec<(BrokerId, Option<BrokerEpoch>, Offset, Offset)> = cluster
-        .brokers
-        .iter()
-        .map(|b| (b.id, b.epoch, b.log.log_start(), b.leo()))
-        .collect();
-    let Some(broker) = cluster.broker_mut(leader) else {
+    let Some(leader_log) = cluster.broker(leader).map(|broker| &broker.log) else {
         return;
     };
-    let (leo, hw) = (broker.leo(), broker.hw());
-    let Some(state) = broker.leader_mut() else {
+    let (leo, hw) = (leader_log.leo(), leader_log.hw());
+    let replicas: Vec<(BrokerId, Option<BrokerEpoch>, Offset, Offset, bool)> = cluster
+        .brokers
+        .iter()
+        .map(|b| {
+            let agrees = is_prefix(&b.log, leader_log);
+            (b.id, b.epoch, b.log.log_start(), b.leo(), agrees)
+        })
+        .collect();
+    let Some(state) = cluster.broker_mut(leader).and_then(Broker::leader_mut) else {
         return;
     };
 
     state.epoch_start = epoch_start.unwrap_or(state.epoch_start);
     let isr = state.committed_isr.clone();
     let members = || replicas.iter().filter(|(id, ..)| isr.contains(*id));
-    let lowest_leo = members().map(|(.., leo)| *leo).min().unwrap_or(leo);
+    let lowest_leo = members().map(|(.., leo, _)| *leo).min().unwrap_or(leo);
     if hw != lowest_leo {
         return;
     }
 
-    for &(id, epoch, log_start, leo) in members() {
-        if let Some(follower) = state.followers.get_mut(&id) {
+    for &(id, epoch, log_start, leo, agrees) in members() {
+        if agrees && let Some(follower) = state.followers.get_mut(&id) {
             follower.leo = Some(leo);
             follower.log_start = Some(log_start);
             follower.fetched = true;
             follower.broker_epoch = epoch;
         }
     }
+}
+
+/// Whether `log` ends within `leader`, and has the same epoch at every offset that both hold.
+fn is_prefix(log: &Log, leader: &Log) -> bool {
+    let conflicts = |own: &Batch| {
+        leader.batches().iter().any(|other| {
+            own.base < other.end() && other.base < own.end() && own.epoch != other.epoch
+        })
+    };
+    log.leo() <= leader.leo() && !log.batches().iter().any(conflicts)
 }
 
 /// If `batch` contains offset `first`, splits that record into its own batch and marks it as a
