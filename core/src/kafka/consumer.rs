@@ -15,6 +15,9 @@ use super::record::{Batch, Payload};
 use super::settings::Isolation;
 use super::sink::{Sink, Timer};
 
+/// The consumer's `retry.backoff.ms`. A script's setting of that name is the producer's.
+const RETRY_BACKOFF: Millis = Millis(100);
+
 /// The consumer's `reconnect.backoff.max.ms`.
 const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 
@@ -75,6 +78,8 @@ pub struct Consumer {
     pub(crate) paces_empty_fetches: bool,
     /// Whether it is in such a pause.
     is_pausing: bool,
+    /// A longer back-off than Kafka's, which saves work when looking past the end of a run.
+    pub(crate) slow_backoff: Option<Millis>,
     request_expires: Millis,
     /// Whether a request timeout timer is pending. All requests share one timer, which keeps idle
     /// polling cheap.
@@ -277,7 +282,7 @@ impl Consumer {
     }
 
     fn poll_later<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
-        let backoff = context.settings.retry_backoff.max(Millis(1));
+        let backoff = self.slow_backoff.unwrap_or(RETRY_BACKOFF);
         self.poll_at(context.now.plus(backoff), sink);
     }
 

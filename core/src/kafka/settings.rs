@@ -143,7 +143,7 @@ pub struct Settings {
     pub request_timeout: Millis,
     /// `delivery.timeout.ms`.
     pub delivery_timeout: Millis,
-    /// `retry.backoff.ms`.
+    /// The producer's `retry.backoff.ms`.
     pub retry_backoff: Millis,
     /// `retry.backoff.max.ms`.
     pub retry_backoff_max: Millis,

@@ -100,6 +100,7 @@ pub(super) fn look_ahead(mut simulation: Simulation, recorder: Recorder, acks: A
 fn slow_down_polling(simulation: &mut Simulation) {
     // `watch_reads` takes a pause between two fetches for a failure.
     simulation.cluster.consumer.paces_empty_fetches = false;
+    simulation.cluster.consumer.slow_backoff = Some(POLL_PAUSE);
 
     let settings = &mut simulation.cluster.settings;
     settings.retry_backoff = settings.retry_backoff.max(POLL_PAUSE);

@@ -249,3 +249,12 @@ fn the_state_at_an_event_is_never_from_a_later_checkpoint() {
         assert_eq!(run.at(run.after(event.id)).simulation.now, event.at);
     }
 }
+
+#[test]
+fn the_producers_backoff_does_not_delay_the_consumer() {
+    let reads = |run| times(&run, |kind| matches!(kind, EventKind::Consumed { .. }));
+    let slow = script("consumer-shares-backoff");
+    let default = slow.replace(" retry.backoff.ms=5s", "");
+    assert_ne!(slow, default);
+    assert_eq!(reads(run(&slow)), reads(run(&default)));
+}

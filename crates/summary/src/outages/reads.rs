@@ -26,8 +26,7 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     let mut waits = subtract_intervals(&blocked_consumer_intervals(facts), &leaderless);
     // After any leader change the consumer backs off once before it finds the new leader, so short
     // waits are ignored.
-    let backoff = facts.settings().retry_backoff;
-    waits.retain(|wait| wait.length() > SHORTEST_STALL.max(backoff.plus(backoff)));
+    waits.retain(|wait| wait.length() > SHORTEST_STALL);
 
     let reads = &facts.index.read_times;
     let blocked = remove_overlaps([leaderless, waits].concat());
