@@ -7,6 +7,7 @@
 
 mod batching;
 mod client;
+mod expiry;
 mod responses;
 mod sequences;
 
@@ -27,10 +28,6 @@ use sequences::SequenceState;
 
 /// The clients' `metadata.max.age.ms`.
 pub const METADATA_MAX_AGE: Millis = Millis(300_000);
-
-/// The number of retries that the simulator waits for before it may end a run. Applies only before
-/// KIP-91 (`delivery.timeout.ms`), when a send has no deadline.
-const AWAITED_ATTEMPTS: u32 = 10;
 
 /// The result of a client's metadata request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -129,14 +126,10 @@ impl Producer {
         let index = self.calls.len();
         let send = SendId(u32::try_from(index).unwrap_or(u32::MAX));
         let raw = is_raw(context);
-        // Before KIP-91 a send has no overall deadline: each attempt may spend one request timeout
-        // in the queue and another in flight.
-        let (expiry, longest_wait) = if context.rules().delivery_timeout {
-            (settings.delivery_timeout, settings.delivery_timeout)
+        let expiry = if context.rules().delivery_timeout {
+            settings.delivery_timeout
         } else {
-            let attempt = spec.timeout.plus(spec.timeout).plus(settings.retry_backoff);
-            let attempts = u64::from(settings.retries.min(AWAITED_ATTEMPTS)) + 1;
-            (spec.timeout, Millis(attempt.0.saturating_mul(attempts)))
+            spec.timeout
         };
 
         let call = Call {
@@ -173,7 +166,7 @@ impl Producer {
 
         if !raw {
             sink.timer(call.expires_at, Timer::ProducerDeliveryTimeout { send });
-            self.deadline = self.deadline.max(context.now.plus(longest_wait));
+            self.extend_deadline(spec.timeout, context);
         }
         self.calls.push(call);
         if raw {
@@ -202,10 +195,20 @@ impl Producer {
             // Batches are sent in queue order, so one that cannot be sent yet blocks those behind
             // it.
             while let Some(&index) = self.clients[client].waiting.front() {
-                if self.calls[index].is_open() && !self.try_send(index, context, lookup, sink) {
+                if !self.calls[index].is_open() {
+                    self.clients[client].waiting.pop_front();
+                    continue;
+                }
+
+                let is_sent = self.try_send(index, context, lookup, sink);
+                if is_sent {
+                    self.clients[client].waiting.pop_front();
+                }
+                if self.expire_queued(client, is_sent, context, sink) {
+                    self.resolve_sequences(context);
+                } else if !is_sent {
                     break;
                 }
-                self.clients[client].waiting.pop_front();
             }
         }
         self.clients.retain(Client::is_needed);
@@ -317,6 +320,11 @@ impl Producer {
         sink: &mut S,
     ) {
         self.assign_sequence(index);
+        // Before KIP-91, a batch can wait behind others for any time before its first attempt.
+        if self.calls[index].attempt == 0 && !context.rules().delivery_timeout && !is_raw(context) {
+            self.extend_deadline(self.calls[index].timeout, context);
+        }
+
         let call = &mut self.calls[index];
         call.attempt = call.attempt.saturating_add(1);
         call.leader_epoch = self.known_epoch;
@@ -379,13 +387,17 @@ impl Producer {
 
     /// The client that sends call `index`, created on first use.
     fn client_of(&mut self, index: usize) -> &mut Client {
+        let client = self.client_index(index);
+        &mut self.clients[client]
+    }
+
+    fn client_index(&mut self, index: usize) -> usize {
         let key = self.calls[index].client();
         let found = self.clients.iter().position(|client| client.key == key);
-        let client_index = found.unwrap_or_else(|| {
+        found.unwrap_or_else(|| {
             self.clients.push(Client::new(key));
             self.clients.len() - 1
-        });
-        &mut self.clients[client_index]
+        })
     }
 
     /// The incomplete calls of an idempotent producer, oldest first.

@@ -41,7 +41,7 @@ impl Client {
         self.key.standalone.is_none() || !self.waiting.is_empty() || !self.is_idle()
     }
 
-    fn is_idle(&self) -> bool {
+    pub fn is_idle(&self) -> bool {
         self.connections
             .values()
             .all(|connection| connection.in_flight.is_empty())

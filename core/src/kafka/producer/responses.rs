@@ -181,37 +181,6 @@ impl Producer {
         }
     }
 
-    /// Fails an expired batch. Its records may still be committed.
-    pub fn delivery_timed_out<S: Sink>(
-        &mut self,
-        context: &Context<'_>,
-        send: SendId,
-        sink: &mut S,
-    ) {
-        let index = send.0 as usize;
-        let Some(call) = self
-            .calls
-            .get(index)
-            .filter(|call| call.is_open() && call.expires_at <= context.now)
-        else {
-            return;
-        };
-
-        let cause = if context.rules().delivery_timeout {
-            Cause::of(Rule::ProducerDeliveryTimeout)
-                .number(Quantity::DeliveryTimeout, context.settings.delivery_timeout)
-        } else if call.state == CallState::Waiting {
-            Cause::of(Rule::ProducerBatchExpiry).number(Quantity::RequestTimeout, call.timeout)
-        } else {
-            // Before KIP-91, a batch in flight cannot expire.
-            return;
-        };
-
-        self.mark_unresolved(index);
-        self.close(index, Outcome::NoAnswer, context.now);
-        sink.event(|| (EventKind::DeliveryTimedOut { send }, cause));
-    }
-
     fn has_attempts_left(&self, index: usize, context: &Context<'_>) -> bool {
         let call = &self.calls[index];
         call.retries_left > 0
