@@ -3,6 +3,7 @@
 use core::fmt;
 
 use super::error::KafkaError;
+use super::ids::Millis;
 
 macro_rules! versions {
     ($($variant:ident $name:literal)*) => {
@@ -183,6 +184,11 @@ impl Release {
     /// releases turn idempotence off instead (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
     pub(crate) fn always_enforces_in_flight_limit(self) -> bool {
         self.version >= Version::V4_0
+    }
+
+    /// The Java producer's default `linger.ms` (KIP-1030). The model itself sends without that wait.
+    pub(crate) fn default_linger(self) -> Millis {
+        Millis(if self.version >= Version::V4_0 { 5 } else { 0 })
     }
 
     /// Whether the KRaft controller elects only a replica whose log directory is online (KIP-858,

@@ -79,14 +79,19 @@ fn invalid_producer_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
     };
 
     // Only an explicit `delivery.timeout.ms` can be too short: Kafka raises the default to cover
-    // `request.timeout.ms`.
+    // `request.timeout.ms` and `linger.ms`.
     if settings.rules.delivery_timeout
         && settings.delivery_timeout != settings.baseline().delivery_timeout
     {
+        let linger = settings.release().default_linger();
+        let mut requires = format!("delivery.timeout.ms ≥ {}", settings.request_timeout);
+        if linger > Millis(0) {
+            requires += &format!(" + {linger} (linger.ms)");
+        }
         require(
-            settings.delivery_timeout >= settings.request_timeout,
+            settings.delivery_timeout >= settings.request_timeout.plus(linger),
             "request.timeout.ms",
-            &format!("delivery.timeout.ms ≥ {}", settings.request_timeout),
+            &requires,
         );
     }
 

@@ -140,3 +140,29 @@ fn a_missing_feature_is_reported_and_not_in_force() {
         []
     );
 }
+
+#[test]
+fn the_delivery_timeout_must_cover_the_default_linger_from_4_0() {
+    for (settings, requires) in [
+        ("version=3.9 delivery.timeout.ms=10s", None),
+        (
+            "version=3.9 delivery.timeout.ms=9s",
+            Some("delivery.timeout.ms ≥ 10000"),
+        ),
+        (
+            "version=4.0 delivery.timeout.ms=10s",
+            Some("delivery.timeout.ms ≥ 10000 + 5 (linger.ms)"),
+        ),
+        ("version=4.0 delivery.timeout.ms=10005", None),
+    ] {
+        let given = scenario(&format!(
+            "set client=java request.timeout.ms=10s {settings}"
+        ));
+        let invalid = invalid_configs(&given);
+        assert_eq!(
+            invalid.first().map(|it| it.requires.as_str()),
+            requires,
+            "{settings}"
+        );
+    }
+}
