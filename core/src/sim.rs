@@ -82,7 +82,7 @@ pub use network::{Gate, Network};
 pub use outlook::{Outlook, Recovery};
 pub use progress::{ActiveStep, Progress};
 pub(crate) use run::state_at_last_step;
-pub use run::{EVENT_LIMIT, Instant, Run, State, run, run_watched};
+pub use run::{EVENT_LIMIT, Instant, Limit, Run, State, run, run_watched};
 pub use settle::TAIL_LIMIT;
 pub use simulation::Simulation;
 pub use transaction_state::RejectedMarker;

@@ -26,6 +26,18 @@ pub const EVENT_LIMIT: u32 = 400_000;
 /// needed besides the event limit because some of them produce no events.
 pub const INPUT_LIMIT: u32 = 4_000_000;
 
+/// The limit that [cut off](Run::cut_off) a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Limit {
+    /// The run reached this number of events.
+    Events(u32),
+    /// The run processed this number of message arrivals, timers and steps.
+    Inputs(u32),
+    /// The cluster was still busy this long after the last step and the last send.
+    Tail(Millis),
+}
+
 /// A point in a run: a millisecond, and a position among the events of that millisecond.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Instant {
@@ -61,6 +73,7 @@ pub struct Run {
     /// Whether the run stopped with work pending, because it reached [`EVENT_LIMIT`],
     /// [`TAIL_LIMIT`](super::TAIL_LIMIT) or the limit on inputs.
     pub cut_off: bool,
+    limit: Option<Limit>,
     pub(super) conditions: Conditions,
     checkpoints: Vec<Checkpoint>,
     last: State,
@@ -170,7 +183,7 @@ fn record(
     conditions.observe(&simulation);
     let mut events_at_observation = recorder.event_count();
     let mut events_at_checkpoint = recorder.event_count();
-    let mut cut_off = false;
+    let mut limit = None;
     let mut inputs = 0;
 
     let end = loop {
@@ -178,7 +191,7 @@ fn record(
         match settle::run_status(&simulation, &recorder) {
             RunStatus::Over(end) => break end,
             RunStatus::HitLimit(end) => {
-                cut_off = true;
+                limit = Some(Limit::Tail(settle::TAIL_LIMIT));
                 break end;
             }
             RunStatus::Until(until) => {
@@ -200,8 +213,12 @@ fn record(
         }
 
         inputs += 1;
-        if recorder.event_count() >= most_events || inputs >= INPUT_LIMIT {
-            cut_off = true;
+        if recorder.event_count() >= most_events {
+            limit = Some(Limit::Events(most_events));
+            break simulation.now;
+        }
+        if inputs >= INPUT_LIMIT {
+            limit = Some(Limit::Inputs(INPUT_LIMIT));
             break simulation.now;
         }
 
@@ -236,7 +253,8 @@ fn record(
         messages: recorder.messages,
         steps,
         end,
-        cut_off,
+        cut_off: limit.is_some(),
+        limit,
         conditions,
         checkpoints,
         last: State { simulation },
@@ -336,6 +354,11 @@ impl Run {
     #[cfg(test)]
     pub(super) fn checkpoints(&self) -> usize {
         self.checkpoints.len()
+    }
+
+    /// The limit that cut off the run, if one did.
+    pub fn limit(&self) -> Option<Limit> {
+        self.limit
     }
 
     /// Where the run hit the simulation limit, if it did.
