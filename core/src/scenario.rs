@@ -62,6 +62,7 @@ pub mod time;
 pub mod trace;
 mod traffic;
 pub mod unmodelled;
+mod usage;
 pub mod value;
 mod verbs;
 mod words;
@@ -74,6 +75,7 @@ pub use placement::{Placement, Voter};
 pub use printer::{print, print_action, print_step, print_when};
 pub use script::{Script, Statement, StepOrigin};
 pub use traffic::Traffic;
+pub use usage::Usage;
 pub use value::{
     Action, ConfigChange, ElectionKind, Produce, Scenario, Start, StartReplica, Step, When,
 };

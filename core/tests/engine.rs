@@ -6,12 +6,14 @@
 mod configs;
 mod elections;
 mod error_codes;
+mod expiry;
 mod incidents;
 mod outlook;
 mod releases;
 mod replay;
 mod reports;
 mod shorthand;
+mod start;
 mod support;
 mod traffic;
 mod verdicts;

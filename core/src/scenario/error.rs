@@ -10,6 +10,7 @@ use crate::kafka::release::Release;
 use super::time;
 use super::traffic::Traffic;
 use super::unmodelled::{self, Unmodelled};
+use super::usage::Usage;
 
 /// The input that the parser expected at the position of an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -365,7 +366,11 @@ impl fmt::Display for ScriptError {
         if !self.path.is_empty() {
             write!(f, "{}: ", self.path)?;
         }
-        found_expected(f, &self.found, &self.expected, self.instead.as_ref())
+        let Some(Usage { form, example }) = self.usage() else {
+            return found_expected(f, &self.found, &self.expected, self.instead.as_ref());
+        };
+        found_expected(f, &self.found, &self.expected, None)?;
+        write!(f, "; write `{form}`, such as `{example}`")
     }
 }
 

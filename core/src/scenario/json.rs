@@ -20,10 +20,12 @@ use super::error::{Counted, Expected, ScriptError};
 use super::form::{Form, Kind, Value};
 use super::json_item::{Item, JsonError, Read, Segment, as_text, document};
 use super::parser::{MAX_BYTES, MAX_ERRORS, with_records};
+use super::usage::Usage;
 use super::value::{Scenario, Start, Step, When};
 use super::verbs::{self, BROKER_LINE, START, VERBS, Verb};
 use super::words::nearest;
 use super::{names, normalize};
+use crate::kafka::settings::Settings;
 
 /// Reads a scenario. Errors have line, column and the path in the document.
 pub fn from_json(text: &str) -> Result<Scenario, Vec<ScriptError>> {
@@ -85,7 +87,7 @@ fn scenario(root: &Item<'_>, errors: &mut Vec<JsonError>) -> Read<Scenario> {
         read_settings(&settings, &mut scenario, errors)?;
     }
     if let Some(start) = root.field("start") {
-        scenario.start = Some(read_start(&start)?);
+        scenario.start = Some(read_start(&start, &scenario.settings)?);
     }
 
     let steps = root.field("steps").map(|steps| steps.list()).transpose()?;
@@ -169,12 +171,15 @@ fn arguments(verb: &'static Verb, item: &Item<'_>, others: &[&'static str]) -> R
     Ok(form)
 }
 
-fn read_start(item: &Item<'_>) -> Read<Start> {
+fn read_start(item: &Item<'_>, settings: &Settings) -> Read<Start> {
     let mut start = start_of(&arguments(&START, item, &["brokers"])?);
     let brokers = item.field("brokers").map(|list| list.list()).transpose()?;
     for broker in brokers.unwrap_or_default() {
         let replica = replica_of(&arguments(&BROKER_LINE, &broker, &[])?);
         start.replicas.push(replica);
+    }
+    if item.field("isr").is_none() {
+        start.isr = start.default_isr(settings);
     }
     Ok(start)
 }
@@ -186,7 +191,10 @@ fn read_step(item: &Item<'_>, before: &[Step]) -> Read<Step> {
         instead: nearest(word, VERBS.iter().map(|v| v.word)).map(str::to_owned),
         ..what.error(Expected::Action)
     })?;
-    let form = arguments(verb, item, &["at", "after", "do"])?;
+    let form = arguments(verb, item, &["at", "after", "do"]).map_err(|error| JsonError {
+        instead: Usage::json_example(verb.word).or(error.instead),
+        ..error
+    })?;
 
     let time = |item: Item<'_>| match item.value(Kind::Time(0))? {
         Value::Time(time) => Ok(time),

@@ -222,6 +222,8 @@ struct Parser {
     /// Source positions for [`check`]'s errors. An empty argument name means the line's keyword.
     marks: Vec<(Place, Mark)>,
     has_title: bool,
+    /// Whether the `start` line has no `isr=`.
+    has_default_isr: bool,
     /// Whether the parser has seen a line with a script step, even an invalid one.
     has_steps: bool,
     hit_step_limit: bool,
@@ -366,7 +368,18 @@ impl Parser {
             self.marks.push((Place::Start(name), mark));
         }
         self.parsed.scenario.start = Some(start_of(&form));
+        self.has_default_isr = form.get("isr").is_none();
+        self.update_default_isr();
         Ok(())
+    }
+
+    fn update_default_isr(&mut self) {
+        let scenario = &mut self.parsed.scenario;
+        if self.has_default_isr
+            && let Some(start) = &mut scenario.start
+        {
+            start.isr = start.default_isr(&scenario.settings);
+        }
     }
 
     fn replica(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> LineResult<()> {
@@ -382,6 +395,7 @@ impl Parser {
         for (name, mark) in marks {
             self.marks.push((Place::Replica(index, name), mark));
         }
+        self.update_default_isr();
         Ok(())
     }
 

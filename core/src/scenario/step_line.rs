@@ -8,6 +8,7 @@ use super::error::{Expected, ScriptError};
 use super::form::Kind;
 use super::lexer::{Mark, Token};
 use super::placement::Placement;
+use super::usage::Usage;
 use super::value::{Action, When};
 use super::verbs::{self, RESTART, VERBS};
 use super::words::nearest;
@@ -78,7 +79,11 @@ impl StepLine {
             if let Some(broker) = broker {
                 tokens[0].value = broker.to_string().into();
             }
-            let (form, argument_marks) = arguments(verb, &tokens, end)?;
+            let (form, argument_marks) =
+                arguments(verb, &tokens, end).map_err(|error| ScriptError {
+                    instead: Usage::text_example(verb.word).or(error.instead),
+                    ..error
+                })?;
             marks = argument_marks;
             action_of(name, &form).map_err(|expected| end.error("", expected))
         };

@@ -79,6 +79,23 @@ impl Start {
             ..PartitionState::default()
         }
     }
+
+    /// The ISR of a start section that names none: the leader, and every replica that the section
+    /// does not mark as down or list in an ELR. Without a leader it is empty.
+    pub(super) fn default_isr(&self, settings: &Settings) -> BrokerSet {
+        let Some(leader) = self.leader else {
+            return BrokerSet::default();
+        };
+        let is_out = |id: BrokerId| {
+            self.elr.contains(id)
+                || self.last_known_elr.contains(&id)
+                || self.replicas.iter().any(|r| r.broker == id && r.down)
+        };
+        let replicas = settings.replicas.iter().copied();
+        replicas
+            .filter(|id| *id == leader || !is_out(*id))
+            .collect()
+    }
 }
 
 /// A replica's initial state.

@@ -70,6 +70,31 @@ fn an_error_names_its_line_and_what_was_expected() {
 }
 
 #[test]
+fn an_error_in_the_arguments_shows_the_form_and_a_valid_example() {
+    for text in [
+        "traffic every 500ms for 60s acks=1",
+        "traffic every 1s",
+        "at 0 traffic every 500ms for 60s\nat 20s traffic off",
+        "traffic 2/s for 30s",
+        "traffic",
+        "repeat 2 after 1s traffic evry 1s for 2s",
+    ] {
+        let error = &parse(text).unwrap_err()[0];
+        let message = error.to_string();
+        assert!(
+            message.contains("`traffic every TIME for TIME`"),
+            "{text}: {message}"
+        );
+        assert!(scenario(error.usage().unwrap().example).has_traffic());
+    }
+    assert_eq!(parse("kil 1").unwrap_err()[0].usage(), None);
+
+    let json = |step| highwater_core::scenario::from_json(&format!(r#"{{"steps": [{step}]}}"#));
+    let usage = json(r#"{"do": "traffic", "rate": 2}"#).unwrap_err()[0].usage();
+    assert!(json(usage.unwrap().example).unwrap().has_traffic());
+}
+
+#[test]
 fn traffic_uses_the_default_producer() {
     let old = run("set version=0.10.2 / traffic every 1s for 1s");
     assert_eq!(notices::missing_features(&old.scenario), []);

@@ -29,7 +29,11 @@ pub fn mistake(text: &Text, error: &ScriptError) -> String {
     } else {
         format!("{}: {message}", error.path)
     };
-    with_suggestion(text, message, error.instead.as_deref())
+    let Some(usage) = error.usage() else {
+        return with_suggestion(text, message, error.instead.as_deref());
+    };
+    let [form, example] = [usage.form, usage.example].map(quoted);
+    text.sentences([message, say!(text, ScriptUsage, form, example)])
 }
 
 /// Appends a suggested replacement, if there is one, to an error message.
@@ -187,6 +191,22 @@ mod tests {
                     "{what:?}: {message}"
                 );
             }
+        }
+    }
+
+    #[test]
+    fn a_mistake_in_traffic_shows_its_form_in_every_language() {
+        let errors = highwater_core::scenario::parse("traffic 2/s for 30s").unwrap_err();
+        for text in crate::every_language() {
+            let message = mistake(&text, &errors[0]);
+            assert!(
+                message.contains("`traffic every TIME for TIME`"),
+                "{message}"
+            );
+            assert!(
+                message.contains("`traffic every 500ms for 60s`"),
+                "{message}"
+            );
         }
     }
 

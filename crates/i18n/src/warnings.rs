@@ -8,7 +8,7 @@ use highwater_core::kafka::release::{Feature, Version};
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{ProducerMetadata, Settings};
 use highwater_core::scenario::notices::{differing_defaults, invalid_configs, missing_features};
-use highwater_core::scenario::{Scenario, Script, Statement};
+use highwater_core::scenario::{Scenario, Script, Start, Statement};
 use highwater_core::sim::Run;
 
 use crate::arg::list;
@@ -60,6 +60,9 @@ fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
     severe.extend(release_warnings(text, run));
     severe.extend(invalid_config_warnings(text, scenario));
     severe.extend(missing_feature_warnings(text, scenario, client));
+    if scenario.start.as_ref().is_some_and(has_no_candidate) {
+        severe.push(say!(text, WarningEmptyIsr));
+    }
 
     let mut notes = Vec::new();
     if Scenario::default().eq(scenario) {
@@ -73,6 +76,12 @@ fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
         .map(Warning::severe)
         .chain(notes.into_iter().map(Warning::note))
         .collect()
+}
+
+/// Whether a start section names no replica that leads or is known to be in sync, as `start epoch=3`
+/// does.
+fn has_no_candidate(start: &Start) -> bool {
+    start.isr.is_empty() && start.elr.is_empty() && start.last_known_elr.is_empty()
 }
 
 fn invalid_config_warnings(text: &Text, scenario: &Scenario) -> Vec<String> {
