@@ -149,6 +149,7 @@ impl LessonClip {
     /// `outcome` once `answered`.
     pub fn session(&self, answered: bool) -> Session {
         let mut session = self.sandbox();
+        session.disable_live_play();
         if let Some(Ok(other)) = self.scripts.get(1).map(|script| Script::parse(script)) {
             session.run_script_as_b(other);
         }

@@ -13,6 +13,7 @@ use super::command::Command;
 use super::editing::history::UndoPoint;
 use super::library;
 use super::matrix::Matrix;
+use super::playback::player::Mode;
 use super::run_result::RunResult;
 use super::state::{CommandError, Origin, Session};
 use crate::recording::Recording;
@@ -139,7 +140,7 @@ impl Session {
 
         // Live play only pauses, so that a rewind does not reveal the rest of the run.
         if was_live && !self.is_finished() {
-            self.player.progress = Some(0.0);
+            self.player.mode = Mode::Live;
         }
     }
 
@@ -300,20 +301,18 @@ impl Session {
     /// where it is, if that is still within the run. One at the end moves to the new end.
     pub(super) fn run_script(&mut self, script: Script) {
         let was_at_end = self.playhead >= self.end();
-        let was_live = self.is_live();
         let overrides = self
             .compared()
             .map(|b| b.overrides_keeping_toggles(&self.result.script, &script));
 
         self.result = self.cache.get_or_run(&script);
         self.scenario = Arc::new(script.into());
-        let goes_on = if was_live {
-            self.has_traffic()
-        } else {
-            self.player.playing
-        };
-        if !goes_on {
-            self.player.stop(self.player.positioned);
+        match (self.player.mode, self.player.playing) {
+            (Mode::Live, _) | (Mode::Paced, true) if self.plays_live() => {
+                self.player.mode = Mode::Live;
+            }
+            (Mode::Paced, true) => {}
+            _ => self.player.stop(self.player.positioned),
         }
         if let Some(matrix) = &mut self.matrix {
             matrix.reset_if_script_changed(&self.result.script);

@@ -20,7 +20,7 @@ use highwater_diagram::cluster::Motion;
 use highwater_diagram::view::TimelineView;
 use highwater_summary::scenes::{LONG_PAUSE, Scene};
 
-use self::player::SPEEDS;
+use self::player::{Mode, SPEEDS};
 use self::steps::{PlaybackStep, Weight};
 use super::run_result::RunResult;
 use super::state::Session;
@@ -114,22 +114,23 @@ impl Session {
     /// The animation's progress from the playhead to the next frame. `None` unless playback is
     /// running or paused. Paused live play has none, and shows exactly the playhead.
     pub fn motion(&self) -> Option<Motion> {
-        let fraction = self.player.progress?;
-        let until = if self.is_live() {
-            self.player.playing.then(|| self.next_tick())?
-        } else {
-            self.next_frame().at
+        let until = match self.player.mode {
+            Mode::Stopped => return None,
+            Mode::Paced => self.next_frame().at,
+            Mode::Live => self.player.playing.then(|| self.next_tick())?,
         };
+        let fraction = self.player.progress;
         Some(Motion { until, fraction })
     }
 
     /// True during playback, even if paused, and while the user is partway through stepping from
     /// event to event. False while live play runs, where a message would only flash.
     pub fn shows_messages_in_transit(&self) -> bool {
-        if self.is_live() {
-            return !self.player.playing;
+        match self.player.mode {
+            Mode::Stopped => !(self.moves_by_scene() || self.is_finished()),
+            Mode::Paced => true,
+            Mode::Live => !self.player.playing,
         }
-        self.player.progress.is_some() || !(self.moves_by_scene() || self.is_finished())
     }
 
     pub fn next_button_target(&self) -> Instant {
@@ -230,7 +231,7 @@ impl Session {
 
     /// Whether playback has nothing more to show before the end of the visible time range.
     pub(super) fn is_finished(&self) -> bool {
-        if self.has_traffic() {
+        if self.plays_live() {
             return self.playhead.at >= self.live_end();
         }
         if self.moves_by_scene() {
@@ -301,17 +302,20 @@ impl Session {
         self.seek(from.unwrap_or(self.playhead));
         self.player.reset(true);
         self.player.stop_at = to;
-        self.player.progress = Some(0.0);
+        self.player.mode = if self.plays_live() {
+            Mode::Live
+        } else {
+            Mode::Paced
+        };
         self.player.playing = true;
     }
 
     pub(super) fn play_pause(&mut self) {
-        let is_playing_or_paused = self.player.progress.is_some();
-        if is_playing_or_paused {
-            self.player.playing = !self.player.playing;
-        } else {
+        if self.player.mode == Mode::Stopped {
             let restart = !self.player.positioned || self.is_finished();
             self.play(restart.then(|| self.begin()), None);
+        } else {
+            self.player.playing = !self.player.playing;
         }
     }
 
@@ -330,9 +334,9 @@ impl Session {
         let mut left = elapsed * self.player.speed * self.player.time_scale;
         while self.player.playing && left > 0.0 {
             let duration = self.frame_ms();
-            let progress = self.player.progress.unwrap_or(0.0);
+            let progress = self.player.progress;
             if progress + left / duration < 1.0 && self.playhead < self.playback_end() {
-                self.player.progress = Some(progress + left / duration);
+                self.player.progress = progress + left / duration;
                 return;
             }
 
@@ -355,7 +359,7 @@ impl Session {
         let mut copy = self.clone();
         let mut total = 0.0;
         while copy.player.playing && copy.playhead < copy.playback_end() {
-            total += frame_ms(&copy) * (1.0 - copy.player.progress.unwrap_or(0.0));
+            total += frame_ms(&copy) * (1.0 - copy.player.progress);
             copy.move_to_next_frame();
         }
         total / self.player.speed
@@ -392,7 +396,7 @@ impl Session {
         let is_last = next >= end.min(self.instant_after_events_at(end.at));
 
         self.playhead = self.playhead.max(next);
-        self.player.progress = Some(0.0);
+        self.player.progress = 0.0;
         if is_last || (self.moves_by_scene() && self.is_finished()) {
             self.playhead = self.clamp_to_playback_range(end.max(self.playhead));
             self.player.stop(true);

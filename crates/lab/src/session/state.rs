@@ -110,6 +110,8 @@ pub struct Session {
     /// Why a command was rejected.
     pub(super) error: Option<CommandError>,
     pub(super) player: Player,
+    /// False in a lesson step or a challenge, where traffic does not change how a script plays.
+    pub(super) allows_live_play: bool,
     pub(super) playhead: Instant,
     /// The number of the highlighted record.
     pub(super) selected: Option<u64>,
@@ -175,6 +177,7 @@ impl Session {
             history: History::default(),
             error: None,
             player: Player::default(),
+            allows_live_play: true,
             playhead: Instant::default(),
             selected: None,
             is_selection_chosen: false,

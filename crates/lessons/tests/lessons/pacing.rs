@@ -1,8 +1,11 @@
 //! A step waits for the reader, and then plays to the moment that its text describes.
 
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::Instant;
 use highwater_diagram::marks::RecordMark;
 use highwater_diagram::part::FigurePart;
 use highwater_lab::session::{Command, RunResult, Session};
+use highwater_lessons::clip::MAX_OUTCOME_PLAYBACK_MS;
 use highwater_lessons::query::eval;
 
 use super::{PAGES, lesson, lessons};
@@ -38,6 +41,41 @@ fn a_step_stands_still_until_it_is_asked_to_play_to_its_outcome() {
                 "{heading}"
             );
         }
+    }
+}
+
+#[test]
+fn a_step_with_traffic_plays_as_any_other() {
+    let mut clip = lesson("first-ten-minutes").steps[0].clip.clone();
+    clip.scripts = vec!["set client=java\ntraffic every 500ms for 30s\nat 2s kill 1".to_owned()];
+    clip.plays_by_event = false;
+    let [pause, outcome, end] = [1_000, 25_000, 30_000].map(|ms| Instant::end_of(Millis(ms)));
+    (clip.pause, clip.outcome, clip.end) = (pause.into(), outcome.into(), end.into());
+
+    let play_to_outcome = |session: &mut Session| {
+        let mut elapsed = 0.0;
+        while session.playing() {
+            assert!(!session.is_live());
+            session.apply(Command::Tick(20.0));
+            elapsed += 20.0;
+        }
+        assert_eq!(session.playhead(), outcome);
+        elapsed
+    };
+
+    // The crash, the session timeout and the election stay slow, as they do without traffic.
+    let mut session = clip.session(false);
+    clip.play_outcome(&mut session);
+    assert!(play_to_outcome(&mut session) < MAX_OUTCOME_PLAYBACK_MS + 6_000.0);
+
+    // A walkthrough's sentence takes the time that it asks for.
+    session.apply(Command::Seek(pause));
+    session.play_within(outcome, 2_000.0..=2_000.0);
+    assert!((1_900.0..2_200.0).contains(&play_to_outcome(&mut session)));
+
+    for (mut session, is_live) in [(clip.session(true), false), (clip.sandbox(), true)] {
+        session.apply(Command::PlayPause);
+        assert_eq!((session.playing(), session.is_live()), (true, is_live));
     }
 }
 

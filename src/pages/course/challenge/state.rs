@@ -47,7 +47,9 @@ impl Game {
     pub fn new(challenge: Challenge) -> Game {
         let (attempt, errors) = challenge.rules.read_attempt(&root::query());
         let challenge = StoredValue::new(challenge);
-        let lab = Lab::new(Session::default());
+        let mut session = Session::default();
+        session.disable_live_play();
+        let lab = Lab::new(session);
         let text = use_text();
         let current = RwSignal::<Attempt>::default();
         let is_playing_move = RwSignal::new(false);

@@ -76,7 +76,7 @@ impl Session {
         let clicked_at = self.just_after_playhead();
         self.begin_edit();
         self.load_script(script, text.into());
-        if self.has_traffic() {
+        if self.plays_live() {
             self.play(Some(self.instant_after_events_at(clicked_at)), None);
         } else {
             self.play_from_step(index);
@@ -130,7 +130,7 @@ impl Session {
 
     /// Chooses the simulated time of the step that a user action adds.
     fn action_time(&self, is_send: bool) -> Millis {
-        if self.has_traffic() {
+        if self.plays_live() {
             return self.just_after_playhead();
         }
 

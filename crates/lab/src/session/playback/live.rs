@@ -7,6 +7,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 
+use super::player::Mode;
 use super::steps::Weight;
 use crate::session::state::Session;
 
@@ -25,11 +26,17 @@ impl Session {
     }
 
     pub fn is_live(&self) -> bool {
-        self.has_traffic() && self.player.progress.is_some()
+        self.player.mode == Mode::Live
     }
 
-    pub(in crate::session) fn has_traffic(&self) -> bool {
-        !self.result.traffic.is_empty()
+    /// Whether Play begins live play.
+    pub(in crate::session) fn plays_live(&self) -> bool {
+        self.allows_live_play && !self.result.traffic.is_empty()
+    }
+
+    /// Makes a script with traffic play as any other, for a lesson that sets its own pace.
+    pub fn disable_live_play(&mut self) {
+        self.allows_live_play = false;
     }
 
     /// Whether traffic is running at the playhead.
@@ -67,7 +74,7 @@ impl Session {
 
     /// Begins live play at the start, paused. A script without traffic stays as it is.
     pub fn cue_live_play(&mut self) {
-        if self.has_traffic() {
+        if self.plays_live() {
             self.play(Some(self.begin()), None);
             self.player.playing = false;
         }
@@ -97,7 +104,7 @@ impl Session {
             self.playhead = self.instant_after_events_at(tick);
         }
         let at = self.playhead.at;
-        self.player.progress = Some((now - at.0 as f64) / self.next_tick().since(at).0 as f64);
+        self.player.progress = (now - at.0 as f64) / self.next_tick().since(at).0 as f64;
     }
 
     /// Shows the whole run if playing, or an edit, has left nothing to play.

@@ -14,9 +14,20 @@ pub struct Window {
     pub to: Option<Millis>,
 }
 
-/// Playback is running (`playing`), paused (not `playing`, but with a `progress`) or stopped.
+/// The kind of playback that is under way, whether it is running or paused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::session) enum Mode {
+    Stopped,
+    /// From frame to frame: idle time is skipped, and important events are slow.
+    Paced,
+    /// On a linear clock, with nothing shown after the playhead. See [`live`](super::live).
+    Live,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(in crate::session) struct Player {
+    pub mode: Mode,
+    /// False while playback is paused or stopped.
     pub playing: bool,
     /// The playback speed, where 1 is normal.
     pub speed: f64,
@@ -33,13 +44,13 @@ pub(in crate::session) struct Player {
     /// [wait](super::waits) that ends later. Seeking clears it.
     pub waits_after: Option<Millis>,
     /// How far the animation has moved from the playhead towards the next frame, from 0 to 1.
-    /// Pausing keeps the value, and seeking clears it.
-    pub progress: Option<f64>,
+    pub progress: f64,
 }
 
 impl Default for Player {
     fn default() -> Player {
         Player {
+            mode: Mode::Stopped,
             playing: false,
             speed: 1.0,
             speedup: 1.0,
@@ -47,7 +58,7 @@ impl Default for Player {
             positioned: false,
             stop_at: None,
             waits_after: None,
-            progress: None,
+            progress: 0.0,
         }
     }
 }

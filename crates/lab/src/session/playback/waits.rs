@@ -46,7 +46,7 @@ impl Session {
 
     /// The wait at which playback stops or has stopped, from its beginning to its timeout.
     pub(in crate::session) fn next_wait(&self) -> Option<Range<Instant>> {
-        if self.has_traffic() {
+        if self.plays_live() {
             return None;
         }
 
