@@ -10,7 +10,7 @@ use crate::export::metadata;
 use crate::figure::published;
 use crate::link::{self, Content};
 use crate::recording;
-use crate::session::editing::insert::exceeds_step_limit;
+use crate::session::editing::lines::exceeds_step_limit;
 use crate::session::{Command, library};
 
 /// The file size limit. It allows for exported pictures, which can be larger than the largest

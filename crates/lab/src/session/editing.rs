@@ -2,7 +2,6 @@
 
 mod free_play;
 pub mod history;
-pub mod insert;
 mod keep_sending;
 pub mod lines;
 pub mod rewrite;

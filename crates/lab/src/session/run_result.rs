@@ -4,9 +4,9 @@ use std::sync::{Arc, OnceLock};
 
 use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::{EventId, Millis};
-use highwater_core::scenario::{Action, Scenario, Script};
+use highwater_core::scenario::{Action, Scenario, Script, When};
 use highwater_core::sim::verdict::Verdict;
-use highwater_core::sim::{Impact, Instant, Run};
+use highwater_core::sim::{Impact, Instant, Run, StepRecord};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_diagram::timeline::Timeline;
 use highwater_i18n::Text;
@@ -15,7 +15,6 @@ use highwater_summary::scenes::Scenes;
 use highwater_summary::trial::AnalyzedRun;
 use highwater_summary::{Analysis, Answer, RunIndex, Summary};
 
-use super::editing::insert;
 use super::playback::moments::Moments;
 use super::playback::pace::PlaybackSlowdowns;
 use super::playback::steps::PlaybackSteps;
@@ -70,7 +69,7 @@ impl RunResult {
             summary,
         } = Analysis::of(&run);
         let moments = Moments::of(&run, &verdict.chain);
-        let times = insert::times(&run.scenario, &run.steps);
+        let times = step_times(&run.scenario, &run.steps);
 
         Arc::new(RunResult {
             scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
@@ -206,4 +205,20 @@ impl RunResult {
             _ => Instant { at, position: 0 },
         }
     }
+}
+
+/// Returns the start time of each step. A step that never ran gets its `at` time, or else the
+/// previous step's time.
+fn step_times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {
+    let mut last = Millis(0);
+    let mut times = Vec::with_capacity(scenario.steps.len());
+    for (index, step) in scenario.steps.iter().enumerate() {
+        let began = records.get(index).and_then(|record| record.began);
+        last = match (began, step.when) {
+            (Some(at), _) | (None, When::At(at)) => at,
+            _ => last,
+        };
+        times.push(last);
+    }
+    times
 }

@@ -2,11 +2,14 @@
 //! becomes a script step.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::{Action, Scenario, Script, print_action};
+use highwater_core::scenario::{Action, Script, print_action};
 
-use super::{insert, lines, rewrite, statements};
+use super::lines;
+use super::statements::StatementEdits;
 use crate::session::naming;
 use crate::session::state::{CommandError, Session};
+
+const NO_WAIT: &str = " no-wait";
 
 impl Session {
     /// Opens a healthy, empty cluster with the default settings and Kafka's own producer, which
@@ -19,52 +22,47 @@ impl Session {
     /// Adds a script step after the playhead, and plays the run from there.
     pub(in crate::session) fn act(&mut self, action: Action) {
         let at = self.action_time(matches!(action, Action::Produce(_)));
-        self.act_at(action, at);
-    }
-
-    pub(super) fn act_at(&mut self, action: Action, at: Millis) {
-        // With zones or voters, printed steps would be expanded twice, so edit the statements.
-        if self.result.script.depends_on_placement() {
-            return self.insert_and_play_action(print_action(&action), at);
-        }
-
-        let mut scenario = Scenario::clone(&self.scenario);
-        let index = insert::add(&mut scenario, &self.result.times, action, at);
-        // If the previous step is still waiting for a broker to start, turn its wait off. Otherwise
-        // the new step would interrupt the wait, which would be reported as a timeout.
-        if let Some(previous) = index.checked_sub(1)
-            && self.result.run.steps[previous]
-                .done
-                .is_none_or(|done| done >= at)
-            && let Action::Start { wait, .. } = &mut scenario.steps[previous].action
-        {
-            *wait = false;
-        }
-
-        let text = rewrite::with_steps(&self.text, &scenario.steps);
-        self.load_and_play_step(text, |_| index);
+        self.insert_and_play(print_action(&action), at);
     }
 
     /// Like [`Session::act`], for an action such as `kill zone:a`.
     pub(in crate::session) fn act_on_zone(&mut self, action: String) {
         let is_send = false;
-        self.insert_and_play_action(action, self.action_time(is_send));
+        self.insert_and_play(action, self.action_time(is_send));
     }
 
-    fn insert_and_play_action(&mut self, action: String, at: Millis) {
-        let (text, index) = statements::insert_action(
-            &self.text,
-            &self.last_valid_script(),
-            &self.result.times,
-            action,
-            at,
-        );
-        self.load_and_play_step(text, |script| script.statements()[index].steps.start);
-    }
+    /// Adds a step with this `action` at time `at`, and plays the run from there.
+    pub(super) fn insert_and_play(&mut self, mut action: String, at: Millis) {
+        let script = self.last_valid_script();
+        let (steps, times) = (&script.scenario().steps, &self.result.times);
+        let mut edits = StatementEdits::new(&script);
 
-    /// Loads the edited script `text` and plays it from the added step, whose index `new_step`
-    /// returns.
-    fn load_and_play_step(&mut self, text: String, new_step: impl FnOnce(&Script) -> usize) {
+        // A `start` step waits for its broker, and a step that interrupts the wait would be
+        // reported as a timeout. The wait of a statement that may not be split cannot be turned
+        // off later, so such a `start` never waits.
+        let can_split = !script.depends_on_placement() && !action.contains("zone:");
+        let next = times.iter().take_while(|time| **time <= at).count();
+        let precedes_send = steps
+            .get(next)
+            .is_some_and(|step| matches!(step.action, Action::Produce(_)));
+        if action.starts_with("start ")
+            && !action.ends_with(NO_WAIT)
+            && (precedes_send || !can_split)
+        {
+            action += NO_WAIT;
+        }
+        if let Some(previous) = next.checked_sub(1)
+            && can_split
+            && self.result.run.steps[previous]
+                .done
+                .is_none_or(|done| done >= at)
+            && let start @ Action::Start { wait: true, .. } = &steps[previous].action
+        {
+            edits.set_action(previous, print_action(start) + NO_WAIT);
+        }
+
+        let statement = edits.insert(action, at, times);
+        let text = edits.apply(&self.text);
         let Some((script, text)) = self.parse_clicked_script(text) else {
             return;
         };
@@ -72,7 +70,7 @@ impl Session {
             .extend_traffic(&script, &text)
             .unwrap_or((script, text));
 
-        let index = new_step(&script);
+        let index = script.statements()[statement].steps.start;
         let clicked_at = self.just_after_playhead();
         self.begin_edit();
         self.load_script(script, text.into());

@@ -29,7 +29,7 @@ impl Session {
         } else {
             self.just_after_playhead()
         };
-        self.act_at(NEW_TRAFFIC.into(), at);
+        self.insert_and_play(print_action(&NEW_TRAFFIC.into()), at);
 
         if self.error.is_none() {
             self.messages = false;
@@ -101,5 +101,5 @@ impl Session {
 
 fn set_duration(edits: &mut StatementEdits<'_>, period: TrafficPeriod, duration: Millis) {
     let traffic = Traffic::new(period.traffic.interval(), duration);
-    edits.set_action(period.step, &print_action(&traffic.into()));
+    edits.set_action(period.step, print_action(&traffic.into()));
 }

@@ -1,9 +1,7 @@
 //! Edits single lines of a script.
 
-use highwater_core::scenario::{names, parse};
+use highwater_core::scenario::{Counted, Expected, ScriptError, names, parse};
 use highwater_summary::trial::SettingsChange;
-
-use super::insert::exceeds_step_limit;
 
 /// The maximum number of passes that remove invalid lines. Removing a line can make a later line
 /// invalid.
@@ -71,6 +69,18 @@ pub fn without_title(text: &str) -> String {
     lines
         .filter(|line| !line.trim_start().starts_with("title"))
         .collect()
+}
+
+pub fn exceeds_step_limit(errors: &[ScriptError]) -> bool {
+    errors.iter().any(|error| {
+        matches!(
+            error.expected,
+            Expected::AtMost {
+                what: Counted::Steps,
+                ..
+            }
+        )
+    })
 }
 
 /// Removes the lines that have errors. Returns an empty script if that does not make it valid.

@@ -1,17 +1,11 @@
-//! Writes changed settings or steps into a script, keeping the lines that the change does not
-//! touch.
+//! Writes changed settings into a script, keeping the lines that the change does not touch.
 //!
-//! A script is a header (title, settings and start section) followed by step lines. One line can
-//! expand to several steps, as `repeat`, `restart` and `kill 1,2` do.
+//! A script is a header (title, settings and start section) followed by step lines.
 
-use highwater_core::scenario::{
-    Parsed, Scenario, Script, Step, parse, parse_with_lines, print, print_step,
-};
+use highwater_core::scenario::{Scenario, Script, Statement, Step, print};
 
 use super::lines;
-
-/// The minimum number of identical consecutive steps to write as one `repeat` line.
-const MIN_REPEAT: usize = 3;
+use super::statements::StatementEdits;
 
 /// Gives the valid script `text` the named settings of `wanted`. The new script is invalid if it
 /// mentions a broker that `wanted` lacks.
@@ -19,20 +13,32 @@ pub fn with_settings(text: &str, wanted: &Script) -> String {
     let script = Script::parse(text).unwrap_or_default();
     let (header, body) = split(text, &script);
     let header = rewrite_header(header, &script, &wanted.named_settings());
-    let text = format!("{header}{body}");
+    let changed = format!("{header}{body}");
     if script.depends_on_placement() || wanted.depends_on_placement() {
         // Keep the step lines as written, because a line such as `kill zone:a` must be expanded
         // again under the new settings.
-        return text;
+        return changed;
+    }
+    let Ok(reparsed) = Script::parse(&changed) else {
+        return changed;
+    };
+    if reparsed.scenario().steps == script.scenario().steps {
+        return changed;
     }
 
     // A step such as `kill leader` must still target the same broker, even if the new settings
     // change the leader.
-    let steps = &script.scenario().steps;
-    if parse(&text).is_ok_and(|reparsed| reparsed.steps != *steps) {
-        return with_steps(&text, steps);
+    let mut edits = StatementEdits::new(&script);
+    for (old, new) in script.statements().iter().zip(reparsed.statements()) {
+        if steps_of(&script, old) != steps_of(&reparsed, new) {
+            edits.split(old.steps.start);
+        }
     }
-    text
+    header + split(&edits.apply(text), &script).1
+}
+
+fn steps_of<'a>(script: &'a Script, statement: &Statement) -> &'a [Step] {
+    &script.scenario().steps[statement.steps.clone()]
 }
 
 /// Gives the `header` of `script` the `wanted` settings. A header with its author's own layout is
@@ -87,76 +93,6 @@ fn edit_header(header: &str, wanted: &[(&'static str, String)]) -> Option<String
     None
 }
 
-/// Replaces the steps of `text`, which must be valid. Keeps every comment, and every line whose
-/// steps are unchanged.
-///
-/// Walks the old lines and looks for the steps of each in `steps`. A line that is found is copied,
-/// after printing the new steps that precede it. Of any other line, only the comment stays.
-pub fn with_steps(text: &str, steps: &[Step]) -> String {
-    let Parsed {
-        scenario,
-        step_lines,
-    } = parse_with_lines(text).unwrap_or_default();
-    let old = &scenario.steps;
-    let common_prefix = old.iter().zip(steps).take_while(|(a, b)| a == b).count();
-    let growth = steps.len().cast_signed() - old.len().cast_signed();
-
-    let mut out = String::with_capacity(text.len());
-    // Buffers comments and blank lines, so that inserted steps do not separate a comment from the
-    // step below it.
-    let mut pending_comments = String::new();
-    // The lines so far held `old[..read]`, and `out` holds `steps[..written]`.
-    let mut read = 0;
-    let mut written = 0;
-    for (line, number) in text.lines().zip(1..) {
-        // `step_lines` has the line number of each old step, so this counts the steps of `line`.
-        let count = step_lines[read..]
-            .iter()
-            .take_while(|at| **at == number)
-            .count();
-        if count == 0 {
-            // Lines before the first step are the header, which stays above any inserted step.
-            let target = if read == 0 {
-                &mut out
-            } else {
-                &mut pending_comments
-            };
-            target.extend([line, "\n"]);
-            continue;
-        }
-
-        // Find this line's steps in the new list. An insertion or removal before them shifts their
-        // index by `growth`.
-        let expected_shift = if read + count <= common_prefix {
-            0
-        } else {
-            growth
-        };
-        // Failing that, try their old index. `None` means that the line is dropped.
-        let position = [expected_shift, 0]
-            .into_iter()
-            .filter_map(|shift| read.checked_add_signed(shift))
-            .find(|&at| {
-                at >= written && steps.get(at..at + count) == Some(&old[read..read + count])
-            });
-        read += count;
-
-        if let Some(position) = position {
-            push_steps(&mut out, &steps[written..position]);
-            written = position + count;
-        }
-        out.push_str(&std::mem::take(&mut pending_comments));
-        if position.is_some() {
-            out.extend([line, "\n"]);
-        } else if let Some(comment) = lines::comment(line) {
-            out.extend([comment, "\n"]);
-        }
-    }
-
-    push_steps(&mut out, &steps[written..]);
-    out + &pending_comments
-}
-
 /// Splits a script before its first step.
 fn split<'a>(text: &'a str, script: &Script) -> (&'a str, &'a str) {
     let first_step = script.statements().first();
@@ -167,20 +103,4 @@ fn split<'a>(text: &'a str, script: &Script) -> (&'a str, &'a str) {
             .map(str::len)
             .sum(),
     )
-}
-
-fn push_steps(out: &mut String, steps: &[Step]) {
-    let lines: Vec<_> = steps.iter().map(print_step).collect();
-    push_lines_with_repeats(out, &lines);
-}
-
-/// Appends step lines. `MIN_REPEAT` or more consecutive equal lines become one `repeat` line.
-pub fn push_lines_with_repeats(out: &mut String, lines: &[String]) {
-    for equal in lines.chunk_by(|a, b| a == b) {
-        let line = format!("{}\n", equal[0]);
-        out.push_str(&match equal.len() {
-            count @ MIN_REPEAT.. => format!("repeat {count} {line}"),
-            count => line.repeat(count),
-        });
-    }
 }

@@ -2,14 +2,13 @@
 
 use highwater_core::clients::Client;
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::scenario::{Action, parse};
+use highwater_core::scenario::{Action, Step, When};
 use proptest::test_runner::{Config, RngSeed};
 
 use highwater_summary::trial::SettingsChange;
 
 use super::{at, open, set};
 use crate::session::Command;
-use crate::session::editing::{insert, rewrite};
 
 const TRAFFIC: &str = "repeat 10 after 100ms produce\n";
 const SCRIPT: &str = "# mine\nset client=sarama\nrepeat 10 after 100ms produce\n# faults\n\
@@ -53,22 +52,71 @@ fn choosing_a_client_replaces_the_producer_settings_with_one_line() {
 }
 
 #[test]
-fn a_rewritten_script_has_the_edited_steps_and_all_its_comments() {
-    let text = SCRIPT.replace("restart", "stop");
-    let session = open(&text);
-    let times = &session.result().times;
+fn a_click_adds_one_step_and_keeps_the_others_and_all_comments() {
+    let before = open(&format!(
+        "traffic every 1s for 1s\n{}",
+        SCRIPT.split_once("sarama\n").unwrap().1
+    ));
     let config = Config {
         rng_seed: RngSeed::Fixed(1),
-        ..Config::with_cases(200)
+        ..Config::with_cases(test_sample::count(100))
     };
-    proptest::proptest!(config, |(ms in 0..6_000_u64)| {
-        let mut scenario = parse(&text).unwrap();
-        insert::add(&mut scenario, times, Action::Check, Millis(ms));
-        let edited = rewrite::with_steps(&text, &scenario.steps);
-        assert_eq!(edited.matches('#').count(), 4, "{edited}");
-        let expected = parse(&highwater_core::scenario::print(&scenario)).ok();
-        assert_eq!(parse(&edited).ok(), expected, "{edited}");
+    let times = &before.result().times;
+    // Half of the clicks are just after a step, where they can fall inside a statement.
+    let near_step = proptest::sample::select(times.iter().map(|time| time.0).collect::<Vec<_>>());
+    proptest::proptest!(config, |(ms in proptest::prop_oneof![1_000..5_000_u64, near_step])| {
+        let mut session = before.clone();
+        session.apply(Command::Seek(at(ms.max(1_000))));
+        let now = session.playhead().at.plus(Millis(1));
+        session.apply(Command::Act(Action::Check));
+
+        let mut expected = before.scenario().steps.clone();
+        let place = times.partition_point(|time| *time <= now);
+        if let Some(next) = expected.get_mut(place) {
+            next.when = When::At(times[place]);
+        }
+        if let Action::Start { wait, .. } = &mut expected[place - 1].action {
+            *wait = before.result().run.steps[place - 1].done.is_some_and(|done| done < now);
+        }
+        expected.insert(place, Step { when: When::At(now), action: Action::Check });
+
+        let edited = session.text();
+        assert_eq!(session.scenario().steps, expected, "{edited}");
+        assert_eq!(edited.matches('#').count(), 3, "{edited}");
     });
+}
+
+#[test]
+fn a_click_keeps_the_layout_with_or_without_voters() {
+    for header in ["set client=java\n", "set voters=1,2,3\n"] {
+        for (before, ms, after) in [
+            (
+                "# top\nat 1s  produce\n",
+                0,
+                "# top\nat 1ms kill 1\nat 1s  produce\n",
+            ),
+            (
+                "at 1s  produce # a\n\n# b\nafter 2s pause-fetch 2,3 # c\n\nthen  check\n# d\n",
+                1_999,
+                "at 1s  produce # a\nat 2s kill 1\n\n# b\n# c\nat 3s pause-fetch 2,3\n\nthen  check\n# d\n",
+            ),
+        ] {
+            let mut session = open(&format!("{header}{before}"));
+            session.apply(Command::Seek(at(ms)));
+            session.apply(Command::Act(Action::Kill(BrokerId(1))));
+            assert_eq!(**session.text(), format!("{header}{after}"));
+        }
+    }
+}
+
+#[test]
+fn a_setting_that_changes_the_leader_keeps_the_broker_that_a_step_targets() {
+    let steps = "at 1s  produce\nat 2s kill leader # first\nthen  check\n";
+    let mut session = open(steps);
+    session.apply(set("replicas", "2,1,3"));
+    assert_eq!(session.scenario().steps, open(steps).scenario().steps);
+    let kept = "at 1s  produce\n# first\nat 2s kill 1\nthen  check\n";
+    assert!(session.text().ends_with(kept), "{}", session.text());
 }
 
 #[test]
