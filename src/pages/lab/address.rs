@@ -2,7 +2,7 @@
 
 use gloo_timers::callback::Timeout;
 use highwater_lab::figure::fragment;
-use highwater_lab::link::{self, LONGEST};
+use highwater_lab::link::{self, LONGEST, RUNNING_CLUSTER_QUERY};
 use highwater_lab::session::{Command, Session};
 use highwater_lab::snippet::Draft;
 use leptos::ev;
@@ -64,11 +64,15 @@ impl EntryKey {
 }
 
 /// Plays the run from its start if the URL ends in [`AUTOPLAY_FRAGMENT`], unless the user prefers
-/// reduced motion. A script with traffic then waits at its start.
+/// reduced motion. A script with traffic then waits at its start. The traffic of "Break a running
+/// cluster" extends itself.
 pub fn autoplay_if_requested(page: Page) {
     Effect::new(move || {
         if location().hash().unwrap_or_default() != AUTOPLAY_FRAGMENT {
             return;
+        }
+        if query().starts_with(RUNNING_CLUSTER_QUERY) {
+            page.lab.update(|session| session.set_extends_traffic(true));
         }
         if prefers_reduced_motion() {
             page.lab.update(Session::cue_live_play);

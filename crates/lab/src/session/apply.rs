@@ -218,6 +218,7 @@ impl Session {
     pub(super) fn open(&mut self, text: Arc<str>) {
         // The caller's `begin_edit` has advanced the revision, so no earlier script has this id.
         self.script_id = self.revision();
+        self.extends_traffic = false;
         self.compared = None;
         self.unfolded = Set::default();
         self.timeline_view = None;
@@ -269,11 +270,13 @@ impl Session {
 
     fn restore(&mut self, point: UndoPoint) {
         let playhead = self.playhead;
+        let was_sending = self.is_sending();
         let is_same_script = self.script_id == point.script_id;
         self.remark = None;
         self.error = None;
         self.origin = point.origin;
         self.script_id = point.script_id;
+        self.extends_traffic = point.extends_traffic;
 
         let (script, errors) = match Script::parse(&point.text) {
             Ok(script) => (script, Vec::new()),
@@ -291,6 +294,10 @@ impl Session {
             self.set_compared(point.overrides);
         }
 
+        if is_same_script && was_sending && self.is_live() {
+            // The restored script may be from before the traffic extended itself.
+            self.extend_traffic_beyond(playhead.at);
+        }
         // A playhead at the end does not skip restored traffic, so that Play continues with it.
         if is_same_script && self.result.traffic.running_at(playhead.at).is_some() {
             self.playhead = playhead;

@@ -57,7 +57,7 @@ pub enum Command {
     /// Like [`Command::Act`], for an action on a zone, such as `kill zone:a`.
     ActOnZone(String),
     /// Starts traffic just after the playhead and plays it in Charts (`true`), or ends the running
-    /// traffic there.
+    /// traffic there. Traffic that was started this way extends itself as it plays.
     KeepSending(bool),
     /// Ends a sequence of keystrokes, so that the next edit is undone separately.
     FinishTyping,

@@ -156,6 +156,8 @@ impl Session {
             self.begin_edit();
         }
         self.history.is_typing = true;
+        // Playback must not overwrite a duration that the user has typed.
+        self.extends_traffic = false;
         self.parse_and_load_script(Arc::from(text));
     }
 }

@@ -94,8 +94,9 @@ impl Session {
         let mut last_scenes = self.runs().flat_map(|run| run.scenes.all().last());
         let is_over =
             |scene: &Scene| scene.start <= self.playhead && scene.end.at <= self.playhead.at;
-        let has_ended =
-            self.next_scene_end().is_none() || (!self.player.playing && last_scenes.all(is_over));
+        let has_ended = self.next_scene_end().is_none()
+            || (!self.player.playing && last_scenes.all(is_over))
+            || self.is_at_quiet_end_of_traffic();
         if has_ended && !self.is_live() {
             Progress::Finished
         } else if self.player.playing {

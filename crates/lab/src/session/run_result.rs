@@ -75,7 +75,7 @@ impl RunResult {
             scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
             playback_steps: PlaybackSteps::new(&run, &verdict.chain),
             pace: PlaybackSlowdowns::new(&run),
-            traffic: TrafficPeriods::of(&run),
+            traffic: TrafficPeriods::of(&run, &impact),
             history: OnceLock::new(),
             summary,
             script,

@@ -85,7 +85,7 @@ impl CommandError {
 /// - `compared` and `matrix` derive from `result.script`. Only `run_script` replaces `result`, and
 ///   it updates them.
 /// - A command that changes `text`, `origin` or B's settings first calls `begin_edit`, which
-///   records the undo point.
+///   records the undo point. Traffic that extends itself is the one exception.
 /// - `playhead` is within run A or B, and never past `until`.
 #[derive(Clone, Debug)]
 pub struct Session {
@@ -112,6 +112,8 @@ pub struct Session {
     pub(super) player: Player,
     /// False in a lesson step or a challenge, where traffic does not change how a script plays.
     pub(super) allows_live_play: bool,
+    /// See [`Session::set_extends_traffic`].
+    pub(super) extends_traffic: bool,
     pub(super) playhead: Instant,
     /// The number of the highlighted record.
     pub(super) selected: Option<u64>,
@@ -178,6 +180,7 @@ impl Session {
             error: None,
             player: Player::default(),
             allows_live_play: true,
+            extends_traffic: false,
             playhead: Instant::default(),
             selected: None,
             is_selection_chosen: false,
@@ -311,6 +314,7 @@ impl Session {
             origin: self.origin.clone(),
             script_id: self.script_id,
             overrides: self.overrides(),
+            extends_traffic: self.extends_traffic,
         }
     }
 

@@ -1,6 +1,7 @@
 //! Tests of the commands and of undo.
 #![allow(clippy::unwrap_used)]
 
+mod clock;
 mod cluster;
 mod cluster_live;
 mod cluster_marks;

@@ -67,7 +67,7 @@ impl Session {
             return;
         };
         let (script, text) = self
-            .extend_traffic(&script, &text)
+            .extend_traffic_after_click(&script, &text)
             .unwrap_or((script, text));
 
         let index = script.statements()[statement].steps.start;

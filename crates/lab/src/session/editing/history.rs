@@ -20,6 +20,8 @@ pub struct UndoPoint {
     pub script_id: u64,
     /// The settings that run B overrides, during a comparison.
     pub overrides: Option<Arc<SettingsChange>>,
+    /// See [`Session::set_extends_traffic`](crate::session::Session::set_extends_traffic).
+    pub extends_traffic: bool,
 }
 
 /// The limit on script text in the undo stack, in bytes. The newest entry is kept even if it is

@@ -1,7 +1,7 @@
 //! Starts, extends and ends the traffic at the playhead, without changing what has already played.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::{Script, Traffic, When, print_action};
+use highwater_core::scenario::{Action, Script, Step, Traffic, When, print_action, print_step};
 use highwater_diagram::view::TimelineView;
 
 use super::statements::StatementEdits;
@@ -11,10 +11,22 @@ use crate::session::traffic::TrafficPeriod;
 const NEW_TRAFFIC: Traffic = Traffic::new(Millis(500), Millis(60_000));
 /// Traffic lasts this long after a click, which is enough for a stalled follower to leave the ISR.
 const AFTER_CLICK: Millis = Millis(50_000);
-const EXTENSION: Millis = Millis(30_000);
+const CLICK_EXTENSION: Millis = Millis(30_000);
+/// Traffic that extends itself stays this far ahead of the playhead, which is more than one frame
+/// can play.
+const AHEAD_OF_PLAYHEAD: Millis = Millis(10_000);
+/// Each extension rescales the charts, so playback extends the traffic in few, long steps.
+const PLAYBACK_EXTENSION: Millis = Millis(60_000);
 const LONGEST_EXTENDED: Millis = Millis(300_000);
 
 impl Session {
+    /// Whether live play lengthens the running traffic before it ends, up to five minutes. That
+    /// changes the script, but is no undo step. Switching Keep sending on sets it. Switching it off,
+    /// typing in the script and opening another script clear it.
+    pub fn set_extends_traffic(&mut self, is_on: bool) {
+        self.extends_traffic = is_on;
+    }
+
     pub(in crate::session) fn keep_sending(&mut self, is_on: bool) {
         match (self.is_sending(), is_on) {
             (false, true) => self.start_traffic(),
@@ -32,6 +44,7 @@ impl Session {
         self.insert_and_play(print_action(&NEW_TRAFFIC.into()), at);
 
         if self.error.is_none() {
+            self.extends_traffic = true;
             self.messages = false;
             self.timeline_view = Some(TimelineView::Charts);
         }
@@ -71,32 +84,93 @@ impl Session {
             }
         }
 
-        if let Some((script, text)) = self.parse_clicked_script(edits.apply(&self.text)) {
-            self.begin_edit();
+        let Some((script, text)) = self.parse_lasting_to_playhead(edits.apply(&self.text)) else {
+            return;
+        };
+        let playhead = self.playhead;
+        self.begin_edit();
+        self.extends_traffic = false;
+        self.load_script(script, text.into());
+
+        // With nothing left to play, the whole run appears around the playhead.
+        self.playhead = playhead;
+        if self.is_finished() {
+            self.player.reset(true);
+        }
+    }
+
+    /// Parses a script whose traffic was shortened. If its run would end before the playhead, as
+    /// between two sparse sends, a `wait` step keeps the playhead within the run.
+    fn parse_lasting_to_playhead(&mut self, text: String) -> Option<(Script, String)> {
+        let (script, text) = self.parse_clicked_script(text)?;
+        if self.cache.get_or_run(&script).end() >= self.playhead {
+            return Some((script, text));
+        }
+
+        let wait = print_step(&Step {
+            when: When::At(self.just_after_playhead()),
+            action: Action::Wait(Millis(0)),
+        });
+        self.parse_clicked_script(format!("{text}{wait}\n"))
+    }
+
+    /// Extends the running traffic in a script to which a click has added a step.
+    pub(super) fn extend_traffic_after_click(
+        &self,
+        script: &Script,
+        text: &str,
+    ) -> Option<(Script, String)> {
+        let period = self.result.traffic.running_at(self.playhead.at)?;
+        let until = self.just_after_playhead().plus(AFTER_CLICK);
+        let duration = extended_duration(period, until, CLICK_EXTENSION)?;
+        extended(script, text, period, duration)
+    }
+
+    /// Lets the running traffic [extend itself](Session::set_extends_traffic) before a frame.
+    pub(in crate::session) fn keep_traffic_ahead(&mut self) {
+        if self.is_sending() {
+            self.extend_traffic_beyond(self.playhead.at);
+        }
+    }
+
+    /// Extends the last traffic that has begun by `now`, if it [may extend
+    /// itself](Session::set_extends_traffic) and is about to end or has ended.
+    pub(in crate::session) fn extend_traffic_beyond(&mut self, now: Millis) {
+        let until = now.plus(AHEAD_OF_PLAYHEAD);
+        if self.extends_traffic
+            && self.errors.is_empty()
+            && let Some(&period) = self.result.traffic.begun_by(now).last()
+            && let Some(duration) = extended_duration(period, until, PLAYBACK_EXTENSION)
+            && let Some((script, text)) =
+                extended(&self.last_valid_script(), &self.text, period, duration)
+        {
             self.load_script(script, text.into());
         }
     }
+}
 
-    /// Extends the running traffic in a script to which a click has added a step. Returns `None` if
-    /// there is no need, or if the script would then have too many sends.
-    pub(super) fn extend_traffic(&self, script: &Script, text: &str) -> Option<(Script, String)> {
-        let period = self.result.traffic.running_at(self.playhead.at)?;
-        let before = period.traffic.duration();
-        let wanted = self
-            .just_after_playhead()
-            .plus(AFTER_CLICK)
-            .since(period.start);
-        let added = Millis(wanted.since(before).0.next_multiple_of(EXTENSION.0));
-        let duration = before.plus(added).min(LONGEST_EXTENDED);
-        if duration <= before {
-            return None;
-        }
+/// The duration, longer by a multiple of `step`, with which `period` lasts to `until`, as far as the
+/// limit allows. `None` if it stays as it is.
+fn extended_duration(period: TrafficPeriod, until: Millis, step: Millis) -> Option<Millis> {
+    let before = period.traffic.duration();
+    let missing = until.since(period.start).since(before);
+    let duration = before
+        .plus(Millis(missing.0.next_multiple_of(step.0)))
+        .min(LONGEST_EXTENDED);
+    (duration > before).then_some(duration)
+}
 
-        let mut edits = StatementEdits::new(script);
-        set_duration(&mut edits, period, duration);
-        let text = edits.apply(text);
-        Some((Script::parse(&text).ok()?, text))
-    }
+/// Gives `period` a longer `duration`. `None` if the script would then have too many sends.
+fn extended(
+    script: &Script,
+    text: &str,
+    period: TrafficPeriod,
+    duration: Millis,
+) -> Option<(Script, String)> {
+    let mut edits = StatementEdits::new(script);
+    set_duration(&mut edits, period, duration);
+    let text = edits.apply(text);
+    Some((Script::parse(&text).ok()?, text))
 }
 
 fn set_duration(edits: &mut StatementEdits<'_>, period: TrafficPeriod, duration: Millis) {

@@ -44,11 +44,15 @@ impl Session {
         self.result.traffic.running_at(self.playhead.at).is_some()
     }
 
+    /// Whether live play has passed the last send of the traffic, and no other traffic has begun.
+    pub fn has_traffic_ended(&self) -> bool {
+        let has_begun = !self.result.traffic.begun_by(self.playhead.at).is_empty();
+        self.is_live() && has_begun && !self.is_sending()
+    }
+
     /// The time at which live play ends and the whole run appears.
     pub fn live_end(&self) -> Millis {
-        let ends = self
-            .runs()
-            .map(|result| result.traffic.live_end(&result.run));
+        let ends = self.runs().map(|result| result.traffic.live_end);
         ends.max().unwrap_or_default().min(self.playback_end().at)
     }
 
@@ -95,6 +99,8 @@ impl Session {
         let Some(motion) = self.motion() else {
             return;
         };
+        self.keep_traffic_ahead();
+
         let from = self.playhead.at;
         let played = elapsed.clamp(0.0, MAX_FRAME_MS) * self.player.speed;
         let now = from.0 as f64 + motion.ms_ahead_of(from) + played;
@@ -105,6 +111,15 @@ impl Session {
         }
         let at = self.playhead.at;
         self.player.progress = (now - at.0 as f64) / self.next_tick().since(at).0 as f64;
+    }
+
+    /// Whether live play has nothing left to show, and no major event follows either.
+    pub(super) fn is_at_quiet_end_of_traffic(&self) -> bool {
+        let mut later = self.runs().flat_map(|result| {
+            let (_, later) = result.playback_steps.split(self.playhead);
+            later
+        });
+        self.plays_live() && self.is_finished() && later.all(|step| step.weight < Weight::Major)
     }
 
     /// Shows the whole run if playing, or an edit, has left nothing to play.

@@ -14,8 +14,9 @@ use crate::session::playback::Progress;
 use crate::session::present::Present;
 use crate::session::{Command, Session, views};
 
-const RUNNING_CLUSTER_SCRIPT: &str = "set client=java\nat 0ms traffic every 500ms for 60s\n";
-const CRASH: Command = Command::Act(Action::Kill(BrokerId(1)));
+pub(super) const RUNNING_CLUSTER_SCRIPT: &str =
+    "set client=java\nat 0ms traffic every 500ms for 60s\n";
+pub(super) const CRASH: Command = Command::Act(Action::Kill(BrokerId(1)));
 
 pub(super) fn playing_from(script: &str, ms: u64) -> Session {
     let mut session = open(script);
@@ -26,7 +27,7 @@ pub(super) fn playing_from(script: &str, ms: u64) -> Session {
     session
 }
 
-fn now(session: &Session) -> Option<u64> {
+pub(super) fn now(session: &Session) -> Option<u64> {
     Some(session.present()?.at.0)
 }
 
@@ -48,7 +49,8 @@ fn the_running_cluster_is_a_new_one_that_keeps_sending() {
 
 #[test]
 fn the_clock_is_linear_through_elections_and_waits() {
-    for (speed, frames) in [(0.5, 1_180), (1.0, 590), (2.0, 295)] {
+    // Records still wait at the end of the traffic, so playback goes on for another minute.
+    for (speed, frames) in [(0.5, 2_380), (1.0, 1_190), (2.0, 595)] {
         let mut session = playing_from(RUNNING_CLUSTER_SCRIPT, 1_000);
         session.apply(Command::SetSpeed(speed));
         session.apply(Command::Act(Action::PauseFetch(BrokerId(3))));
@@ -140,7 +142,7 @@ fn switching_off_keeps_the_sends_and_steps_that_have_played() {
         (
             "at 0ms traffic every 1s for 9s\n",
             2_700,
-            "at 0ms traffic every 1s for 2s\n",
+            "at 0ms traffic every 1s for 2s\nat 2.701s wait 0\n",
         ),
         (
             "at 1s traffic every 1s for 9s\nafter 2s kill 3\n",
@@ -150,7 +152,7 @@ fn switching_off_keeps_the_sends_and_steps_that_have_played() {
         (
             "at 0ms traffic every 1s for 9s\nat 3s traffic every 2s for 8s\n",
             4_500,
-            "at 0ms traffic every 1s for 2s\n",
+            "at 0ms traffic every 1s for 2s\nat 4.501s wait 0\n",
         ),
         (
             "at 0ms traffic every 1s for 9s\nat 1.5s check\nthen kill 3\n",

@@ -1,5 +1,6 @@
 //! Random clicks during live play: the past never changes, and the future never shows.
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::messages::{Diagram, Layout};
@@ -157,7 +158,8 @@ proptest! {
             prop_assert_eq!(session.error(), None, "{}", context);
 
             // Traffic that sent nothing is removed, and takes its own event with it.
-            let is_removal = session.scenario().steps.len() < before.scenario().steps.len();
+            let traffic_steps = |of: &Session| of.result().traffic.begun_by(Millis(u64::MAX)).len();
+            let is_removal = traffic_steps(&session) < traffic_steps(&before);
             let kept_until = match before.result().traffic.running_at(before.playhead().at) {
                 Some(period) if is_removal => at(period.start.0),
                 _ => before.playhead(),
