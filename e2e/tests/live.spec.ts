@@ -100,3 +100,20 @@ test("a widget waits for Play, and then plays both compared runs live", async ({
   await button(page, "Play").click();
   await expect(verdict(page)).toContainText("lost after their acks");
 });
+
+test("a rewind shows the clicks that will still fire", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, "?script=set_client=java~0_traffic_every_500ms_for_60s&v=1#autoplay");
+  await playhead(page).fill("1000");
+  await button(broker(page, 1), "Crash").click();
+  await expect(timelines(page).getByText("crashed", { exact: true })).toBeVisible();
+
+  const mark = timelines(page).getByText("crash", { exact: true });
+  await expect(mark).toHaveCount(0);
+  await playhead(page).press("Home");
+  await expect(mark).toBeInViewport();
+  await expect(timelines(page)).not.toContainText(/crashed|no working leader/);
+
+  await playhead(page).fill("2000");
+  await expect(mark).toHaveCount(0);
+});

@@ -20,6 +20,7 @@ mod strips;
 mod terms;
 #[cfg(test)]
 mod tests;
+mod upcoming;
 mod values;
 mod waits;
 
@@ -38,6 +39,7 @@ use notes::LegendEntry;
 use series::Chart;
 pub use size::{ChartSize, LiveLayout, PlotSize};
 use strips::{Strip, strips};
+use upcoming::UpcomingStep;
 pub use values::{send_at, values_at};
 
 /// The latency and lag charts of one run, or of two compared runs on the same scales.
@@ -94,6 +96,7 @@ struct RunCharts {
     /// The brokers' strips, then the partition's. Lanes have none.
     strips: Vec<Strip>,
     elections: Vec<ElectionMark>,
+    upcoming: Vec<UpcomingStep>,
     /// Explains the terms in the strips and elections, where their legend has room.
     key: Vec<LegendEntry>,
     /// The incidents that no strip shows.
@@ -151,6 +154,7 @@ impl Charts {
                 key: key::entries(&strips, &elections, text),
                 strips,
                 elections,
+                upcoming: Vec::new(),
                 incidents: incident_bars(source, form, range, &has_no_strip, text),
                 history,
                 charts: panels

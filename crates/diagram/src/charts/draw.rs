@@ -9,6 +9,7 @@ mod placement;
 mod plot;
 mod states;
 mod strips;
+mod upcoming;
 
 use std::fmt::Write;
 use std::ops::Range;

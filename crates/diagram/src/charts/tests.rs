@@ -1,5 +1,6 @@
 mod labels;
 mod live;
+mod upcoming;
 
 use highwater_core::check::random;
 use highwater_core::scenario::parse;

@@ -152,12 +152,8 @@ pub fn live_charts(
     timelines: &[Timeline],
     options: &TimelineOptions,
 ) -> Charts {
-    Charts::live(
-        &sources(text, session, timelines),
-        options,
-        session.live_end(),
-        text,
-    )
+    let sources = sources(text, session, timelines);
+    Charts::live(&sources, options, session.live_end(), text).with_upcoming_steps(&sources, text)
 }
 
 /// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no

@@ -78,6 +78,9 @@ impl ChartWriter<'_> {
             self.draw_segment(placed);
         }
         self.draw_elections(own, &layout.labels);
+        for row in 0..=last {
+            self.draw_upcoming(row);
+        }
 
         let labels = layouts.iter().flat_map(|layout| &layout.labels);
         let mut bottom = labels.fold(self.row(last).end, |y, label| y.max(label.rect.y.end));
@@ -101,7 +104,7 @@ impl ChartWriter<'_> {
     }
 
     /// The top and bottom of a strip. The row after the last strip is for losses.
-    fn row(&self, index: usize) -> Range<i32> {
+    pub(super) fn row(&self, index: usize) -> Range<i32> {
         let (height, spacing) = match self.size.plots {
             PlotSize::Full => (21, 3),
             _ => (TEXT_HEIGHT, 1),
@@ -116,7 +119,7 @@ impl ChartWriter<'_> {
     }
 
     /// The top and bottom of a text in a row.
-    fn row_text(&self, index: usize) -> Range<i32> {
+    pub(super) fn row_text(&self, index: usize) -> Range<i32> {
         let top = self.row_middle(index) - TEXT_HEIGHT / 2;
         top..top + TEXT_HEIGHT
     }
