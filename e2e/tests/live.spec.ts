@@ -88,6 +88,50 @@ test("Keep sending opens Charts, a hidden tab pauses it, and switching it off gi
   await expect(verdict(page)).toContainText("nothing lost");
 });
 
+test("switching Keep sending off stays in the incident, and plays on until no record waits", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, "?script=set_client=java~0_traffic_every_500ms_for_60s~4s_pause-fetch_3&v=1#autoplay");
+  await playhead(page).fill("2000");
+  await expect(playhead(page)).toHaveAttribute("aria-valuetext", "12 s");
+
+  await keepSending(page).click();
+  await expect(keepSending(page)).not.toBeChecked();
+  await expect(playhead(page)).toHaveAttribute("aria-valuetext", "12 s");
+  await expect(verdict(page)).toContainText("no loss up to now");
+
+  await setSpeed(page, "8");
+  await button(page, "Play").click();
+  await expect(verdict(page)).toContainText(/stopped for [23]\d\ss/);
+  await expect(verdict(page)).toContainText("nothing lost");
+});
+
+test("the running cluster outlasts its first minute, without an undo step or a history entry", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page);
+  await page.getByRole("link", { name: "Break a running cluster" }).click();
+  await expect(keepSending(page)).toBeChecked();
+  const entries = () => page.evaluate(() => history.length);
+  const before = await entries();
+
+  await playhead(page).fill("9900");
+  await button(page, "Play").click();
+  await expect(page.locator(".player-clock")).toHaveText(/^6[1-9]/);
+  await expect(keepSending(page)).toBeChecked();
+  await expect(page).toHaveURL(/for_120s/);
+  await expect(button(page, "Undo")).toBeDisabled();
+  expect(await entries()).toBe(before);
+});
+
+test("a linked script with traffic ends as it was written", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, "?script=set_client=java~0_traffic_every_500ms_for_20s&v=1#autoplay");
+  await playhead(page).fill("9500");
+  await button(page, "Play").click();
+  await expect(verdict(page)).toContainText("nothing lost");
+  await showTab(page, "Script");
+  await expect(editor(page)).toHaveValue(/for 20s/);
+});
+
 test("a widget waits for Play, and then plays both compared runs live", async ({ page }) => {
   await open(page, `embed.html${LOSS}&b.elr=on`);
   await expect(verdict(page)).toContainText("lost after their acks");
