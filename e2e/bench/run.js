@@ -8,7 +8,7 @@ import { post } from "./widgets.js";
 const BENCHMARKS = [galleryFigure, load, toggleInLab, toggleInWidget, lesson, lessonLanes, walkthrough, longRun, post, checker, clusterImport];
 // A page has only one first click or first answer, so these open several pages in a round.
 const REPEATED = [toggleInLab, checker, clusterImport, toggleInLab];
-// The baseline has no traffic, so `cargo xtask bench` runs these by name, on this build alone.
+// Their budgets need no baseline, so `cargo xtask bench` runs these by name, on this build alone.
 const WITHOUT_BASELINE = [runningCluster, runningClusterMemory];
 
 const wanted = process.argv[2];

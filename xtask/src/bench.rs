@@ -13,8 +13,8 @@ use crate::{LAST_RELEASE_COMMIT, browser, build, import_bench, paths, tools};
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 const PAGE_BENCHMARKS: &str = "e2e/bench/run.js";
-/// The page benchmarks that the baseline cannot run, each with its number of rounds. Memory does not
-/// depend on the machine's load, so one round settles it.
+/// The page benchmarks whose budgets need no baseline, each with its number of rounds. Memory does
+/// not depend on the machine's load, so one round settles it.
 const WITHOUT_BASELINE: [(&str, usize); 2] =
     [("runningCluster", ROUNDS), ("runningClusterMemory", 1)];
 

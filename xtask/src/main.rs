@@ -30,7 +30,7 @@ use clap::{Args, Parser, Subcommand};
 use xshell::Shell;
 
 /// The baseline of the API check and of the benchmark.
-const LAST_RELEASE_COMMIT: &str = "c8d69f6c";
+const LAST_RELEASE_COMMIT: &str = "a9b5a6ae";
 
 /// Builds, serves, tests and measures Highwater.
 ///

@@ -23,6 +23,7 @@ const R2F23872F: &str = include_str!("released/2f23872f/links.txt");
 const R653CA528: &str = include_str!("released/653ca528/links.txt");
 const R13D9045A: &str = include_str!("released/13d9045a/links.txt");
 const C8D69F6C: &str = include_str!("released/c8d69f6c/links.txt");
+const A9B5A6AE: &str = include_str!("released/a9b5a6ae/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as
 /// the application experiences it, and the full verdict gives the answer's figure. The other
@@ -446,4 +447,62 @@ fn files_of_c8d69f6c_open() {
     );
     let pair = open_saved_file("c8d69f6c/comparison.svg");
     assert_eq!(pair.compared().unwrap().result.answer().writes.delay().0, 0);
+}
+
+/// Asserts that nothing is lost, and that writes stop for this many tenths of a second.
+fn assert_stops_without_loss(session: &Session, tenths: u64) {
+    let answer = session.result().answer();
+    assert_eq!(answer.data.lost_records(), [0; 0]);
+    assert_eq!((answer.writes.delay().0 + 50) / 100, tenths);
+}
+
+fn assert_only_run_a_loses(pair: &Session) {
+    let lost: Vec<u64> = (9..=18).collect();
+    assert_eq!(pair.result().answer().data.lost_records(), lost);
+    let with_elr = pair.compared().unwrap().result.answer();
+    assert_eq!(with_elr.data.lost_records(), [0; 0]);
+}
+
+#[test]
+fn links_of_a9b5a6ae_keep_their_outcome() {
+    let open = |name| Session::from_link(link(A9B5A6AE, name));
+    let saved = open_saved_file("a9b5a6ae/saved.hw");
+
+    let clicked = open("the running lab after three clicks: Crash, Restart and Pause");
+    assert_eq!(clicked.scenario(), saved.scenario());
+    assert_eq!(clicked.playhead().at.0, 26_000);
+    assert_eq!(clicked.result().summary.outages.writes.len(), 2);
+    assert_stops_without_loss(&clicked, 357);
+
+    let over_time = open("the front page's \"Over time\", with min.insync.replicas flipped to 3");
+    assert_eq!(views::timeline_view(&over_time), TimelineView::Charts);
+    assert_stops_without_loss(&over_time, 285);
+
+    let steps = open("the front page's \"Step by step\", with ELR flipped on");
+    assert_eq!(views::timeline_view(&steps), TimelineView::Story);
+    assert_stops_without_loss(&steps, 101);
+    let records = steps.result().verdict.records.iter();
+    assert_eq!(records.filter(|it| it.acknowledged.is_none()).count(), 1);
+
+    // The link repeats its parameters in the fragment.
+    let (_, query) = link(A9B5A6AE, "a widget with traffic")
+        .split_once('#')
+        .unwrap();
+    let (widget, options) = Session::of_widget(query);
+    assert_eq!(options.mistakes, []);
+    assert_eq!(widget.scenario(), saved.scenario());
+    assert_eq!(views::timeline_view(&widget), TimelineView::Charts);
+
+    assert_only_run_a_loses(&open("a comparison under traffic"));
+}
+
+#[test]
+fn files_of_a9b5a6ae_open() {
+    let saved = open_saved_file("a9b5a6ae/saved.hw");
+    assert_eq!(outcome(&saved.result().verdict), "180 survived");
+    assert_eq!(
+        open_saved_file("a9b5a6ae/charts.png").scenario(),
+        saved.scenario()
+    );
+    assert_only_run_a_loses(&open_saved_file("a9b5a6ae/comparison.svg"));
 }

@@ -150,6 +150,10 @@ fn the_answer_keeps_its_released_keys_and_types() {
             "crates/lab/tests/released/c8d69f6c/saved.hw",
             include_str!("answer-c8d69f6c.json"),
         ),
+        (
+            "crates/lab/tests/released/a9b5a6ae/saved.hw",
+            include_str!("answer-a9b5a6ae.json"),
+        ),
     ] {
         let script = crate::support::repository().join(scenario);
         let run: serde_json::Value =

@@ -247,6 +247,14 @@ fn load_released(release: &str, slug: &str, recordings: &[&str]) -> Course {
         fs::copy(root().join(&recording), repository.join(&recording)).unwrap();
     }
 
+    // The stored path is the first release's, which lacks the later lessons.
+    let path = repository.join("lessons/path.toml");
+    let rows = fs::read_to_string(&path).unwrap();
+    if !rows.contains(slug) {
+        let row = format!("[[row]]\nnumber = 26\nminutes = 1\nslug = '{slug}'");
+        fs::write(path, format!("{rows}\n{row}")).unwrap();
+    }
+
     let course = Course::load(&repository, Some(slug)).unwrap();
     assert!(course.lessons[0].warnings.is_empty());
     course
@@ -278,6 +286,16 @@ fn a_folder_of_c8d69f6c_keeps_its_decision_lines_and_its_setting() {
     assert_eq!(steps[0].sentences_html.len(), 4);
     assert!(steps.iter().all(|step| !step.clip.decisions.0.is_empty()));
     assert_eq!(steps[5].setting.as_ref().unwrap().values.len(), 3);
+}
+
+#[test]
+fn a_folder_of_a9b5a6ae_keeps_its_claims_about_repeated_sends() {
+    let course = load_released("a9b5a6ae", "how-long-is-a-failover", &[]);
+    let pages = course.pages(&Text::english());
+    let steps = &lessons(&pages).next().unwrap().steps;
+    assert_eq!(steps.len(), 5);
+    assert!(steps.iter().all(|step| step.clip.lanes.is_some()));
+    assert_eq!(steps[4].setting.as_ref().unwrap().values.len(), 3);
 }
 
 #[test]

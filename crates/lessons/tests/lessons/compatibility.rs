@@ -161,6 +161,15 @@ fn progress_of_c8d69f6c_opens_whole() {
 }
 
 #[test]
+fn progress_of_a9b5a6ae_opens_whole() {
+    let storage = include_str!("released/storage-a9b5a6ae.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert_eq!(resume(&progress).0, "first-ten-minutes");
+    assert_answers(&progress, [("first-ten-minutes", 6, "1", true)]);
+}
+
+#[test]
 fn released_lesson_links_show_one_step() {
     for (slug, search, step) in [
         ("leader-epochs", "?only=step-3", 3),
