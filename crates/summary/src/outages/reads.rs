@@ -96,10 +96,13 @@ fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
             end,
             by: Blocker::Unreachable(broker),
         };
-        match unanswered_part(facts, &request, broker) {
-            Some(wait) => waits.push(wait),
-            None => waits.extend(parts_at_stale_leader(request, broker, &replaced)),
+        let unanswered = unanswered_part(facts, &request, broker);
+        // A stale leader has nothing new before the fault that ends its responses, either.
+        let fault_at = unanswered.as_ref().map_or(FOREVER, |wait| wait.start);
+        if let Some(polling) = request.clipped(start, fault_at) {
+            waits.extend(parts_at_stale_leader(polling, broker, &replaced));
         }
+        waits.extend(unanswered);
     }
     remove_overlaps(waits)
 }

@@ -128,6 +128,14 @@ fn a_cut_off_consumer_stops_only_reads() {
 }
 
 #[test]
+fn reads_do_not_resume_before_a_stale_leader_goes_silent() {
+    let (outages, _) = outages(
+        "set client=java acks=1 / traffic every 500ms for 30s / at 12s isolate 1 / at 24s blackhole 1",
+    );
+    assert!(only(&outages.reads).period.end > Some(Millis(50_000)));
+}
+
+#[test]
 fn the_longest_outage_is_the_first_of_equals_or_the_one_without_an_end() {
     let outage = |(start, end): (u64, Option<u64>)| ServiceOutage {
         period: Period {
