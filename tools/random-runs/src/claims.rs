@@ -10,12 +10,12 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
-use highwater_core::sim::{self, Instant, RecordVerdict};
+use highwater_core::sim::{Instant, RecordVerdict};
 use highwater_summary::answer::{Availability, Period};
 use highwater_summary::{LONG_WAIT, Timeout};
 
 use crate::incidents::SEND_INTERVAL;
-use crate::{MOST_EVENTS, SummarizedRun};
+use crate::{Case, SummarizedRun};
 
 /// The delay from the end of a run to the first probe. It exceeds `metadata.max.age.ms`, so that
 /// the clients have refreshed their metadata by then.
@@ -33,16 +33,21 @@ const MAX_ACK_DELAY_AFTER_OUTAGE: Millis = Millis(1_200);
 const UNFINISHED_DELAY: Millis = Millis(u64::MAX);
 
 impl SummarizedRun {
-    pub(crate) fn simulate(scenario: &Scenario) -> Option<SummarizedRun> {
-        SummarizedRun::simulate_with_event_limit(scenario, 5 * MOST_EVENTS)
+    pub(crate) fn of_case(case: &Case) -> Option<SummarizedRun> {
+        SummarizedRun::simulate(case, case)
     }
 
-    fn simulate_with_event_limit(scenario: &Scenario, most_events: u32) -> Option<SummarizedRun> {
+    /// Runs a variant of `case`.
+    pub(crate) fn simulate(case: &Case, scenario: &Scenario) -> Option<SummarizedRun> {
+        SummarizedRun::simulate_longer(case, scenario, 5)
+    }
+
+    fn simulate_longer(case: &Case, scenario: &Scenario, factor: u32) -> Option<SummarizedRun> {
         let settings = &scenario.settings;
         if settings.fetch_mode == FetchMode::Manual || settings.isr_mode == IsrMode::Manual {
             return None;
         }
-        let run = sim::run_watched(scenario, most_events, &mut |_, _| {});
+        let run = case.run_variant(scenario, factor);
         (!run.cut_off).then(|| SummarizedRun::new(run))
     }
 
@@ -127,8 +132,8 @@ impl SummarizedRun {
 /// # Errors
 ///
 /// Fails if the later sends refute the claim.
-pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
-    let settings = &scenario.settings;
+pub fn check_recovery_claims(case: &Case) -> Result<u64, String> {
+    let settings = &case.settings;
     // With very short timeouts, the added sends could fail even on a healthy cluster.
     if settings.request_timeout.min(settings.delivery_timeout) < LONG_WAIT {
         return Ok(0);
@@ -138,14 +143,14 @@ pub fn check_recovery_claims(scenario: &Scenario) -> Result<u64, String> {
     if settings.replica_fetch_wait_max > settings.replica_lag_time_max {
         return Ok(0);
     }
-    let Some(before) = SummarizedRun::simulate(scenario) else {
+    let Some(before) = SummarizedRun::of_case(case) else {
         return Ok(0);
     };
 
-    let longer = with_late_probes(scenario, &before);
+    let longer = with_late_probes(case, &before);
     // The event limit is raised because retries during an endless outage add many events, and a run
     // that hit the simulation limit is skipped.
-    let Some(after) = SummarizedRun::simulate_with_event_limit(&longer, 15 * MOST_EVENTS) else {
+    let Some(after) = SummarizedRun::simulate_longer(case, &longer, 15) else {
         return Ok(0);
     };
     Ok(check_write_recovery(&before, &after)? + check_read_recovery(&before, &after)?)
@@ -242,10 +247,10 @@ fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<
 /// # Errors
 ///
 /// Fails if the reported and the measured duration differ by more than two send intervals.
-pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_outage_lengths(case: &Case) -> Result<u64, String> {
     let Some(SummarizedRun {
         verdict, summary, ..
-    }) = SummarizedRun::simulate(scenario)
+    }) = SummarizedRun::of_case(case)
     else {
         return Ok(0);
     };
@@ -298,8 +303,8 @@ pub fn check_outage_lengths(scenario: &Scenario) -> Result<u64, String> {
 /// Fails if that send is acknowledged too long after the outage ends, or never. A send that runs
 /// out of retries or of `delivery.timeout.ms` before it is due proves nothing, and neither does one
 /// that meets a later fault.
-pub fn check_idle_outages(scenario: &Scenario) -> Result<u64, String> {
-    let Some(before) = SummarizedRun::simulate(scenario)
+pub fn check_idle_outages(case: &Case) -> Result<u64, String> {
+    let Some(before) = SummarizedRun::of_case(case)
         .filter(|found| found.acks_setting_for_write_outage() != Acks::None)
     else {
         return Ok(0);
@@ -318,7 +323,7 @@ pub fn check_idle_outages(scenario: &Scenario) -> Result<u64, String> {
 
     // Give each step its original start time, so that the added send does not delay the later
     // steps.
-    let mut changed = scenario.clone();
+    let mut changed = Scenario::clone(case);
     for (step, record) in changed.steps.iter_mut().zip(&before.run.steps) {
         step.when = record.began.map_or(step.when, When::At);
     }
@@ -330,7 +335,7 @@ pub fn check_idle_outages(scenario: &Scenario) -> Result<u64, String> {
     changed
         .steps
         .insert(place, before.probe_send_step(When::At(sent)));
-    let Some(after) = SummarizedRun::simulate(&changed) else {
+    let Some(after) = SummarizedRun::simulate(case, &changed) else {
         return Ok(0);
     };
 
@@ -342,7 +347,7 @@ pub fn check_idle_outages(scenario: &Scenario) -> Result<u64, String> {
         .find(|record| record.sent.at == sent)
         .ok_or("the added send was never made")?;
     let due = end.plus(MAX_ACK_DELAY_AFTER_OUTAGE);
-    let settings = &scenario.settings;
+    let settings = &case.settings;
     let gives_up_early = sent.plus(settings.delivery_timeout) <= due
         || calls[probe.send.0 as usize].retries_left == 0;
     let meets_later_fault = before
@@ -373,8 +378,8 @@ pub fn check_idle_outages(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// Fails if a setting has no such effect, or if the answer reports a different value from the
 /// script's.
-pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String> {
-    let Some(before) = SummarizedRun::simulate(scenario) else {
+pub fn check_settings_named_as_cause(case: &Case) -> Result<u64, String> {
+    let Some(before) = SummarizedRun::of_case(case) else {
         return Ok(0);
     };
     let times = |found: &SummarizedRun| {
@@ -395,14 +400,14 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
     for timeout in answer.reasons.iter().filter_map(|reason| reason.timeout()) {
         let Timeout { setting, value, .. } = timeout;
         let with = |value: u64| {
-            let mut changed = scenario.clone();
+            let mut changed = Scenario::clone(case);
             names::set(&mut changed.settings, setting, &value.to_string()).ok()?;
             Some(changed)
         };
         // Setting the reported value must change nothing, and a fixed timeout must not be settable.
         match with(value.0) {
             None if timeout.is_fixed => continue,
-            Some(same) if same == *scenario && !timeout.is_fixed => {}
+            Some(same) if same == **case && !timeout.is_fixed => {}
             _ => {
                 return Err(format!(
                     "the cause gives {setting} as {value} ms, which the script does not"
@@ -412,13 +417,17 @@ pub fn check_settings_named_as_cause(scenario: &Scenario) -> Result<u64, String>
 
         // `None` for a rerun that is invalid or hit the simulation limit, which proves nothing.
         let moves = [value.0 / 8 + 1, value.0 * 8 + LONG_WAIT.0].map(|value| {
-            let after = SummarizedRun::simulate(&with(value)?)?;
+            let after = SummarizedRun::of_case(&case.with(with(value)?))?;
             Some(times(&after) != times(&before))
         });
         if moves == [Some(false); 2] {
             return Err(format!("the cause names {setting}, which moves no time"));
         }
-        compared += u64::from(moves.contains(&Some(true)));
+        if moves.contains(&Some(true)) {
+            compared += 1;
+        } else {
+            case.mark_incomplete();
+        }
     }
     Ok(compared)
 }

@@ -16,12 +16,10 @@ mod window;
 use highwater_core::kafka::event::{ChangeReason, Election, Outcome};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::Scenario;
-use highwater_core::sim;
 use highwater_summary::answer::{Data, Period};
 use highwater_summary::{Analysis, Finding, Part, Summary};
 
-use crate::MOST_EVENTS;
+use crate::Case;
 use elections::Damage;
 use history::History;
 
@@ -31,8 +29,8 @@ use history::History;
 /// # Errors
 ///
 /// Fails with the first statement that the events do not support, or if a loss has no cause.
-pub fn check_findings(scenario: &Scenario) -> Result<u64, String> {
-    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {});
+pub fn check_findings(case: &Case) -> Result<u64, String> {
+    let run = case.run();
     let summary = Analysis::of(&run).summary;
     let answer = &summary.answer;
     let history = History::new(&run);

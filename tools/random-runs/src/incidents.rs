@@ -6,7 +6,7 @@
 
 use std::fmt::Write;
 
-use highwater_core::check::random::{self, Random};
+use highwater_core::check::random::Random;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Scenario, Step, Traffic, When, parse};
 
@@ -109,12 +109,12 @@ pub fn scenario_with_steady_traffic(seed: u64) -> Scenario {
     scenario
 }
 
-/// A script with a `traffic` step. Half of them are the core's random scenarios. The others have a
-/// few faults and repairs, and sometimes a slow follower, which makes the sends queue up.
-pub fn scenario_with_traffic(seed: u64) -> Scenario {
+/// A `traffic` step with a few faults and repairs, and sometimes a slow follower, which makes the
+/// sends queue up. Returns `None` for half of the seeds, which are left to the core's generator.
+pub fn incident_with_traffic(seed: u64) -> Option<Scenario> {
     let random = &mut Random::new(seed.rotate_left(32));
     if random.once_in(2) {
-        return random::scenario_with_traffic(seed);
+        return None;
     }
 
     let acks = pick(random, &["all", "all", "1", "0"]);
@@ -145,7 +145,7 @@ pub fn scenario_with_traffic(seed: u64) -> Scenario {
         let when = pick(random, &["then", "after 1s", "after 4.2s", "after 12s"]);
         let _ = writeln!(text, "{when} {step}");
     }
-    parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
+    Some(parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}")))
 }
 
 /// A script that sends every 20 ms to 3 s. Its followers may be slow, and its leader may be cut off

@@ -1,8 +1,10 @@
 //! Simulates random scenarios, catches panics, and shrinks each failing scenario to a small
 //! example.
 
+mod case;
 pub mod claims;
 pub mod findings;
+pub mod generators;
 pub mod incidents;
 pub mod next_send;
 pub mod prevention;
@@ -12,19 +14,17 @@ pub mod views;
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::{Duration, Instant};
 
-use highwater_core::check::{Property, random, same_again, shrink, trial};
+use highwater_core::check::{Property, same_again, shrink, trial};
 use highwater_core::scenario::{Scenario, print};
 use highwater_core::sim::{Impact, Run, Verdict};
 use highwater_summary::{Analysis, Summary};
 
+pub use case::Case;
+
 /// The maximum number of candidates to try when shrinking a failing scenario.
 const SHRINK_BUDGET: usize = 600;
-
-/// The event limit for one random run. Some runs repeat forever, such as a consumer that finds no
-/// leader or a broker whose session timeout is shorter than its heartbeat interval. They show
-/// nothing new after this many events.
-pub const MOST_EVENTS: u32 = 6_000;
 
 /// Seeds that are multiples of this number are run twice, to check that the simulation is
 /// deterministic.
@@ -59,18 +59,18 @@ pub struct Experiment {
     pub name: &'static str,
     /// The experiment runs for the seeds that are multiples of this number.
     pub every: u64,
-    generator: fn(u64) -> Scenario,
+    generator: fn(u64) -> Case,
     check: ClaimCheck,
 }
 
 /// Runs a scenario and verifies what its summary or diagrams claim, such as an outage's length.
 /// Returns the number of claims checked, or a description of a false one.
-type ClaimCheck = fn(&Scenario) -> Result<u64, String>;
+type ClaimCheck = fn(&Case) -> Result<u64, String>;
 
 const fn experiment(
     name: &'static str,
     every: u64,
-    generator: fn(u64) -> Scenario,
+    generator: fn(u64) -> Case,
     check: ClaimCheck,
 ) -> Experiment {
     Experiment {
@@ -82,157 +82,162 @@ const fn experiment(
 }
 
 const fn under_traffic(name: &'static str, every: u64, check: ClaimCheck) -> Experiment {
-    experiment(name, every, incidents::scenario_with_traffic, check)
+    experiment(name, every, generators::traffic, check)
 }
 
 pub const EXPERIMENTS: &[Experiment] = &[
     experiment(
         "ends of outages",
         17,
-        random::scenario,
+        generators::random,
         claims::check_recovery_claims,
     ),
     experiment(
         "ends of incidents",
         13,
-        incidents::scenario_with_occasional_sends,
+        generators::occasional_sends,
         claims::check_recovery_claims,
     ),
-    experiment("next send", 7, random::scenario, next_send::check_next_send),
+    experiment(
+        "next send",
+        7,
+        generators::random,
+        next_send::check_next_send,
+    ),
     experiment(
         "lengths of outages",
         47,
-        incidents::scenario_with_steady_sends,
+        generators::steady_sends,
         claims::check_outage_lengths,
     ),
     experiment(
         "idle outages",
         7,
-        incidents::scenario_with_occasional_sends,
+        generators::occasional_sends,
         claims::check_idle_outages,
     ),
     experiment(
         "named settings",
         11,
-        random::scenario,
+        generators::random,
         claims::check_settings_named_as_cause,
     ),
     experiment(
         "settings of incidents",
         19,
-        incidents::scenario_with_occasional_sends,
+        generators::occasional_sends,
         claims::check_settings_named_as_cause,
     ),
     experiment(
         "prevented by",
         8,
-        random::scenario,
+        generators::random,
         prevention::check_prevention_advice,
     ),
     experiment(
         "pauses at any send rate",
         7,
-        incidents::scenario_with_any_send_rate,
+        generators::any_send_rate,
         steady_sends::check_pauses_between_sends,
     ),
     experiment(
         "pauses between sends",
         9,
-        random::scenario,
+        generators::random,
         steady_sends::check_pauses_between_sends,
     ),
-    experiment("findings", 2, random::scenario, findings::check_findings),
+    experiment("findings", 2, generators::random, findings::check_findings),
     experiment(
         "findings in incidents",
         3,
-        incidents::scenario_with_occasional_sends,
+        generators::occasional_sends,
         findings::check_findings,
     ),
     experiment(
         "findings at any send rate",
         11,
-        incidents::scenario_with_any_send_rate,
+        generators::any_send_rate,
         findings::check_findings,
     ),
-    experiment("roles", 9, random::scenario, views::check_broker_roles),
+    experiment("roles", 9, generators::random, views::check_broker_roles),
     experiment(
         "roles in incidents",
         23,
-        incidents::scenario_with_occasional_sends,
+        generators::occasional_sends,
         views::check_broker_roles,
     ),
     experiment(
         "stories",
         6,
-        random::scenario,
+        generators::random,
         views::check_story_completeness,
     ),
     experiment(
         "stories of incidents",
         10,
-        incidents::scenario_with_occasional_sends,
+        generators::occasional_sends,
         views::check_story_completeness,
     ),
     experiment(
         "durations",
         5,
-        random::scenario,
+        generators::random,
         views::durations::check_durations,
     ),
     experiment(
         "durations in incidents",
         21,
-        incidents::scenario_with_occasional_sends,
+        generators::occasional_sends,
         views::durations::check_durations,
     ),
     experiment(
         "durations at any send rate",
         29,
-        incidents::scenario_with_any_send_rate,
+        generators::any_send_rate,
         views::durations::check_durations,
     ),
-    experiment("strips", 7, random::scenario, views::strips::check_strips),
+    experiment("strips", 7, generators::random, views::strips::check_strips),
     experiment(
         "strips in incidents",
         31,
-        incidents::scenario_with_occasional_sends,
+        generators::occasional_sends,
         views::strips::check_strips,
     ),
-    experiment("bars", 5, random::scenario, views::bars::check_bars),
+    experiment("bars", 5, generators::random, views::bars::check_bars),
     experiment(
         "bars in incidents",
         23,
-        incidents::scenario_with_occasional_sends,
+        generators::occasional_sends,
         views::bars::check_bars,
     ),
     experiment(
         "record marks",
         4,
-        random::scenario,
+        generators::random,
         views::records::check_record_marks,
     ),
     experiment(
         "rejections",
         3,
-        random::scenario,
+        generators::random,
         views::records::check_rejections,
     ),
     experiment(
         "prevented incidents",
         41,
-        incidents::scenario_with_occasional_sends,
-        prevention::check_advice_of_long_run,
+        generators::occasional_sends,
+        prevention::check_prevention_advice,
     ),
     experiment(
         "prevented at any send rate",
         31,
-        incidents::scenario_with_any_send_rate,
+        generators::any_send_rate,
         prevention::check_prevention_advice,
     ),
     experiment(
         "lengths of outages under traffic",
         59,
-        incidents::scenario_with_steady_traffic,
+        generators::steady_traffic,
         claims::check_outage_lengths,
     ),
     under_traffic("the simulator under traffic", 7, check_simulator_twice),
@@ -293,6 +298,30 @@ pub struct FailedSeed {
 /// A worker thread stops after this many failures.
 const MOST_FAILURES: usize = 100;
 
+/// How much of its input an experiment checked.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Coverage {
+    pub cases: u64,
+    /// The number of cases of which a part was left out for its size.
+    pub incomplete: u64,
+    /// The number of `cases` that are incident scripts.
+    pub incidents: u64,
+    pub incomplete_incidents: u64,
+    pub claims: u64,
+    pub time: Duration,
+}
+
+impl Coverage {
+    fn add(&mut self, other: Coverage) {
+        self.cases += other.cases;
+        self.incomplete += other.incomplete;
+        self.incidents += other.incidents;
+        self.incomplete_incidents += other.incomplete_incidents;
+        self.claims += other.claims;
+        self.time += other.time;
+    }
+}
+
 /// The combined results of many random runs.
 #[derive(Clone, Debug, Default)]
 pub struct Tally {
@@ -301,8 +330,8 @@ pub struct Tally {
     pub events: u64,
     /// The number of runs that a limit stopped early.
     pub hit_limit: u64,
-    /// The number of claims that each experiment checked, keyed by the experiment's name.
-    pub claims: BTreeMap<&'static str, u64>,
+    /// How much each experiment checked, keyed by the experiment's name.
+    pub coverage: BTreeMap<&'static str, Coverage>,
     /// The number of violations of each property that were expected, given the scenario's settings
     /// and faults.
     pub findings: BTreeMap<Property, u64>,
@@ -318,8 +347,8 @@ impl Tally {
         self.runs += other.runs;
         self.events += other.events;
         self.hit_limit += other.hit_limit;
-        for (name, count) in other.claims {
-            *self.claims.entry(name).or_default() += count;
+        for (name, coverage) in other.coverage {
+            self.coverage.entry(name).or_default().add(coverage);
         }
         for (property, count) in other.findings {
             *self.findings.entry(property).or_default() += count;
@@ -330,10 +359,13 @@ impl Tally {
 
 /// Checks the simulator's invariants on a scenario, and its determinism if `twice` is set. Adds a
 /// passing run to `tally`.
-fn check_simulator(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<(), String> {
-    let passed = trial(scenario, MOST_EVENTS)?;
+fn check_simulator(case: &Case, twice: bool, tally: &mut Tally) -> Result<(), String> {
+    let passed = trial(case, case.most_events())?;
     if twice {
-        same_again(&passed.run, MOST_EVENTS)?;
+        same_again(&passed.run, case.most_events())?;
+    }
+    if passed.run.cut_off {
+        case.mark_incomplete();
     }
 
     tally.events += passed.run.events.len() as u64;
@@ -345,25 +377,34 @@ fn check_simulator(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Resul
 }
 
 /// [`check_simulator`] as an experiment, for the scenarios of another generator.
-fn check_simulator_twice(scenario: &Scenario) -> Result<u64, String> {
-    check_simulator(scenario, true, &mut Tally::default()).map(|()| 1)
+fn check_simulator_twice(case: &Case) -> Result<u64, String> {
+    check_simulator(case, true, &mut Tally::default()).map(|()| 1)
 }
 
 /// Runs the experiment with this index, or [`check_simulator`] for `None`. Returns the failure or
 /// panic message, if any.
 fn find_failure(
     experiment: Option<usize>,
-    scenario: &Scenario,
+    case: &Case,
     twice: bool,
     tally: &mut Tally,
 ) -> Option<String> {
     let tried = catch_unwind(AssertUnwindSafe(|| match experiment {
         Some(index) => {
             let Experiment { name, check, .. } = EXPERIMENTS[index];
-            *tally.claims.entry(name).or_default() += check(scenario)?;
+            let began = Instant::now();
+            let claims = check(case)?;
+            tally.coverage.entry(name).or_default().add(Coverage {
+                cases: 1,
+                incomplete: case.is_incomplete().into(),
+                incidents: case.is_incident().into(),
+                incomplete_incidents: (case.is_incident() && case.is_incomplete()).into(),
+                claims,
+                time: began.elapsed(),
+            });
             Ok(())
         }
-        None => check_simulator(scenario, twice, tally),
+        None => check_simulator(case, twice, tally),
     }));
 
     match tried {
@@ -379,10 +420,10 @@ fn find_failure(
     }
 }
 
-fn generate_scenario(experiment: Option<usize>, seed: u64) -> Scenario {
+fn generate_case(experiment: Option<usize>, seed: u64) -> Case {
     match experiment {
         Some(index) => (EXPERIMENTS[index].generator)(seed),
-        None => random::scenario(seed),
+        None => generators::random(seed),
     }
 }
 
@@ -402,10 +443,10 @@ pub fn run_seed(seed: u64, tally: &mut Tally) {
     tally.runs += 1;
     let due = (0..EXPERIMENTS.len()).filter(|index| seed.is_multiple_of(EXPERIMENTS[*index].every));
     for experiment in [None].into_iter().chain(due.map(Some)) {
-        let scenario = generate_scenario(experiment, seed);
+        let case = generate_case(experiment, seed);
         if let Some(why) = find_failure(
             experiment,
-            &scenario,
+            &case,
             seed.is_multiple_of(SEEDS_PER_DETERMINISM_CHECK),
             tally,
         ) {
@@ -437,11 +478,12 @@ fn shrink_one_per_kind(failed: Vec<FailedSeed>) -> Vec<FailedSeed> {
 
 fn shrink_failure(failure: FailedSeed) -> FailedSeed {
     let kind = failure_kind(&failure.why);
+    let original = generate_case(failure.experiment, failure.seed);
     let retry = |scenario: &Scenario| {
-        find_failure(failure.experiment, scenario, true, &mut Tally::default())
+        let case = original.with(scenario.clone());
+        find_failure(failure.experiment, &case, true, &mut Tally::default())
     };
 
-    let original = generate_scenario(failure.experiment, failure.seed);
     let small = shrink(&original, SHRINK_BUDGET, |candidate| {
         retry(candidate).is_some_and(|why| failure_kind(&why) == kind)
     });

@@ -92,8 +92,16 @@ fn run_and_report_seeds(runs: u64, seed: u64, threads: u64) -> ExitCode {
         total.failures,
         began.elapsed().as_secs_f64()
     );
-    for (name, count) in &total.claims {
-        println!("claims checked of {name}: {count}");
+    for (name, coverage) in &total.coverage {
+        println!(
+            "{name}: {} claims in {:.1} s; incomplete: {} of {} cases, {} of {} incidents",
+            coverage.claims,
+            coverage.time.as_secs_f64(),
+            coverage.incomplete,
+            coverage.cases,
+            coverage.incomplete_incidents,
+            coverage.incidents
+        );
     }
     for (property, count) in &total.findings {
         println!("allowed violations of {property}: {count}");

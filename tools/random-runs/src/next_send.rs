@@ -3,13 +3,13 @@
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::{Scenario, When};
+use highwater_core::scenario::When;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use highwater_summary::WaitReason;
 use highwater_summary::answer::FrozenHw;
 
-use crate::SummarizedRun;
 use crate::claims::send_step;
+use crate::{Case, SummarizedRun};
 
 /// Checks "nothing new becomes readable", and that acks are too slow for the producer. Returns the
 /// number of claims checked.
@@ -17,16 +17,16 @@ use crate::claims::send_step;
 /// # Errors
 ///
 /// Fails if the send refutes a claim, or if min ISR hides its record and the answer does not say so.
-pub fn check_next_send(scenario: &Scenario) -> Result<u64, String> {
-    let Some(before) = SummarizedRun::simulate(scenario) else {
+pub fn check_next_send(case: &Case) -> Result<u64, String> {
+    let Some(before) = SummarizedRun::of_case(case) else {
         return Ok(0);
     };
-    Ok(check_frozen_hw(&before)? + check_slow_acks(&before)?)
+    Ok(check_frozen_hw(case, &before)? + check_slow_acks(case, &before)?)
 }
 
-fn check_frozen_hw(before: &SummarizedRun) -> Result<u64, String> {
+fn check_frozen_hw(case: &Case, before: &SummarizedRun) -> Result<u64, String> {
     let claim = before.summary.answer.reads.frozen_hw;
-    let probe = send_next(before, Acks::Leader).filter(|it| it.discarded_at().is_none());
+    let probe = send_next(case, before, Acks::Leader).filter(|it| it.discarded_at().is_none());
     let Some(hidden) = probe.and_then(|write| write.hidden) else {
         return Ok(0);
     };
@@ -51,7 +51,7 @@ fn check_frozen_hw(before: &SummarizedRun) -> Result<u64, String> {
     Ok(u64::from(claim.is_some()))
 }
 
-fn check_slow_acks(before: &SummarizedRun) -> Result<u64, String> {
+fn check_slow_acks(case: &Case, before: &SummarizedRun) -> Result<u64, String> {
     let outages = before.summary.outages.writes.iter();
     let mut causes = outages
         .filter(|outage| outage.period.end.is_none())
@@ -60,7 +60,7 @@ fn check_slow_acks(before: &SummarizedRun) -> Result<u64, String> {
         return Ok(0);
     }
 
-    match send_next(before, before.acks_setting_for_write_outage()) {
+    match send_next(case, before, before.acks_setting_for_write_outage()) {
         Some(write) if write.delivery == Delivery::Acknowledged => {
             Err("acks are said to be too slow, but the next send gets one".to_owned())
         }
@@ -70,13 +70,13 @@ fn check_slow_acks(before: &SummarizedRun) -> Result<u64, String> {
 
 /// Sends a record after the run. Returns `None` if the leader or the ISR then changes, because the
 /// claims are about the state in which the run ended.
-fn send_next(before: &SummarizedRun, acks: Acks) -> Option<Write> {
+fn send_next(case: &Case, before: &SummarizedRun, acks: Acks) -> Option<Write> {
     let end = before.run.last().simulation.now;
     let mut longer = before.run.scenario.clone();
     longer
         .steps
         .push(send_step(When::At(end.plus(Millis(1))), Some(acks)));
-    let after = SummarizedRun::simulate(&longer)?;
+    let after = SummarizedRun::simulate(case, &longer)?;
 
     let has_changed = after.run.events.iter().any(|event| {
         event.at >= end

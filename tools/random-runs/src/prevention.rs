@@ -8,9 +8,7 @@ mod costs;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::{
-    Action, ConfigChange, Scenario, Script, Step, When, names, parse, print,
-};
+use highwater_core::scenario::{Action, ConfigChange, Script, Step, When, names, parse, print};
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, RecordVerdict};
@@ -19,7 +17,7 @@ use highwater_summary::prevention::{ChangeCost, Prevention, PreventionJson, Prob
 use highwater_summary::trial::AnalyzedRun;
 use serde_json::{Value, json};
 
-use crate::{MOST_EVENTS, SummarizedRun};
+use crate::{Case, SummarizedRun};
 
 /// Enough time for several of Kafka's five-minute timers to fire one after another.
 const TIME_FOR_TIMERS: Millis = Millis(1_200_000);
@@ -32,19 +30,9 @@ const TIME_FOR_TIMERS: Millis = Millis(1_200_000);
 /// Fails if the advice targets the wrong problem, or if a change is invalid, leaves the problem,
 /// loses a record, weakens a safeguard or has another cost without saying so, or has a different
 /// outcome than the advice predicts.
-pub fn check_prevention_advice(scenario: &Scenario) -> Result<u64, String> {
-    check_advice_within(scenario, MOST_EVENTS)
-}
-
-/// [`check_prevention_advice`] for scripts that wait for minutes, whose idle fetches alone exceed
-/// [`MOST_EVENTS`].
-pub(crate) fn check_advice_of_long_run(scenario: &Scenario) -> Result<u64, String> {
-    check_advice_within(scenario, 3 * MOST_EVENTS)
-}
-
-fn check_advice_within(scenario: &Scenario, most_events: u32) -> Result<u64, String> {
-    let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
-    let run = sim::run_watched(script.scenario(), most_events, &mut |_, _| {});
+pub fn check_prevention_advice(case: &Case) -> Result<u64, String> {
+    let script = Script::parse(&print(case)).map_err(|errors| format!("{errors:?}"))?;
+    let run = case.run_variant(script.scenario(), 1);
     if run.cut_off {
         return Ok(0);
     }

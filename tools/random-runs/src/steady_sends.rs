@@ -7,13 +7,13 @@ use std::ops::Range;
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::{Scenario, When};
+use highwater_core::scenario::{Action, Scenario, Step, When};
 use highwater_core::sim::{self, Run};
 use highwater_summary::ServiceOutage;
 use highwater_summary::answer::Period;
 
 use crate::claims::send_step;
-use crate::{MOST_EVENTS, SummarizedRun};
+use crate::{Case, SummarizedRun};
 
 /// The longest time in which an ack or a read counts as immediate.
 const PROMPT: Millis = Millis(100);
@@ -41,12 +41,12 @@ impl ObservedSend {
 /// # Errors
 ///
 /// Fails if an outage of writes lies between them, or an outage of reads although the consumer
-/// received both at once. An outage is accepted only if it holds up records throughout, as
-/// when an earlier step takes effect between the two.
-pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
+/// received both at once. An outage is accepted only if a send goes unacknowledged or a committed
+/// record unread throughout, as when an earlier step takes effect between the two.
+pub fn check_pauses_between_sends(case: &Case) -> Result<u64, String> {
     let mut received_at = BTreeMap::new();
     let mut seen = 0;
-    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
+    let run = case.run_watched(&mut |simulation, _| {
         for record in simulation.cluster.consumer.received().skip(seen) {
             received_at.entry(record).or_insert(simulation.now);
             seen += 1;
@@ -60,7 +60,7 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
     let strongest = sends
         .values()
         .map(|send| send.acks)
-        .fold(scenario.settings.acks, Acks::max);
+        .fold(case.settings.acks, Acks::max);
     let SummarizedRun {
         verdict, summary, ..
     } = SummarizedRun::new(run);
@@ -89,7 +89,7 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
         };
 
         for outage in between(&summary.outages.writes, first.acked_at) {
-            if !holds_up_records(scenario, pair, outage, is_acked_during) {
+            if !is_real(case, pair, outage, goes_unacked) {
                 return Err(format!(
                     "writes stop between two sends that were served at once: {outage:?}"
                 ));
@@ -99,7 +99,7 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
             && second.is_prompt(second_read)
             && let Some(outage) = between(&summary.outages.reads, first_read)
                 .into_iter()
-                .find(|outage| !holds_up_records(scenario, pair, *outage, is_read_during))
+                .find(|outage| !is_real(case, pair, *outage, goes_unread))
         {
             return Err(format!(
                 "reads stop between two sends that were served at once: {outage:?}"
@@ -110,13 +110,13 @@ pub fn check_pauses_between_sends(scenario: &Scenario) -> Result<u64, String> {
     Ok(checked)
 }
 
-/// Whether `outage` is real: it lies wholly between the two acks, and the second send, moved to its
-/// start or its middle, is not served until it ends.
-fn holds_up_records(
+/// Whether `outage` is real: it lies wholly between the two acks, and `is_held_up` holds from its
+/// start and from its middle until it ends.
+fn is_real(
     scenario: &Scenario,
     [first, second]: [&ObservedSend; 2],
     outage: Period,
-    is_served: fn(&Run, Range<Millis>) -> bool,
+    is_held_up: fn(&Scenario, &ObservedSend, Range<Millis>) -> bool,
 ) -> bool {
     let Period {
         start,
@@ -130,32 +130,67 @@ fn holds_up_records(
     }
 
     let times = [start.plus(Millis(1)), Millis(start.0.midpoint(end.0))];
-    times.into_iter().all(|at| {
-        let mut probe = scenario.clone();
-        probe.steps.truncate(second.step as usize + 1);
-        if second.is_traffic {
-            probe.steps.push(send_step(When::At(at), None));
-        } else {
-            probe.steps[second.step as usize].when = When::At(at);
-        }
-
-        !is_served(&sim::run(&probe), at..end)
-    })
+    times
+        .into_iter()
+        .all(|at| is_held_up(scenario, second, at..end))
 }
 
-/// Whether the last step's send got its ack in that time. A step without a send proves no outage.
-fn is_acked_during(run: &Run, time: Range<Millis>) -> bool {
-    let sends = observe_sends(run);
+/// The scenario up to `send`, which is made at `at` instead.
+fn with_moved_send(scenario: &Scenario, send: &ObservedSend, at: Millis) -> Scenario {
+    let mut probe = scenario.clone();
+    probe.steps.truncate(send.step as usize + 1);
+    if send.is_traffic {
+        probe.steps.push(send_step(When::At(at), None));
+    } else {
+        probe.steps[send.step as usize].when = When::At(at);
+    }
+    probe
+}
+
+/// Whether `send`, moved to the start of `time`, gets no ack in it. A step without a send proves
+/// no outage.
+fn goes_unacked(scenario: &Scenario, send: &ObservedSend, time: Range<Millis>) -> bool {
+    let run = sim::run(&with_moved_send(scenario, send, time.start));
+    let sends = observe_sends(&run);
     let moved = sends
         .values()
         .find(|send| send.step as usize + 1 == run.scenario.steps.len());
-    moved.is_none_or(|moved| moved.acked_at.is_some_and(|at| at < time.end))
+    moved.is_some_and(|moved| moved.acked_at.is_none_or(|at| at >= time.end))
 }
 
-fn is_read_during(run: &Run, time: Range<Millis>) -> bool {
-    run.events
+/// Whether a committed record goes unread throughout `time`. That record is `send`, moved to its
+/// start. If the partition cannot commit it, the consumer goes back to an older one instead.
+fn goes_unread(scenario: &Scenario, send: &ObservedSend, time: Range<Millis>) -> bool {
+    let is_read = |run: &Run| {
+        let mut events = run.events.iter().filter(|event| time.contains(&event.at));
+        events.any(|event| matches!(event.kind, EventKind::Consumed { .. }))
+    };
+    let mut probe = with_moved_send(scenario, send, time.start);
+    let run = sim::run(&probe);
+    if is_read(&run) {
+        return false;
+    }
+
+    let records = sim::verdict(&run).records;
+    let mut committed = records
         .iter()
-        .any(|event| matches!(event.kind, EventKind::Consumed { .. }) && time.contains(&event.at))
+        .filter_map(|record| Some((record.committed?.at, record.appended.last()?.offset)))
+        .filter(|(at, _)| *at < time.end);
+    let Some((committed_at, offset)) = committed.next_back() else {
+        return false;
+    };
+    if committed_at >= time.start {
+        return true;
+    }
+
+    probe.steps.push(Step {
+        when: When::At(time.start),
+        action: Action::RestartConsumer {
+            offset,
+            epoch: None,
+        },
+    });
+    !is_read(&sim::run(&probe))
 }
 
 /// The run's sends, by their `ProduceCalled` events.
@@ -199,4 +234,29 @@ fn observe_sends(run: &Run) -> BTreeMap<EventId, ObservedSend> {
         }
     }
     sends
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use highwater_core::scenario::parse;
+
+    #[test]
+    fn only_an_unread_committed_record_shows_an_outage_of_reads() {
+        for (fault, is_outage) in [
+            ("cut consumer 1", true),
+            ("kill 1", true),
+            // Nothing is read, but only because nothing is committed.
+            ("pause-fetch 2", false),
+            ("check", false),
+        ] {
+            let script = format!("at 0 produce\nat 1s {fault}\nat 60s produce");
+            let scenario = parse(&script).expect("a valid script");
+            let (_, last) = observe_sends(&sim::run(&scenario))
+                .pop_last()
+                .expect("a send");
+            let time = Millis(2_000)..Millis(5_000);
+            assert_eq!(goes_unread(&scenario, &last, time), is_outage, "{fault}");
+        }
+    }
 }

@@ -9,11 +9,12 @@ use random_runs::claims::{
 };
 use random_runs::findings::check_findings;
 use random_runs::prevention::check_prevention_advice;
-use random_runs::{Tally, run_seed};
+use random_runs::{Case, Tally, run_seed};
 
 /// Parses a script with " / " between its lines.
-fn script(text: &str) -> Scenario {
-    parse(&text.replace(" / ", "\n")).expect("a valid script")
+fn script(text: &str) -> Case {
+    let scenario = parse(&text.replace(" / ", "\n")).expect("a valid script");
+    scenario.into()
 }
 
 #[test]
@@ -217,7 +218,8 @@ fn the_events_support_the_findings_of_rare_incidents() {
 #[test]
 fn seeds_that_once_refuted_a_claim_pass() {
     let mut tally = Tally::default();
-    for seed in test_sample::of([
+    for seed in [
+        927_659,
         945_340,
         946_105,
         417_469,
@@ -248,7 +250,7 @@ fn seeds_that_once_refuted_a_claim_pass() {
         1_798_775_181,
         1_798_796_145,
         1_798_900_466,
-    ]) {
+    ] {
         run_seed(seed, &mut tally);
     }
     assert!(tally.failed.is_empty(), "{:?}", tally.failed);

@@ -4,7 +4,7 @@
 use highwater_core::check::{Property, PropertySet};
 use highwater_core::scenario::parse;
 use random_runs::views::records::check_record_marks;
-use random_runs::{EXPERIMENTS, Experiment, Tally, run_seeds};
+use random_runs::{EXPERIMENTS, Tally, run_seeds};
 
 /// `cargo xtask test --full` runs the optimized build.
 const RUNS: u32 = if cfg!(debug_assertions) {
@@ -44,12 +44,18 @@ fn random_runs_keep_what_any_run_must() {
 
 fn assert_coverage(total: &Tally) {
     // An experiment skips runs that make no claim of its kind, so require a minimum number of
-    // checked claims.
-    for Experiment { name, every, .. } in EXPERIMENTS {
+    // checked claims. It must also check 90 % of the incident scripts in full.
+    for experiment in EXPERIMENTS {
+        let name = experiment.name;
+        let coverage = total.coverage[name];
         assert!(
-            total.claims[name] >= total.runs / every / 20,
-            "{:?}",
-            total.claims
+            coverage.claims >= coverage.cases / 20,
+            "{name}: {coverage:?}"
+        );
+        assert!(
+            coverage.incomplete_incidents <= coverage.incidents / 10
+                && coverage.incomplete <= coverage.cases / 3,
+            "{name} leaves out too many cases for their size: {coverage:?}"
         );
     }
     // Properties that Kafka does not always guarantee must be violated in some run, or the
@@ -74,7 +80,7 @@ fn entries_before_a_committed_one_are_not_marked_as_committed_and_lost() {
   broker 2 log=0:3,1:4,2:5,3:8 hw=19
 then reassign 3,2";
     let scenario = parse(script).expect("a valid script");
-    assert!(check_record_marks(&scenario).expect("the right marks") > 0);
+    assert!(check_record_marks(&scenario.into()).expect("the right marks") > 0);
 }
 
 /// Writes the results in the JSON format of the conformance report (`docs/evidence.md`).

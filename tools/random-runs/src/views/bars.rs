@@ -3,7 +3,6 @@
 
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::scenario::Scenario;
 use highwater_core::sim::RecordVerdict;
 use highwater_diagram::charts::{ChartDrawing, Charts, IncidentKind, Lanes};
 use highwater_diagram::part::Parts;
@@ -13,6 +12,7 @@ use highwater_i18n::impact::duration;
 
 use super::ViewInputs;
 use super::lags::{Lags, run_with_lags};
+use crate::Case;
 
 /// A bar may be this many px longer than its wait, so that a short wait stays visible.
 const MIN_WIDTH: i32 = 4;
@@ -36,8 +36,8 @@ type IsDrawnAs<'a> = &'a dyn Fn((Millis, Millis), &(i32, i32)) -> bool;
 /// # Errors
 ///
 /// Fails at the first bar that differs from the run, and if a send or a lag has no bar.
-pub fn check_bars(scenario: &Scenario) -> Result<u64, String> {
-    let (run, lags) = run_with_lags(scenario);
+pub fn check_bars(case: &Case) -> Result<u64, String> {
+    let (run, lags) = run_with_lags(case);
     if run.cut_off {
         return Ok(0);
     }

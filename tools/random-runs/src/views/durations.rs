@@ -9,7 +9,6 @@ use std::collections::BTreeMap;
 use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
-use highwater_core::scenario::Scenario;
 use highwater_core::sim::Run;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::steps::{Label, Steps};
@@ -21,6 +20,7 @@ use highwater_i18n::impact::duration;
 
 use super::ViewInputs;
 use super::lags::{Lag, Lags, run_with_lags};
+use crate::Case;
 
 /// Checks that each duration in a view ends with its own event, also in views that are cropped in
 /// the middle of a HW lag, and that Charts shows the answer's outages. Returns the number of
@@ -29,8 +29,8 @@ use super::lags::{Lag, Lags, run_with_lags};
 /// # Errors
 ///
 /// Fails at the first duration that the run does not support.
-pub fn check_durations(scenario: &Scenario) -> Result<u64, String> {
-    let (run, lags) = run_with_lags(scenario);
+pub fn check_durations(case: &Case) -> Result<u64, String> {
+    let (run, lags) = run_with_lags(case);
     if run.cut_off {
         return Ok(0);
     }
@@ -165,8 +165,8 @@ fn truncates_after(run: &Run, follower: BrokerId, since: Millis) -> bool {
     })
 }
 
-/// The time and the latency of each ack that the producer received.
-fn ack_latencies(run: &Run) -> Vec<(Millis, Millis)> {
+/// The event and the latency of each ack that the producer received.
+fn ack_latencies(run: &Run) -> Vec<(&Event, Millis)> {
     let mut sent_at: BTreeMap<_, Vec<Millis>> = BTreeMap::new();
     let mut latencies = Vec::new();
     for event in &run.events {
@@ -180,7 +180,7 @@ fn ack_latencies(run: &Run) -> Vec<(Millis, Millis)> {
                 ..
             } => {
                 let sends = sent_at[&send].iter();
-                latencies.extend(sends.map(|at| (event.at, event.at.since(*at))));
+                latencies.extend(sends.map(|at| (event, event.at.since(*at))));
             }
             _ => {}
         }
@@ -193,15 +193,14 @@ fn ack_latencies(run: &Run) -> Vec<(Millis, Millis)> {
 fn check_story_acks(story: &Story, run: &Run) -> Result<u64, String> {
     let acks = ack_latencies(run);
     let mut checked = 0;
-    let starts: Vec<Millis> = story.rows.iter().map(|row| row.start.at).collect();
+    let mut first_event = 0;
     for row in &story.rows {
+        // A row can have events from before its start, such as the requests that end an outage.
+        let events = first_event..run.events_before(row.end);
+        first_event = events.end;
         let own = acks
             .iter()
-            .filter(|(at, _)| (row.start.at..=row.end.at).contains(at));
-        // The time of an ack does not tell its row if a scene begins in the same millisecond.
-        if own.clone().any(|(at, _)| starts.contains(at)) {
-            continue;
-        }
+            .filter(|(ack, _)| events.contains(&(ack.id.0 as usize)));
 
         let latencies = own.map(|(_, latency)| *latency);
         let [shortest, longest] =
@@ -302,7 +301,7 @@ fn check_steps(steps: &Steps, run: &Run, lags: &[Lag]) -> Result<u64, String> {
             }
             (Lane::Producer, _, Some((_, range))) => range.split('–').all(|length| {
                 acks.iter()
-                    .any(|(time, latency)| *time == at && duration(*latency) == length)
+                    .any(|(ack, latency)| ack.at == at && duration(*latency) == length)
             }),
             _ => continue,
         };

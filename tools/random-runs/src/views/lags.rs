@@ -4,10 +4,9 @@
 //! one *period* of lag, but two *waits*: one for each HW.
 
 use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
-use highwater_core::scenario::Scenario;
-use highwater_core::sim::{self, Run, Simulation};
+use highwater_core::sim::{Run, Simulation};
 
-use crate::MOST_EVENTS;
+use crate::Case;
 
 pub(super) struct Lags {
     /// The periods in which a follower is not level with the leader.
@@ -28,9 +27,9 @@ impl Lags {
 }
 
 /// Runs a scenario, and finds its HW lags in the simulator's states.
-pub(super) fn run_with_lags(scenario: &Scenario) -> (Run, Lags) {
+pub(super) fn run_with_lags(case: &Case) -> (Run, Lags) {
     let mut states: Vec<HwState> = Vec::new();
-    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, _| {
+    let run = case.run_watched(&mut |simulation, _| {
         states.pop_if(|last| last.at == simulation.now);
         states.push(HwState::of(simulation));
     });

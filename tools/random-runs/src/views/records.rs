@@ -8,9 +8,9 @@ use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::release::Feature;
-use highwater_core::scenario::{Action, Scenario};
+use highwater_core::scenario::Action;
 use highwater_core::sim::impact::Delivery;
-use highwater_core::sim::{self, Instant, Run};
+use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, SendState};
 use highwater_diagram::marks::RecordMark;
 use highwater_diagram::story::LogBlock;
@@ -20,7 +20,7 @@ use highwater_i18n::describe::record_line;
 use highwater_summary::{Finding, SendFailure};
 
 use super::ViewInputs;
-use crate::MOST_EVENTS;
+use crate::Case;
 
 /// The checks visit every offset, so they skip runs with longer logs.
 const LONGEST_LOG: Offset = Offset(300);
@@ -38,12 +38,12 @@ fn entry_at(broker: &Broker, offset: Offset) -> Option<Batch> {
 }
 
 /// Runs a scenario, and notes the entries below each HW. `None` if a log or the run is too long.
-fn run_with_passed_entries(scenario: &Scenario) -> Option<(Run, Vec<Passed>)> {
+fn run_with_passed_entries(case: &Case) -> Option<(Run, Vec<Passed>)> {
     let mut passed = Vec::new();
     let mut last_seen = Map::<BrokerId, (Offset, bool)>::new();
     let mut is_long = false;
 
-    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, events| {
+    let run = case.run_watched(&mut |simulation, events| {
         for broker in &simulation.cluster.brokers {
             is_long |= broker.leo() > LONGEST_LOG;
             let by_leader = broker.leader().is_some();
@@ -71,11 +71,12 @@ fn run_with_passed_entries(scenario: &Scenario) -> Option<(Run, Vec<Passed>)> {
 /// # Errors
 ///
 /// Fails at the first wrong mark.
-pub fn check_record_marks(scenario: &Scenario) -> Result<u64, String> {
-    let Some((run, passed)) = run_with_passed_entries(scenario) else {
+pub fn check_record_marks(case: &Case) -> Result<u64, String> {
+    let Some((run, passed)) = run_with_passed_entries(case) else {
+        case.mark_incomplete();
         return Ok(0);
     };
-    let has_epochs = scenario.settings.release().has(Feature::LeaderEpochs);
+    let has_epochs = case.settings.release().has(Feature::LeaderEpochs);
     let views = ViewInputs::of(run);
     let run = &views.run;
     let story = views.story();
@@ -225,13 +226,13 @@ impl Oracle<'_> {
 /// # Errors
 ///
 /// Fails at the first record on which they disagree.
-pub fn check_rejections(scenario: &Scenario) -> Result<u64, String> {
-    let mut actions = scenario.steps.iter().map(|step| &step.action);
+pub fn check_rejections(case: &Case) -> Result<u64, String> {
+    let mut actions = case.steps.iter().map(|step| &step.action);
     if actions.any(|action| matches!(action, Action::Produce(call) if call.retry_of.is_some())) {
         return Ok(0);
     }
 
-    let views = ViewInputs::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
+    let views = ViewInputs::of(case.run());
     let sends = views
         .timeline
         .sends

@@ -3,8 +3,7 @@
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
-use highwater_core::scenario::Scenario;
-use highwater_core::sim::{self, Simulation};
+use highwater_core::sim::Simulation;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::marks::{Fill, Line};
 use highwater_diagram::messages::RowKind;
@@ -15,7 +14,7 @@ use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::{Text, say};
 
 use super::ViewInputs;
-use crate::MOST_EVENTS;
+use crate::Case;
 
 /// Checks that the views and the summary agree with the simulator on which brokers are down and
 /// which lead. Returns the number of role changes in the run.
@@ -23,9 +22,9 @@ use crate::MOST_EVENTS;
 /// # Errors
 ///
 /// Fails at the first broker whose state in a view differs from the simulator's.
-pub fn check_broker_roles(scenario: &Scenario) -> Result<u64, String> {
+pub fn check_broker_roles(case: &Case) -> Result<u64, String> {
     let mut samples = Vec::new();
-    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, events| {
+    let run = case.run_watched(&mut |simulation, events| {
         samples.push(Sample {
             events: events.len(),
             at: simulation.now,

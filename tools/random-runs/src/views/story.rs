@@ -3,8 +3,6 @@
 use std::collections::BTreeSet;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::Scenario;
-use highwater_core::sim;
 use highwater_diagram::steps::Label;
 use highwater_diagram::story::{Role, Story, StoryRow};
 use highwater_i18n::impact::duration;
@@ -12,7 +10,7 @@ use highwater_summary::ServiceOutage;
 use highwater_summary::answer::Data;
 
 use super::ViewInputs;
-use crate::MOST_EVENTS;
+use crate::Case;
 
 /// Checks that the Story view shows exactly the run's lost records, duplicates, and outages of 1 s
 /// or more. Returns how many it shows, or 0 if the run hit the simulation limit or the story omits
@@ -21,10 +19,11 @@ use crate::MOST_EVENTS;
 /// # Errors
 ///
 /// Fails at the first difference between the story and the run.
-pub fn check_story_completeness(scenario: &Scenario) -> Result<u64, String> {
-    let views = ViewInputs::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
+pub fn check_story_completeness(case: &Case) -> Result<u64, String> {
+    let views = ViewInputs::of(case.run());
     let story = views.story();
     if views.run.cut_off || story.rows.iter().any(|row| row.omitted > 0) {
+        case.mark_incomplete();
         return Ok(0);
     }
 

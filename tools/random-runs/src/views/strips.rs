@@ -7,12 +7,12 @@ use std::ops::Range;
 
 use highwater_core::kafka::event::{Election, EventKind};
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::Scenario;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::Text;
 
 use super::ViewInputs;
+use crate::Case;
 use model::{Words, run_with_strips};
 
 /// A segment's edge may be this many px off, because a brief failure is widened.
@@ -78,8 +78,8 @@ impl Segment {
 /// # Errors
 ///
 /// Fails at the first segment or election that differs from the run, or is missing.
-pub fn check_strips(scenario: &Scenario) -> Result<u64, String> {
-    let (run, strips) = run_with_strips(scenario);
+pub fn check_strips(case: &Case) -> Result<u64, String> {
+    let (run, strips) = run_with_strips(case);
     if run.cut_off {
         return Ok(0);
     }

@@ -7,21 +7,20 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::FetchMode;
-use highwater_core::scenario::Scenario;
-use highwater_core::sim::{self, Run, Simulation};
+use highwater_core::sim::{Run, Simulation};
 
-use crate::MOST_EVENTS;
+use crate::Case;
 
 /// The English words for a strip's states at one time.
 pub type Words = Vec<&'static str>;
 
 /// Runs a scenario. Also returns the changes of each replica's strip, then of the partition's.
-pub fn run_with_strips(scenario: &Scenario) -> (Run, Vec<Vec<(Millis, Words)>>) {
-    let replicas = scenario.all_replicas();
+pub fn run_with_strips(case: &Case) -> (Run, Vec<Vec<(Millis, Words)>>) {
+    let replicas = case.all_replicas();
     let mut strips: Vec<Vec<(Millis, Words)>> = vec![Vec::new(); replicas.len() + 1];
     let mut past = Past::default();
 
-    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, events| {
+    let run = case.run_watched(&mut |simulation, events| {
         past.catch_up(events);
         let brokers = replicas
             .iter()
