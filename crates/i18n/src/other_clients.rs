@@ -61,6 +61,10 @@ pub fn describe_differences(text: &Text, client: Client, run: &Run) -> Vec<Strin
         notes.push(say!(text, ClientKeepsUnresponsiveLeader, name));
     }
 
+    if client == Client::Librdkafka && writes.iter().any(|it| expired_in_shared_batch(run, it)) {
+        notes.push(say!(text, ClientExpiresEachRecord, name));
+    }
+
     let has_duplicate = verdict.records.iter().any(|record| record.duplicated);
     if !client.supports_idempotence() && (has_duplicate || settings.idempotence_in_force()) {
         notes.push(say!(text, ClientNoIdempotence, name));
@@ -130,6 +134,12 @@ pub fn would_use_up_retries(client: Client, run: &Run) -> bool {
 fn spends_retries_on_failed_connections(client: Client, run: &Run) -> bool {
     matches!(client, Client::Sarama | Client::KafkaGo | Client::KafkaJs)
         && run.scenario.settings.retries < UNLIMITED_RETRIES
+}
+
+/// Whether a send of a `traffic` step expired in a batch with other sends.
+fn expired_in_shared_batch(run: &Run, write: &Write) -> bool {
+    let call = &run.last().cluster().producer.calls[write.send.0 as usize];
+    write.delivery == Delivery::TimedOut && call.is_traffic() && call.batch.count > 1
 }
 
 fn waited_for_unresponsive_leader(write: &Write) -> bool {

@@ -9,7 +9,7 @@ use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{ProducerMetadata, Settings};
 use highwater_core::scenario::notices::{differing_defaults, invalid_configs, missing_features};
 use highwater_core::scenario::{Scenario, Script, Start, Statement};
-use highwater_core::sim::Run;
+use highwater_core::sim::{Limit, Run};
 
 use crate::arg::list;
 use crate::headline::describe_simulation_limit;
@@ -53,10 +53,7 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
 fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
     let scenario = &run.scenario;
     let mut severe = Vec::new();
-    severe.extend(
-        run.stopped_early()
-            .map(|end| describe_simulation_limit(text, end)),
-    );
+    severe.extend(limit_warning(text, run));
     severe.extend(release_warnings(text, run));
     severe.extend(invalid_config_warnings(text, scenario));
     severe.extend(missing_feature_warnings(text, scenario, client));
@@ -76,6 +73,18 @@ fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
         .map(Warning::severe)
         .chain(notes.into_iter().map(Warning::note))
         .collect()
+}
+
+/// Says where a run was cut off, by which limit, and how to avoid that.
+fn limit_warning(text: &Text, run: &Run) -> Option<String> {
+    let end = describe_simulation_limit(text, run.stopped_early()?);
+    let limit = match run.limit()? {
+        Limit::Events(n) => say!(text, WarningEventLimit, n),
+        Limit::Inputs(n) => say!(text, WarningInputLimit, n),
+        Limit::Tail(wait) => say!(text, WarningTailLimit, wait),
+        _ => return Some(end),
+    };
+    Some(text.sentences([end, limit]))
 }
 
 /// Whether a start section names no replica that leads or is known to be in sync, as `start epoch=3`

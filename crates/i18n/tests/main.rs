@@ -7,3 +7,4 @@ mod kafka_names;
 mod prevention;
 mod truthful;
 mod verdicts;
+mod warnings;

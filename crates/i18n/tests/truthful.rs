@@ -3,6 +3,7 @@
 use highwater_core::scenario::parse;
 use highwater_core::sim::run;
 
+use highwater_i18n::headline::describe_simulation_limit;
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
 use highwater_i18n::warnings::{WarningSeverity, warnings};
 use highwater_i18n::{Text, every_language, say};
@@ -150,7 +151,9 @@ fn a_run_that_hit_the_limit_is_incomplete_in_every_language() {
     for text in every_language() {
         let warning = &warnings(&text, &run)[0];
         assert_eq!(warning.severity, WarningSeverity::Warning);
-        let opening = format!("{}\n{}\n", say!(text, VerdictIncomplete), warning.text);
+        let end = describe_simulation_limit(&text, run.stopped_early().unwrap());
+        assert!(warning.text.starts_with(&end) && warning.text.contains("400000"));
+        let opening = format!("{}\n{end}\n", say!(text, VerdictIncomplete));
         assert!(verdict_text(&text, &run).starts_with(&opening));
     }
 }

@@ -298,7 +298,10 @@ fn random_verdicts_are_consistent_and_fit_their_release() {
             Finding::Lost(_) | Finding::LostVisible(_) | Finding::LostInitial(_)
         );
         assert_eq!(states_loss, lost, "seed {seed}");
-        if impact.downtime().is_none() {
+        // A run that was cut off claims nothing about its last second.
+        let last_outage = impact.outages.last().map(|outage| outage.wait.start);
+        let is_young = last_outage.is_some_and(|start| run.end.since(start).0 < 1_000);
+        if impact.downtime().is_none() && !(run.cut_off && is_young) {
             assert!(answer.writes.has_ongoing_outage(), "seed {seed}");
         }
         if matches!(answer.full.title[0], Finding::Survived(_)) {

@@ -40,7 +40,10 @@ pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
             wait,
         })
     };
-    facts.impact.writes.iter().filter_map(wait).collect()
+    let waits = facts.impact.writes.iter().filter_map(wait);
+    waits
+        .filter(|wait| !facts.is_too_young_to_judge(wait.period))
+        .collect()
 }
 
 /// How long each send took from its first append to the read that could deliver it. The wait has no
@@ -76,7 +79,10 @@ pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
             wait,
         })
     };
-    facts.impact.writes.iter().filter_map(wait).collect()
+    let waits = facts.impact.writes.iter().filter_map(wait);
+    waits
+        .filter(|wait| !facts.is_too_young_to_judge(wait.period))
+        .collect()
 }
 
 /// The records that the consumer never received, and that still lie ahead of it in the log.

@@ -96,6 +96,12 @@ impl<'a> Facts<'a> {
         intervals.collect()
     }
 
+    /// Whether the simulation limit interrupted `period` before it became a [`LONG_WAIT`]. Even a
+    /// healthy cluster has sends in progress at any moment, so such a wait shows nothing.
+    pub fn is_too_young_to_judge(self, period: Period) -> bool {
+        self.run.cut_off && period.end.is_none() && self.run.end.since(period.start) < LONG_WAIT
+    }
+
     /// The numbers of the matching records, if there are any.
     pub fn records(self, matches: &dyn Fn(&RecordVerdict) -> bool) -> Option<Vec<u64>> {
         let numbers: Vec<u64> = self

@@ -59,10 +59,12 @@ pub struct ServiceOutage {
 
 impl ServiceOutages {
     pub(crate) fn new(facts: Facts<'_>) -> ServiceOutages {
-        ServiceOutages {
-            writes: writes::find_outages(facts),
-            reads: reads::find_outages(facts),
-        }
+        let [writes, reads] = [writes::find_outages, reads::find_outages].map(|find| {
+            let mut outages = find(facts);
+            outages.retain(|outage| !facts.is_too_young_to_judge(outage.period));
+            outages
+        });
+        ServiceOutages { writes, reads }
     }
 
     /// The outages of `service` that last at least [`LONG_WAIT`].
