@@ -10,6 +10,7 @@ use wildmatch::WildMatch;
 
 use crate::answer::Assessment;
 use crate::assessment;
+use crate::auto_creation;
 use crate::cluster::Cluster;
 use crate::config::{Config, TYPICAL_REPLICAS};
 use crate::finding::{OutageEffect, PartitionHealth, Status, described_partitions, merge_states};
@@ -137,10 +138,7 @@ fn invent_unlisted_partitions(parsed: &ParsedInput, config: &Config) -> Vec<Part
     let has_only_quorum = parsed.quorum.is_described
         && !parsed.has_file_settings
         && config.is_unknown(DEFAULT_REPLICATION_FACTOR);
-    // Kafka creates unknown topics on first use, unless a broker's config turns that off.
-    let auto_creates = parsed
-        .auto_creates_topics
-        .unwrap_or(!parsed.broker_sections.is_empty());
+    let auto_creates = auto_creation::is_on(parsed);
     // The empty name represents a new topic with the broker's default settings.
     if (topics.is_empty() || auto_creates) && parsed.partitions.is_empty() && !has_only_quorum {
         topics.insert("");

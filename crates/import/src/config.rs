@@ -44,8 +44,9 @@ pub struct Config {
     lowest_min_isr: BTreeMap<usize, u32>,
     /// The indexes in `rows` of the values that may never reach Kafka. See `Layer::is_unverified`.
     unverified: BTreeSet<usize>,
-    /// The oldest Kafka release to simulate, 2.8 by default. `None` if the input or the user gives
-    /// the release.
+    /// The oldest Kafka release to simulate: that of `inter.broker.protocol.version` or else 2.8,
+    /// and at least 3.9 if the input shows an ELR. `None` if the input or the user gives the
+    /// release.
     pub oldest_release: Option<Version>,
     /// The safety-related settings whose value could not be read, and which the user has not
     /// edited.

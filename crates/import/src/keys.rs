@@ -26,6 +26,15 @@ pub const CONTROLLER_BOOTSTRAP_SERVERS: &str = "controller.quorum.bootstrap.serv
 /// to 1.
 pub const NEW_TOPIC_DEFAULT_KEYS: [&str; 2] = [DEFAULT_REPLICATION_FACTOR, MIN_ISR];
 
+/// Keys that identify a broker's config even if it leaves every imported setting at its default.
+pub const BROKER_IDENTIFYING_KEYS: [&str; 5] = [
+    "broker.id",
+    "node.id",
+    "process.roles",
+    "zookeeper.connect",
+    "log.dirs",
+];
+
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
 pub const TRANSACTIONS_TOPIC: &str = "__transaction_state";
 pub const SHARE_TOPIC: &str = "__share_group_state";

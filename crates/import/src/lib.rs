@@ -8,6 +8,7 @@
 mod analysis;
 mod answer;
 mod assessment;
+mod auto_creation;
 mod cluster;
 mod config;
 mod detect;

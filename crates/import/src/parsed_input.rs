@@ -10,6 +10,7 @@ use std::rc::Rc;
 use highwater_core::kafka::release::Version;
 use serde::{Deserialize, Serialize};
 
+use crate::auto_creation::AutoCreation;
 use crate::entry::{Entry, Layer, Scope, Section};
 use crate::keys;
 use crate::limit::InputLimit;
@@ -104,6 +105,13 @@ pub struct ReplaceableFields {
     pub replaced_by: DeploymentId,
 }
 
+/// A Strimzi `Kafka` resource that takes its brokers from node pools.
+pub struct PooledCluster {
+    pub at: Location,
+    pub namespace: String,
+    pub name: String,
+}
+
 /// The parts of a service that one Compose file defines.
 #[derive(Clone, Copy)]
 pub struct ComposeService {
@@ -184,9 +192,9 @@ pub struct ParsedInput {
     pub broker_sections: BTreeSet<Section>,
     /// The sections that hold several blocks, or several files without a separator.
     pub concatenated_sections: BTreeSet<Section>,
-    /// The keys that identify a broker's or client's config, such as `broker.id`, seen so far in
-    /// each section. A repeat suggests that several files were concatenated.
-    pub signatures: BTreeSet<(Section, &'static str)>,
+    /// How often each section has each key that identifies a broker's or client's config, such as
+    /// `broker.id`. A repeat suggests that several files were concatenated.
+    pub signatures: BTreeMap<(Section, &'static str), usize>,
     /// The containers that run a broker and have all of its settings in their environment.
     pub containers: BTreeMap<Section, Location>,
     /// The sections that configure a dedicated controller, meaning a node without the broker role.
@@ -240,8 +248,7 @@ pub struct ParsedInput {
     /// Whether the cluster's operator raises only `metadata.version` in an upgrade, as Strimzi
     /// does.
     pub upgrade_leaves_elr_off: bool,
-    /// Whether any `auto.create.topics.enable` in the input may be true. `None` if none is set.
-    pub auto_creates_topics: Option<bool>,
+    pub auto_creation: AutoCreation,
     pub racks: NodeValues,
     /// The first `broker.rack` that may have no effect, because the import cannot tell whether it
     /// reaches the broker.
@@ -250,6 +257,7 @@ pub struct ParsedInput {
     /// The node pools that each deployment declares, by their names.
     pub deployments: BTreeMap<DeploymentId, BTreeMap<String, Pool>>,
     pub replaceable_fields: Vec<ReplaceableFields>,
+    pub pooled_clusters: Vec<PooledCluster>,
     pub quorum: ParsedQuorum,
     pub nodes: NodeSigns,
     pub transcript: Transcript,
@@ -333,8 +341,11 @@ impl ParsedInput {
         counts.min()
     }
 
-    pub fn add_auto_create_topics(&mut self, value: &str) {
-        *self.auto_creates_topics.get_or_insert(false) |= !value.eq_ignore_ascii_case("false");
+    /// How many nodes a section configures, judging by its repeats of a key such as `node.id`.
+    pub fn node_count(&self, section: Section) -> usize {
+        let signatures = self.signatures.range((section, "")..(section + 1, ""));
+        let counts = signatures.filter(|((_, key), _)| keys::BROKER_IDENTIFYING_KEYS.contains(key));
+        counts.map(|(_, count)| *count).max().unwrap_or(1)
     }
 
     pub fn add_listed_rack(&mut self, node: u32, rack: &str) {

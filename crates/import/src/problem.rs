@@ -28,6 +28,10 @@ pub enum UncertainConfig {
     NoInitialControllers,
     /// Compose merges this service with another definition, as in an override file.
     UnmergedService,
+    /// Compose starts this Kafka service only with a profile, or as often as a variable says.
+    OptionalService,
+    /// A Strimzi cluster takes its brokers from node pools that are not in the input.
+    MissingNodePool,
 }
 
 /// Something in the input that was skipped, is doubtful or is dangerous. It never quotes a line,
@@ -52,6 +56,8 @@ pub enum Problem {
     ProducerWithoutAcks,
     /// Kafka or its container image ignores a key that resembles this setting.
     IgnoredKey(String),
+    /// Strimzi ignores this setting before 0.48, and the operator is or may be older.
+    NeedsNewerStrimzi(String),
     /// This setting is in the brokers' config but is missing from a dedicated controller's config.
     ControllerOmits(String),
     /// This setting has another value on an earlier line of the same file.

@@ -24,8 +24,8 @@ mod image;
 mod isr_log;
 mod kcat;
 mod line;
+mod listing;
 mod mention;
-mod node_pools;
 mod outage;
 mod overrides;
 mod pair;
@@ -40,6 +40,7 @@ mod release;
 mod sections;
 mod session;
 mod shell;
+mod strimzi;
 mod table;
 mod tree;
 mod uncertain_config;
@@ -65,11 +66,11 @@ pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
         // The formats so far are set aside to see whether this source has any.
         let earlier_formats = take(&mut parsed.formats);
         let earlier_entries = parsed.entries.len();
-        read_source(index, source, &module, &mut parsed);
+        let has_listing = read_source(index, source, &module, &mut parsed);
         if let Some(limit) = parsed.exceeded {
             return Err(limit);
         }
-        if parsed.formats.is_empty() && parsed.entries.len() == earlier_entries {
+        if parsed.formats.is_empty() && parsed.entries.len() == earlier_entries && !has_listing {
             unread.push(index);
         }
         parsed.formats.extend(earlier_formats);
@@ -88,7 +89,8 @@ pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
     parsed.entries.sort_by_key(|entry| entry.at);
 
     attachment::mark_unmatched_msk_resources(&mut parsed);
-    node_pools::drop_replaced_fields(&mut parsed);
+    strimzi::drop_replaced_fields(&mut parsed);
+    strimzi::warn_missing_node_pools(&mut parsed);
     overrides::drop_unmerged_settings(sources, &mut parsed);
     sections::finalize_entries(&mut parsed);
     quorum::infer_dynamic_voters(&mut parsed);
@@ -98,7 +100,13 @@ pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
     Ok(parsed)
 }
 
-fn read_source(index: usize, source: &Source, module: &hcl::Module, parsed: &mut ParsedInput) {
+/// Returns whether the source lists containers or pods, which no [`Format`] stands for.
+fn read_source(
+    index: usize,
+    source: &Source,
+    module: &hcl::Module,
+    parsed: &mut ParsedInput,
+) -> bool {
     let text = line::clean(&source.text);
     let locate = |line| Location {
         source: index,
@@ -110,6 +118,7 @@ fn read_source(index: usize, source: &Source, module: &hcl::Module, parsed: &mut
     reflow::apply(&mut lines, &mut joined, parsed);
 
     completeness::warn_if_last_line_truncated(&lines, source.text.ends_with(['\n', '\r']), parsed);
+    let has_listing = listing::read(&lines, parsed);
     outage::read(&lines, parsed);
     completeness::read(&mut lines, parsed);
     session::read(&mut lines, width.unwrap_or_default(), parsed);
@@ -138,4 +147,5 @@ fn read_source(index: usize, source: &Source, module: &hcl::Module, parsed: &mut
     comment::read(&mut lines, parsed);
     document::read_yaml(&mut lines, &context, parsed);
     properties::read(&lines, &context, parsed);
+    has_listing
 }

@@ -18,6 +18,10 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
         writer.print_outage_impacts(Outage::Stop, &stop.brokers, &stop.impacts);
         writer.print_line(
             1,
+            summary::describe_idle_brokers(text, stop).unwrap_or_default(),
+        );
+        writer.print_line(
+            1,
             summary::describe_stopped_voters(results).unwrap_or_default(),
         );
     }

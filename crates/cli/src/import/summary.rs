@@ -61,6 +61,7 @@ pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
             let effect = words::describe_effect(text, impact.effect, impact.partitions.len());
             format!("{effect}.")
         });
+        let effects = effects.chain(describe_idle_brokers(text, stop));
         let effects = text.sentences(effects.chain(describe_stopped_voters(results)));
         writer.print_heading(format!(
             "{}: {effects}",
@@ -188,6 +189,22 @@ pub fn stopped_brokers_heading(text: &Text, stop: &ShutdownReport) -> String {
         [_] => format!("If broker {ids}{zones} is stopped"),
         _ => format!("If brokers {ids}{zones} are stopped"),
     }
+}
+
+/// Says that the stopped brokers hold no replica, if the stop affects no partition.
+pub fn describe_idle_brokers(text: &Text, stop: &ShutdownReport) -> Option<String> {
+    if !stop.impacts.is_empty() {
+        return None;
+    }
+
+    let ids = words::format_truncated_ids(text, &stop.brokers);
+    let subject = match stop.brokers[..] {
+        [_] => format!("Broker {ids} holds"),
+        _ => format!("Brokers {ids} hold"),
+    };
+    Some(format!(
+        "{subject} no replica of the partitions that were checked."
+    ))
 }
 
 /// Says which controller voters `--stop` stops. Never says "none" if a voter whose rack is unknown

@@ -150,6 +150,42 @@ fn a_present_outage_comes_before_the_effect_of_a_stop() {
 }
 
 #[test]
+fn the_manuals_guard_passes_a_healthy_cluster() {
+    // Real output of the guard's two commands.
+    let output = include_str!("../../../import/tests/cases/kafka43-before-kill.txt");
+    let properties = "crates/import/tests/cases/good-server.properties";
+    let listing = "$ docker compose ps --all\nNAME      STATUS\nkafka-2   Up 2 hours (healthy)\n";
+    let arguments = [
+        "-",
+        properties,
+        "--stop",
+        "2",
+        "--fail-on-risk",
+        "--no-ladders",
+    ];
+    for input in [output.to_owned(), format!("{output}{listing}")] {
+        let report = success(highwater("import", &arguments, &input));
+        assert!(report.starts_with("Safe"), "{report}");
+    }
+}
+
+#[test]
+fn a_stop_that_affects_no_partition_says_why() {
+    let file = "crates/import/tests/cases/kcat-idle-broker.txt";
+    for (options, is_idle) in [("4", true), ("4 --all", true), ("3,4", false)] {
+        let mut arguments = vec![file, "--no-ladders", "--stop"];
+        arguments.extend(options.split(' '));
+        let report = success(highwater("import", &arguments, ""));
+        let sentence = if is_idle {
+            "Broker 4 holds no replica"
+        } else {
+            "no replica"
+        };
+        assert_eq!(report.contains(sentence), is_idle, "{report}");
+    }
+}
+
+#[test]
 fn a_zone_can_be_stopped() {
     let file = "crates/import/tests/cases/two-replicas-in-one-zone.txt";
     let run = |options: &[&str]| {

@@ -96,7 +96,7 @@ impl ConfigBlock {
 
     fn read_setting(&self, key: &str, value: &str, line: &Line, parsed: &mut ParsedInput) {
         if key == keys::AUTO_CREATE_TOPICS {
-            parsed.add_auto_create_topics(value);
+            parsed.auto_creation.add(value, Some(line.section));
         }
         let Some((name, owner)) = keys::find(key) else {
             return;

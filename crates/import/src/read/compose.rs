@@ -15,8 +15,32 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
         return None;
     }
 
-    let replicas = service.text("deploy/replicas").or(service.text("scale"));
-    Some(replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
+    let count = replicas(service).and_then(Node::scalar);
+    Some(count.and_then(|count| count.parse().ok()).unwrap_or(1))
+}
+
+fn replicas(service: &Node) -> Option<&Node> {
+    service.get("deploy/replicas").or(service.get("scale"))
+}
+
+/// The part of a service that leaves open whether Compose starts it: a profile, or a variable as
+/// its number of replicas.
+pub fn start_condition<'a>(file: &Node, service: &'a Node) -> Option<&'a Node> {
+    let profile = service.items("profiles").first();
+    let is_variable = |count: &&Node| count.scalar().is_some_and(|text| text.contains('$'));
+    profile
+        .filter(|_| !is_rendered(file))
+        .or(replicas(service).filter(is_variable))
+}
+
+/// Whether a file is the output of `docker compose config`, which lists only the services that
+/// start, but keeps their `profiles`. It spells out network names such as `PROJECT_default`.
+fn is_rendered(file: &Node) -> bool {
+    let Some((project, networks)) = file.text("name").zip(file.get("networks")) else {
+        return false;
+    };
+    let mut networks = networks.entries().iter();
+    networks.any(|(key, network)| network.text("name") == Some(&format!("{project}_{key}")))
 }
 
 pub fn node_id(service: &Node) -> Option<&str> {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::entry::Layer;
+use crate::entry::{Layer, Section};
 use crate::keys;
 use crate::parsed_input::Format;
 use crate::software::{
@@ -30,6 +30,11 @@ pub struct Context {
     /// The applications and frameworks, such as Quarkus, that the source file may configure. See
     /// [`Software::matches_markers`].
     pub applications: Rc<[&'static Software]>,
+    /// The section of the enclosing container, chart or resource that runs brokers. Its parts may
+    /// have sections of their own.
+    pub broker_section: Option<Section>,
+    /// Whether the enclosing Strimzi resource's operator passes on the brokers' timeouts.
+    pub strimzi_timeouts: KeyUsage,
 }
 
 impl Context {
@@ -41,6 +46,8 @@ impl Context {
             root: 0,
             prefix: None,
             embedded: false,
+            broker_section: None,
+            strimzi_timeouts: KeyUsage::Unknown,
             applications: APPLICATIONS
                 .into_iter()
                 .filter(|app| app.matches_markers(source))

@@ -11,15 +11,17 @@ use super::context::Context;
 use super::identify::is_kafka_helm_values;
 use super::release::{self, leading_version};
 use super::tree::Node;
-use super::{compose, container, node_pools, overrides, uncertain_config};
+use super::{compose, container, overrides, strimzi, uncertain_config};
 use crate::entry::{Layer, Scope};
 use crate::keys::{MIN_ISR, NEW_TOPIC_DEFAULT_KEYS, VERSION};
 use crate::location::Location;
-use crate::parsed_input::{DeploymentId, NodeRoles, ParsedInput, Pool, ReplaceableFields};
+use crate::parsed_input::{
+    DeploymentId, NodeRoles, ParsedInput, Pool, PooledCluster, ReplaceableFields,
+};
 use crate::problem::{Problem, UncertainConfig};
 use crate::software::{
-    CONFLUENT_OPERATOR, CP_HELM, CUSTOM_CONFIG_CONTAINER, KAFKA, PASS_THROUGH_RESOURCE, Software,
-    TOOLS, confluent_operator_defaults,
+    CONFLUENT_OPERATOR, CP_HELM, CUSTOM_CONFIG_CONTAINER, KAFKA, PASS_THROUGH_RESOURCE, STRIMZI,
+    Software, TOOLS, confluent_operator_defaults,
 };
 pub use msk::MSK_CONFIGURATION_PREFIX;
 
@@ -103,6 +105,7 @@ impl Deployment<'_> {
         let section = self.context.layer.section;
         if software.has_kafka_defaults {
             self.parsed.broker_sections.insert(section);
+            self.context.broker_section = Some(section);
         }
         for (name, value) in software.defaults {
             self.add_default(node, Scope::SoftwareDefault, name, value);
@@ -163,6 +166,7 @@ impl Deployment<'_> {
 
         if let Some(kafka) = node.get("spec/kafka") {
             self.read_strimzi_versions(kafka);
+            self.context.strimzi_timeouts = strimzi::timeout_usage(node);
         }
 
         let zookeeper = node
@@ -177,8 +181,19 @@ impl Deployment<'_> {
             release::record_kraft_mode((self.locate)(kraft), self.parsed);
         }
 
-        if !node_pools::are_certain(node) {
+        let uses_node_pools = strimzi::uses_node_pools(node);
+        if !uses_node_pools {
             self.read_replicas_and_storage(node);
+        }
+        if self.context.is_software(&STRIMZI)
+            && (uses_node_pools || node.get("spec/kafka/replicas").is_none())
+        {
+            let cluster = PooledCluster {
+                at: (self.locate)(node),
+                namespace: namespace(node),
+                name: node.text("metadata/name").unwrap_or_default().to_owned(),
+            };
+            self.parsed.pooled_clusters.push(cluster);
         }
     }
 
@@ -192,7 +207,7 @@ impl Deployment<'_> {
         self.add_pool(id.clone(), "", count, BROKER_ONLY_ROLES);
         self.warn_ephemeral_storage_at(ephemeral);
 
-        if node_pools::are_possible(node) {
+        if strimzi::may_use_node_pools(node) {
             let fields = ReplaceableFields {
                 deployment: id,
                 ephemeral_storage: ephemeral.map(self.locate),
@@ -310,6 +325,13 @@ impl Deployment<'_> {
             let image = container::broker_image(service).map(|(image, ..)| image);
             if let Some(image) = image {
                 self.warn_ephemeral_storage_at(compose::data_on_tmpfs(file, service, image));
+            }
+            if (image.is_some() || compose::node_id(service).is_some())
+                && let Some(condition) = compose::start_condition(file, service)
+            {
+                let at = (self.locate)(condition);
+                self.parsed
+                    .add_uncertain_config(at, UncertainConfig::OptionalService);
             }
             if let Some(count) = compose::broker_count(service, image.is_some()) {
                 self.add_pool_of_size(id.clone(), service, name, count, BROKER_ONLY_ROLES);

@@ -1,11 +1,13 @@
-//! Reads the warnings and states which show that a server cannot be reached.
+//! Reads the warnings and states which show that a server cannot be reached, wherever they are in a
+//! line. [`super::listing`] reads the rows of a table.
 
 use super::line::Line;
+use super::listing::ready_counts;
 use crate::nodes::NodeTrouble;
 use crate::parsed_input::ParsedInput;
 
 /// Phrases that show a server to be down, without its node id.
-const OUTAGE_PHRASES: [&str; 14] = [
+const OUTAGE_PHRASES: [&str; 11] = [
     "could not be established",
     "|FAIL|",
     "Connection refused",
@@ -16,20 +18,7 @@ const OUTAGE_PHRASES: [&str; 14] = [
     "(Paused)",
     "(unhealthy)",
     "(health: starting)",
-    "Active: activating",
-    "Active: deactivating",
-    "Active: failed",
-    "Active: inactive",
-];
-/// The states of a container that does not serve. They are common words, so they count only as a
-/// whole column of a table.
-const CONTAINER_STATES: [&str; 6] = [
-    "created",
-    "restarting",
-    "paused",
-    "removing",
-    "removal in progress",
-    "dead",
+    "(starting)",
 ];
 /// The text before a container's exit code, in Docker and in Compose 2 and 1.
 const EXIT_CODE_PREFIXES: [&str; 3] = ["Exited (", "exited (", "  Exit "];
@@ -75,7 +64,7 @@ fn shows_outage(text: &str) -> bool {
     OUTAGE_PHRASES.iter().any(|phrase| text.contains(phrase))
         || pairs.any(|(ready, status)| is_pod_in_trouble(ready, status))
         || has_failure_exit_code(text)
-        || is_row_of_idle_container(text)
+        || is_unit_in_trouble(text)
 }
 
 /// Exit code 0 does not count, because containers that only create topics end with it.
@@ -86,28 +75,20 @@ fn has_failure_exit_code(text: &str) -> bool {
         .any(|code| code.starts_with(|c| matches!(c, '1'..='9' | '-')))
 }
 
-/// Whether a line has a container's name or id, and a later column is one of [`CONTAINER_STATES`].
-fn is_row_of_idle_container(text: &str) -> bool {
-    let mut columns = text.split('\t').flat_map(|part| part.split("  "));
-    // Capitals mark a header, which has a `CREATED` column.
-    let is_state = |column: &str| {
-        CONTAINER_STATES
-            .iter()
-            .any(|state| column.eq_ignore_ascii_case(state))
-            && column.ends_with(char::is_lowercase)
-    };
-    columns
-        .next()
-        .is_some_and(|name| !name.is_empty() && !name.contains([' ', ':', '=']))
-        && columns.map(str::trim).any(is_state)
+/// Whether a line of `systemctl status` shows any state but the healthy one.
+fn is_unit_in_trouble(text: &str) -> bool {
+    // A config may have a key of that name too.
+    let harmless = ["active (running)", "true", "false"];
+    text.split_once("Active: ").is_some_and(|(_, state)| {
+        state.starts_with(char::is_lowercase) && !harmless.iter().any(|it| state.starts_with(it))
+    })
 }
 
 /// Whether two words are the READY and STATUS columns of a pod that is not ready or is being
 /// deleted.
 fn is_pod_in_trouble(ready: &str, status: &str) -> bool {
-    let counts = ready.split_once('/');
-    match counts.map(|(ready, all)| (ready.parse::<u8>(), all.parse::<u8>())) {
-        Some((Ok(ready), Ok(all))) if status.starts_with(char::is_uppercase) => {
+    match ready_counts(ready) {
+        Some((ready, all)) if status.starts_with(char::is_uppercase) => {
             status == "Terminating" || (ready < all && status != "Completed")
         }
         _ => false,

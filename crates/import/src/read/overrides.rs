@@ -100,7 +100,8 @@ fn find_split_service(
             has_image: node.has_any(&["image", "build"]),
             has_id,
         };
-        let lacks_base = service.runs_kafka && !service.has_image && names_images;
+        let lacks_image = !service.has_image && names_images;
+        let lacks_base = service.runs_kafka && (lacks_image || node.has_any(&["extends"]));
         let earlier = parsed.compose_services.insert(name.clone(), service);
         if lacks_base || earlier.is_some_and(|earlier| are_parts_of_one_node(earlier, service)) {
             parsed.unmerged_service.get_or_insert(locate(node));

@@ -2,25 +2,19 @@
 
 use super::context::Context;
 use super::fields::{id, topic_name};
-use super::{client, mention, quorum, release};
+use super::{client, mention, quorum, release, strimzi};
 use crate::entry::{Layer, Scope};
-use crate::keys::{self, MIN_ISR, Owner, RACK, REPLICATION_FACTOR, UNCLEAN};
+use crate::keys::{
+    self, BROKER_IDENTIFYING_KEYS, MIN_ISR, Owner, RACK, REPLICATION_FACTOR, UNCLEAN,
+};
 use crate::location::Location;
 use crate::parsed_input::{ConfigVisibility, Format, ParsedInput};
 use crate::problem::Problem;
 use crate::software::{
     BITNAMI_IMAGE_3, BITNAMI_IMAGE_4, CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, KeyUsage,
-    STRIMZI_CONNECT, WURSTMEISTER_IMAGE, is_env_variable, join_dotted,
+    STRIMZI, STRIMZI_CONNECT, WURSTMEISTER_IMAGE, is_env_variable, join_dotted,
 };
 
-/// Keys that identify a broker's config even if it leaves every imported setting at its default.
-const BROKER_IDENTIFYING_KEYS: [&str; 5] = [
-    "broker.id",
-    "node.id",
-    "process.roles",
-    "zookeeper.connect",
-    "log.dirs",
-];
 const CLIENT_IDENTIFYING_KEYS: [&str; 2] = ["bootstrap.servers", "metadata.broker.list"];
 
 /// Maps the start of a misspelt key to the broker setting that was probably meant.
@@ -124,6 +118,10 @@ pub fn read(
         context,
     };
 
+    if check_forbidden_key(&pair, parsed) == KeyUsage::Ignored {
+        return None;
+    }
+
     // An environment variable's parents, such as its service's name, do not change its meaning.
     let path = if is_env_variable(key) { &own_key } else { path };
     let mut layer = context.layer.clone();
@@ -156,6 +154,30 @@ pub fn read(
         return None;
     }
     read_setting(path, &own_key, &pair, layer, parsed)
+}
+
+/// Warns about a setting that Strimzi removes, or may remove, from the brokers' config.
+fn check_forbidden_key(pair: &Pair, parsed: &mut ParsedInput) -> KeyUsage {
+    let Pair {
+        key, at, context, ..
+    } = *pair;
+    let is_forbidden = context.is_software(&STRIMZI)
+        && strimzi::is_forbidden(key)
+        && STRIMZI.expects_config_at(&pair.parent_path());
+    if !is_forbidden {
+        return KeyUsage::Read;
+    }
+
+    if strimzi::BROKER_TIMEOUTS.contains(&key) {
+        if context.strimzi_timeouts != KeyUsage::Read {
+            parsed.warn(at, Problem::NeedsNewerStrimzi(key.to_owned()));
+        }
+        return context.strimzi_timeouts;
+    }
+    if key == RACK || keys::find(key).is_some() {
+        parsed.warn(at, Problem::IgnoredKey(key.to_owned()));
+    }
+    KeyUsage::Ignored
 }
 
 /// Warns about the replication factor of a component's topic, such as Connect's `config.storage`.
@@ -334,7 +356,9 @@ fn read_identifying_key(key: &str, pair: &Pair, parsed: &mut ParsedInput) {
         parsed.racks.add_node_id(section, id);
         parsed.quorum.roles.add_node_id(section, id);
     }
-    if !parsed.signatures.insert((section, signature)) {
+    let count = parsed.signatures.entry((section, signature)).or_default();
+    *count += 1;
+    if *count > 1 {
         parsed.concatenated_sections.insert(section);
     }
 }
@@ -342,7 +366,10 @@ fn read_identifying_key(key: &str, pair: &Pair, parsed: &mut ParsedInput) {
 fn read_auto_create_topics(pair: &Pair, parsed: &mut ParsedInput) {
     let usage = pair.resolve_and_record_usage(keys::AUTO_CREATE_TOPICS, Owner::Broker, parsed);
     if usage != KeyUsage::Ignored {
-        parsed.add_auto_create_topics(pair.value);
+        let context = pair.context;
+        let section = context.broker_section.unwrap_or(context.layer.section);
+        let broker = (usage == KeyUsage::Read).then_some(section);
+        parsed.auto_creation.add(pair.value, broker);
     }
 }
 

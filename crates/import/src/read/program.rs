@@ -12,6 +12,19 @@ pub const TEXT_PROGRAMS: [&str; 8] = ["echo", "cd", "ls", "vi", "vim", "man", "j
 const SESSION_PROGRAMS: [&str; 6] = ["exit", "clear", "date", "sleep", "hostname", "export"];
 /// The shell's words that start a statement without a program.
 const SHELL_KEYWORDS: [&str; 3] = ["for", "done", "}"];
+/// The options of Docker and Compose that come before the subcommand, and take a value.
+const CONTAINER_TOOL_OPTIONS: [&str; 10] = [
+    "-f",
+    "--file",
+    "-p",
+    "--project-name",
+    "--project-directory",
+    "--profile",
+    "--env-file",
+    "-H",
+    "--host",
+    "--context",
+];
 
 /// The stages of a pipeline, and of the pipelines inside its `$(…)`, `<(…)`, `>(…)` and backticks.
 pub fn commands(pipeline: &str) -> Vec<String> {
@@ -106,6 +119,15 @@ fn subcommand<'a>(arguments: &[&'a str]) -> Option<&'a str> {
     rest.first().copied()
 }
 
+/// Whether the arguments of Docker, Podman or Compose only ask for a list of containers.
+fn lists_containers(arguments: &[&str]) -> bool {
+    match skip_options(arguments, &CONTAINER_TOOL_OPTIONS) {
+        ["compose", rest @ ..] => lists_containers(rest),
+        ["ps", ..] | ["container", "ps" | "ls" | "list", ..] => true,
+        _ => false,
+    }
+}
+
 /// The name of a command's program, without its directory. Empty if it has none.
 pub fn name(command: &str) -> &str {
     let path = unwrapped_words(command).first().copied();
@@ -140,6 +162,11 @@ pub fn is_harmless(command: &str) -> bool {
         // This word sets a variable, and the program follows it.
         _ if first.contains('=') => false,
         "kubectl" => subcommand(arguments) == Some("get"),
+        "docker" | "docker-compose" | "podman" | "podman-compose" => {
+            // Another format may show a container's trouble in words that the import does not know.
+            let shows_status = !command.contains("--format") || command.contains(".Status");
+            lists_containers(arguments) && shows_status
+        }
         "systemctl" => subcommand(arguments) == Some("status"),
         program => lists.iter().any(|list| list.contains(&program)),
     }

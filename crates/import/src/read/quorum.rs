@@ -283,7 +283,8 @@ pub fn read_bootstrap_controllers(
 }
 
 /// Assumes that the controllers of a dynamic quorum are its voters, if the input seems to include
-/// all of them. Otherwise records whether the quorum may have fewer than [`MIN_VOTERS`] voters.
+/// all of them: it has at least [`MIN_VOTERS`] nodes, and a controller for each bootstrap address.
+/// Otherwise records whether the quorum may have fewer voters than that.
 pub fn infer_dynamic_voters(parsed: &mut ParsedInput) {
     let Some((at, addresses)) = parsed.quorum.bootstrap else {
         return;

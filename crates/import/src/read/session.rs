@@ -142,7 +142,7 @@ fn kinds_shown(output: &[Line]) -> BTreeSet<OutputKind> {
     shown
 }
 
-fn kind_shown(line: &Line) -> Option<OutputKind> {
+pub fn kind_shown(line: &Line) -> Option<OutputKind> {
     let (_, kind) = OUTPUT_MARKERS
         .into_iter()
         .find(|(marker, _)| line.text.contains(marker))?;

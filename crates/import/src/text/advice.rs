@@ -109,6 +109,12 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
             say!(text, ImportNextInitialControllers)
         }
         Reason::UncertainConfig(_, UncertainConfig::UnmergedService) => say!(text, ImportNextMerge),
+        Reason::UncertainConfig(_, UncertainConfig::OptionalService) => {
+            say!(text, ImportNextProfiles)
+        }
+        Reason::UncertainConfig(_, UncertainConfig::MissingNodePool) => {
+            say!(text, ImportNextNodePools)
+        }
         Reason::UnknownSoftware(at) | Reason::UncertainConfig(at, _) => {
             let unverified = &report.unverified_settings;
             if unverified.iter().any(|name| name == ACKS) {

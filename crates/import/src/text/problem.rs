@@ -65,6 +65,7 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
         Problem::Unresolved(name) => say!(text, ImportUnresolved, name = kafka_name(name)),
         Problem::NotUnderstood(name) => say!(text, ImportNotUnderstood, name = kafka_name(name)),
         Problem::IgnoredKey(name) => say!(text, ImportIgnoredKey, name = kafka_name(name)),
+        Problem::NeedsNewerStrimzi(name) => say!(text, ImportNeedsNewerStrimzi, name),
         Problem::TopicError(name) => say!(text, ImportTopicError, name),
         Problem::InComment(name) => say!(text, ImportInComment, name = kafka_name(name)),
         Problem::RepeatedPartition(name) => say!(text, ImportRepeatedPartition, name),
@@ -110,5 +111,7 @@ fn uncertain_config_message(text: &Text, kind: UncertainConfig) -> String {
         UncertainConfig::NoInitialControllers => say!(text, ImportFormNoInitialControllers),
         UncertainConfig::OwnQuorum => say!(text, ImportFormOwnQuorum),
         UncertainConfig::UnmergedService => say!(text, ImportFormUnmerged),
+        UncertainConfig::OptionalService => say!(text, ImportFormOptional),
+        UncertainConfig::MissingNodePool => say!(text, ImportFormNoNodePool),
     }
 }

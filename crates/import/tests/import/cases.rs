@@ -11,7 +11,7 @@ use highwater_import::{
 
 use crate::support::import;
 
-fn read(name: &str) -> String {
+pub fn read(name: &str) -> String {
     fs::read_to_string(format!("{}/tests/cases/{name}", env!("CARGO_MANIFEST_DIR"))).expect(name)
 }
 
@@ -94,6 +94,12 @@ fn mismatch(case: &str, text: Option<&str>) -> Option<String> {
     let is_right =
         format!("{:?}", assessment.answer()) == answer && expected.split(' ').all(is_found);
     (!is_right).then(|| format!("{case} {text:?}: {}", found.join(" ")))
+}
+
+/// Asserts a case in the notation of `expected.txt`, with `text` as its first source.
+#[track_caller]
+pub fn check(case: &str, text: &str) {
+    assert_eq!(mismatch(case, Some(text)), None);
 }
 
 #[test]
@@ -225,38 +231,6 @@ fn the_controllers_of_a_node_pool_are_counted() {
         said.starts_with("The files define 3 controllers."),
         "{said}"
     );
-}
-
-#[test]
-fn a_container_that_does_not_serve_rules_out_a_safe_stop() {
-    let check = |case, status| {
-        let text =
-            read("container-restarting.txt").replace("Restarting (137) 1 second ago", status);
-        assert_eq!(mismatch(case, Some(&text)), None);
-    };
-    for status in [
-        "Restarting (0) 1 second ago",
-        "Up 2 hours (Paused)",
-        "Up 2 hours (unhealthy)",
-        "Up 2 seconds (health: starting)",
-        "Exited (2) 3 seconds ago",
-        "Exited (255) 3 seconds ago",
-        "exited (137)",
-        "Exit 137",
-        "restarting   9092/tcp",
-        "Created",
-        "Dead",
-    ] {
-        check("stop=2 | Unknown | UnnamedOutage", status);
-    }
-    for status in [
-        "Up 2 hours (healthy)",
-        "Exited (0) 2 hours ago",
-        "Exit 0",
-        "CREATED",
-    ] {
-        check("stop=2 | Safe | no-warnings", status);
-    }
 }
 
 #[test]

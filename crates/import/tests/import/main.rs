@@ -3,7 +3,9 @@
 mod analysis;
 mod cases;
 mod commands;
+mod deployments;
 mod guard;
+mod listings;
 mod mutation;
 mod quorum;
 mod quoted;

@@ -1,7 +1,7 @@
 //! Reads the `values.yaml` of Bitnami's and Confluent's Kafka Helm charts.
 
 use super::{BROKER_ONLY_ROLES, Deployment};
-use crate::keys::NEW_TOPIC_DEFAULT_KEYS;
+use crate::keys::{AUTO_CREATE_TOPICS, NEW_TOPIC_DEFAULT_KEYS};
 use crate::parsed_input::NodeRoles;
 use crate::problem::Problem;
 use crate::read::identify::{bitnami_root_and_groups, is_set};
@@ -113,23 +113,27 @@ impl Deployment<'_> {
         // on the other group's nodes, so they use Kafka's default of 1.
         let has_controllers = controllers.and_then(Node::scalar) != Some("0");
         let has_brokers = brokers.and_then(Node::scalar).is_some_and(|n| n != "0");
-        for name in NEW_TOPIC_DEFAULT_KEYS {
-            let is_stated = |group| node.get(group).is_some_and(|group| group.has_setting(name));
+        let is_stated = |group, name| node.get(group).is_some_and(|it| it.has_setting(name));
+        let is_only_in = |group, other, name| {
             let is_shared = node.entries().iter().any(|(key, value)| {
                 !["controller", "broker", "provisioning"].contains(&&**key)
                     && value.has_setting(name)
             });
-            let controller_omits =
-                has_controllers && !is_stated("controller") && is_stated("broker");
-            let broker_omits = has_brokers && !is_stated("broker") && is_stated("controller");
+            is_stated(group, name) && !is_stated(other, name) && !is_shared
+        };
+        let controllers_omit = |name| has_controllers && is_only_in("broker", "controller", name);
+        let brokers_omit = |name| has_brokers && is_only_in("controller", "broker", name);
 
-            if (controller_omits || broker_omits) && !is_shared && self.identified.is_some() {
-                if controller_omits {
+        for name in NEW_TOPIC_DEFAULT_KEYS {
+            if (controllers_omit(name) || brokers_omit(name)) && self.identified.is_some() {
+                if controllers_omit(name) {
                     self.warn(node, Problem::ControllerOmits(name.to_owned()));
                 }
                 self.parsed
                     .add_kafka_default((self.locate)(node), name, "1");
             }
         }
+        self.parsed.auto_creation.is_on |= brokers_omit(AUTO_CREATE_TOPICS)
+            || (roles.is_broker && controllers_omit(AUTO_CREATE_TOPICS));
     }
 }

@@ -1,0 +1,122 @@
+//! Listings of containers, pods and services beside a description of the partitions.
+
+use crate::cases::{check, read};
+
+const SAFE: &str = "stop=2 | Safe | no-warnings";
+const IN_TROUBLE: &str = "stop=2 | Unknown | UnnamedOutage";
+
+/// The output of several tools, with `{}` for the state of one broker.
+const LISTINGS: [&str; 5] = [
+    "$ docker compose ps --all\nNAME      STATUS\nkafka-1   Up 2 hours\nkafka-3   {}\n",
+    "$ sudo docker compose -f prod.yml ps -a\n\
+     NAME      COMMAND        SERVICE   STATUS   PORTS\n\
+     kafka-3   \"/etc/run…\"   kafka-3   {}   9092/tcp\n",
+    "$ docker-compose ps\n  Name      Command     State     Ports\n------------------\n\
+     kafka_1   /etc/run   Up   9092/tcp,\n                 9093/tcp\nkafka_3   /etc/run   {}\n",
+    "$ podman ps -a\nCONTAINER ID   IMAGE   CREATED   STATUS   PORTS   NAMES\n\
+     0a1b2c3d4e5f   example/broker   2 days ago   {}      kafka-3\n",
+    "$ docker container ls --format 'table {{.Names}}\\t{{.Status}}'\nNAMES\tSTATUS\nkafka-3\t{}\n",
+];
+
+/// Checks a listing above the description, below it, and in a file of its own.
+#[track_caller]
+fn check_everywhere(case: &str, listing: &str) {
+    let description = described();
+    check(case, &format!("{listing}{description}"));
+    check(case, &format!("{description}{listing}"));
+    check(&format!("healthy-describe.txt {case}"), listing);
+}
+
+fn described() -> String {
+    let output = read("healthy-describe.txt");
+    format!("$ kafka-topics.sh --bootstrap-server localhost:9092 --describe\n{output}")
+}
+
+#[test]
+fn a_healthy_listing_changes_nothing() {
+    for listing in LISTINGS {
+        for state in ["Up", "Up 2 hours (healthy)", "running", "running (healthy)"] {
+            check_everywhere(SAFE, &listing.replace("{}", state));
+        }
+    }
+    for listing in [
+        "$ docker compose ps -a\nNAME         STATUS\nkafka-init   Exited (0) 2 hours ago\n",
+        "$ kubectl get pods -A\nNAMESPACE   NAME   READY   STATUS   RESTARTS   AGE\n\
+         kafka   kafka-3   1/1   Running   4 (2d ago)   9d\n",
+        "$ kubectl get all\nNAME   READY   STATUS\npod/kafka-3   1/1   Running\n\n\
+         NAME   TYPE   PORT(S)\nservice/kafka   ClusterIP   9092/TCP\n",
+        "$ kubectl get pvc\nNAME   STATUS   VOLUME\ndata-kafka-3   Bound   pvc-1\n",
+    ] {
+        check_everywhere(SAFE, listing);
+    }
+}
+
+#[test]
+fn any_other_state_rules_out_a_safe_stop() {
+    let states = [
+        "Restarting (0) 1 second ago",
+        "Up 2 hours (Paused)",
+        "Up 2 hours (unhealthy)",
+        "Up 2 seconds (health: starting)",
+        "Up 2 seconds (warming up)",
+        "running (starting)",
+        "Exited (2) 3 seconds ago",
+        "Exited (255) 3 seconds ago",
+        "exited (137)",
+        "exited",
+        "Exit 137",
+        "restarting",
+        "Created",
+        "Stopping",
+        "Dead",
+    ];
+    for state in states {
+        check(IN_TROUBLE, &format!("kafka-3   {state}\n{}", described()));
+    }
+
+    // Below a header, the state need not be a known one.
+    for state in states.into_iter().chain(["Initialized", "hibernating"]) {
+        for listing in LISTINGS {
+            check_everywhere(IN_TROUBLE, &listing.replace("{}", state));
+        }
+    }
+}
+
+#[test]
+fn pods_and_services_must_be_running() {
+    for (state, case) in [
+        ("kafka-3   1/1   Running   0   9d", SAFE),
+        ("kafka-3   1/1   Unknown   0   9d", IN_TROUBLE),
+        ("kafka-3   1/2   Running   0   9d", IN_TROUBLE),
+        ("  Active: active (running) since Mon", SAFE),
+        ("  Active: active (exited) since Mon", IN_TROUBLE),
+        ("  Active: reloading (reload) since Mon", IN_TROUBLE),
+        ("  Active: failed (Result: signal)", IN_TROUBLE),
+    ] {
+        check(case, &format!("{state}\n{}", described()));
+    }
+}
+
+#[test]
+fn a_broker_that_ended_cleanly_needs_a_later_description() {
+    for state in ["Exited (0) 2 hours ago", "Exit 0"] {
+        for listing in LISTINGS {
+            let listing = listing.replace("{}", state);
+            check(SAFE, &format!("{listing}{}", described()));
+            check(IN_TROUBLE, &format!("{}{listing}", described()));
+        }
+    }
+}
+
+#[test]
+fn a_listing_hides_no_other_command() {
+    for command in [
+        "docker ps -q | xargs docker stop",
+        "docker rm -f $(docker ps -q)",
+        "docker compose -p ps down",
+        "docker ps --format '{{.Names}} {{.State}}'",
+    ] {
+        let session = format!("{}$ {command}\n", described());
+        check("stop=2 | Unknown | Changed", &session);
+    }
+}
