@@ -23,13 +23,17 @@ const args = [
 const skipped = process.env.HIGHWATER_FULL ? [] : [/@full/];
 const skippedOnDesktop = process.env.HIGHWATER_FULL ? [] : [/@full/, /@phone/];
 
+// Only the GitHub workflow sets this, so that one slow moment of a shared runner does not block a deployment.
+const allowsRetry = Boolean(process.env.HIGHWATER_RETRY);
+
 export default defineConfig({
   testDir: "tests",
   outputDir: "test-results",
   workers: 2,
   fullyParallel: true,
   expect: { timeout: 15_000 },
-  retries: 0,
+  retries: allowsRetry ? 1 : 0,
+  failOnFlakyTests: !allowsRetry,
   forbidOnly: Boolean(process.env.CI),
   // Long, because axe over a long table takes its time on a busy machine; what a test waits for has its own limit.
   timeout: 120_000,

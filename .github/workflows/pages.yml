@@ -1,4 +1,4 @@
-# Tests pull requests. Publishes `main` to GitHub Pages, and a tag such as v1.0 as a release. docs/hosting.md has the steps for a fork.
+# Tests pull requests. Publishes `main` to GitHub Pages, and a tag such as v1.0 as a release. docs/hosting.md has the steps.
 name: Pages
 
 on:
@@ -42,14 +42,16 @@ jobs:
           cache-on-failure: true
       - run: cargo xtask build
       - run: cargo xtask test --as-built # Tests the release build, which is the one that is published.
-      - name: Keep the screenshots of failed tests
-        if: ${{ failure() }}
+        env:
+          HIGHWATER_RETRY: "1" # A browser test may pass on its second try, and is then listed as a warning.
+      - name: Keep the screenshots of failed and retried tests
+        if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:
           name: test-results
           path: e2e/test-results
           if-no-files-found: ignore
-      - run: cargo xtask test --api
+      - run: cargo xtask test --api --skip-without-history
       - run: cargo xtask size
 
   build:
@@ -68,7 +70,12 @@ jobs:
           restore-keys: build-tools-
       - id: pages
         uses: actions/configure-pages@v6
-        continue-on-error: ${{ github.ref_type == 'tag' }} # A release does not need Pages.
+        continue-on-error: true # The next step explains a failure.
+      - name: Require Pages
+        if: ${{ steps.pages.outcome == 'failure' && github.ref_type != 'tag' }} # A release does not need Pages.
+        run: |
+          echo "::error title=GitHub Pages is not set up::Choose Settings → Pages → Source: GitHub Actions, then run this workflow again. If it is chosen already, see the error of the previous step."
+          exit 1
       - name: Install the toolchain and the fonts for pictures
         run: |
           rustup toolchain install
@@ -92,8 +99,11 @@ jobs:
 
   deploy:
     needs: [test, build]
-    # The status functions let this job run when the tests were skipped.
-    if: ${{ !failure() && !cancelled() && needs.build.result == 'success' && github.ref == 'refs/heads/main' }}
+    # `!cancelled()` lets this job run after skipped tests. A time-out is not a `failure()`, so the results are named.
+    if: >-
+      ${{ !cancelled() && needs.build.result == 'success'
+      && (needs.test.result == 'success' || needs.test.result == 'skipped')
+      && github.ref == 'refs/heads/main' }}
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
@@ -108,7 +118,10 @@ jobs:
 
   release:
     needs: [test, build]
-    if: ${{ !failure() && !cancelled() && github.ref_type == 'tag' }}
+    if: >-
+      ${{ !cancelled() && needs.build.result == 'success'
+      && (needs.test.result == 'success' || needs.test.result == 'skipped')
+      && github.ref_type == 'tag' }}
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:

@@ -3,9 +3,10 @@
 use std::path::Path;
 
 use anyhow::{Result, ensure};
+use serde_json::Value;
 use xshell::{Cmd, Shell, cmd};
 
-use crate::report::Counts;
+use crate::report::{Counts, warn};
 use crate::{paths, server, tools};
 
 /// The headless shell comes first because it starts fastest.
@@ -93,11 +94,73 @@ pub fn test(sh: &Shell, site: &Path, arguments: &[String]) -> Result<Counts> {
         .env("PLAYWRIGHT_JSON_OUTPUT_FILE", &results)
         .run();
 
-    let report: serde_json::Value = serde_json::from_str(&sh.read_file(results)?)?;
+    let report: Value = serde_json::from_str(&sh.read_file(results)?)?;
+    for test in retried_tests(&report) {
+        warn(sh, &format!("Passed only on a retry: {test}"));
+    }
+    Ok(counts(&report, outcome.is_ok()))
+}
+
+/// A test that passed on a retry counts as passed only if Playwright's configuration accepts that,
+/// which its exit status shows.
+fn counts(report: &Value, has_succeeded: bool) -> Counts {
     let count = |name: &str| report["stats"][name].as_u64().unwrap_or(0);
-    Ok(Counts {
+    let failed = count("unexpected");
+    if has_succeeded || failed > 0 {
+        let passed = count("expected") + count("flaky");
+        return Counts { passed, failed };
+    }
+
+    Counts {
         passed: count("expected"),
         // A run that fails outside any test still counts as one failure.
-        failed: (count("unexpected") + count("flaky")).max(outcome.is_err().into()),
-    })
+        failed: count("flaky").max(1),
+    }
+}
+
+/// Names the tests of a report or a suite that failed at first and then passed.
+fn retried_tests(suite: &Value) -> Vec<String> {
+    let mut names = Vec::new();
+    for spec in items(&suite["specs"]) {
+        for test in items(&spec["tests"]).filter(|test| test["status"] == "flaky") {
+            let parts = [&test["projectName"], &spec["file"], &spec["title"]];
+            let [project, file, title] = parts.map(|part| part.as_str().unwrap_or_default());
+            names.push(format!("[{project}] {file}: {title}"));
+        }
+    }
+    names.extend(items(&suite["suites"]).flat_map(retried_tests));
+    names
+}
+
+fn items(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_retried_test_is_listed_and_passes_only_if_playwright_accepts_it() {
+        let spec = |title, status| {
+            let tests = json!([{"projectName": "phone", "status": status}]);
+            json!({"title": title, "file": "lab.spec.ts", "tests": tests})
+        };
+        let group = json!({"specs": [spec("plays", "flaky")]});
+        let report = json!({
+            "suites": [{"specs": [spec("opens", "expected")], "suites": [group]}],
+            "stats": {"expected": 1, "unexpected": 0, "flaky": 1},
+        });
+
+        assert_eq!(retried_tests(&report), ["[phone] lab.spec.ts: plays"]);
+        let totals = |report, has_succeeded| {
+            let Counts { passed, failed } = counts(report, has_succeeded);
+            (passed, failed)
+        };
+        assert_eq!(totals(&report, true), (2, 0));
+        assert_eq!(totals(&report, false), (1, 1));
+        assert_eq!(totals(&Value::Null, false), (0, 1));
+    }
 }

@@ -6,9 +6,22 @@ use xshell::{Shell, cmd};
 use crate::report::Counts;
 use crate::{LAST_RELEASE_COMMIT, paths, tools};
 
+/// Fails if the git history lacks the last release, as in a shallow clone or a copy of the files.
+pub fn ensure_last_release(sh: &Shell) -> Result<()> {
+    let commit = format!("{LAST_RELEASE_COMMIT}^{{commit}}");
+    let lookup = cmd!(sh, "git cat-file -e {commit}");
+    ensure!(
+        lookup.quiet().ignore_stderr().run().is_ok(),
+        "the git history lacks the last release, commit {LAST_RELEASE_COMMIT}; \
+         fetch or push the project's whole history"
+    );
+    Ok(())
+}
+
 /// Runs the checks of `cargo semver-checks`. One fails if a program written against the last
 /// release could stop compiling.
 pub fn test_api(sh: &Shell) -> Result<Counts> {
+    ensure_last_release(sh)?;
     let tool = tools::find_or_install_semver_checks(sh)?;
     let command = cmd!(
         sh,

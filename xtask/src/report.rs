@@ -5,9 +5,18 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
-use xshell::Cmd;
+use xshell::{Cmd, Shell};
 
 use crate::phases::format_minutes_and_seconds;
+
+/// Prints a warning. GitHub Actions also lists it on the run's summary page.
+pub fn warn(sh: &Shell, message: &str) {
+    if sh.var_os("GITHUB_ACTIONS").is_some() {
+        println!("::warning::{}", message.replace('%', "%25"));
+    } else {
+        println!("warning: {message}");
+    }
+}
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Counts {

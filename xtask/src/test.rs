@@ -6,7 +6,7 @@ use anyhow::{Result, ensure};
 use clap::Args;
 use xshell::{Shell, cmd};
 
-use crate::report::{Counts, TestReport};
+use crate::report::{Counts, TestReport, warn};
 use crate::tools::{self, WASM_TARGET};
 use crate::{browser, build, evidence, fuzz, library, package, paths};
 
@@ -38,6 +38,9 @@ pub struct Options {
     /// Only the check that highwater-core's API is compatible with the last release
     #[arg(long, group = "part")]
     api: bool,
+    /// With --api: warn instead of failing if the git history lacks the last release
+    #[arg(long, requires = "api")]
+    skip_without_history: bool,
     /// Test dist/ without rebuilding it
     #[arg(long)]
     as_built: bool,
@@ -47,6 +50,13 @@ pub struct Options {
 }
 
 pub fn run(sh: &Shell, options: &Options) -> Result<()> {
+    if options.skip_without_history
+        && let Err(reason) = library::ensure_last_release(sh)
+    {
+        warn(sh, &format!("The API check was skipped: {reason}."));
+        return Ok(());
+    }
+
     configure(sh, options.full)?;
     let mut report = TestReport::default();
     if options.cases {
