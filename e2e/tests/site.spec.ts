@@ -66,6 +66,8 @@ test("the evidence page separates Kafka from self-checks and opens a recording",
   await expect(page.locator("#failover")).toContainText("when a node fails");
   const failovers = page.getByRole("region", { name: /when a node fails/ });
   await expect(failovers.getByRole("row", { name: /The leader goes silent/ })).toContainText(/approximation.*\d s/);
+  const traffic = page.getByRole("region", { name: /under steady traffic/ });
+  await expect(traffic.getByRole("row", { name: /The leader crashes/ })).toContainText("7.6 s");
   await expectAccessible(page);
   await page.getByRole("link", { name: "history-truncate-to-hw.kafka-0.10.2.2" }).click();
   await expect(page.getByText(/lost after its ack/).first()).toBeInViewport();

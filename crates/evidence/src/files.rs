@@ -28,7 +28,7 @@ pub fn below(folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(paths)
 }
 
-fn read_recording(path: &Path) -> Result<Trace> {
+pub(crate) fn read_recording(path: &Path) -> Result<Trace> {
     trace::read(&read(path)?).map_err(|errors| {
         let errors: Vec<_> = errors.iter().map(ToString::to_string).collect();
         anyhow!("{}: {}", path.display(), errors.join("; "))

@@ -8,6 +8,7 @@ mod lead;
 mod omissions;
 mod sources;
 mod summary;
+mod traffic;
 mod zones;
 
 use std::path::Path;
@@ -18,6 +19,7 @@ use highwater_evidence::failover::{FILE as FAILOVER_FILE, FailoverRecording};
 use highwater_evidence::history::Replay;
 use highwater_evidence::measured::{self, TestResults, source};
 use highwater_evidence::sources::{SearchCase, UnitCase, UserCases};
+use highwater_evidence::traffic::TrafficRecording;
 use highwater_evidence::{claim, files};
 use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
@@ -33,6 +35,7 @@ use sources::{
     RecordingsSection,
 };
 use summary::{Limits, TestTotals};
+use traffic::TrafficSection;
 use zones::ZoneFailuresSection;
 
 pub fn write(site: &Site) -> Result<()> {
@@ -53,6 +56,7 @@ pub fn write(site: &Site) -> Result<()> {
 
     let failovers = FailoverRecording::load(root)?;
     let failover_cases = failovers.cases()?;
+    let traffic = TrafficRecording::load_all(root)?;
     let unit_cases: Vec<UnitCase> = files::json(&cases.join(source::UNIT_CASES))?;
     let incidents: UserCases = files::json(&cases.join(source::USER_CASES))?;
     let searches: Vec<SearchCase> = files::json(&cases.join(source::SEARCHES))?;
@@ -79,6 +83,7 @@ pub fn write(site: &Site) -> Result<()> {
                     <ClaimsSection claims=&claims />
                     <FailoverSection recording=&failovers cases=&failover_cases />
                     <ZoneFailuresSection replays=&replays />
+                    <TrafficSection recordings=&traffic />
                     <KafkaUnitTestsSection cases=&unit_cases />
                     <RecordingsSection replays=&replays />
                     <PublicIncidentsSection cases=&incidents.cases />

@@ -1,7 +1,6 @@
 //! Runs a scenario on a real Kafka cluster, writes a recording, and compares it with the model.
 
 mod java;
-mod longest_ack;
 mod plan;
 mod recording;
 mod support;
@@ -14,6 +13,7 @@ use anyhow::{Context, Result, anyhow, ensure};
 use clap::Parser;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{self, ScriptError, names};
+use highwater_evidence::longest_ack::LongestAck;
 
 /// Runs a scenario on real Kafka and prints where the model differs. Needs a JDK (17 or later) and
 /// Maven.
@@ -88,7 +88,7 @@ fn record(file: &Path, args: Args) -> Result<bool> {
     let trace = scenario::trace::read(&text).map_err(|errors| invalid(&out, &errors))?;
     let mut agrees = recording::report(&trace);
     if let Some(kafka) = observed.longest_ack_ms {
-        let longest = longest_ack::LongestAck::fit(kafka, &scenario);
+        let longest = LongestAck::fit(kafka, &scenario);
         println!("{longest}");
         agrees &= longest.agrees();
     }

@@ -1,16 +1,12 @@
 //! The recorder as a command, and the recordings that it made.
 #![allow(clippy::unwrap_used)]
 
-#[path = "../src/longest_ack.rs"]
-mod longest_ack;
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use highwater_core::scenario::trace;
 use highwater_core::sim::replay::replay;
-use longest_ack::LongestAck;
 
 const RECORDER: &str = env!("CARGO_BIN_EXE_highwater-recorder");
 const SCRIPTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/scripts");
@@ -129,24 +125,6 @@ fn a_changed_recording_differs_or_is_rejected() {
     }
     let errors = trace::read(&recording.replace("abort-transaction", "abort")).unwrap_err();
     assert!(errors[0].path.starts_with("script["), "{errors:?}");
-}
-
-#[test]
-fn the_longest_ack_under_traffic_is_kafkas() {
-    for name in [
-        "traffic-slow-link",
-        "traffic-leader-crash",
-        "traffic-stalled-follower",
-    ] {
-        let recording = committed(name);
-        let scenario = trace::read(&recording).unwrap().scenario();
-        let json: serde_json::Value = serde_json::from_str(&recording).unwrap();
-        let kafka = json["longest_ack_ms"].as_u64().unwrap();
-
-        let longest = LongestAck::fit(kafka, &scenario);
-        assert!(longest.agrees(), "{name}: {longest}");
-        assert!(!LongestAck::fit(2 * kafka, &scenario).agrees(), "{name}");
-    }
 }
 
 #[test]

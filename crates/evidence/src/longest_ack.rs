@@ -14,8 +14,8 @@ const MIN_TOLERANCE_MS: u64 = 500;
 
 /// The longest acks, in milliseconds. They are 0 if nothing was acknowledged.
 pub struct LongestAck {
-    kafka: u64,
-    model: u64,
+    pub kafka: u64,
+    pub model: u64,
     tolerance: u64,
     isr_tick_phase: Millis,
 }
@@ -77,7 +77,7 @@ impl fmt::Display for LongestAck {
     }
 }
 
-fn longest_ack(run: &Run) -> u64 {
+pub(crate) fn longest_ack(run: &Run) -> u64 {
     let calls = &run.last().cluster().producer.calls;
     sim::verdict(run)
         .records
