@@ -32,6 +32,7 @@ fn pages() -> Vec<PathBuf> {
         "CONTRIBUTING.md",
         "lessons/README.md",
         "core/cases/cluster-traces/README.md",
+        "tools/recorder/README.md",
     ];
     files("docs")
         .filter(|path| path.extension().is_some_and(|found| found == "md"))
