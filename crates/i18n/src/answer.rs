@@ -72,8 +72,20 @@ fn describe_failed_sends(text: &Text, answer: &Answer) -> Option<String> {
     Some(match answer.failure {
         Some(SendFailure::NotDelivered) => say!(text, AnswerSendsNotDelivered, n = answer.failed),
         Some(SendFailure::Rejected) => say!(text, AnswerSendsRejected, n = answer.failed),
-        Some(SendFailure::Unknown) | None => say!(text, AnswerFailed, n = answer.failed),
+        Some(SendFailure::Unknown) | None => {
+            count_failed_sends(text, answer.failed, answer.failed_with_unknown_result)
+        }
     })
+}
+
+/// Counts failed sends, and among them the `unknown` ones, which the timelines call "result
+/// unknown".
+pub fn count_failed_sends(text: &Text, total: u64, unknown: u64) -> String {
+    match unknown {
+        0 => say!(text, AnswerFailed, n = total),
+        n if n == total => say!(text, AnswerFailedUnknown, n),
+        n => say!(text, AnswerFailedSomeUnknown, total, n),
+    }
 }
 
 /// Like [`format_part`], but worded for a table that compares runs. The table has no column for the

@@ -425,9 +425,51 @@ fn a_send_that_was_appended_before_its_retry_was_rejected_is_not_called_rejected
         highwater_i18n::headline::headline(&Text::english(), &both)
     );
     assert!(
-        full.contains("m1 failed with") && full.contains("m2 was rejected: 1 replica in sync"),
+        full.contains("m1 and m2 failed with NOT_ENOUGH_REPLICAS")
+            && full.contains("rejected attempts to write them: 1 replica in sync"),
         "{full}"
     );
+}
+
+#[test]
+fn failed_sends_are_grouped_by_the_error_that_the_application_gets() {
+    assert_answer(
+        "failed-sends",
+        "",
+        "producer unsure of m10 … 171 sends failed, 1 with an unknown result … \
+         m10–m180 failed with TimeoutException after up to 120 s (delivery.timeout.ms). \
+         The leader had rejected attempts to write them: 2 replicas in sync, min.insync.replicas=3 (NOT_ENOUGH_REPLICAS). \
+         The producer cannot tell from the error whether m10 was written.",
+    );
+    assert_answer(
+        "failed-sends-first-only",
+        "",
+        "31 sends failed … m6–m35 were rejected: 1 replica in sync, min.insync.replicas=2 (NOT_ENOUGH_REPLICAS). \
+         1 more send failed (NOT_LEADER_OR_FOLLOWER).",
+    );
+}
+
+#[test]
+fn min_isr_is_named_only_if_it_rejected_most_of_the_failed_sends() {
+    let script = |crash| {
+        format!(
+            "set client=java / at 1s stop 2,3 / at 2s produce / at 3s produce / at {crash} kill 1 / at 5s produce"
+        )
+    };
+    assert_answer(
+        &script("4s"),
+        "",
+        "m1–m3 failed with TimeoutException … rejected attempts to write m1 and m2: 1 replica in sync",
+    );
+    let answer = words(&script("2.5s"), "");
+    assert!(!answer.contains("NOT_ENOUGH_REPLICAS"), "{answer}");
+}
+
+#[test]
+fn sends_that_are_rejected_until_they_expire_have_a_known_result() {
+    let answer = words("set client=java / at 1s stop 2,3 / at 2s produce 3", "");
+    assert!(answer.contains("3 sends were rejected"), "{answer}");
+    assert!(!answer.contains("unknown"), "{answer}");
 }
 
 #[test]
@@ -456,7 +498,7 @@ fn a_failed_send_names_the_limit_that_ran_out() {
         (
             SMALL_ISR,
             "retries=1000",
-            "1 send failed … (delivery.timeout.ms)",
+            "1 send … rejected … TimeoutException after 120 s (delivery.timeout.ms)",
         ),
         (
             "at 1s kill 1,2,3 / at 2s produce",

@@ -65,6 +65,8 @@ pub struct Answer {
     pub hw_pause: Option<Period>,
     /// The number of records whose send ended in an error.
     pub failed: u64,
+    /// The number of those records that a broker may have appended nevertheless.
+    pub failed_with_unknown_result: u64,
     /// How the failed sends failed. `None` if there are none, or if they failed in different ways.
     pub failure: Option<SendFailure>,
     /// The last error with which a broker rejected a send, if the ISR fell below
@@ -81,8 +83,8 @@ pub struct Answer {
     pub hit_limit: bool,
     /// Whether a record in the log is unreadable when the run ends, and no timer will change that.
     pub records_stay_hidden: bool,
-    /// A short explanation of the worst problem with a record, the worst delays and the first
-    /// failed send. An uneventful run has a note instead.
+    /// A short explanation of the worst problem with a record, the worst delays and the failed
+    /// sends. An uneventful run has a note instead.
     pub reasons: Vec<Finding>,
     /// The detailed findings: each problem with its causes, then notes.
     pub full: Details,
@@ -139,6 +141,10 @@ fn failed_writes(facts: Facts<'_>) -> impl Iterator<Item = &Write> {
         .filter(|write| matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut))
 }
 
+fn record_count(write: &Write) -> u64 {
+    write.records.end - write.records.start
+}
+
 /// Computes [`Answer::failure`].
 fn common_failure(facts: Facts<'_>) -> Option<SendFailure> {
     let mut kinds = failed_writes(facts).filter_map(|write| facts.failures.get(&write.send));
@@ -179,8 +185,10 @@ impl Answer {
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
             failure: common_failure(facts),
-            failed: failed_writes(facts)
-                .map(|write| write.records.end - write.records.start)
+            failed: failed_writes(facts).map(record_count).sum(),
+            failed_with_unknown_result: failed_writes(facts)
+                .filter(|write| facts.failures.get(&write.send) == Some(&SendFailure::Unknown))
+                .map(record_count)
                 .sum(),
             only_acks_all: write_outage.is_some_and(|outage| facts.has_ack_during(outage.period)),
             hit_limit: facts.run.cut_off,

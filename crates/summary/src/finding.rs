@@ -7,7 +7,7 @@ use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::RejectedMarker;
-use highwater_core::sim::impact::Blocker;
+use highwater_core::sim::impact::{Blocker, Delivery};
 use highwater_core::sim::verdict::CutOff;
 
 use crate::answer::{Data, Misdirection, Part};
@@ -55,11 +55,16 @@ pub struct IsrShortfall {
 pub enum SendLimit {
     /// The producer had used up this many `retries`.
     Retries(u32),
-    /// The send expired in the producer. `setting` names the timeout.
-    Timeout {
-        after: Millis,
-        setting: &'static str,
-    },
+    Timeout(Expiry),
+}
+
+/// The timeout at which sends expired in the producer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Expiry {
+    pub after: Millis,
+    /// Whether some sends waited less than `after`, for example because they joined a batch.
+    pub is_longest: bool,
+    pub setting: &'static str,
 }
 
 /// One statement about a run.
@@ -261,12 +266,22 @@ pub enum Finding {
     /// The producer failed these records without sending them, because their transaction was
     /// unusable.
     Discarded(Records),
-    /// These records expired in the producer. `setting` names the timeout.
-    TimedOut {
+    /// These records expired in the producer.
+    TimedOut(Records, Expiry),
+    /// Min ISR rejected the last answered attempt of these records, which are all or most of those
+    /// in the preceding finding. An earlier attempt may have been appended.
+    AttemptsRejected {
         records: Records,
-        after: Millis,
-        setting: &'static str,
+        is_whole_group: bool,
+        shortfall: IsrShortfall,
     },
+    /// These records failed with other errors than those in the preceding findings.
+    OtherFailures {
+        records: Records,
+        errors: Vec<Delivery>,
+    },
+    /// The sends of these records failed, but an attempt may have been appended.
+    PossiblyWritten(Records),
     /// The producer retried after this error, so the application received a timeout instead.
     OnlyRetried(KafkaError),
 

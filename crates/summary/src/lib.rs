@@ -30,7 +30,7 @@ pub use cause::{Exclusion, ExclusionReason, FollowerFault, WaitCause, WaitReason
 pub use consumer_reset::ConsumerReset;
 use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};
-pub use finding::{Finding, IsrShortfall, Records, SendLimit, Severity};
+pub use finding::{Expiry, Finding, IsrShortfall, Records, SendLimit, Severity};
 pub use index::{BrokerFault, ClusterStatus, ReplicaRole, RunIndex, StatusSpan};
 use losses::UnnamedLoss;
 pub use outages::{Service, ServiceOutage, ServiceOutages, SlowAck};

@@ -10,7 +10,7 @@ use highwater_core::kafka::map::Map;
 pub enum SendFailure {
     /// No request left the producer, so no broker saw the records.
     NotDelivered,
-    /// Every request got an error that rules out an append.
+    /// Every request got an error that rules out an append. The send may have expired afterwards.
     Rejected,
     /// A request may have been appended. That includes a lost request, which looks like a lost
     /// response to the producer.
@@ -21,13 +21,14 @@ impl SendFailure {
     /// Classifies every send that fails in `events`. The result is valid for the sends that also
     /// begin in `events`.
     pub fn of_sends(events: &[Event]) -> Map<SendId, SendFailure> {
-        // A send has no entry until its first request.
-        let mut may_be_appended = Map::<SendId, bool>::default();
+        // The number of a send's requests that no rejection has answered. A send has no entry until
+        // its first request.
+        let mut in_doubt = Map::<SendId, u32>::default();
         let mut failures = Map::default();
         for event in events {
-            let (send, excludes_append, is_final) = match event.kind {
+            let (send, is_rejection, is_final) = match event.kind {
                 EventKind::ProduceSent { send, .. } => {
-                    may_be_appended.entry(send).or_default();
+                    *in_doubt.entry(send).or_default() += 1;
                     continue;
                 }
                 EventKind::ProduceAnswered {
@@ -44,14 +45,14 @@ impl SendFailure {
                 _ => continue,
             };
 
-            if let Some(may_be_appended) = may_be_appended.get_mut(&send) {
-                *may_be_appended |= !excludes_append;
+            if is_rejection && let Some(requests) = in_doubt.get_mut(&send) {
+                *requests = requests.saturating_sub(1);
             }
             if is_final {
-                let failure = match may_be_appended.get(&send) {
+                let failure = match in_doubt.get(&send) {
                     None => SendFailure::NotDelivered,
-                    Some(false) => SendFailure::Rejected,
-                    Some(true) => SendFailure::Unknown,
+                    Some(0) => SendFailure::Rejected,
+                    Some(_) => SendFailure::Unknown,
                 };
                 failures.insert(send, failure);
             }

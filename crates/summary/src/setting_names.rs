@@ -4,6 +4,7 @@
 pub const ACKS: &str = "acks";
 pub const BROKERS: &str = "brokers";
 pub const CONTROLLER: &str = "rule.controller";
+pub const DELIVERY_TIMEOUT: &str = "delivery.timeout.ms";
 pub const ELR: &str = "eligible.leader.replicas";
 pub const IDEMPOTENCE: &str = "enable.idempotence";
 pub const MAX_IN_FLIGHT: &str = "max.in.flight.requests.per.connection";

@@ -5,6 +5,7 @@
 //! mistake of those.
 
 mod elections;
+mod failures;
 mod history;
 mod links;
 mod losses;
@@ -44,6 +45,7 @@ pub fn check_findings(case: &Case) -> Result<u64, String> {
     }
 
     losses::check_explained(answer)?;
+    failures::check_told(&history, answer)?;
 
     let mut checked = u64::from(counted.is_some());
     if let Some(pause) = answer.hw_pause {
@@ -304,7 +306,21 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
                 && limit.is_none_or(|limit| history.reached(record, limit))
         }),
         Finding::Discarded(records) => each(records, &|record| history.attempts(record) == 0),
-        Finding::TimedOut { records, .. } => each(records, &|record| history.expired(record)),
+        Finding::TimedOut(records, expiry) => {
+            each(records, &|record| history.expired_within(record, *expiry))
+        }
+        Finding::AttemptsRejected {
+            records, shortfall, ..
+        } => each(records, &|record| {
+            history.rejected_below_min_isr(record, *shortfall)
+        }),
+        Finding::OtherFailures { records, errors } => each(records, &|record| {
+            let error = history.error_of(record);
+            error.is_some_and(|error| errors.contains(&error))
+        }),
+        Finding::PossiblyWritten(records) => each(records, &|record| {
+            history.error_of(record).is_some() && history.has_unrejected_attempt(record)
+        }),
         Finding::OnlyRetried(error) => history.retried_after(*error),
 
         // Who kept a client waiting.

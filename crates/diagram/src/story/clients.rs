@@ -5,7 +5,7 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
-use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
+use highwater_core::sim::impact::{Blocker, Wait, Write};
 use highwater_i18n::keys::slot;
 use highwater_i18n::{Arg, Key, Text, say};
 use highwater_summary::{ConsumerReset, Service};
@@ -165,34 +165,16 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     });
     let records = Arg::RecordList(&waiting);
 
-    let unknown = if were_refused_until_timeout(context, &without_ack(NoLatency::Unknown).records) {
-        Key::StoryTimedOut
-    } else {
-        Key::StoryUnknown
-    };
-
     let labels = [
         acked.to_label(text, Tone::Acked, Key::StoryAcked, &within),
         failed(NoLatency::NotDelivered, Key::TimelineNotDelivered),
         failed(NoLatency::Rejected, Key::TimelineRejected),
-        failed(NoLatency::Unknown, unknown),
+        failed(NoLatency::Unknown, Key::StoryUnknown),
         unconfirmed.to_label(text, Tone::Record, Key::StoryRecords, &no_ack),
         lost.to_label(text, Tone::Lost, Key::TimelineLost, &silently),
         (!waiting.is_empty()).then(|| strong_label(Tone::Wait, say!(text, StoryWaits, records))),
     ];
     labels.into_iter().flatten().collect()
-}
-
-/// Whether all `records` expired after nothing but rejections. The application sees only a
-/// timeout, but "outcome unknown" would contradict the answer, which names the rejection.
-fn were_refused_until_timeout(context: &SceneContext<'_>, records: &[u64]) -> bool {
-    records.iter().all(|number| {
-        let verdicts = &context.input.verdict.records;
-        let found = verdicts.binary_search_by_key(number, |verdict| verdict.record);
-        let write = context.input.impact.record(*number);
-        found.is_ok_and(|index| verdicts[index].is_refused())
-            && write.is_some_and(|write| write.delivery == Delivery::TimedOut)
-    })
 }
 
 fn consumer_labels(context: &SceneContext<'_>) -> Vec<Label> {

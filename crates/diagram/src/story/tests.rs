@@ -953,11 +953,11 @@ fn records_stay_hidden_while_the_consumer_is_sent_back_to_a_stalled_follower() {
 }
 
 #[test]
-fn sends_that_are_rejected_until_they_expire_have_timed_out() {
+fn sends_that_are_rejected_until_they_expire_are_rejected() {
     let run = run("set client=java / traffic every 500ms for 5s / at 2s stop 2,3");
     let story = lines(&[&run], None).join("\n").replace('\u{a0}', " ");
     assert!(story.contains("every 500 ms for 5 s"), "{story}");
-    assert!(story.contains("m5–m10 timed out"), "{story}");
+    assert!(story.contains("m5–m10 rejected"), "{story}");
     // Broker 2 copies m4 after it has left the ISR, but before the ack.
     assert!(!story.contains("afterwards"), "{story}");
 }

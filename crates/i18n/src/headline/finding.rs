@@ -306,21 +306,44 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             shortfall,
             limit,
         } => {
-            let cause = failure::min_isr_clause(text, names(records), *shortfall);
+            let why = failure::min_isr_clause(text, *shortfall);
+            let cause = say!(text, SendBelowMinIsr, records = names(records), why);
             failure::sentence(text, cause, *limit)
         }
         Finding::Discarded(records) => say!(text, SendDiscarded, records = names(records)),
-        Finding::TimedOut {
-            records,
-            after,
-            setting,
-        } => say!(
+        Finding::TimedOut(records, expiry) => say!(
             text,
             SendExpired,
             records = names(records),
-            time = duration(*after),
-            setting
+            time = failure::waited(text, *expiry),
+            setting = expiry.setting
         ),
+        Finding::AttemptsRejected {
+            records,
+            is_whole_group,
+            shortfall,
+        } => {
+            let why = failure::min_isr_clause(text, *shortfall);
+            if *is_whole_group {
+                say!(text, SendAttemptsRejected, n = records.len(), why)
+            } else {
+                say!(
+                    text,
+                    SendSomeAttemptsRejected,
+                    records = names(records),
+                    why
+                )
+            }
+        }
+        Finding::OtherFailures { records, errors } => say!(
+            text,
+            SendOthersFailed,
+            n = records.len(),
+            list = failure::error_list(text, errors)
+        ),
+        Finding::PossiblyWritten(records) => {
+            say!(text, SendPossiblyWritten, records = names(records))
+        }
         Finding::OnlyRetried(error) => say!(text, SendOnlyRetried, error),
 
         Finding::Reassigned(replicas) => say!(text, MoveCompleted, replicas = assignment(replicas)),

@@ -1,6 +1,9 @@
 //! Findings about sends that were not acknowledged, in terms of the error that the application
 //! receives.
 
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
@@ -13,58 +16,198 @@ use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use super::Misdirection;
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE};
-use crate::finding::{Finding, IsrShortfall, Records, SendLimit};
+use crate::finding::{Expiry, Finding, IsrShortfall, Records, SendLimit};
 use crate::outages::ServiceOutage;
 use crate::send_failure::SendFailure;
+use crate::setting_names::DELIVERY_TIMEOUT;
 
-/// Records whose sends failed in the same way. `first` and `write` describe the earliest one.
-struct FailureGroup<'a> {
-    first: &'a RecordVerdict,
+/// A record whose send ended in an error.
+struct Failure<'a> {
+    record: &'a RecordVerdict,
     write: &'a Write,
-    is_rejected: bool,
-    /// Set if min ISR kept the records out of the log.
+    kind: Option<SendFailure>,
+    /// Set if the last broker to respond rejected the record because its ISR was too small.
     shortfall: Option<IsrShortfall>,
     misdirection: Option<Misdirection>,
-    records: Records,
 }
 
-impl FailureGroup<'_> {
-    fn failed_like(&self, other: &FailureGroup<'_>) -> bool {
-        let minimum = |shortfall: IsrShortfall| (shortfall.min, shortfall.capped_from);
-        self.write.delivery == other.write.delivery
-            && self.is_rejected == other.is_rejected
-            && self.misdirection == other.misdirection
-            && self.shortfall.map(minimum) == other.shortfall.map(minimum)
+impl Failure<'_> {
+    /// Whether the producer failed the record itself, with the error of an earlier send.
+    fn is_discarded(&self) -> bool {
+        matches!(self.write.delivery, Delivery::Failed(Outcome::Refused(_)))
+            && self.write.attempts == 0
     }
 
-    fn absorb(&mut self, later: FailureGroup<'_>) {
-        self.records.extend(later.records);
-        if let (Some(own), Some(other)) = (&mut self.shortfall, later.shortfall) {
-            own.fewest = own.fewest.min(other.fewest);
-            own.most = own.most.max(other.most);
+    /// The error that the producer kept retrying, if the application saw only a timeout.
+    fn hidden_error(&self, facts: Facts<'_>) -> Option<KafkaError> {
+        let (error, refusal) = self.record.refused?;
+        let was_retried = matches!(
+            facts.event(refusal.event).kind,
+            EventKind::ProduceAnswered { retry: true, .. }
+        );
+        (was_retried && self.write.delivery == Delivery::TimedOut).then_some(error)
+    }
+
+    /// The `retries` setting, if it is why no attempt followed `outcome`.
+    fn exhausted_retries(&self, facts: Facts<'_>, outcome: Outcome) -> Option<SendLimit> {
+        let settings = facts.settings();
+        // With `producer.metadata=fresh`, the producer ignores `retries`.
+        let is_fatal = settings.producer_metadata == ProducerMetadata::Fresh
+            || matches!(outcome, Outcome::Refused(error) if !error.retriable());
+        // A reader would take `retries=0` for the reason of a rejection.
+        let is_single_rejection = self.kind == Some(SendFailure::Rejected) && settings.retries == 0;
+
+        let call = &facts.calls()[self.write.send.0 as usize];
+        (call.retries_left == 0 && !is_fatal && !is_single_rejection)
+            .then_some(SendLimit::Retries(settings.retries))
+    }
+}
+
+/// The records for which the application got the same error, in order. Never empty.
+struct FailureGroup<'a>(Vec<Failure<'a>>);
+
+impl<'a> FailureGroup<'a> {
+    fn first(&self) -> &Failure<'a> {
+        &self.0[0]
+    }
+
+    fn records(&self) -> Records {
+        self.0.iter().map(|failure| failure.record.record).collect()
+    }
+
+    /// The value that every record of the group has.
+    fn shared<T: PartialEq>(&self, value: impl Fn(&Failure<'a>) -> Option<T>) -> Option<T> {
+        let first = value(self.first())?;
+        let is_shared = self.0.iter().all(|it| value(it).as_ref() == Some(&first));
+        is_shared.then_some(first)
+    }
+
+    /// The records that the same minimum rejected, if they are most of the group.
+    fn main_shortfall(&self) -> Option<(Records, IsrShortfall)> {
+        let mut found: Vec<(Records, IsrShortfall)> = Vec::new();
+        for failure in &self.0 {
+            let Some(own) = failure.shortfall else {
+                continue;
+            };
+            let same_minimum = found
+                .iter_mut()
+                .find(|(_, it)| (it.min, it.capped_from) == (own.min, own.capped_from));
+            match same_minimum {
+                Some((records, shortfall)) => {
+                    records.push(failure.record.record);
+                    shortfall.fewest = shortfall.fewest.min(own.fewest);
+                    shortfall.most = shortfall.most.max(own.most);
+                }
+                None => found.push((vec![failure.record.record], own)),
+            }
         }
+        found
+            .into_iter()
+            .find(|(records, _)| records.len() * 2 > self.0.len())
+    }
+
+    /// The limit at which the producer gave up on every record of the group.
+    fn limit(&self, facts: Facts<'_>) -> Option<SendLimit> {
+        if let Delivery::Failed(outcome) = self.first().write.delivery {
+            return self.shared(|failure| failure.exhausted_retries(facts, outcome));
+        }
+
+        let wait = |failure: &Failure<'_>| Some(failure.write.ack.as_ref()?.length());
+        Some(SendLimit::Timeout(Expiry {
+            after: self.0.iter().filter_map(wait).max()?,
+            is_longest: self.shared(wait).is_none(),
+            setting: if facts.settings().rules.delivery_timeout {
+                DELIVERY_TIMEOUT
+            } else {
+                "request.timeout.ms"
+            },
+        }))
+    }
+
+    /// Names the error and the limit that ran out, and min ISR if it rejected most of the group.
+    fn describe(&self, facts: Facts<'_>) -> Vec<Finding> {
+        let records = self.records();
+        if self.first().is_discarded() {
+            return vec![Finding::Discarded(records)];
+        }
+
+        let limit = self.limit(facts);
+        let is_rejected = self.shared(|it| it.kind) == Some(SendFailure::Rejected);
+        let rejected = self.main_shortfall();
+        if let Some((rejected, shortfall)) = &rejected
+            && *rejected == records
+            && is_rejected
+            && self.0.iter().all(|it| it.record.appended.is_empty())
+        {
+            return vec![Finding::RejectedBelowMinIsr {
+                records,
+                shortfall: *shortfall,
+                limit,
+            }];
+        }
+
+        let rejection = rejected.map(|(rejected, shortfall)| Finding::AttemptsRejected {
+            is_whole_group: rejected == records,
+            records: rejected,
+            shortfall,
+        });
+        let error = match (self.first().write.delivery, limit) {
+            (Delivery::Failed(outcome), _) => Some(Finding::Failed {
+                records,
+                outcome,
+                is_rejected,
+                misdirection: self.shared(|it| it.misdirection),
+                limit,
+            }),
+            (_, Some(SendLimit::Timeout(expiry))) => Some(Finding::TimedOut(records, expiry)),
+            _ => None,
+        };
+        error.into_iter().chain(rejection).collect()
     }
 }
 
-/// Groups the failed sends by how they failed, and returns each group's findings. The causes are
-/// those of a group's first send. `outages` are those of writes.
+/// Describes every group of failed sends. The causes are those of a group's first send. `outages`
+/// are those of writes.
 pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for group in group_failures(facts) {
-        if let Some(failure) = describe_failure(facts, &group) {
-            findings.push(failure);
-            findings.extend(hidden_error(facts, &group).map(Finding::OnlyRetried));
-            findings.extend(explain_wait(facts, outages, group.write));
-        }
+        findings.extend(group.describe(facts));
+        let hidden = group.0.iter().filter_map(|it| it.hidden_error(facts));
+        let hidden: BTreeSet<KafkaError> = hidden.collect();
+        findings.extend(hidden.into_iter().map(Finding::OnlyRetried));
+        findings.extend(explain_wait(facts, outages, group.first().write));
     }
     findings
 }
 
-/// Says what happened to the first failed send, and to those that failed in the same way.
-pub fn first_failure_finding(facts: Facts<'_>) -> Option<Finding> {
-    group_failures(facts)
-        .iter()
-        .find_map(|group| describe_failure(facts, group))
+/// Describes the largest group of failed sends, or the first in a tie, and counts the rest.
+pub fn main_failure_findings(facts: Facts<'_>) -> Vec<Finding> {
+    let mut groups = group_failures(facts);
+    groups.sort_by_key(|group| Reverse(group.0.len()));
+    let Some((largest, others)) = groups.split_first() else {
+        return Vec::new();
+    };
+
+    let mut findings = largest.describe(facts);
+    if !others.is_empty() {
+        findings.push(Finding::OtherFailures {
+            records: sorted(others.iter().flat_map(|group| &group.0)),
+            errors: others.iter().map(|it| it.first().write.delivery).collect(),
+        });
+    }
+
+    let all = groups.iter().flat_map(|group| &group.0);
+    let unknown = sorted(all.filter(|it| it.kind == Some(SendFailure::Unknown)));
+    if !unknown.is_empty() {
+        findings.push(Finding::PossiblyWritten(unknown));
+    }
+    findings
+}
+
+fn sorted<'a>(failures: impl Iterator<Item = &'a Failure<'a>>) -> Records {
+    let mut records: Records = failures.map(|failure| failure.record.record).collect();
+    records.sort();
+    records
 }
 
 fn group_failures(facts: Facts<'_>) -> Vec<FailureGroup<'_>> {
@@ -79,29 +222,30 @@ fn group_failures(facts: Facts<'_>) -> Vec<FailureGroup<'_>> {
         let (None, Some(write)) = (record.acknowledged, facts.impact.record(record.record)) else {
             continue;
         };
-        let is_kept_out = record.appended.is_empty()
-            && matches!(record.refused, Some((KafkaError::NotEnoughReplicas, _)));
-        let failure = FailureGroup {
-            first: record,
-            write,
-            is_rejected: facts.failures.get(&write.send) == Some(&SendFailure::Rejected),
-            shortfall: if is_kept_out {
-                shortfalls.get(&write.send).copied()
-            } else {
-                None
-            },
-            misdirection: match write.delivery {
-                Delivery::Failed(Outcome::Refused(error)) if error.is_not_leader() => {
-                    misdirections.get(&write.send).copied()
-                }
-                _ => None,
-            },
-            records: vec![record.record],
+        let last_error = match write.delivery {
+            Delivery::Failed(Outcome::Refused(error)) => Some(error),
+            Delivery::Failed(_) => None,
+            Delivery::TimedOut => record.refused.map(|(error, _)| error),
+            _ => continue,
         };
 
-        match groups.iter_mut().find(|group| group.failed_like(&failure)) {
-            Some(group) => group.absorb(failure),
-            None => groups.push(failure),
+        let shortfall = shortfalls.get(&write.send).copied();
+        let misdirection = misdirections.get(&write.send).copied();
+        let failure = Failure {
+            record,
+            write,
+            kind: facts.failures.get(&write.send).copied(),
+            shortfall: shortfall.filter(|_| last_error == Some(KafkaError::NotEnoughReplicas)),
+            misdirection: misdirection.filter(|_| last_error.is_some_and(|it| it.is_not_leader())),
+        };
+
+        let error = |of: &Failure<'_>| (of.write.delivery, of.is_discarded());
+        let same_error = groups
+            .iter_mut()
+            .find(|group| error(group.first()) == error(&failure));
+        match same_error {
+            Some(group) => group.0.push(failure),
+            None => groups.push(FailureGroup(vec![failure])),
         }
     }
     groups
@@ -144,79 +288,6 @@ fn read_shortfall(facts: Facts<'_>, rejection: &Event, configured: u64) -> Optio
         min,
         capped_from: is_capped.then_some(configured),
     })
-}
-
-/// Says what made the sends fail, and which limit ran out. Returns `None` if they have not failed.
-fn describe_failure(facts: Facts<'_>, group: &FailureGroup<'_>) -> Option<Finding> {
-    const BELOW_MIN_ISR: Outcome = Outcome::Refused(KafkaError::NotEnoughReplicas);
-
-    let records = group.records.clone();
-    Some(match (group.write.delivery, group.shortfall) {
-        (Delivery::Failed(Outcome::Refused(_)), _) if group.write.attempts == 0 => {
-            Finding::Discarded(records)
-        }
-        (Delivery::Failed(BELOW_MIN_ISR), Some(shortfall)) => Finding::RejectedBelowMinIsr {
-            records,
-            shortfall,
-            limit: exhausted_retries(facts, group, BELOW_MIN_ISR),
-        },
-        (Delivery::Failed(outcome), _) => Finding::Failed {
-            records,
-            outcome,
-            is_rejected: group.is_rejected,
-            misdirection: group.misdirection,
-            limit: exhausted_retries(facts, group, outcome),
-        },
-        (Delivery::TimedOut, shortfall) => {
-            let after = group.write.ack.as_ref()?.length();
-            let setting = if facts.settings().rules.delivery_timeout {
-                "delivery.timeout.ms"
-            } else {
-                "request.timeout.ms"
-            };
-            match shortfall {
-                Some(shortfall) => Finding::RejectedBelowMinIsr {
-                    records,
-                    shortfall,
-                    limit: Some(SendLimit::Timeout { after, setting }),
-                },
-                None => Finding::TimedOut {
-                    records,
-                    after,
-                    setting,
-                },
-            }
-        }
-        _ => return None,
-    })
-}
-
-/// The `retries` setting, if it is why no attempt followed `outcome`.
-fn exhausted_retries(
-    facts: Facts<'_>,
-    group: &FailureGroup<'_>,
-    outcome: Outcome,
-) -> Option<SendLimit> {
-    let settings = facts.settings();
-    // With `producer.metadata=fresh`, the producer ignores `retries`.
-    let is_fatal = settings.producer_metadata == ProducerMetadata::Fresh
-        || matches!(outcome, Outcome::Refused(error) if !error.retriable());
-    // A reader would take `retries=0` for the reason of a rejection.
-    let is_single_rejection = group.is_rejected && settings.retries == 0;
-
-    let call = &facts.calls()[group.write.send.0 as usize];
-    (call.retries_left == 0 && !is_fatal && !is_single_rejection)
-        .then_some(SendLimit::Retries(settings.retries))
-}
-
-/// The error that the producer kept retrying, if the application saw only a timeout.
-fn hidden_error(facts: Facts<'_>, group: &FailureGroup<'_>) -> Option<KafkaError> {
-    let (error, refusal) = group.first.refused?;
-    let was_retried = matches!(
-        facts.event(refusal.event).kind,
-        EventKind::ProduceAnswered { retry: true, .. }
-    );
-    (was_retried && group.write.delivery == Delivery::TimedOut).then_some(error)
 }
 
 /// The cause of a failed send's wait, unless an outage of writes reports it.

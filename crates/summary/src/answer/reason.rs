@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::BrokerSet;
 use highwater_core::kafka::settings::Acks;
 
 use super::copies::WeakestAck;
-use super::failures::first_failure_finding;
+use super::failures::main_failure_findings;
 use super::leader_changes::{handover_finding, kept_acknowledging_findings};
 use super::loss::lossless_election_finding;
 use super::notes;
@@ -20,7 +20,7 @@ use crate::timeout::Timeout;
 const MAX_CAUSES: usize = 2;
 
 /// Explains each harm that the answer reports: the worst problem with a record, the worst delays of
-/// writes and reads, and the first failed send.
+/// writes and reads, and the failed sends.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
@@ -43,8 +43,8 @@ pub(super) fn choose_reasons(
         reasons.extend(handover_finding(facts));
     }
 
-    let failure = first_failure_finding(facts);
-    if reasons.is_empty() && failure.is_none() {
+    let failures = main_failure_findings(facts);
+    if reasons.is_empty() && failures.is_empty() {
         reasons = kept_acknowledging_findings(facts, &|_| true);
         if reasons.is_empty() {
             reasons.extend(notes::finished_reassignment_finding(facts));
@@ -52,7 +52,7 @@ pub(super) fn choose_reasons(
         }
     }
     reasons.extend(outlook_finding(facts, delays));
-    reasons.extend(failure);
+    reasons.extend(failures);
 
     let unwritten = facts
         .run

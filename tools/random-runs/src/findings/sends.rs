@@ -5,9 +5,11 @@ use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{EventKind, Incident, Outcome, Stop};
 use highwater_core::kafka::ids::{BrokerSet, SendId};
 use highwater_core::kafka::settings::Acks;
+use highwater_core::sim::impact::Delivery;
 use highwater_summary::answer::{LeaderMove, Misdirection};
-use highwater_summary::{IsrShortfall, SendLimit};
+use highwater_summary::{Expiry, IsrShortfall, SendLimit};
 
+use super::failures::send_error;
 use super::history::{Ack, Append, History};
 
 impl History<'_> {
@@ -186,7 +188,7 @@ impl History<'_> {
             SendLimit::Retries(retries) => {
                 self.acks_of(record).next().is_none() && self.attempts(record) > retries as usize
             }
-            SendLimit::Timeout { .. } => self.expired(record),
+            SendLimit::Timeout(expiry) => self.expired_within(record, expiry),
         }
     }
 
@@ -214,9 +216,37 @@ impl History<'_> {
         })
     }
 
-    pub fn expired(&self, record: u64) -> bool {
+    /// Whether the record expired after the stated time or, if that is the longest, no later.
+    pub fn expired_within(&self, record: u64, expiry: Expiry) -> bool {
         let send = self.first_send(record);
-        self.has(|kind| *kind == EventKind::DeliveryTimedOut { send })
+        let mut events = self.run.events.iter();
+        let called = events.find(|event| {
+            matches!(event.kind, EventKind::ProduceCalled { first_record, count, .. }
+                if (first_record..first_record + count).contains(&record))
+        });
+        let expired = events.find(|event| event.kind == EventKind::DeliveryTimedOut { send });
+
+        called.zip(expired).is_some_and(|(called, expired)| {
+            let wait = expired.at.since(called.at);
+            wait == expiry.after || (expiry.is_longest && wait < expiry.after)
+        })
+    }
+
+    /// The error that the application got for the record, if any.
+    pub fn error_of(&self, record: u64) -> Option<Delivery> {
+        let own = self.first_send(record);
+        let mut errors = self.run.events.iter().filter_map(send_error);
+        errors.find_map(|(send, error)| (send == own).then_some(error))
+    }
+
+    /// Whether the producer sent the record more often than it heard that nothing was appended.
+    pub fn has_unrejected_attempt(&self, record: u64) -> bool {
+        let own = self.first_send(record);
+        let rejections = self.run.events.iter().filter(|event| {
+            matches!(event.kind, EventKind::ProduceAnswered { send, outcome: Outcome::Refused(error), .. }
+                if send == own && error.excludes_append())
+        });
+        self.attempts(record) > rejections.count()
     }
 
     pub fn rejected_below_min_isr(&self, record: u64, shortfall: IsrShortfall) -> bool {

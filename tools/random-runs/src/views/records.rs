@@ -253,7 +253,12 @@ pub fn check_rejections(case: &Case) -> Result<u64, String> {
 
     for record in &views.verdict.records {
         let line = record_line(&Text::english(), record, &views.impact);
-        if !record.appended.is_empty() || line.contains("failed with") {
+        if line.contains("failed with TimeoutException") {
+            agrees("the verdict", record.record, record.is_refused())?;
+        } else if line.contains("failed with") {
+            agrees("the record list", record.record, false)?;
+        }
+        if !record.appended.is_empty() {
             agrees("the log", record.record, false)?;
         }
         if line.contains("rejected with") {
@@ -283,8 +288,10 @@ pub fn check_rejections(case: &Case) -> Result<u64, String> {
             ..
         } = finding
         {
-            for record in records {
-                agrees("the verdict", *record, *is_rejected)?;
+            if records.iter().all(|record| rejected.contains(record)) != *is_rejected {
+                return Err(format!(
+                    "the verdict and the timelines disagree on a rejection: {records:?}"
+                ));
             }
         }
     }
