@@ -522,6 +522,27 @@ fn a_failed_send_names_the_limit_that_ran_out() {
 }
 
 #[test]
+fn a_lost_record_that_was_never_committed_says_what_kept_it_uncommitted() {
+    const BELOW_MIN_ISR: &str = "The next leader lacked m1, which was never committed because the ISR was below min.insync.replicas=3.";
+    assert_answer("uncommitted", "", &format!("With acks=1 … {BELOW_MIN_ISR}"));
+    assert_answer("uncommitted", "acks=0", BELOW_MIN_ISR);
+    assert_answer(
+        "set acks=1 / at 0 pause-fetch 2 / at 1s produce / at 2s kill 1",
+        "",
+        "With acks=1 … never committed because broker 2 had not fetched it.",
+    );
+}
+
+#[test]
+fn the_cause_line_explains_the_two_largest_losses() {
+    assert_answer(
+        "set client=java acks=0 min.isr=1 / at 0 traffic every 500ms for 90s / at 7.8s stop 1 / at 11.7s isolate 2",
+        "",
+        "m16 and m24–m180 lost … The next leader lacked m24–m38 … Broker 2 appended m39–m180",
+    );
+}
+
+#[test]
 fn data_says_which_lost_records_were_never_acknowledged() {
     assert_answer("acks-0-to-all", "", "Data: m2 lost, never acked |");
     assert_answer(

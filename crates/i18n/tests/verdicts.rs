@@ -143,11 +143,11 @@ fn a_silent_loss_has_its_own_cause() {
     );
     assert_verdict(
         "set acks=0 / then pause-fetch 2 / then pause-fetch 3 / after 1s produce / after 10ms kill 1",
-        "No follower had copied m1, and the next leader lacked it",
+        "The next leader lacked m1, which was never committed because brokers 2 and 3 had not fetched it",
     );
     assert_verdict(
         "set acks=0 / then pause-fetch 2 / after 1s produce / after 10ms kill 1",
-        "m1 was not yet committed, and the next leader lacked it",
+        "m1, which was never committed because broker 2 had not fetched it",
     );
 }
 

@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::event::Outcome;
+use highwater_core::kafka::event::{HwHold, Outcome};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::impact::{Blocker, Delivery};
@@ -86,10 +86,6 @@ pub enum Finding {
     UnconfirmedNotAppended { records: Records, at: Millis },
     /// These `acks=0` records were rejected by a broker that was not the leader.
     UnconfirmedRejected(Records, Misdirection),
-    /// These `acks=0` records were appended but not committed, and the next leader lacked them.
-    UnconfirmedNotReplicated(Records),
-    /// No follower had copied these `acks=0` records, and the next leader lacked them.
-    UnconfirmedNotCopied(Records),
     /// Acknowledged records were lost.
     Lost(Records),
     /// Records that were readable, but never acknowledged, were lost.
@@ -116,9 +112,12 @@ pub enum Finding {
         records: Records,
         initial: Option<Range<Offset>>,
     },
-    /// A member of the ELR was elected without these uncommitted records, which a follower had
-    /// copied.
-    ElrLoss { broker: BrokerId, records: Records },
+    /// The next leader lacked these records, which `hold` had kept from being committed. The
+    /// replicas in it never fetched them.
+    Uncommitted {
+        records: Records,
+        hold: Option<HwHold>,
+    },
     /// A broker had these records at the election that lost them, but could not win.
     PassedOver {
         records: Records,

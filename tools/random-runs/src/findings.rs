@@ -200,11 +200,12 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::UnconfirmedRejected(records, why) => each(records, &|record| {
             is_unconfirmed(record) && !is_appended(record) && history.was_misdirected(record, *why)
         }),
-        Finding::UnconfirmedNotReplicated(records) => {
-            each(records, &|record| history.later_leader_lacked(record))
-        }
-        Finding::UnconfirmedNotCopied(records) => each(records, &|record| {
-            !history.was_replicated(record) && history.later_leader_lacked(record)
+        Finding::Uncommitted { records, hold } => each(records, &|record| {
+            !history.was_committed(record)
+                && history.later_leader_lacked(record)
+                && hold
+                    .as_ref()
+                    .is_none_or(|hold| history.was_held_by(record, hold))
         }),
         Finding::StaleLeaderAppend { broker, records } => each(records, &|record| {
             history.appends_of(record).any(|append| {
@@ -230,11 +231,6 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
             records,
             initial,
         } => history.elected_without(Election::Unclean, *broker, records, initial.as_ref()),
-        Finding::ElrLoss { broker, records } => each(records, &|record| {
-            history.was_replicated(record)
-                && !history.was_committed(record)
-                && history.elected_without(Election::FromElr, *broker, &[record], None)
-        }),
         Finding::PassedOver { records, exclusion } => {
             each(records, &|record| history.passed_over(record, *exclusion))
         }

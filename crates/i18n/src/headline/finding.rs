@@ -1,5 +1,6 @@
 //! Describes each [`Finding`] about a run, such as a loss or an outage, in a sentence or two.
 
+use highwater_core::kafka::event::HwHold;
 use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::verdict::CutOff;
 use highwater_summary::answer::{Data, Period};
@@ -36,12 +37,6 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::UnconfirmedRejected(records, misdirection) => {
             let why = failure::misdirection_clause(text, *misdirection);
             say!(text, NoPromiseRejected, records = names(records), why)
-        }
-        Finding::UnconfirmedNotReplicated(records) => {
-            say!(text, NoPromiseNotReplicated, records = names(records))
-        }
-        Finding::UnconfirmedNotCopied(records) => {
-            say!(text, NoPromiseNotCopied, records = names(records))
         }
         Finding::Lost(records) => say!(text, Lost, n = records.len(), records = names(records)),
         Finding::LostVisible(records) => say!(
@@ -93,8 +88,20 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 offsets
             ),
         },
-        Finding::ElrLoss { broker, records } => {
-            say!(text, LossElr, broker, records = names(records))
+        Finding::Uncommitted { records, hold } => {
+            let records = names(records);
+            match hold {
+                Some(HwHold::BelowMinIsr { min, .. }) => say!(text, LossBelowMinIsr, records, min),
+                Some(HwHold::Replicas(brokers)) => {
+                    say!(
+                        text,
+                        LossNotFetched,
+                        records,
+                        brokers = broker_list(brokers)
+                    )
+                }
+                None => say!(text, LossUncommitted, records),
+            }
         }
         Finding::PassedOver { records, exclusion } => say!(
             text,

@@ -4,6 +4,9 @@
 
 mod holdings;
 mod takeover;
+mod uncommitted;
+
+use std::cmp::Reverse;
 
 use highwater_core::kafka::event::{Election, Event, EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, EventId, SendId};
@@ -34,20 +37,16 @@ enum LossCause {
     StaleAppend(BrokerId),
     /// The record was acknowledged with `acks=1`, and never committed.
     EarlyAck { crashed: bool },
-    /// The record was never committed, and the next leader did not have it.
-    NotReplicated,
-    /// Like `NotReplicated`, and no follower had it either.
-    NotCopied,
-    /// A follower had copied the uncommitted record, but this member of the ELR had not.
-    ElrElection(BrokerId),
+    /// The record was never committed, and this next leader did not have it.
+    Uncommitted(Takeover),
     /// The new leader lacked a committed record, or won an unclean election without a copied one.
     Takeover(Takeover),
     /// No leader has taken over since the record went missing.
     NoElectableCopy,
 }
 
-/// Explains the loss of the sorted records `lost` and of any initial records, oldest first. The
-/// result is empty only if there are none of either.
+/// Explains the loss of the sorted records `lost` and of any initial records. The result is empty
+/// only if there are none of either.
 pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
     let losses = Losses {
         facts,
@@ -56,7 +55,8 @@ pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
         misdirections: Misdirection::of_sends(facts),
         crashes: facts.run.events.iter().filter_map(crash).collect(),
     };
-    let groups = losses.group_by_cause(lost);
+    let mut groups = losses.group_by(lost, &|record| Some(losses.cause_of(record)));
+    put_largest_first(&mut groups);
     let first_takeover = groups.iter().find_map(|group| match group.cause {
         LossCause::Takeover(takeover) => Some((takeover, &group.records)),
         _ => None,
@@ -74,6 +74,15 @@ pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
     }
 
     // These come last, so that the short answer first has a cause for each record.
+    let acknowledged_early = losses.group_by(lost, &|record| match losses.cause_of(record) {
+        LossCause::EarlyAck { .. } => losses.successor(record).map(LossCause::Uncommitted),
+        _ => None,
+    });
+    causes.extend(
+        acknowledged_early
+            .iter()
+            .flat_map(|group| losses.describe(group)),
+    );
     causes.extend(kept_acknowledging_findings(facts, &|record| {
         record.lost.is_some()
             && !matches!(
@@ -85,6 +94,16 @@ pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
         causes.extend(takeover.passed_over(facts, &losses.holdings, records));
     }
     causes
+}
+
+/// The short answer has room for two causes, so the two largest groups come first. Otherwise the
+/// oldest does.
+fn put_largest_first(groups: &mut [LossGroup<'_>]) {
+    groups.sort_by_key(|group| Reverse(group.records.len()));
+    let (largest, others) = groups.split_at_mut(groups.len().min(2));
+    for part in [largest, others] {
+        part.sort_by_key(|group| group.first.record);
+    }
 }
 
 /// Records that were lost for the same reason.
@@ -104,13 +123,19 @@ struct Losses<'a> {
 }
 
 impl<'a> Losses<'a> {
-    fn group_by_cause(&self, lost: &[u64]) -> Vec<LossGroup<'a>> {
+    fn group_by(
+        &self,
+        lost: &[u64],
+        cause_of: &dyn Fn(&RecordVerdict) -> Option<LossCause>,
+    ) -> Vec<LossGroup<'a>> {
         let mut groups: Vec<LossGroup<'a>> = Vec::new();
         for record in &self.facts.verdict.records {
             if lost.binary_search(&record.record).is_err() {
                 continue;
             }
-            let cause = self.cause_of(record);
+            let Some(cause) = cause_of(record) else {
+                continue;
+            };
             match groups.iter_mut().find(|group| group.cause == cause) {
                 Some(group) => group.records.push(record.record),
                 None => groups.push(LossGroup {
@@ -139,25 +164,22 @@ impl<'a> Losses<'a> {
         {
             return LossCause::StaleAck(ack.broker);
         }
-        let Some(last_held) = self.last_held_by_leader(record) else {
+        if self.last_held_by_leader(record).is_none() {
             return if was_acked_by_stale_leader(self.facts, record, append.broker) {
                 LossCause::StaleCommit(append.broker)
             } else {
                 LossCause::StaleAppend(append.broker)
             };
-        };
+        }
 
-        let successor = self.takeovers.iter().find(|next| next.event > last_held);
+        let successor = self.successor(record);
         let was_copied = self
             .holdings
             .of(record.record)
             .any(|held| held.is_replicated);
         match (successor, early_ack) {
             (Some(next), _) if is_committed || (was_copied && next.kind() == Election::Unclean) => {
-                LossCause::Takeover(*next)
-            }
-            (Some(next), _) if was_copied && next.kind() == Election::FromElr => {
-                LossCause::ElrElection(next.leader)
+                LossCause::Takeover(next)
             }
             (_, Some(ack)) => {
                 let until_loss =
@@ -168,10 +190,16 @@ impl<'a> Losses<'a> {
                     .any(|(broker, crash)| *broker == ack.broker && until_loss.contains(crash));
                 LossCause::EarlyAck { crashed }
             }
-            (Some(_), None) if was_copied => LossCause::NotReplicated,
-            (Some(_), None) => LossCause::NotCopied,
+            (Some(next), None) => LossCause::Uncommitted(next),
             (None, None) => LossCause::NoElectableCopy,
         }
+    }
+
+    /// The takeover with which the record went missing.
+    fn successor(&self, record: &RecordVerdict) -> Option<Takeover> {
+        let last_held = self.last_held_by_leader(record)?;
+        let mut takeovers = self.takeovers.iter().copied();
+        takeovers.find(|next| next.event > last_held)
     }
 
     /// The last event in which a leader that had not been replaced appended the record, or took
@@ -204,9 +232,14 @@ impl<'a> Losses<'a> {
             LossCause::StaleCommit(broker) => Finding::KeptAcknowledging { broker, records },
             LossCause::StaleAppend(broker) => Finding::StaleLeaderAppend { broker, records },
             LossCause::EarlyAck { crashed } => Finding::EarlyAck { records, crashed },
-            LossCause::NotReplicated => Finding::UnconfirmedNotReplicated(records),
-            LossCause::NotCopied => Finding::UnconfirmedNotCopied(records),
-            LossCause::ElrElection(broker) => Finding::ElrLoss { broker, records },
+            LossCause::Uncommitted(next) => {
+                let since = self.last_held_by_leader(group.first).unwrap_or(next.event);
+                let events = &self.facts.run.events[since.0 as usize..next.event.0 as usize];
+                Finding::Uncommitted {
+                    hold: uncommitted::last_hold(events, &self.holdings, &records),
+                    records,
+                }
+            }
             LossCause::NoElectableCopy => Finding::NoElectableCopy {
                 wiped: self.wiped_holder(group.first.record),
             },

@@ -3,7 +3,9 @@
 use std::ops::Range;
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
-use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind, Incident, Stop};
+use highwater_core::kafka::event::{
+    ChangeReason, Election, Event, EventKind, HwHold, Incident, Stop,
+};
 use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
 use highwater_core::kafka::partition::PartitionState;
 use highwater_summary::{Exclusion, ExclusionReason};
@@ -176,11 +178,25 @@ impl<'a> History<'a> {
         })
     }
 
-    /// Whether a follower copied the record, so that it entered logs more often than leaders
-    /// appended it.
-    pub fn was_replicated(&self, record: u64) -> bool {
-        let entries = self.entries.iter().filter(|entry| entry.record == record);
-        entries.count() > self.appends_of(record).count()
+    /// Whether a leader that had the record reported this reason for its HW, and the named
+    /// followers never had the record.
+    pub fn was_held_by(&self, record: u64, hold: &HwHold) -> bool {
+        let ever_had = |broker| {
+            let mut entries = self.entries.iter();
+            entries.any(|entry| entry.broker == broker && entry.record == record)
+        };
+        self.run.events.iter().any(|event| {
+            let EventKind::HwHeld { broker, why, .. } = &event.kind else {
+                return false;
+            };
+            let is_same = match (hold, why) {
+                (HwHold::Replicas(named), HwHold::Replicas(awaited)) => {
+                    named.iter().all(|id| awaited.contains(id) && !ever_had(id))
+                }
+                _ => hold == why,
+            };
+            is_same && self.holds(*broker, record, event.id)
+        })
     }
 
     pub fn was_committed(&self, record: u64) -> bool {

@@ -42,12 +42,10 @@ fn explained_by<'a>(finding: &'a Finding, lost: &'a [u64]) -> Option<&'a [u64]> 
         | Finding::StaleLeaderAck { records, .. }
         | Finding::StaleLeaderAppend { records, .. }
         | Finding::UncleanLoss { records, .. }
-        | Finding::ElrLoss { records, .. }
+        | Finding::Uncommitted { records, .. }
         | Finding::MistakenForRetry(records)
         | Finding::UnconfirmedNotAppended { records, .. }
-        | Finding::UnconfirmedRejected(records, _)
-        | Finding::UnconfirmedNotCopied(records)
-        | Finding::UnconfirmedNotReplicated(records) => Some(records),
+        | Finding::UnconfirmedRejected(records, _) => Some(records),
         Finding::PowerLoss(_)
         | Finding::DiskWiped(_)
         | Finding::TruncatedToHw(_)

@@ -1,0 +1,33 @@
+//! Finds what kept lost records from being committed.
+
+use highwater_core::kafka::event::{Event, EventKind, HwHold};
+
+use super::holdings::Holdings;
+
+/// Why a leader's HW stayed below `records` in the end. `events` begin with that leader's append or
+/// takeover, and end with its successor's. `None` if only messages in transit were missing.
+pub fn last_hold(events: &[Event], holdings: &Holdings, records: &[u64]) -> Option<HwHold> {
+    let (EventKind::Appended { broker: leader, .. }
+    | EventKind::BecameLeader { broker: leader, .. }) = events.first()?.kind
+    else {
+        return None;
+    };
+    let last_decision = events.iter().rfind(|event| {
+        matches!(
+            event.kind,
+            EventKind::HwHeld { broker, .. } | EventKind::HwChanged { broker, leads: true, .. }
+                if broker == leader
+        )
+    })?;
+    let EventKind::HwHeld { why, .. } = &last_decision.kind else {
+        return None;
+    };
+    let HwHold::Replicas(awaited) = why else {
+        return Some(why.clone());
+    };
+
+    // The leader also waits for a follower that has fetched the records but not yet said so.
+    let copies = records.iter().flat_map(|record| holdings.of(*record));
+    let lacking = awaited.minus(&copies.map(|copy| copy.broker).collect());
+    (!lacking.is_empty()).then_some(HwHold::Replicas(lacking))
+}
