@@ -3,7 +3,7 @@
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::Finding;
-use highwater_summary::answer::{Availability, Data, FrozenHw, Period};
+use highwater_summary::answer::{Availability, Data, FrozenHw, Period, ReadsAtEnd};
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
 use highwater_summary::{SendFailure, ServiceOutage};
 
@@ -341,26 +341,17 @@ fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
 
 fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
     let reads = answer.reads;
-    let (value, mut notes) = describe_availability(text, answer, reads, &READ_WAIT);
-    let Some(FrozenHw { in_sync: n, min }) = reads.frozen_hw else {
-        if let Some(pause) = answer.hw_pause {
-            notes.push(say!(text, AnswerHwPause, time = duration(pause.length())));
-        }
-        return (value, notes);
-    };
-
-    let frozen = say!(text, AnswerNothingNewReadable);
-    let reason = say!(text, AnswerTooFewInSync, n, min);
-    if reads.has_ongoing_outage() {
-        notes.push(say!(text, AnswerLine, name = frozen, value = reason));
-        (value, notes)
-    } else if reads.longest_wait.is_some_and(|wait| wait.end.is_none()) {
-        notes.insert(0, reason);
-        (value, notes)
-    } else {
-        let notes = [Some(reason), describe_past_outages(text, reads)];
-        (frozen, notes.into_iter().flatten().collect())
+    if let Some(ReadsAtEnd::FrozenHw(FrozenHw { in_sync: n, min })) = answer.reads_at_end() {
+        let mut notes = vec![say!(text, AnswerTooFewInSync, n, min)];
+        notes.extend(describe_past_outages(text, reads));
+        return (say!(text, AnswerNothingNewReadable), notes);
     }
+
+    let (value, mut notes) = describe_availability(text, answer, reads, &READ_WAIT);
+    if let Some(pause) = answer.hw_pause {
+        notes.push(say!(text, AnswerHwPause, time = duration(pause.length())));
+    }
+    (value, notes)
 }
 
 /// The messages for a record that waited longer than any outage lasted.

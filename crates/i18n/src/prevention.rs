@@ -52,7 +52,7 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
         .iter()
         .map(|delay| describe_remaining_delay(text, *delay));
     let open_wait = remedy
-        .wait_outlasts_run
+        .shows_open_wait()
         .then(|| say!(text, RemainingHiddenAtEnd));
     let costs = remedy
         .side_effects()
@@ -264,7 +264,7 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
         ChangeCost::Lost(Data::MarkerLost { .. }) => say!(text, CostMarkerLost),
         ChangeCost::Lost(_) => say!(text, CostLostCommitted),
         ChangeCost::Slower(traffic, how) => describe_slowdown(text, *traffic, *how),
-        ChangeCost::NewRecordsHidden => say!(text, CostNewHidden),
+        ChangeCost::NewRecordsHidden => say!(text, AnswerNothingNewReadable),
         ChangeCost::MayHaveCopies(1) => say!(text, CostMayHaveOneCopy),
         ChangeCost::MayHaveCopies(n) => say!(text, CostMayHaveCopies, n = *n),
         ChangeCost::MayElectStaleReplica => say!(text, CostStaleLeader),

@@ -586,8 +586,33 @@ fn an_outage_below_hidden_records_is_told_apart_from_them() {
     assert_answer(
         "set acks=1 / at 1s kill 1 / at 15s stop 3 / at 20s produce",
         "",
-        "Reads: records still hidden (1 in sync, min.insync.replicas=2; there was also an outage of",
+        "Reads: nothing new becomes readable (1 in sync, min.insync.replicas=2; there was also an outage of",
     );
+}
+
+#[test]
+fn reads_says_one_thing_about_the_end_of_the_run() {
+    const FROZEN: &str = "Reads: nothing new becomes readable (2 in sync, min.insync.replicas=3) |";
+    for (script, settings, phrases) in [
+        (
+            "reads-said-twice",
+            "",
+            "Reads: still stopped (it ends by itself) |",
+        ),
+        ("reads-said-twice", "min.insync.replicas=3", FROZEN),
+        (
+            "at 1s stop 3 / at 2s produce",
+            "acks=1 min.insync.replicas=3",
+            FROZEN,
+        ),
+        (
+            "at 1s stop 3 / at 2s cut consumer 1",
+            "min.insync.replicas=3",
+            "Reads: still stopped (it lasts until repaired) |",
+        ),
+    ] {
+        assert_answer(script, settings, phrases);
+    }
 }
 
 #[test]

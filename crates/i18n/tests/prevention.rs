@@ -11,7 +11,7 @@ use highwater_summary::trial::AnalyzedRun;
 const FULL_DISKS: &str = "set version=0.10 defaults=kafka rf=2 brokers=1,2,3 / then produce 3 / then kill 2 / \
                           after 10s kill 1 / then start 2 / after 30s start 1";
 
-/// Searches a file of `scenarios/` or `remedies/`, or a script with " / " between its lines.
+/// Searches a file of `scenarios/`, `remedies/` or `reports/`, or a script with " / " between its lines.
 fn search(script: &str) -> Option<Prevention> {
     let read = |folder| {
         std::fs::read_to_string(format!(
@@ -19,7 +19,9 @@ fn search(script: &str) -> Option<Prevention> {
             env!("CARGO_MANIFEST_DIR")
         ))
     };
-    let text = read("../../scenarios").or_else(|_| read("tests/remedies"));
+    let text = read("../../scenarios")
+        .or_else(|_| read("tests/remedies"))
+        .or_else(|_| read("tests/reports"));
     let text = text.unwrap_or(script.replace(" / ", "\n"));
     let script = Script::parse(&text).unwrap();
     let run = sim::run(script.scenario());
@@ -221,14 +223,14 @@ fn an_outage_gets_more_replicas_first_and_weaker_settings_as_trade_offs() {
             "third-replica-not-offered",
             &format!(
                 "Lasting outage prevented by: replication factor 3 / \
-                 {TRADE_OFFS} (records stay hidden, a record may then have one copy)"
+                 {TRADE_OFFS} (nothing new becomes readable, a record may then have one copy)"
             ),
         ),
         (
             "acks-1-hides-records",
             &format!(
                 "Lasting outage prevented by: replication factor 4 (1 more broker is needed) / \
-                 {TRADE_OFFS} (new records stay hidden, a record may then have one copy)"
+                 {TRADE_OFFS} (nothing new becomes readable, a record may then have one copy)"
             ),
         ),
         // Before 3.7, the HW advances below min ISR.
@@ -409,6 +411,14 @@ fn a_remedy_for_hidden_records_says_when_they_arrive() {
             "Hidden records prevented by: Kafka 3.4 (the consumer's wait ends only after the run)",
         ),
     ]);
+}
+
+#[test]
+fn a_remedy_says_one_thing_about_reads_at_the_end() {
+    assert_lines(&[(
+        "reads-said-twice",
+        "Loss prevented by: acks=all (writes stop for 30 s, reads are still stopped when the run ends)",
+    )]);
 }
 
 #[test]

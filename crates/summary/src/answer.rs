@@ -90,6 +90,14 @@ pub struct Answer {
     pub full: Details,
 }
 
+/// What keeps the consumer from reading when a run ends. Several can apply, but a reader gets one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReadsAtEnd {
+    FrozenHw(FrozenHw),
+    Outage,
+    HiddenRecords,
+}
+
 /// The four aspects of a run that an [`Answer`] reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Part {
@@ -197,6 +205,20 @@ impl Answer {
             reasons: reason::choose_reasons(facts, record_problems.first(), &delays, weakest),
             full: Details::new(facts, &data, &record_problems, &delays),
             data,
+        }
+    }
+
+    /// The condition that lasts longest: a frozen HW outlasts an outage that ends by itself, and
+    /// any outage hides records.
+    pub fn reads_at_end(&self) -> Option<ReadsAtEnd> {
+        let reads = self.reads;
+        match reads.frozen_hw {
+            Some(frozen) if !reads.endless => Some(ReadsAtEnd::FrozenHw(frozen)),
+            _ if reads.has_ongoing_outage() => Some(ReadsAtEnd::Outage),
+            _ => reads
+                .longest_wait
+                .is_some_and(|wait| wait.end.is_none())
+                .then_some(ReadsAtEnd::HiddenRecords),
         }
     }
 

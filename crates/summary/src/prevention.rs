@@ -32,6 +32,7 @@ pub use remaining::RemainingDelay;
 pub use safeguards::{Safeguard, required_for_startup};
 pub use slowdown::{Slowdown, Traffic};
 
+use crate::answer::ReadsAtEnd;
 use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
 use crate::{Analysis, Answer, Severity, Summary};
 use candidates::Candidate;
@@ -92,6 +93,11 @@ impl Remedy {
         let lasting = slowdown::lasting_outages(&self.answer);
         costs.extend(lasting.map(|(traffic, how)| ChangeCost::Slower(traffic, how)));
         main_costs(&costs).into_iter().cloned().collect()
+    }
+
+    /// Whether to show [`Remedy::wait_outlasts_run`], because no side effect accounts for the wait.
+    pub fn shows_open_wait(&self) -> bool {
+        self.wait_outlasts_run && self.answer.reads_at_end() == Some(ReadsAtEnd::HiddenRecords)
     }
 
     /// Whether the rerun still loses a record, though one that was never acknowledged.

@@ -7,8 +7,9 @@ use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use super::problem::{Problem, has_unreadable_records, is_lesser_loss};
+use super::remaining::wait_outlasts_run;
 use super::slowdown::{Slowdown, Traffic, slowdowns};
-use crate::answer::{Answer, Copies, Data};
+use crate::answer::{Answer, Copies, Data, ReadsAtEnd};
 use crate::facts::is_missing;
 use crate::trial::{AnalyzedRun, config_steps};
 use crate::{Records, Severity};
@@ -36,8 +37,8 @@ pub enum ChangeCost {
     Skipped(Records),
     /// Writes, reads or both are delayed, or stopped for longer or more often.
     Slower(Traffic, Slowdown),
-    /// A record in the log is still unreadable when the run ends. Not reported if the outage of
-    /// reads is endless.
+    /// A record in the log is still unreadable when the run ends, and neither the HW nor an outage
+    /// is the reason.
     UnreadableRecords,
     /// The number of additional records whose sends fail. Records that another cost names as failed
     /// are not counted again.
@@ -45,8 +46,7 @@ pub enum ChangeCost {
     /// Records are acknowledged with fewer copies: for example, the worst case drops from three
     /// copies to one.
     FewerCopies(Copies),
-    /// A send after the run would be acknowledged but stay unreadable, because the HW cannot
-    /// advance.
+    /// Nothing new becomes readable when the run ends, because the HW cannot advance.
     NewRecordsHidden,
     /// A lower min ISR or `acks=1` allows an ack with this many copies.
     MayHaveCopies(u32),
@@ -91,15 +91,9 @@ impl Problem {
 
         let slower = slowdowns(runs).into_iter();
         costs.extend(slower.map(|(traffic, how)| ChangeCost::Slower(traffic, how)));
-        if has_unreadable_records(after) && !has_unreadable_records(before) && !after.reads.endless
-        {
-            costs.push(ChangeCost::UnreadableRecords);
-        }
+        costs.extend(self.hidden_records_cost(runs));
         if after.failed > known_failures {
             costs.push(ChangeCost::FailedSends(after.failed - known_failures));
-        }
-        if self.leaves_hw_blocked(runs) && !has_unreadable_records(after) {
-            costs.push(ChangeCost::NewRecordsHidden);
         }
 
         let risks = risks(runs.map(|run| run.script));
@@ -160,14 +154,30 @@ impl Problem {
         costs
     }
 
-    /// Whether a change leaves the producer writing records that cannot become readable.
-    fn leaves_hw_blocked(&self, runs @ [original, rerun]: [AnalyzedRun<'_>; 2]) -> bool {
-        if rerun.answer().reads.frozen_hw.is_some() {
-            return !rerun.answer().writes.has_ongoing_outage();
+    /// States the rerun's [`ReadsAtEnd`], unless that is an outage, which is a [`Slowdown`].
+    fn hidden_records_cost(&self, runs: [AnalyzedRun<'_>; 2]) -> Option<ChangeCost> {
+        let [before, after] = runs.map(AnalyzedRun::answer);
+        let hides_records = has_unreadable_records(after) && !has_unreadable_records(before);
+        match after.reads_at_end() {
+            // If writes are stopped too, the HW matters only to a consumer that waits.
+            Some(ReadsAtEnd::FrozenHw(_)) => (!after.writes.has_ongoing_outage()
+                || after.reads.has_ongoing_outage()
+                || hides_records
+                || wait_outlasts_run(self, after))
+            .then_some(ChangeCost::NewRecordsHidden),
+            Some(ReadsAtEnd::Outage) => None,
+            Some(ReadsAtEnd::HiddenRecords) => {
+                hides_records.then_some(ChangeCost::UnreadableRecords)
+            }
+            None => self
+                .leaves_follower_holding_hw(runs)
+                .then_some(ChangeCost::NewRecordsHidden),
         }
+    }
 
-        // A follower holds the HW back if writes to an available partition resume only because the
-        // producer no longer waits. An outage without a blocker is due to sequence numbers.
+    /// Whether writes to an available partition resume only because the producer no longer waits.
+    fn leaves_follower_holding_hw(&self, runs @ [original, _]: [AnalyzedRun<'_>; 2]) -> bool {
+        // An outage without a blocker is due to sequence numbers.
         let [before, after] = runs.map(|run| run.script.settings().acks);
         matches!(self, Problem::Stall { writes: true, .. })
             && before == Acks::All

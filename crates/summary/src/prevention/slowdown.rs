@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::Millis;
 
-use crate::answer::{Answer, Availability};
+use crate::answer::{Answer, Availability, ReadsAtEnd};
 use crate::facts::{LONG_WAIT, SHORTEST_STALL};
 use crate::interval::FOREVER;
 use crate::outages::ServiceOutage;
@@ -107,7 +107,11 @@ pub(super) fn slowdowns(runs: [AnalyzedRun<'_>; 2]) -> Vec<(Traffic, Slowdown)> 
     let mut all: Vec<_> = compare(&writes, expiry)
         .map(|how| (Traffic::Writes, how))
         .collect();
+    let is_frozen = has_frozen_hw(rerun.answer());
     for how in compare(&reads, None) {
+        if is_frozen && how == Slowdown::Unfinished {
+            continue;
+        }
         match all.iter_mut().find(|(_, other)| other.is_similar_to(how)) {
             Some((traffic, _)) => *traffic = Traffic::Both,
             None => all.push((Traffic::Reads, how)),
@@ -124,14 +128,22 @@ pub(super) fn lasting_outages(answer: &Answer) -> impl Iterator<Item = (Traffic,
             how,
         ))
     };
+    let is_unfinished = |it: Availability| it.has_ongoing_outage() && !it.endless;
+    let unfinished = Traffic::of(
+        is_unfinished(answer.writes),
+        is_unfinished(answer.reads) && !has_frozen_hw(answer),
+    );
     let outages = [
         find(Slowdown::Endless, |it| it.endless),
         find(Slowdown::EndlessAfterRun, Availability::has_outage_ahead),
-        find(Slowdown::Unfinished, |it| {
-            it.has_ongoing_outage() && !it.endless
-        }),
+        unfinished.map(|traffic| (traffic, Slowdown::Unfinished)),
     ];
     outages.into_iter().flatten()
+}
+
+/// If so, that is stated in place of an outage of reads.
+fn has_frozen_hw(answer: &Answer) -> bool {
+    matches!(answer.reads_at_end(), Some(ReadsAtEnd::FrozenHw(_)))
 }
 
 /// The outages of either writes or reads in one run.

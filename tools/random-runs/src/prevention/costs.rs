@@ -42,12 +42,25 @@ pub fn find_unstated(runs: [&SummarizedRun; 2], costs: &[ChangeCost]) -> Option<
         .find_map(|traffic| {
             let stated = costs.iter().filter_map(|cost| match *cost {
                 ChangeCost::Slower(of, how) if of == traffic || of == Traffic::Both => Some(how),
+                ChangeCost::NewRecordsHidden if hw_outlasts_outage(rerun, traffic) => {
+                    Some(Slowdown::Unfinished)
+                }
                 _ => None,
             });
             let measured = runs.map(|run| Service::measure(run, traffic));
             let missing = find_unstated_delay(&measured, &stated.collect::<Vec<_>>())?;
             Some(format!("{missing} of {traffic:?}, {measured:?}"))
         })
+}
+
+/// Whether the run ends in an outage of reads after which min ISR still holds the HW. A remedy then
+/// states the HW in place of the outage.
+fn hw_outlasts_outage(run: &SummarizedRun, traffic: Traffic) -> bool {
+    let service = Service::measure(run, traffic);
+    traffic == Traffic::Reads
+        && service.is_stopped_at_end
+        && !service.is_endless
+        && run.summary.answer.reads.frozen_hw.is_some()
 }
 
 /// Whether a remedy for a lasting outage, or for hidden records, tells the reader how much of that
@@ -81,8 +94,8 @@ fn states_remaining_outage(rerun: &SummarizedRun, traffic: Traffic, remedy: &Rem
     }
 }
 
-/// Whether a reader sees all harm to records, exactly the lasting outages of `rerun`, and one delay
-/// if there is any.
+/// Whether a reader sees all harm to records, exactly the lasting outages of `rerun`, one statement
+/// at most about reads at the end, and one delay if there is any.
 pub fn shows_what_matters(rerun: &SummarizedRun, remedy: &Remedy) -> bool {
     use Slowdown::*;
     let shown = remedy.side_effects();
@@ -95,10 +108,27 @@ pub fn shows_what_matters(rerun: &SummarizedRun, remedy: &Remedy) -> bool {
         .into_iter()
         .all(|traffic| {
             let service = Service::measure(rerun, traffic);
+            let shows_unfinished = if hw_outlasts_outage(rerun, traffic) {
+                shown.contains(&ChangeCost::NewRecordsHidden)
+            } else {
+                shows(traffic, Unfinished)
+            };
             shows(traffic, Endless) == service.is_endless
                 && shows(traffic, EndlessAfterRun) == service.has_outage_ahead
-                && shows(traffic, Unfinished) == (service.is_stopped_at_end && !service.is_endless)
+                && shows_unfinished == (service.is_stopped_at_end && !service.is_endless)
         });
+
+    let about_reads = [
+        shows(Traffic::Reads, Endless),
+        shows(Traffic::Reads, Unfinished),
+        shown.contains(&ChangeCost::NewRecordsHidden),
+        shown.contains(&ChangeCost::UnreadableRecords),
+        remedy.shows_open_wait(),
+    ];
+    let statements = about_reads.iter().filter(|is_shown| **is_shown).count();
+    if statements > 1 || (remedy.wait_outlasts_run && statements == 0) {
+        return false;
+    }
 
     let shows_harm = remedy.costs.iter().all(|cost| match cost {
         ChangeCost::Slower(_, how) if !matches!(how, UnbatchedExpiry(_)) => true,
