@@ -31,7 +31,7 @@ pub fn describe_remedy_settings(text: &Text, remedy: &Remedy) -> String {
     let each = |(name, value)| match name {
         // Write "retries≥1", because idempotence needs at least one retry and "retries=1" would
         // read as advice to lower it.
-        RETRIES => format!("retries≥{value}"),
+        RETRIES if value == "1" => "retries≥1".to_owned(),
         _ => setting_label(text, name, value),
     };
     let labels: Vec<_> = remedy.change.pairs().map(each).collect();
@@ -100,6 +100,7 @@ pub fn safeguards_heading(text: &Text, problem: &Problem) -> String {
         Problem::Skip(_) => Key::PreventedSkip,
         Problem::Stall { .. } if problem.is_outage() => Key::PreventedOutage,
         Problem::Stall { .. } => Key::PreventedHidden,
+        Problem::FailedSends => Key::PreventedFailedSends,
     });
     say!(text, PreventedBy, problem, list = "")
 }
@@ -112,6 +113,7 @@ fn describe_lack_of_safeguards(text: &Text, problem: &Problem) -> String {
         Problem::Skip(_) => say!(text, NoSafeguardForSkip),
         Problem::Stall { .. } if problem.is_outage() => say!(text, NoSafeguardForOutage),
         Problem::Stall { .. } => say!(text, NoSafeguardForHidden),
+        Problem::FailedSends => say!(text, NoSafeguardForFailedSends),
     }
 }
 
@@ -210,6 +212,7 @@ pub fn describe_gain_and_costs(text: &Text, problem: &Problem, costs: Vec<&Chang
         Problem::Stall { writes: true, .. } => Some(say!(text, RemarkWritesResume)),
         Problem::Stall { reads: true, .. } => Some(say!(text, RemarkReadsResume)),
         Problem::Stall { .. } => Some(say!(text, RemarkNotHidden)),
+        Problem::FailedSends => Some(say!(text, RemarkNoFailedSends)),
     };
 
     let costs = (!others.is_empty()).then(|| say!(text, RemarkCosts, list = list(text, others)));

@@ -422,6 +422,36 @@ fn a_remedy_says_one_thing_about_reads_at_the_end() {
 }
 
 #[test]
+fn failed_sends_get_retries_a_longer_timeout_or_more_replicas() {
+    const PREVENTED: &str = "Failed sends prevented by:";
+    const CRASH: &str = "at 0 traffic every 500ms for 20s / at 5250ms kill 1";
+    assert_lines(&[
+        (
+            "failed-sends-no-fix",
+            &format!("{PREVENTED} delivery.timeout.ms=120000"),
+        ),
+        (
+            "failed-sends-first-only",
+            &format!("{PREVENTED} enable.idempotence=true + retries=2147483647"),
+        ),
+        // Without idempotence, the longer timeout would duplicate a record.
+        (
+            "set client=librdkafka delivery.timeout.ms=5s request.timeout.ms=2s / at 1s pause-fetch 3 / at 2s produce",
+            &format!("{PREVENTED} enable.idempotence=true + delivery.timeout.ms=120000"),
+        ),
+        // No timeout that is tried outlasts this outage.
+        (
+            "set client=java rf=2 / at 1s stop 2 / at 2s produce / at 20m start 2",
+            &format!("{PREVENTED} replication factor 3"),
+        ),
+        (
+            &format!("set producer.metadata=fresh / {CRASH}"),
+            "Highwater found no safeguard that lets every send succeed.",
+        ),
+    ]);
+}
+
+#[test]
 fn a_remedy_for_an_outage_says_that_the_consumer_still_waits() {
     let script = "set isolation.level=read_committed client=java / after 15s stop 3 / \
                   after 15s begin-transaction / then produce transactional / then blackhole 1";

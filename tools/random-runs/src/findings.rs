@@ -22,6 +22,7 @@ use highwater_summary::{Analysis, Finding, Part, Summary};
 
 use crate::Case;
 use elections::Damage;
+pub(crate) use failures::send_error;
 use history::History;
 
 /// Checks the short answer and the full verdict of a scenario. Returns the number of statements

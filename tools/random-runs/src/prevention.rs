@@ -17,6 +17,7 @@ use highwater_summary::prevention::{ChangeCost, Prevention, PreventionJson, Prob
 use highwater_summary::trial::AnalyzedRun;
 use serde_json::{Value, json};
 
+use crate::findings::send_error;
 use crate::{Case, SummarizedRun};
 
 /// Enough time for several of Kafka's five-minute timers to fire one after another.
@@ -248,6 +249,11 @@ impl SummarizedRun {
                 !self.has_lost_record()
                     && !self.has_duplicate()
                     && self.has_reordering() == matches!(problem, Some(Problem::Reorder(_)))
+                    && match problem {
+                        Some(Problem::FailedSends) => self.has_failed_send(),
+                        None => !self.has_failed_send(),
+                        Some(_) => true,
+                    }
             }
         }
     }
@@ -272,7 +278,21 @@ impl SummarizedRun {
                     || (reads && self.lacks_leader())
                     || (hidden && self.has_unreadable_record())
             }
+            Problem::FailedSends => {
+                let mut writes = self.impact.writes.iter();
+                self.has_failed_send()
+                    || writes.any(|write| write.delivery == Delivery::Pending)
+                    || self.has_duplicate()
+                    || self.has_reordering()
+            }
         }
+    }
+
+    fn has_failed_send(&self) -> bool {
+        self.run
+            .events
+            .iter()
+            .any(|event| send_error(event).is_some())
     }
 
     fn has_lost_record(&self) -> bool {

@@ -1,7 +1,9 @@
 //! Picks the safeguards to try, and orders them: alone, and then together.
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Script, names};
+use highwater_core::sim::impact::Blocker;
 
 use super::release::{self, is_upgrade};
 use super::{Problem, Safeguard, reassignment};
@@ -10,6 +12,10 @@ use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
 
 /// The most replicas that a remedy adds.
 const MAX_ADDED_REPLICAS: usize = 3;
+
+/// The values of `delivery.timeout.ms` to try. The first two are the defaults of the Java client
+/// and of librdkafka.
+const DELIVERY_TIMEOUTS: [Millis; 3] = [Millis(120_000), Millis(300_000), Millis(900_000)];
 
 /// One way to prevent a problem, as the changes that put it into effect, nearest to the current
 /// settings first. It is empty if the script already has it.
@@ -146,6 +152,13 @@ fn safeguards(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
     if matches!(problem, Problem::Duplicate(_) | Problem::Reorder(_)) {
         return vec![measure(script, [Safeguard::Idempotence])];
     }
+    if *problem == Problem::FailedSends {
+        return vec![
+            measure(script, [Safeguard::Retries]),
+            measure(script, DELIVERY_TIMEOUTS.map(Safeguard::DeliveryTimeout)),
+            more_replicas(original, problem),
+        ];
+    }
 
     let mut measures = vec![
         measure(script, [Safeguard::Elr]),
@@ -166,11 +179,17 @@ fn safeguards(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
     measures
 }
 
-/// More replicas help against an outage, and against records that min ISR hides.
+/// More replicas help against an outage, and against min ISR if it hides records or fails sends.
 fn more_replicas(original: AnalyzedRun<'_>, problem: &Problem) -> Measure {
-    let is_hw_frozen = original.answer().reads.frozen_hw.is_some();
-    let can_help =
-        problem.is_outage() || (matches!(problem, Problem::Stall { .. }) && is_hw_frozen);
+    let can_help = match problem {
+        Problem::Stall { .. } => problem.is_outage() || original.answer().reads.frozen_hw.is_some(),
+        Problem::FailedSends => {
+            let outages = original.impact.outages.iter();
+            let mut holds = outages.flat_map(|outage| &outage.wait.holds);
+            holds.any(|hold| matches!(hold.by, Blocker::BelowMinIsr { .. }))
+        }
+        _ => false,
+    };
     if !can_help {
         return Vec::new();
     }

@@ -3,12 +3,12 @@
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
-use highwater_core::sim::{RecordVerdict, Verdict};
+use highwater_core::sim::{RecordVerdict, Run, Verdict};
 
-use crate::Records;
 use crate::answer::{Answer, Availability, Data};
 use crate::facts::is_missing;
 use crate::trial::AnalyzedRun;
+use crate::{Records, SendFailure};
 
 /// Damage that remains when the run ends: to records, or to availability. The variants are in order
 /// from worst to mildest.
@@ -36,11 +36,13 @@ pub enum Problem {
         /// Whether a record in the log never becomes readable.
         hidden: bool,
     },
+    /// The application got an error for some sends.
+    FailedSends,
 }
 
 impl Problem {
     /// The worst damage that remains when a run ends, if any. A run that hit the simulation limit
-    /// has no `Stall`.
+    /// has neither a `Stall` nor `FailedSends`.
     pub fn of(answer: &Answer, verdict: &Verdict) -> Option<Problem> {
         let skipped = skipped_and_retained(verdict);
         match &answer.data {
@@ -54,11 +56,12 @@ impl Problem {
                 let writes = answer.writes.needs_repair();
                 let reads = answer.reads.needs_repair();
                 let hidden = answer.records_stay_hidden;
-                (writes || reads || hidden).then_some(Problem::Stall {
+                let stall = (writes || reads || hidden).then_some(Problem::Stall {
                     writes,
                     reads,
                     hidden,
-                })
+                });
+                stall.or((answer.failed > 0).then_some(Problem::FailedSends))
             }
         }
     }
@@ -77,7 +80,7 @@ impl Problem {
             | Problem::Duplicate(records)
             | Problem::Reorder(records)
             | Problem::Skip(records) => records,
-            Problem::LostMarker | Problem::Stall { .. } => &[],
+            Problem::LostMarker | Problem::Stall { .. } | Problem::FailedSends => &[],
         }
     }
 
@@ -87,9 +90,9 @@ impl Problem {
         self.is_absent_from(after.answer(), after.verdict) || is_lesser_loss([before, after])
     }
 
-    /// Whether a rerun's records show this damage, or a loss that no remedy may have. The rerun
+    /// Whether a rerun shows this damage, or a loss that no remedy may have. The rerun
     /// need not have finished.
-    pub(super) fn is_evident_in(&self, verdict: &Verdict) -> bool {
+    pub(super) fn is_evident_in(&self, run: &Run, verdict: &Verdict) -> bool {
         let is_lost_unnoticed = |record: &RecordVerdict| {
             let is_unconfirmed =
                 matches!(record.last_outcome, Some((Outcome::NoAnswerExpected, _)));
@@ -104,6 +107,9 @@ impl Problem {
             Problem::Duplicate(_) => verdict.records.iter().any(|record| record.duplicated),
             Problem::Reorder(_) => verdict.records.iter().any(|record| record.reordered),
             Problem::Skip(_) => !skipped_and_retained(verdict).is_empty(),
+            Problem::FailedSends => {
+                is_misdelivered(verdict) || !SendFailure::of_sends(&run.events).is_empty()
+            }
             Problem::Loss(_) | Problem::LostMarker | Problem::Stall { .. } => false,
         }
     }
@@ -153,10 +159,21 @@ impl Problem {
                 Data::Duplicated(..),
             )
             | (Problem::Reorder(_), Data::Reordered(_)) => false,
+            (Problem::FailedSends, _) => {
+                let wait = other.writes.longest_wait;
+                let is_pending = wait.is_some_and(|wait| wait.end.is_none());
+                other.failed == 0 && !is_pending && !is_misdelivered(verdict)
+            }
             (Problem::Skip(_), _) => skipped_and_retained(verdict).is_empty(),
             _ => true,
         }
     }
+}
+
+/// Whether a record is duplicated or out of order, which is the risk of a retry.
+fn is_misdelivered(verdict: &Verdict) -> bool {
+    let mut records = verdict.records.iter();
+    records.any(|record| record.duplicated || record.reordered)
 }
 
 /// Whether the client may be left without service. One that has only yet to find an available

@@ -78,7 +78,7 @@ impl TrialRunner {
             let verdict = sim::verdict(&run);
             // The next election could still bring a missing record back.
             let awaits_election = run.cut_off && run.last().cluster().acting_leader().is_none();
-            if !awaits_election && problem.is_evident_in(&verdict) {
+            if !awaits_election && problem.is_evident_in(&run, &verdict) {
                 return Err(TrialFailure::Refuted);
             }
             if !run.cut_off {

@@ -3,6 +3,8 @@
 //! The list is short on purpose: a search over every setting finds changes that help one run by
 //! accident.
 
+use highwater_core::clients::UNLIMITED_RETRIES;
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, OffsetReset};
 use highwater_core::scenario::Script;
@@ -10,8 +12,8 @@ use highwater_core::scenario::notices::invalid_configs;
 
 use super::release;
 use crate::setting_names::{
-    ACKS, CONTROLLER, ELR, IDEMPOTENCE, MAX_IN_FLIGHT, MIN_ISR, REPLICATION_FACTOR, RETRIES,
-    UNCLEAN,
+    ACKS, CONTROLLER, DELIVERY_TIMEOUT, ELR, IDEMPOTENCE, MAX_IN_FLIGHT, MIN_ISR,
+    REPLICATION_FACTOR, RETRIES, UNCLEAN,
 };
 use crate::trial::{SettingsChange, config_steps};
 
@@ -26,6 +28,10 @@ pub enum Safeguard {
     Elr,
     /// Idempotence, with the `acks`, `retries`, in-flight limit and release that it needs.
     Idempotence,
+    /// As many `retries` as the Java client has by default, with idempotence.
+    Retries,
+    /// At least this `delivery.timeout.ms`.
+    DeliveryTimeout(Millis),
     /// `auto.offset.reset=earliest`.
     ResetToEarliest,
     /// At least this many replicas, on any brokers. [`reassignment`](super::reassignment) chooses
@@ -50,6 +56,8 @@ impl Safeguard {
                 .then(|| SettingsChange::of(UNCLEAN, false)),
             Safeguard::Elr => elr(script),
             Safeguard::Idempotence => idempotence(script),
+            Safeguard::Retries => retries(script),
+            Safeguard::DeliveryTimeout(timeout) => delivery_timeout(script, timeout),
             Safeguard::ResetToEarliest => (settings.auto_offset_reset != OffsetReset::Earliest)
                 .then(|| SettingsChange::of("auto.offset.reset", "earliest")),
             Safeguard::ReplicationFactor(factor) => (settings.replicas.len() < factor)
@@ -94,6 +102,26 @@ fn idempotence(script: &Script) -> Option<SettingsChange> {
         change.set(MAX_IN_FLIGHT, limit);
     }
     Some(change.with(&upgrade))
+}
+
+fn retries(script: &Script) -> Option<SettingsChange> {
+    let mut change = idempotence(script).unwrap_or_default();
+    if script.settings().retries < UNLIMITED_RETRIES {
+        change.set(RETRIES, UNLIMITED_RETRIES);
+    }
+    (!change.is_empty()).then_some(change)
+}
+
+fn delivery_timeout(script: &Script, timeout: Millis) -> Option<SettingsChange> {
+    let settings = script.settings();
+    let client_has_it = script.client().is_none_or(|client| {
+        let defaults = client.defaults(settings.release());
+        defaults.delivery_timeout.is_some()
+    });
+    // The producer requires it to cover `request.timeout.ms` and `linger.ms`.
+    let is_longer = timeout > settings.delivery_timeout.max(settings.request_timeout);
+    (settings.rules.delivery_timeout && client_has_it && is_longer)
+        .then(|| SettingsChange::of(DELIVERY_TIMEOUT, timeout.0))
 }
 
 /// What a change from `before` to `after` also needs, so that Kafka rejects no further combination
