@@ -182,7 +182,8 @@ fn an_outage_that_outlasts_the_run_needs_repair_or_names_the_timer_that_ends_it(
         assert_answer(script, settings, phrases);
         let analysis = highwater_summary::Analysis::of(&run(script, settings));
         let problem = Problem::of(&analysis.summary.answer, &analysis.verdict);
-        assert_eq!(problem.is_some(), needs_repair, "{script} {settings}");
+        let is_stalled = matches!(problem, Some(Problem::Stall { .. }));
+        assert_eq!(is_stalled, needs_repair, "{script} {settings}");
     }
 }
 
@@ -436,10 +437,10 @@ fn failed_sends_are_grouped_by_the_error_that_the_application_gets() {
     assert_answer(
         "failed-sends",
         "",
-        "producer unsure of m10 … 171 sends failed, 1 with an unknown result … \
+        "producer unsure of m10–m14 … 171 sends failed, 5 with an unknown result … \
          m10–m180 failed with TimeoutException after up to 120 s (delivery.timeout.ms). \
          The leader had rejected attempts to write them: 2 replicas in sync, min.insync.replicas=3 (NOT_ENOUGH_REPLICAS). \
-         The producer cannot tell from the error whether m10 was written.",
+         The producer cannot tell from the error whether m10–m14 were written.",
     );
     assert_answer(
         "failed-sends-first-only",
@@ -451,17 +452,17 @@ fn failed_sends_are_grouped_by_the_error_that_the_application_gets() {
 
 #[test]
 fn min_isr_is_named_only_if_it_rejected_most_of_the_failed_sends() {
-    let script = |crash| {
+    let script = |before: u32, after: u32| {
         format!(
-            "set client=java / at 1s stop 2,3 / at 2s produce / at 3s produce / at {crash} kill 1 / at 5s produce"
+            "set client=java / at 1s stop 2,3 / at 2s produce {before} / at 3s kill 1 / at 4s produce {after}"
         )
     };
     assert_answer(
-        &script("4s"),
+        &script(2, 1),
         "",
         "m1–m3 failed with TimeoutException … rejected attempts to write m1 and m2: 1 replica in sync",
     );
-    let answer = words(&script("2.5s"), "");
+    let answer = words(&script(1, 2), "");
     assert!(!answer.contains("NOT_ENOUGH_REPLICAS"), "{answer}");
 }
 

@@ -169,7 +169,8 @@ fn a_replica_that_never_joined_the_isr_is_not_said_to_be_removed() {
          Reads stopped: the election had to wait until the controller noticed that broker 1 was \
          dead (broker.session.timeout.ms = 9 s). m1–m3 failed with NOT_LEADER_OR_FOLLOWER: the \
          producer's cached metadata still named the old leader after a failover, and no retries \
-         were left (retries=0).",
+         were left (retries=0). The producer cannot tell from the error whether \
+         m1–m3 were written.",
     );
 }
 
@@ -202,7 +203,8 @@ fn the_back_off_setting_does_not_decide_when_a_send_expires() {
     assert_cause(
         "set version=2.1 enable.idempotence=true retries=2147483647 / at 1s produce timeout=0ms",
         "The producer backed off before its next retry. m1 failed with TimeoutException after \
-         120 s (delivery.timeout.ms).",
+         120 s (delivery.timeout.ms). The producer cannot tell from the error whether \
+         m1 was written.",
     );
 }
 
@@ -222,7 +224,8 @@ fn a_send_to_the_old_leader_names_the_rebalance() {
         "set defaults=kafka retries=0 / at 0 restart 1 / at 20s produce / at 310s produce",
         "m2 failed with NOT_LEADER_OR_FOLLOWER: the producer's cached metadata still named the \
          old leader after the periodic rebalance (auto.leader.rebalance.enable), and no retries \
-         were left (retries=0).",
+         were left (retries=0). The producer cannot tell from the error whether \
+         m2 was written.",
     );
 }
 
@@ -359,6 +362,7 @@ fn a_send_to_a_frozen_follower_implies_no_election() {
         "at 1s freeze 2 / at 2s produce to=2 / at 50s produce",
         "Another broker was the leader, but the producer waited for broker 2 until its request \
          timed out (request.timeout.ms = 30 s). m1 failed with REQUEST_TIMED_OUT, and no retries \
-         were left (retries=0).",
+         were left (retries=0). The producer cannot tell from the error whether \
+         m1 was written.",
     );
 }

@@ -88,8 +88,8 @@ fn costs_cover_every_outage_of_the_run() {
         (
             two_isolations,
             "Loss prevented by: Unclean election off (writes and reads stay stopped) · \
-             min.insync.replicas=3 (m2–m4 fail with an error instead, writes stay stopped, \
-             reads are still stopped when the run ends)",
+             min.insync.replicas=3 (m2–m4 fail with an error instead, nothing new becomes readable, \
+             writes stay stopped)",
         ),
     ]);
 }
@@ -424,28 +424,29 @@ fn a_remedy_says_one_thing_about_reads_at_the_end() {
 #[test]
 fn failed_sends_get_retries_a_longer_timeout_or_more_replicas() {
     const PREVENTED: &str = "Failed sends prevented by:";
-    const CRASH: &str = "at 0 traffic every 500ms for 20s / at 5250ms kill 1";
     assert_lines(&[
         (
             "failed-sends-no-fix",
-            &format!("{PREVENTED} delivery.timeout.ms=120000"),
+            &format!("{PREVENTED} delivery.timeout.ms=120000 (writes take up to 8.1 s)"),
         ),
         (
             "failed-sends-first-only",
-            &format!("{PREVENTED} enable.idempotence=true + retries=2147483647"),
+            &format!(
+                "{PREVENTED} enable.idempotence=true + retries=2147483647 (writes take up to 31.5 s)"
+            ),
         ),
         // Without idempotence, the longer timeout would duplicate a record.
         (
-            "set client=librdkafka delivery.timeout.ms=5s request.timeout.ms=2s / at 1s pause-fetch 3 / at 2s produce",
+            "set client=librdkafka delivery.timeout.ms=2050ms request.timeout.ms=2s / at 1s pause-fetch 3 / at 2s produce",
             &format!("{PREVENTED} enable.idempotence=true + delivery.timeout.ms=120000"),
         ),
         // No timeout that is tried outlasts this outage.
         (
             "set client=java rf=2 / at 1s stop 2 / at 2s produce / at 20m start 2",
-            &format!("{PREVENTED} replication factor 3"),
+            &format!("{PREVENTED} replication factor 3 (1 more broker is needed)"),
         ),
         (
-            &format!("set producer.metadata=fresh / {CRASH}"),
+            "set producer.metadata=fresh / at 1s produce lose=request",
             "Highwater found no safeguard that lets every send succeed.",
         ),
     ]);

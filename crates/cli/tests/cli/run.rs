@@ -108,7 +108,11 @@ fn json_has_the_answer() {
     assert_eq!(found, expected);
     let mut fixed = answer(&["--set", "eligible.leader.replicas=on"]);
     let keys = fixed.as_object_mut().unwrap();
-    assert_eq!(keys.remove("prevented_by").unwrap(), serde_json::json!([]));
+    // ELR saves m2, but m3 is still rejected.
+    assert_eq!(
+        keys.remove("prevented_by").unwrap()[0]["set"],
+        serde_json::json!(["enable.idempotence=true", "retries=2147483647"])
+    );
     keys.remove("prevented_by_complete");
     keys.remove("prevented_by_config");
     assert_eq!(
