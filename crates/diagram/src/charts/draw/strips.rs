@@ -290,7 +290,10 @@ impl ChartWriter<'_> {
             .map(|label| &label.rect)
             .filter(|rect| rect.y.contains(&y));
         let gaps = crossed.map(|Rect { x, .. }| x.start - 2 * MARKER_RADIUS..x.end + MARKER_RADIUS);
-        let path = broken_line(&self.drawing.axis, y, gaps.collect());
+        // In live play it ends at the present, or it would strike through the upcoming steps.
+        let axis = &self.drawing.axis;
+        let end = self.charts.present().map_or(axis.end, |now| self.x(now));
+        let path = broken_line(&(axis.start..end), y, gaps.collect());
         self.write_path("chart-grid", "", &path);
     }
 

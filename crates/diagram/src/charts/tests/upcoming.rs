@@ -77,6 +77,17 @@ fn a_frame_shows_the_step_and_not_its_outcome() {
 }
 
 #[test]
+fn the_partitions_hairline_ends_before_the_labels() {
+    let drawing = frames("at 20s kill-controller")(10_000, &Text::english()).svg(0, 900);
+    let (_, rest) = drawing.markup.split_once("chart-grid").expect("a hairline");
+    let (track, _) = rest.split_once("/>").expect("its end");
+    assert!(
+        track.ends_with(&format!("H{}\"", drawing.x(0.25))),
+        "{track}"
+    );
+}
+
+#[test]
 fn close_steps_share_a_label_and_a_last_one_has_it_on_its_left() {
     let frame = frames("at 6s kill 1\nat 7s start 1\nat 40s stop 2")(0, &Text::english());
     let drawing = frame.svg(0, 336);
