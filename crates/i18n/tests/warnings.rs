@@ -2,10 +2,13 @@
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::scenario::Script;
+use highwater_core::scenario::notices::invalid_configs;
 use highwater_core::sim::{self, EVENT_LIMIT, Run};
 use highwater_i18n::Text;
 use highwater_i18n::warnings::script_warnings;
-use highwater_summary::{Answer, Finding};
+use highwater_summary::prevention::Prevention;
+use highwater_summary::trial::AnalyzedRun;
+use highwater_summary::{Analysis, Answer, Finding};
 
 fn run(text: &str, most_events: u32) -> (Script, Run) {
     let script = Script::parse(&text.replace(" / ", "\n")).expect("a valid script");
@@ -32,6 +35,22 @@ fn equal_timeouts_are_rejected_from_4_0() {
     };
     assert!(of_version("4.1").contains("requires delivery.timeout.ms ≥ 10000 + 5 (linger.ms)"));
     assert!(!of_version("3.9").contains("ConfigException"));
+}
+
+#[test]
+fn a_fix_that_upgrades_kafka_also_separates_equal_timeouts() {
+    let (script, run) = run(
+        "set version=3.9 request.timeout.ms=10s delivery.timeout.ms=10s / produce / then stop 2 \
+         / then stop 3 / then power-loss 1 keep=0 / then await-fenced 1 / then start 1,2,3",
+        EVENT_LIMIT,
+    );
+    let analysis = Analysis::of(&run);
+    let prevention = Prevention::of(AnalyzedRun::new(&script, &analysis)).expect("a loss");
+    assert!(!prevention.remedies.is_empty());
+    for remedy in &prevention.remedies {
+        let fixed = remedy.change.apply(&script).expect("valid settings");
+        assert_eq!(invalid_configs(fixed.scenario()), []);
+    }
 }
 
 #[test]

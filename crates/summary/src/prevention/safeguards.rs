@@ -125,8 +125,8 @@ fn delivery_timeout(script: &Script, timeout: Millis) -> Option<SettingsChange> 
 }
 
 /// What a change from `before` to `after` also needs, so that Kafka rejects no further combination
-/// of settings: nothing, or the in-flight limit that the producer enforces since Kafka 4.0. `None`
-/// if that is not enough.
+/// of settings: nothing, or what the producer enforces since Kafka 4.0, which is an in-flight limit
+/// and a delivery timeout that covers `linger.ms`. `None` if that is not enough.
 pub fn required_for_startup(before: &Script, after: &Script) -> Option<SettingsChange> {
     let known = invalid_configs(before.scenario());
     let is_accepted = |change: &SettingsChange| {
@@ -137,10 +137,11 @@ pub fn required_for_startup(before: &Script, after: &Script) -> Option<SettingsC
     };
 
     let limit = after.settings().idempotent_in_flight_limit();
-    [
-        SettingsChange::default(),
-        SettingsChange::of(MAX_IN_FLIGHT, limit),
-    ]
-    .into_iter()
-    .find(is_accepted)
+    let in_flight = SettingsChange::of(MAX_IN_FLIGHT, limit);
+    let timeout = after.settings().request_timeout.plus(Millis(1_000));
+    let delivery = SettingsChange::of(DELIVERY_TIMEOUT, timeout.0);
+    let both = in_flight.with(&delivery);
+    [SettingsChange::default(), in_flight, delivery, both]
+        .into_iter()
+        .find(is_accepted)
 }
