@@ -368,6 +368,7 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
 mod tests {
     use highwater_core::kafka::ids::BrokerId;
     use highwater_core::scenario::parse;
+    use highwater_core::sim;
     use highwater_summary::{Answer, WaitReason};
 
     use super::*;
