@@ -96,7 +96,7 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         // expires.
         (
             "at 1s kill 3 / at 2s start 3",
-            "Writes: unavailable for 9 s … could not fetch",
+            "Writes: unavailable for 9 s … was down … until it was removed … broker.session.timeout.ms",
         ),
         (
             "endless-stop",
@@ -324,7 +324,7 @@ fn a_timeout_that_the_model_fixes_is_named_as_kafkas_default() {
     );
     assert_answer(
         silent,
-        "consumer.request.timeout.ms=5000",
+        "consumer.request.timeout.ms=1000 broker.session.timeout.ms=4000",
         &format!("the consumer … {setup}"),
     );
 }

@@ -107,7 +107,8 @@ fn a_change_of_min_isr_clears_the_elr() {
         "then stop 3 / then stop 2 / then config min.insync.replicas=3 / then kill 1 / then await-fenced 1 / then \
          start 2",
         "The controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 could not take over, because a change of \
-         min.insync.replicas had cleared the ELR.",
+         min.insync.replicas had cleared the ELR. Writes need brokers 1 and 3 to recover \
+         (min.insync.replicas=3).",
     );
 }
 
@@ -164,7 +165,7 @@ fn a_replica_that_never_joined_the_isr_is_not_said_to_be_removed() {
         "set rule.leader.epoch.bump.on.isr.shrink=on brokers=1,2,3,4 settle=100ms / after 6.659s kill 1 / after 11ms \
          start 1 / then kill 3 / then produce 3 seq=3 / then pause-fetch 1 / after 1ms produce 2 / after 10.499s \
          reassign 2,1,3,4",
-        "For 8.9 s, broker 3 was down, and held the HW back until it was removed from the ISR. \
+        "For 9.1 s, broker 3 was down, and held the HW back until it was removed from the ISR. \
          For 1.6 s, the ISR lacked brokers 1 and 3, which left it below min.insync.replicas=2. \
          Reads stopped: the election had to wait until the controller noticed that broker 1 was \
          dead (broker.session.timeout.ms = 9 s). m1–m3 failed with NOT_LEADER_OR_FOLLOWER: the \
@@ -193,8 +194,7 @@ fn a_leader_that_had_the_records_until_its_disk_was_wiped_did_not_lack_them() {
          after 207ms begin-transaction / after 318ms produce 2 acks=0 transactional / \
          after 10ms kill 2 / then start 2 / after 15s wipe 2",
         "Broker 2 lost its disk, and no replica that can be elected still has a copy. Writes are \
-         still stopped: the controller waited for broker 2, because no other replica could be \
-         elected.",
+         still stopped: the controller waited for broker 2.",
     );
 }
 
@@ -280,7 +280,7 @@ fn a_read_replica_that_was_cut_off_explains_the_wait_after_its_removal() {
          produce / at 100s heal-link 1 3",
         "For 43 s, the consumer waited because broker 3 could not fetch, and held the HW back \
          until it was removed from the ISR (replica.lag.time.max.ms = 30 s, checked every 15 s). \
-         For 55.1 s, the consumer was reading from follower 3, which had stopped fetching from \
+         For 55 s, the consumer was reading from follower 3, which had stopped fetching from \
          the leader.",
     );
 }
@@ -301,7 +301,7 @@ fn a_restarted_leader_that_has_registered_is_not_down() {
     assert_cause(
         "set version=2.6 replicas=1 min.isr=1 / at 1s kill 1 / at 20s slow controller 1 3s / at 21s \
          start 1 no-wait / at 30s check",
-        "For 20 s, the controller waited for broker 1, because no other replica could be elected. \
+        "For 20 s, the controller waited for broker 1. \
          For 3 s, broker 1 had not learned that it was elected.",
     );
 }
@@ -360,9 +360,102 @@ fn reads_name_min_isr_although_the_records_that_it_hid_longest_are_lost() {
 fn a_send_to_a_frozen_follower_implies_no_election() {
     assert_cause(
         "at 1s freeze 2 / at 2s produce to=2 / at 50s produce",
-        "Another broker was the leader, but the producer waited for broker 2 until its request \
+        "For 1 s, broker 2 could not fetch but was still in the ISR, and held the HW back. For 30 s, \
+         another broker was the leader, but the producer waited for broker 2 until its request \
          timed out (request.timeout.ms = 30 s). m1 failed with REQUEST_TIMED_OUT, and no retries \
          were left (retries=0). The producer cannot tell from the error whether \
          m1 was written.",
+    );
+}
+
+/// Checks how the cause line of a script in `reports/` begins, and returns its answer.
+#[track_caller]
+fn assert_opening(script: &str, expected: &str) -> Answer {
+    let answer = Answer::of(&sim::run(&parse(script).expect("a valid script")));
+    let cause = explain_cause(&Text::english(), &answer);
+    assert!(cause.starts_with(expected), "{cause}");
+    answer
+}
+
+#[test]
+fn an_outage_that_ended_is_not_told_before_one_that_lasts() {
+    assert_opening(
+        include_str!("reports/lesser-harm-first.hw"),
+        "The ISR lacked brokers 2 and 3, which left it below min.insync.replicas=2.",
+    );
+}
+
+#[test]
+fn a_leader_is_blamed_only_for_the_time_that_it_was_cut_off() {
+    assert_opening(
+        include_str!("reports/wrong-culprit.hw"),
+        "For 15 s, the leader waited for broker 2, because the slowest in-sync replica sets the \
+         HW. For 8.1 s, the election had to wait until the controller noticed that broker 1 was \
+         silent.",
+    );
+}
+
+#[test]
+fn every_broker_that_writes_need_is_named() {
+    assert_opening(
+        include_str!("reports/no-other-replica.hw"),
+        "The controller waited for broker 1, 2 or 3. Writes need brokers 1, 2 and 3 to recover \
+         (min.insync.replicas=3).",
+    );
+}
+
+#[test]
+fn a_request_timeout_is_no_cause_if_a_follower_outlasts_it() {
+    assert_opening(
+        include_str!("reports/timeout-not-deciding.hw"),
+        "For 27.5 s, the leader waited for broker 3, because the slowest in-sync replica sets the \
+         HW. For 7.5 s, the election had to wait",
+    );
+}
+
+#[test]
+fn a_registration_after_the_session_has_waited_for_it() {
+    assert_opening(
+        include_str!("reports/session-unnamed.hw"),
+        "The election had to wait until the controller noticed that broker 1 was dead \
+         (broker.session.timeout.ms = 9 s",
+    );
+}
+
+#[test]
+fn a_session_that_outlasts_the_first_request_is_named() {
+    assert_opening(
+        include_str!("reports/session-timeout-unnamed.hw"),
+        "For 14.3 s, the election had to wait until the controller noticed that broker 1 was \
+         silent (zookeeper.session.timeout.ms = 18 s from the last heartbeat). For 6.2 s, the \
+         producer was still trying to connect",
+    );
+}
+
+#[test]
+fn a_consumer_that_cannot_reach_its_read_replica_has_an_outage() {
+    let answer = assert_opening(
+        include_str!("reports/read-replica-unreachable.hw"),
+        "The consumer was told to read from follower 3, but could not reach it.",
+    );
+    let reads = format_part(&Text::english(), &answer, Part::Reads);
+    assert_eq!(reads.value, "stopped for 19.5 s");
+}
+
+#[test]
+fn a_dead_leader_that_had_a_successor_keeps_its_share() {
+    assert_opening(
+        "set client=java\nat 9.3s kill 1\nat 13.3s kill 2\nat 19s kill 3\nat 25.5s start 2 no-wait\n\
+         at 35.3s start 3 no-wait",
+        "For 12.1 s, the election had to wait until the controller noticed that brokers 1 and 2",
+    );
+}
+
+#[test]
+fn a_lasting_outage_names_a_cut_link_besides_min_isr() {
+    assert_cause(
+        "at 1s stop 2,3 / at 5s cut producer 1",
+        "The ISR lacked brokers 2 and 3, which left it below min.insync.replicas=2. The producer \
+         could not reach leader 1.",
     );
 }

@@ -110,10 +110,7 @@ fn the_session_timeout_is_blamed_only_if_it_decided_the_outage() {
     let script = |wait| {
         format!("set defaults=kafka rf=1 / then produce / then kill 1 / after {wait} start 1")
     };
-    assert_verdict(
-        &script("12s"),
-        "then). The controller waited for broker 1, because no other replica",
-    );
+    assert_verdict(&script("12s"), "then). The controller waited for broker 1.");
     assert_verdict(&script("1s"), "broker.session.timeout.ms");
 }
 

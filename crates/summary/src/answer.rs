@@ -37,8 +37,8 @@ use service::{Delays, ServiceDelays};
 use crate::cause::WaitReason;
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, Severity};
-use crate::outages::{ServiceOutage, ServiceOutages};
-use crate::{Analysis, NOTICEABLE, SendFailure, Timeout};
+use crate::outages::{Service, ServiceOutage, ServiceOutages};
+use crate::{Analysis, NOTICEABLE, SendFailure, Timeout, Waits};
 
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -166,7 +166,7 @@ impl Answer {
         Analysis::of(run).summary.answer
     }
 
-    pub(crate) fn new(facts: Facts<'_>, outages: &ServiceOutages) -> Answer {
+    pub(crate) fn new(facts: Facts<'_>, outages: &ServiceOutages, waits: &Waits) -> Answer {
         let record_problems = record_problem::find_all(facts);
         let data = match record_problems.first() {
             Some(worst) => worst.data.clone(),
@@ -174,8 +174,8 @@ impl Answer {
         };
 
         let delays = Delays {
-            writes: ServiceDelays::writes(facts, &outages.writes),
-            reads: ServiceDelays::reads(facts, &outages.reads),
+            writes: ServiceDelays::new(facts, Service::Writes, &outages.writes, waits),
+            reads: ServiceDelays::new(facts, Service::Reads, &outages.reads, waits),
         };
         let write_outage = delays.writes.longest_outage();
         let reads = delays.reads.availability;

@@ -2,31 +2,36 @@
 //! length.
 //!
 //! The core divides each wait into intervals, and gives each a [`Blocker`] such as "the leader is
-//! down". [`explain`] reads an interval's events to refine that into a [`WaitCause`], such as "the
-//! election waited for the session timeout". [`causes_of`] merges and ranks those of a whole wait.
+//! down". Three steps lead from there to the answer:
+//!
+//! 1. [`refine`] gives each moment a [`WaitReason`], from the faults of that moment.
+//! 2. [`conclude`] reads how a period ended, such as "the session timed out", for a [`WaitCause`].
+//! 3. [`causes_of`] merges and ranks the periods of a whole wait.
 
+mod absorb;
 mod clients;
 mod eligibility;
 mod followers;
 mod leader;
-mod min_isr;
 mod ranking;
 mod transaction;
 
 use std::mem::discriminant;
 
+use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
+use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::Blocker;
 
-pub(crate) use clients::{explain_consumer_fetch_wait, explain_read_outage};
 pub use eligibility::{Exclusion, ExclusionReason};
-pub(crate) use ranking::{causes_of, in_time_order, insert_by_duration, is_major_part};
+pub(crate) use ranking::{causes_of, in_time_order, is_major_part};
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::Facts;
-use crate::interval::Interval;
+use crate::interval::{Interval, remove_overlaps};
 use crate::outages::SlowAck;
 use crate::timeout::Timeout;
+use crate::waits::WaitPeriod;
 
 /// The condition that kept a client waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,9 +39,11 @@ pub enum WaitReason {
     /// The leader was down (if `dead`) or unresponsive until its session expired. Several `brokers`
     /// led one after another.
     LeaderSession { brokers: BrokerSet, dead: bool },
-    /// The leader was down (if `dead`) or unresponsive, and the wait was not ended by a session
-    /// timeout.
+    /// The leader was down (if `dead`) or unresponsive, and no session timeout had ended that.
     LeaderAway { broker: BrokerId, dead: bool },
+    /// This leader served clients, but reached neither the controller nor a follower that its HW
+    /// waited for. No session timeout had ended that.
+    LeaderCutOff(BrokerId),
     /// The links of both clients to this leader were cut or held. That gives the controller no
     /// reason to replace it.
     ClientsCutOff(BrokerId),
@@ -113,6 +120,8 @@ pub enum WaitReason {
     FollowerHw(BrokerId),
     /// The consumer's read replica was paused or cut off from the leader, so its HW stood still.
     ReadReplicaNotFetching(BrokerId),
+    /// The consumer was told to read from this follower, but its link to it was cut or held.
+    ReadReplicaUnreachable(BrokerId),
     /// The consumer kept polling this follower, which had stopped learning the HW, until its choice
     /// of replica expired.
     ConsumerAtStalledFollower(BrokerId),
@@ -150,13 +159,14 @@ pub enum WaitReason {
     /// The record was readable, but the broker held the consumer's fetch for all of
     /// `fetch.max.wait.ms`.
     ConsumerFetchWait,
+    /// The record was readable, and waited for the consumer's next fetch or its response.
+    NextFetch,
     /// The request lay unread at this broker, which was working through earlier requests of the
     /// same connection.
     ConnectionQueue(BrokerId),
     /// The request or its response was in transit.
     Network,
-    /// The batch was queued in the producer, for example behind earlier batches. A retry back-off
-    /// is `RetryBackoff`.
+    /// The batch was queued in the producer, behind earlier batches or before a retry.
     ProducerQueue,
 }
 
@@ -201,6 +211,29 @@ impl WaitReason {
         )
     }
 
+    /// The `min.insync.replicas` that the ISR was below, if that is the reason.
+    pub(crate) fn unmet_min_isr(&self) -> Option<u32> {
+        match *self {
+            WaitReason::SmallIsr { min, .. }
+            | WaitReason::ImpossibleMinIsr { min, .. }
+            | WaitReason::HwFrozen { min, .. } => Some(min),
+            _ => None,
+        }
+    }
+
+    /// The former leader or unresponsive broker that a client waited for, if that is the reason.
+    fn broker_awaited_by_client(&self) -> Option<BrokerId> {
+        match *self {
+            WaitReason::WrongLeader { broker, .. }
+            | WaitReason::ProducerAtUnresponsiveBroker(broker)
+            | WaitReason::Connecting(broker)
+            | WaitReason::ConsumerUnanswered { broker, .. }
+            | WaitReason::ConsumerConnecting(broker)
+            | WaitReason::ConsumerAtStaleLeader(broker) => Some(broker),
+            _ => None,
+        }
+    }
+
     pub(crate) fn with_timeout(self, timeout: impl Into<Option<Timeout>>) -> WaitCause {
         WaitCause {
             cause: self,
@@ -218,6 +251,7 @@ impl WaitCause {
             WaitReason::RetryBackoff
             | WaitReason::ProducerQueue
             | WaitReason::Network
+            | WaitReason::NextFetch
             | WaitReason::JoiningFollowers(_) => true,
             // The timeout is the follower's own fetch wait or back-off.
             WaitReason::Followers { removed: false, .. } => self.timeout.is_some(),
@@ -227,14 +261,7 @@ impl WaitCause {
 
     /// Whether a reader who knows `other` would learn little from this cause.
     pub(crate) fn repeats(&self, other: &WaitCause) -> bool {
-        let is_min_isr = |cause: &WaitReason| {
-            matches!(
-                cause,
-                WaitReason::SmallIsr { .. }
-                    | WaitReason::ImpossibleMinIsr { .. }
-                    | WaitReason::HwFrozen { .. }
-            )
-        };
+        let is_min_isr = |cause: &WaitReason| cause.unmet_min_isr().is_some();
         discriminant(&self.cause) == discriminant(&other.cause)
             || (is_min_isr(&self.cause) && is_min_isr(&other.cause))
     }
@@ -242,16 +269,8 @@ impl WaitCause {
     /// How long the client waits before giving up on a former leader or an unresponsive broker.
     /// `None` for any other cause.
     pub(crate) fn client_timeout(&self) -> Option<Millis> {
-        let is_client = matches!(
-            self.cause,
-            WaitReason::WrongLeader { .. }
-                | WaitReason::ProducerAtUnresponsiveBroker(_)
-                | WaitReason::Connecting(_)
-                | WaitReason::ConsumerUnanswered { .. }
-                | WaitReason::ConsumerConnecting(_)
-                | WaitReason::ConsumerAtStaleLeader(_)
-        );
-        is_client.then_some(self.timeout?.value)
+        self.cause.broker_awaited_by_client()?;
+        Some(self.timeout?.value)
     }
 }
 
@@ -261,20 +280,88 @@ impl From<WaitReason> for WaitCause {
     }
 }
 
-/// Explains an interval in which the partition was unavailable or a record waited. `None` if no
-/// [`WaitReason`] fits its blocker.
-pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
-    Some(match &interval.by {
-        &(Blocker::LeaderDown(broker) | Blocker::LeaderUnresponsive(broker)) => {
-            let is_dead = matches!(interval.by, Blocker::LeaderDown(_));
-            leader::explain_unavailable_leader(facts, interval, broker, is_dead)
+/// Gives the reason that an interval's blocker held a client up at one time in it. It must read no
+/// later event. `None` if no [`WaitReason`] fits.
+type ReasonAt = fn(Facts<'_>, &Interval, Millis) -> Option<WaitReason>;
+
+/// Divides `intervals` into periods that each have one reason.
+pub(crate) fn refine(
+    facts: Facts<'_>,
+    intervals: Vec<Interval>,
+    reason_at: ReasonAt,
+) -> Vec<WaitPeriod> {
+    let mut periods = Vec::new();
+    for interval in remove_overlaps(intervals) {
+        let events = facts.events_during(&interval).iter();
+        let mut ends: Vec<Millis> = events
+            .filter_map(|event| next_change(facts, event))
+            .collect();
+        ends.push(interval.end_or_forever());
+        ends.sort();
+
+        let mut from = interval.start;
+        for to in ends {
+            if let Some(part) = interval.clipped(from, to) {
+                periods.extend(reason_at(facts, &interval, from).map(|reason| part.with(reason)));
+            }
+            from = to;
         }
-        Blocker::ControllerDown => leader::explain_no_controller(facts, interval),
-        Blocker::NoEligibleLeader(awaited) => {
-            leader::explain_no_candidate(facts, interval, awaited)
+    }
+    remove_overlaps(periods)
+}
+
+/// When `event` can change the reason behind a blocker, if it can.
+fn next_change(facts: Facts<'_>, event: &Event) -> Option<Millis> {
+    match event.kind {
+        EventKind::BrokerStopped { .. }
+        | EventKind::BrokerStarted { .. }
+        | EventKind::BrokerRegistered { .. }
+        | EventKind::BrokerFenced { .. }
+        | EventKind::BrokerUnfenced { .. }
+        | EventKind::ControlledShutdownBegan { .. }
+        | EventKind::ControllerStopped
+        | EventKind::ControllerStarted
+        | EventKind::PartitionChanged { .. }
+        | EventKind::BecameLeader { .. }
+        | EventKind::BecameFollower { .. }
+        | EventKind::IsrProposed { .. }
+        | EventKind::Incident { .. }
+        | EventKind::LinkChanged { .. }
+        | EventKind::ConfigSet { .. }
+        | EventKind::TransactionChanged { .. }
+        | EventKind::ConsumerMoved { .. }
+        | EventKind::ConsumerSentTo { .. }
+        | EventKind::ConsumerStopped { .. } => Some(event.at),
+        // A connection attempt has no event. It begins after the back-off.
+        EventKind::ClientDisconnected {
+            client: Node::Consumer,
+            ..
+        } => Some(event.at.plus(facts.settings().retry_backoff)).filter(|at| *at <= facts.run.end),
+        _ => None,
+    }
+}
+
+/// The [`ReasonAt`] of a send that waits, or would wait.
+pub(crate) fn send_reason(facts: Facts<'_>, interval: &Interval, at: Millis) -> Option<WaitReason> {
+    let status = facts.index.at(at);
+    Some(match interval.by {
+        // The core counts a restarted broker as down until its registration is answered, but under
+        // ZooKeeper the registration itself can elect it.
+        Blocker::LeaderDown(broker) if status.is_up_without_leading(broker) => {
+            WaitReason::LateMetadata(broker)
         }
-        Blocker::LeaderChange(broker) => WaitReason::LateMetadata(*broker).into(),
-        &Blocker::BelowMinIsr {
+        Blocker::LeaderDown(broker) => WaitReason::LeaderAway { broker, dead: true },
+        Blocker::LeaderUnresponsive(broker) if status.is_unresponsive(broker) => {
+            WaitReason::LeaderAway {
+                broker,
+                dead: false,
+            }
+        }
+        Blocker::LeaderUnresponsive(broker) => WaitReason::ClientsCutOff(broker),
+        Blocker::ControllerDown => leader::no_controller_reason(facts, at),
+        Blocker::NoEligibleLeader(ref awaited) => leader::no_candidate_reason(facts, awaited, at),
+        Blocker::LeaderChange(broker) => WaitReason::LateMetadata(broker),
+        Blocker::BelowMinIsr {
             ref isr,
             min,
             ref missing,
@@ -282,36 +369,114 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
         } => {
             let replicas = isr.len() + missing.len();
             if replicas < min as usize {
-                WaitReason::ImpossibleMinIsr { replicas, min }.into()
+                WaitReason::ImpossibleMinIsr { replicas, min }
             } else {
                 let missing = missing.clone();
-                WaitReason::SmallIsr { missing, min }.into()
+                WaitReason::SmallIsr { missing, min }
             }
         }
-        Blocker::Followers(brokers) if !brokers.is_empty() => {
-            followers::explain_held_hw(facts, interval, brokers.clone())
+        Blocker::Followers(ref brokers) if !brokers.is_empty() => {
+            followers::held_hw_reason(facts, interval, at)
         }
-        &Blocker::OpenTransaction {
+        Blocker::WrongLeader(broker)
+            if facts.expects_no_acks() && status.is_unresponsive_for(Node::Producer, broker) =>
+        {
+            WaitReason::ProducerAtUnresponsiveBroker(broker)
+        }
+        Blocker::WrongLeader(broker) => WaitReason::WrongLeader {
+            broker,
+            timed_out: false,
+        },
+        Blocker::Unreachable(broker) => WaitReason::Unreachable(broker),
+        Blocker::Connecting(broker) => WaitReason::Connecting(broker),
+        Blocker::PreviousTransaction(number) => WaitReason::PreviousTransaction(number),
+        Blocker::Network => WaitReason::Network,
+        Blocker::ProducerQueue => WaitReason::ProducerQueue,
+        _ => return None,
+    })
+}
+
+/// The [`ReasonAt`] of an appended record that the consumer has not received.
+pub(crate) fn hidden_record_reason(
+    facts: Facts<'_>,
+    interval: &Interval,
+    at: Millis,
+) -> Option<WaitReason> {
+    Some(match interval.by {
+        Blocker::BelowMinIsr { min, .. } => WaitReason::HwFrozen {
+            missing: interval.by.brokers(),
+            min,
+        },
+        Blocker::OpenTransaction {
             transaction,
             offset,
             ..
-        } => transaction::explain_held_lso(facts, interval, transaction, offset),
-        &Blocker::FollowerHw(broker) => {
-            followers::explain_stale_follower_hw(facts, interval, broker)
-        }
-        Blocker::FetchWait(_) => {
-            WaitReason::ConsumerFetchWait.with_timeout(clients::fetch_wait_timeout(facts))
-        }
-        &Blocker::WrongLeader(broker) => {
-            clients::explain_send_to_former_leader(facts, interval, broker)
-        }
-        Blocker::Unreachable(broker) => WaitReason::Unreachable(*broker).into(),
-        &Blocker::Connecting(broker) => {
-            WaitReason::Connecting(broker).with_timeout(Timeout::CONNECTION_SETUP_TIMEOUT)
-        }
-        Blocker::PreviousTransaction(number) => WaitReason::PreviousTransaction(*number).into(),
-        Blocker::Network => WaitReason::Network.into(),
-        Blocker::ProducerQueue => clients::explain_producer_queue(facts, interval),
-        _ => return None,
+        } => transaction::held_lso_reason(facts, transaction, offset, at),
+        Blocker::FollowerHw(broker) => followers::stale_read_replica_reason(facts, broker, at),
+        Blocker::FetchWait(_) => WaitReason::ConsumerFetchWait,
+        Blocker::Network => WaitReason::NextFetch,
+        _ => return send_reason(facts, interval, at),
     })
+}
+
+/// The [`ReasonAt`] of an outage of reads: either the partition has no leader, or the consumer does
+/// not fetch from it.
+pub(crate) fn read_outage_reason(
+    facts: Facts<'_>,
+    interval: &Interval,
+    at: Millis,
+) -> Option<WaitReason> {
+    match interval.by {
+        Blocker::Unreachable(broker) => Some(clients::missing_response_reason(facts, broker, at)),
+        Blocker::WrongLeader(broker) => Some(WaitReason::ConsumerAtStaleLeader(broker)),
+        _ => send_reason(facts, interval, at),
+    }
+}
+
+/// Adds how a period ended to its reason, with the timeout that ended it or will end it after the
+/// run.
+pub(crate) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
+    let reason = period.by.clone();
+    match reason {
+        WaitReason::LeaderAway { broker, dead } => {
+            leader::conclude_absence(facts, period, broker, dead)
+        }
+        WaitReason::LeaderCutOff(broker) | WaitReason::ClientsCutOff(broker) => {
+            leader::conclude_absence(facts, period, broker, false)
+        }
+        WaitReason::ControllerElection | WaitReason::RemovalNeededController(_)
+            if leader::ends_with_controller_election(facts, period) =>
+        {
+            WaitReason::ControllerElection.with_timeout(Timeout::QUORUM_FETCH_TIMEOUT)
+        }
+        WaitReason::NoCandidate { .. } => leader::conclude_no_candidate(facts, period).into(),
+        WaitReason::UncleanTimer | WaitReason::NewDisk(_) => {
+            reason.with_timeout(leader::unclean_election_timer(facts, period))
+        }
+        WaitReason::HwFrozen { min, .. } if period.end.is_some() => {
+            let missing = BrokerSet::new();
+            WaitReason::HwFrozen { missing, min }.into()
+        }
+        WaitReason::Followers { brokers, fault, .. } => {
+            followers::conclude_held_hw(facts, period, brokers, fault)
+        }
+        WaitReason::FollowerHw(broker) | WaitReason::ReadReplicaNotFetching(broker) => {
+            followers::conclude_stale_read_replica(facts, period, broker)
+        }
+        WaitReason::Transaction { number, offset, .. }
+        | WaitReason::HangingTransaction { number, offset }
+        | WaitReason::MarkerLost { number, offset, .. } => {
+            transaction::conclude_held_lso(facts, period, number, offset)
+        }
+        _ => clients::conclude(facts, period),
+    }
+}
+
+/// The main cause of one interval in which a send waited.
+pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+    let periods = refine(facts, vec![interval.clone()], send_reason);
+    let main = causes_of(facts, periods, interval.period(), conclude)
+        .into_iter()
+        .next()?;
+    Some(main.cause.with_timeout(main.timeout))
 }

@@ -1,18 +1,15 @@
 //! Finds the records that waited longest, for their ack and for the consumer.
 
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::kafka::settings::Acks;
+use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
 
-use crate::cause::{
-    WaitCause, WaitReason, causes_of, explain, explain_consumer_fetch_wait, insert_by_duration,
-    is_major_part,
-};
+use crate::cause::{WaitCause, WaitReason, causes_of, conclude, is_major_part};
 use crate::facts::{Facts, SHORTEST_STALL};
-use crate::interval::{Interval, Period, merge_preferring_first, subtract_intervals, total_length};
+use crate::interval::{Interval, Period, merge_preferring_first, total_length, within};
 use crate::outages::ServiceOutage;
 use crate::trial::RelativeOutcome;
+use crate::waits::WaitPeriod;
 
 /// One record's wait for its ack, or for the consumer to receive it.
 #[derive(Clone, Copy)]
@@ -128,48 +125,26 @@ pub fn longest_wait_outside_outages<'a>(
 }
 
 impl RecordWait<'_> {
-    /// The causes of a wait for an ack, the most important first.
-    pub fn ack_causes(&self, facts: Facts<'_>) -> Vec<WaitCause> {
-        let (queued, mut intervals): (Vec<_>, Vec<_>) = self
-            .intervals()
-            .into_iter()
-            .partition(|part| part.by == Blocker::ProducerQueue);
-        // A back-off delays nothing while an earlier attempt still waits for followers, because no
-        // retry can overtake it.
-        for lower_priority in [self.replication_waits(facts), queued] {
-            intervals = merge_preferring_first(intervals, &lower_priority);
-        }
-
-        let Some((broker, unread)) = self.connection_queue_waits(facts) else {
-            return causes_of(facts, &intervals, self.period, explain);
-        };
-        let rest = subtract_intervals(&intervals, &unread);
-        let mut causes = causes_of(facts, &rest, self.period, explain);
-        let queue = WaitReason::ConnectionQueue(broker).into();
-        insert_by_duration(
-            &mut causes,
-            queue,
-            unread.first().map_or(self.period.start, |part| part.start),
-            total_length(&unread),
-            self.period.length(),
-        );
-        causes
+    /// The causes of this wait, the most important first. `periods` are those of its service.
+    pub fn causes(&self, facts: Facts<'_>, periods: &[WaitPeriod]) -> Vec<WaitCause> {
+        // The periods follow the oldest record, which never queues behind another.
+        let queued = self.connection_queue_waits(facts).unwrap_or_default();
+        let periods = merge_preferring_first(queued, &within(periods, self.period));
+        causes_of(facts, periods, self.period, conclude)
     }
 
     /// The times in which the request lay unread while a broker completed earlier ones, if they are
     /// a major part of this wait. An earlier request that took a major part by itself is left out,
     /// because whatever held it up is the better explanation.
-    fn connection_queue_waits(&self, facts: Facts<'_>) -> Option<(BrokerId, Vec<Interval>)> {
+    fn connection_queue_waits(&self, facts: Facts<'_>) -> Option<Vec<WaitPeriod>> {
         let total = self.period.duration()?;
         let own = facts.impact.record(self.record)?.send;
-        let interval = |start, end| Interval {
-            start,
-            end,
-            by: Blocker::Network,
+        let whole = Interval {
+            start: self.period.start,
+            end: self.period.end,
+            by: (),
         };
-        let mut events = facts
-            .events_during(&interval(self.period.start, self.period.end))
-            .iter();
+        let mut events = facts.events_during(&whole).iter();
         let (leader, mut since) = events.find_map(|event| match event.kind {
             EventKind::ProduceQueued { broker, send } if send == own => Some((broker, event.at)),
             _ => None,
@@ -189,14 +164,15 @@ impl RecordWait<'_> {
                 }
                 EventKind::ProduceCompleted { broker, .. } if broker == leader => {
                     if !is_major_part(event.at.since(since), total) {
-                        unread.push(interval(since, Some(event.at)));
+                        let queue = whole.with(WaitReason::ConnectionQueue(leader));
+                        unread.extend(queue.clipped(since, event.at));
                     }
                     since = event.at;
                 }
                 _ => {}
             }
         }
-        is_major_part(total_length(&unread), total).then_some((leader, unread))
+        is_major_part(total_length(&unread), total).then_some(unread)
     }
 
     /// Whether this wait for an ack would be shorter if the model batched sends. A real producer
@@ -236,155 +212,5 @@ impl RecordWait<'_> {
                 RelativeOutcome::compare_durations(batched.since(self.period.start), length)
                     == RelativeOutcome::Worse
             })
-    }
-
-    /// The causes of a wait for the consumer, the most important first. `outages` are those of
-    /// reads.
-    pub fn read_causes(&self, facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<WaitCause> {
-        if let (Some(readable_at), None) = (self.wait.end, self.period.end) {
-            return explain_unread_record(facts, outages, readable_at)
-                .into_iter()
-                .collect();
-        }
-
-        let mut causes = causes_of(
-            facts,
-            &self.hidden_intervals(facts),
-            self.period,
-            explain_unreadable_record,
-        );
-        let total = self.period.length();
-        let delivery = self.wait.end.map(|start| Interval {
-            start,
-            end: self.period.end,
-            by: Blocker::Network,
-        });
-
-        // A cause that ends while another still holds the record decides nothing, as with a
-        // follower that catches up before a slower one. Here the other is a consumer's fetch that
-        // was already waiting at the append.
-        let transit = facts.settings().link_latency;
-        let held = delivery.as_ref().filter(|part| part.length() > transit);
-        if total.since(transit) <= facts.settings().consumer_fetch_wait_max
-            && let Some(cause) = held.and_then(|part| explain_consumer_fetch_wait(facts, part))
-        {
-            return vec![cause];
-        }
-
-        if let Some(delivery) = delivery.filter(|part| is_major_part(part.length(), total))
-            && let Some(cause) = explain_delivery_delay(facts, outages, &delivery)
-        {
-            insert_by_duration(&mut causes, cause, delivery.start, delivery.length(), total);
-        }
-        causes
-    }
-
-    fn intervals(&self) -> Vec<Interval> {
-        self.wait.holds.iter().map(Interval::from).collect()
-    }
-
-    /// The parts of a wait for the consumer. A record that the leader lacks waits for whatever
-    /// delays the producer's retry.
-    fn hidden_intervals(&self, facts: Facts<'_>) -> Vec<Interval> {
-        let all = self.intervals();
-        let ack = facts
-            .impact
-            .record(self.record)
-            .and_then(|write| write.ack.as_ref());
-        let (Some(ack), Some(readable)) = (ack, self.wait.end) else {
-            return all;
-        };
-
-        let in_log = all
-            .into_iter()
-            .filter(|part| part.by != Blocker::NotInLog)
-            .collect();
-        let sending: Vec<Interval> = ack
-            .holds
-            .iter()
-            .filter_map(|hold| Interval::from(hold).clipped(self.wait.start, readable))
-            .collect();
-        merge_preferring_first(in_log, &sending)
-    }
-
-    /// The parts of this wait in which the record of an `acks=all` send was appended and waited for
-    /// followers.
-    fn replication_waits(&self, facts: Facts<'_>) -> Vec<Interval> {
-        let write = facts
-            .impact
-            .record(self.record)
-            .filter(|write| facts.calls()[write.send.0 as usize].acks == Acks::All);
-        let holds = write
-            .iter()
-            .flat_map(|write| &write.hidden)
-            .flat_map(|wait| &wait.holds);
-        holds
-            .filter(|hold| matches!(hold.by, Blocker::Followers(_)))
-            .filter_map(|hold| {
-                Interval::from(hold).clipped(self.period.start, self.period.end_or_forever())
-            })
-            .collect()
-    }
-}
-
-/// Explains why the consumer has not received a record that the leader would have given it since
-/// `readable_at`.
-fn explain_unread_record(
-    facts: Facts<'_>,
-    outages: &[ServiceOutage],
-    readable_at: Millis,
-) -> Option<WaitCause> {
-    if let Some(ongoing) = outages.iter().find(|outage| outage.period.end.is_none()) {
-        return ongoing.causes.first().cloned();
-    }
-
-    let mut since = facts
-        .run
-        .events
-        .iter()
-        .rev()
-        .take_while(|event| event.at >= readable_at);
-    let follower = since.find_map(|event| match event.kind {
-        EventKind::ConsumerSentTo { broker, .. } => Some(broker),
-        _ => None,
-    })?;
-    let wait = Interval {
-        start: readable_at,
-        end: None,
-        by: Blocker::FollowerHw(follower),
-    };
-    explain(facts, &wait)
-}
-
-/// Explains the time between a record becoming readable and the consumer receiving it.
-fn explain_delivery_delay(
-    facts: Facts<'_>,
-    outages: &[ServiceOutage],
-    interval: &Interval,
-) -> Option<WaitCause> {
-    let outage = outages
-        .iter()
-        .find(|outage| outage.period.contains(interval.middle()));
-    match outage {
-        Some(outage) => outage.causes.first().cloned(),
-        None => explain_consumer_fetch_wait(facts, interval),
-    }
-}
-
-/// Like [`explain`], but an ISR below the minimum is reported as a frozen HW, because the record is
-/// already appended.
-fn explain_unreadable_record(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
-    match interval.by {
-        Blocker::BelowMinIsr { min, .. } => {
-            let missing = interval.end.is_none().then(|| interval.by.brokers());
-            Some(
-                WaitReason::HwFrozen {
-                    missing: missing.unwrap_or_default(),
-                    min,
-                }
-                .into(),
-            )
-        }
-        _ => explain(facts, interval),
     }
 }

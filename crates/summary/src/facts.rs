@@ -74,11 +74,17 @@ impl<'a> Facts<'a> {
     }
 
     /// The events during one interval of a wait, including those that ended the interval.
-    pub fn events_during(self, interval: &Interval) -> &'a [Event] {
+    pub fn events_during<T>(self, interval: &Interval<T>) -> &'a [Event] {
         let events = &self.run.events;
         let start = events.partition_point(|event| event.at < interval.start);
         let end = events.partition_point(|event| interval.end.is_none_or(|end| event.at <= end));
         &events[start..end]
+    }
+
+    /// The events up to the end of the millisecond `at`.
+    pub fn events_until(self, at: Millis) -> &'a [Event] {
+        let events = &self.run.events;
+        &events[..events.partition_point(|event| event.at <= at)]
     }
 
     /// The periods in which `blocker` finds a reason for a client to wait, such as a cut link to

@@ -216,6 +216,13 @@ pub enum Finding {
     /// A timer will remove the present cause of an outage of writes, but this condition then keeps
     /// them stopped.
     WritesStayBlocked(Blocker),
+    /// A lasting outage of writes ends only when `needed` of these faulty `brokers` are back, because
+    /// the ISR must reach the effective `min.insync.replicas`.
+    MustReturn {
+        needed: usize,
+        brokers: BrokerSet,
+        min: u32,
+    },
     /// The time within an outage or record wait that the `Because` findings before this one leave
     /// unexplained.
     OtherWaits(Millis),

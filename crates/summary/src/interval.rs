@@ -51,14 +51,14 @@ impl From<&Wait> for Period {
     }
 }
 
-/// A half-open period with one reason for waiting. It mirrors [`Hold`], which only the core can
-/// construct.
+/// A half-open period with one reason for waiting. With a [`Blocker`], it mirrors the core's
+/// [`Hold`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Interval {
+pub struct Interval<T = Blocker> {
     pub start: Millis,
     /// `None` if the interval outlasts the run.
     pub end: Option<Millis>,
-    pub by: Blocker,
+    pub by: T,
 }
 
 impl From<&Hold> for Interval {
@@ -71,7 +71,7 @@ impl From<&Hold> for Interval {
     }
 }
 
-impl Interval {
+impl<T: Clone> Interval<T> {
     pub fn period(&self) -> Period {
         Period {
             start: self.start,
@@ -99,15 +99,21 @@ impl Interval {
     }
 
     /// Keeps the end and moves the start earlier, saturating at zero.
-    pub fn starting_earlier_by(&self, time: Millis) -> Interval {
+    pub fn starting_earlier_by(&self, time: Millis) -> Self {
         Interval {
             start: self.start.since(time),
             ..self.clone()
         }
     }
 
+    /// The same period with another reason.
+    pub(crate) fn with<U>(&self, by: U) -> Interval<U> {
+        let Interval { start, end, .. } = *self;
+        Interval { start, end, by }
+    }
+
     /// The portion of this interval between `from` and `to`. `None` if that is empty.
-    pub fn clipped(&self, from: Millis, to: Millis) -> Option<Interval> {
+    pub fn clipped(&self, from: Millis, to: Millis) -> Option<Self> {
         let start = self.start.max(from);
         let end = self.end_or_forever().min(to);
         (start < end).then(|| Interval {
@@ -120,9 +126,9 @@ impl Interval {
 
 /// Sorts intervals and trims the later of two that overlap: 0..5 and 3..8 become 0..5 and 5..8, or
 /// 0..8 if their blockers match.
-pub fn remove_overlaps(mut intervals: Vec<Interval>) -> Vec<Interval> {
+pub fn remove_overlaps<T: Clone + PartialEq>(mut intervals: Vec<Interval<T>>) -> Vec<Interval<T>> {
     intervals.sort_by_key(|interval| interval.start);
-    let mut flat: Vec<Interval> = Vec::new();
+    let mut flat: Vec<Interval<T>> = Vec::new();
     for interval in intervals {
         let reached = flat.last().map_or(Millis(0), Interval::end_or_forever);
         let Some(rest) = interval.clipped(reached, FOREVER) else {
@@ -143,7 +149,10 @@ pub fn intervals_of_waits<'a>(waits: impl Iterator<Item = &'a Wait>) -> Vec<Inte
 }
 
 /// The parts of `intervals` outside `covered`. Each list must be sorted and free of overlaps.
-pub fn subtract_intervals(intervals: &[Interval], covered: &[Interval]) -> Vec<Interval> {
+pub fn subtract_intervals<T: Clone, U: Clone>(
+    intervals: &[Interval<T>],
+    covered: &[Interval<U>],
+) -> Vec<Interval<T>> {
     let mut parts = Vec::new();
     for interval in intervals {
         let first = covered.partition_point(|cover| cover.end_or_forever() <= interval.start);
@@ -158,9 +167,21 @@ pub fn subtract_intervals(intervals: &[Interval], covered: &[Interval]) -> Vec<I
     parts
 }
 
+/// The parts of `intervals` inside `period`. The list must be sorted and free of overlaps.
+pub fn within<T: Clone>(intervals: &[Interval<T>], period: Period) -> Vec<Interval<T>> {
+    let first = intervals.partition_point(|part| part.end_or_forever() <= period.start);
+    let later = intervals[first..].iter();
+    later
+        .map_while(|part| part.clipped(period.start, period.end_or_forever()))
+        .collect()
+}
+
 /// Merges two lists, each sorted and free of overlaps. Where both cover a time, the interval of
 /// `first` is kept.
-pub fn merge_preferring_first(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
+pub fn merge_preferring_first<T: Clone + PartialEq>(
+    first: Vec<Interval<T>>,
+    second: &[Interval<T>],
+) -> Vec<Interval<T>> {
     let rest = subtract_intervals(second, &first);
     remove_overlaps([first, rest].concat())
 }
@@ -213,7 +234,7 @@ impl Gap {
     }
 }
 
-pub fn total_length(intervals: &[Interval]) -> Millis {
+pub fn total_length<T: Clone>(intervals: &[Interval<T>]) -> Millis {
     intervals
         .iter()
         .map(Interval::length)

@@ -21,6 +21,7 @@ mod send_failure;
 pub mod setting_names;
 mod timeout;
 pub mod trial;
+mod waits;
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::{self, Impact, Run, Verdict};
@@ -37,6 +38,7 @@ pub use outages::{Service, ServiceOutage, ServiceOutages, SlowAck};
 pub use prominence::Prominence;
 pub use send_failure::SendFailure;
 pub use timeout::Timeout;
+pub use waits::{WaitPeriod, Waits};
 
 /// Everything that is derived from a run's events, before any view is built.
 #[derive(Clone, Debug)]
@@ -68,6 +70,8 @@ pub struct Summary {
     pub index: RunIndex,
     /// The periods in which the producer could get no ack, or the consumer no committed record.
     pub outages: ServiceOutages,
+    /// What held writes and reads up, at each moment of an outage or a record's wait.
+    pub waits: Waits,
     /// Lost log entries that have no name like m1 (transaction markers, initial records), each with
     /// the event that lost it.
     pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
@@ -86,10 +90,12 @@ impl Summary {
             failures: &SendFailure::of_sends(&run.events),
         };
         let outages = ServiceOutages::new(facts);
+        let waits = Waits::new(facts, &outages);
         Summary {
-            answer: Answer::new(facts, &outages),
+            answer: Answer::new(facts, &outages, &waits),
             unnamed_losses: losses::unnamed_losses(facts),
             outages,
+            waits,
             index,
         }
     }

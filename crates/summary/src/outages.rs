@@ -18,9 +18,12 @@ use highwater_core::sim::impact::Blocker;
 pub use slow_acks::SlowAck;
 pub(crate) use stale_leader::last_leader_before_outage;
 
-use crate::cause::{WaitCause, causes_of};
+use crate::cause::{
+    WaitCause, WaitReason, causes_of, conclude, read_outage_reason, refine, send_reason,
+};
 use crate::facts::{Facts, LONG_WAIT};
-use crate::interval::{Gap, Interval, Period};
+use crate::interval::{Gap, Period, merge_preferring_first};
+use crate::waits::WaitPeriod;
 
 /// A run's outages of writes and of reads, each in order of time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -53,8 +56,10 @@ pub struct ServiceOutage {
     /// transaction or a sequence gap.
     pub blocker: Option<Blocker>,
     /// The outage's causes, the most important first. An outage that outlasts the run has only the
-    /// cause that applies at the end of the run.
+    /// causes that apply at the end of the run.
     pub causes: Vec<WaitCause>,
+    /// The periods that `causes` merges and ranks.
+    pub periods: Vec<WaitPeriod>,
 }
 
 impl ServiceOutages {
@@ -100,17 +105,19 @@ impl Service {
 }
 
 impl ServiceOutage {
-    fn new(
-        facts: Facts<'_>,
-        service: Service,
-        gap: &Gap,
-        explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
-    ) -> ServiceOutage {
+    fn new(facts: Facts<'_>, service: Service, gap: &Gap) -> ServiceOutage {
         let period = gap.period();
         let intervals = gap.intervals();
         let endless = period.end.is_none() && service.recovery(facts) == Recovery::NeedsRepair;
 
-        let mut causes = causes_of(facts, intervals, period, explain);
+        let periods = match service {
+            Service::Writes => refine(facts, intervals.to_vec(), send_reason),
+            Service::Reads => refine(facts, intervals.to_vec(), read_outage_reason),
+        };
+        let mut causes = match service {
+            Service::Writes => causes_of(facts, periods.clone(), period, slow_acks::conclude),
+            Service::Reads => causes_of(facts, periods.clone(), period, conclude),
+        };
         for cause in &mut causes {
             // The client times out again and again, so its timeout decides nothing.
             if endless && cause.client_timeout().is_some() {
@@ -125,18 +132,24 @@ impl ServiceOutage {
             blocker: longest.map(|part| part.by.clone()),
             period,
             causes,
+            periods,
         }
     }
 
     /// An outage without an end that the state of the log causes, although the partition is
     /// available.
-    fn endless_from(start: Millis, cause: WaitCause) -> ServiceOutage {
+    fn endless_from(start: Millis, reason: WaitReason) -> ServiceOutage {
         ServiceOutage {
             period: Period { start, end: None },
             endless: true,
             is_idle: false,
             blocker: None,
-            causes: vec![cause],
+            causes: vec![reason.clone().into()],
+            periods: vec![WaitPeriod {
+                start,
+                end: None,
+                by: reason,
+            }],
         }
     }
 
@@ -153,6 +166,7 @@ fn push_endless(outages: &mut Vec<ServiceOutage>, mut endless: ServiceOutage) {
         outages.pop_if(|outage| outage.period.end_or_forever() >= endless.period.start)
     {
         endless.period.start = endless.period.start.min(outage.period.start);
+        endless.periods = merge_preferring_first(outage.periods, &endless.periods);
     }
     outages.push(endless);
 }

@@ -6,7 +6,7 @@ use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::QUORUM_FETCH_TIMEOUT;
 
-use crate::interval::Interval;
+use crate::waits::WaitPeriod;
 
 /// A timeout, back-off or timer interval that decided how long a wait lasted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +54,7 @@ impl Timeout {
 
     /// Whether this timeout is long enough to be reported as the cause of `interval`: at least half
     /// the interval's length.
-    pub(crate) fn can_explain(self, interval: &Interval) -> bool {
+    pub(crate) fn can_explain(self, interval: &WaitPeriod) -> bool {
         interval.length().0 / 2 <= self.value.0
     }
 

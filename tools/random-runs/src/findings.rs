@@ -329,6 +329,11 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::CutOffFromFollowers(brokers) => brokers
             .iter()
             .all(|broker| history.was_cut_off_from_replaced_leader(broker)),
+        Finding::MustReturn {
+            needed,
+            brokers,
+            min,
+        } => history.must_return(*needed, brokers, *min),
         // `claims` tests the prediction.
         Finding::OutageAtRefresh { broker, .. } => {
             history.partition_at(history.end()).leader != Some(*broker)

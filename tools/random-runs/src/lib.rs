@@ -9,6 +9,7 @@ pub mod incidents;
 pub mod next_send;
 pub mod prevention;
 pub mod steady_sends;
+pub mod timeouts;
 pub mod views;
 
 use std::collections::BTreeMap;
@@ -280,6 +281,17 @@ pub const EXPERIMENTS: &[Experiment] = &[
         "rejections under traffic",
         11,
         views::records::check_rejections,
+    ),
+    experiment(
+        "deciding timeouts in incidents",
+        19,
+        generators::occasional_sends,
+        timeouts::check_deciding_timeouts_are_named,
+    ),
+    under_traffic(
+        "deciding timeouts under traffic",
+        13,
+        timeouts::check_deciding_timeouts_are_named,
     ),
 ];
 

@@ -102,6 +102,7 @@ impl Cut {
             is_idle: outage.is_idle && period.end.is_some(),
             blocker: None,
             causes: Vec::new(),
+            periods: Vec::new(),
         })
     }
 

@@ -93,6 +93,7 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
                 brokers = broker_list(brokers)
             )
         }
+        WaitReason::LeaderCutOff(broker) => say!(text, CauseLeaderCutOff, broker),
         WaitReason::ClientsCutOff(broker) => say!(text, CauseClientsCutOff, broker),
         &WaitReason::LeaderAway { broker, dead: true } => say!(text, CauseLeaderDown, broker),
         &WaitReason::LeaderAway { broker, .. } => say!(text, CauseLeaderUnresponsive, broker),
@@ -197,6 +198,9 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
         WaitReason::ReadReplicaNotFetching(broker) => {
             say!(text, CauseReadReplicaNotFetching, broker)
         }
+        WaitReason::ReadReplicaUnreachable(broker) => {
+            say!(text, CauseReadReplicaUnreachable, broker)
+        }
         WaitReason::ConsumerAtStalledFollower(broker) => {
             say!(text, CauseConsumerAtStalledFollower, broker)
         }
@@ -225,6 +229,7 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
         } => say!(text, CauseConsumerStopped, position, exception),
         WaitReason::ConsumerEpochAhead => say!(text, CauseConsumerEpochAhead),
         WaitReason::ConsumerFetchWait => say!(text, CauseConsumerFetchWait),
+        WaitReason::NextFetch => say!(text, CauseNextFetch),
         WaitReason::RetryBackoff => say!(text, CauseRetryBackoff),
         WaitReason::ConnectionQueue(broker) => say!(text, CauseConnectionQueue, broker),
         WaitReason::Network => say!(text, CauseNetwork),
@@ -244,9 +249,7 @@ fn describe_missing_candidate(
     let brokers = either(text, awaited.iter().map(|id| id.to_string()).collect());
     let mut cause = if awaited.is_empty() {
         say!(text, CauseNoCandidate)
-    } else if out_of_sync.is_empty() {
-        say!(text, CauseAwaited, brokers)
-    } else if excluded.is_some() {
+    } else if out_of_sync.is_empty() || excluded.is_some() {
         say!(text, CauseControllerWaited, brokers)
     } else {
         say!(

@@ -268,6 +268,26 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             )
         }
         Finding::WritesStayBlocked(by) => say!(text, WritesStayBlocked, why = blocker(text, by)),
+        Finding::MustReturn {
+            needed,
+            brokers,
+            min,
+        } if *needed == brokers.len() => {
+            say!(text, AllMustReturn, brokers = broker_list(brokers), min)
+        }
+        Finding::MustReturn {
+            needed,
+            brokers,
+            min,
+        } => {
+            say!(
+                text,
+                SomeMustReturn,
+                n = needed,
+                brokers = broker_list(brokers),
+                min
+            )
+        }
         Finding::OtherWaits(time) => say!(text, CauseOtherWaits, time = duration(*time)),
 
         Finding::ReassignmentStuck(brokers) if brokers.is_empty() => say!(text, StandingMove),

@@ -8,7 +8,7 @@ use super::leader_changes::{
     is_handover, kept_acknowledging_findings, leader_lost_contact_findings,
 };
 use super::loss::lossless_election_finding;
-use super::reason::outlook_finding;
+use super::reason::{outlook_finding, repair_findings};
 use super::record_problem::RecordProblem;
 use super::service::{Delays, ServiceDelays};
 use super::{Data, Part, Period, notes};
@@ -83,6 +83,7 @@ fn problem_findings(
     findings.extend(service_outage_findings(facts, writes, &[]));
     findings.extend(service_outage_findings(facts, reads, writes.outages));
     findings.extend(outlook_finding(facts, delays));
+    findings.extend(repair_findings(facts, writes));
 
     findings.extend(facts.run.rejected_markers().map(Finding::MarkerRejected));
     findings.extend(failed_send_findings(facts, writes.outages));
@@ -182,7 +183,7 @@ fn wait_findings(
     let mut findings = Vec::new();
     let ack = longest_wait_outside_outages(&writes.waits, &[writes.outages]);
     if let Some(ack) = ack {
-        let causes = ack.ack_causes(facts);
+        let causes = ack.causes(facts, writes.periods);
         findings.extend(describe_wait(facts, Part::Writes, ack, &causes));
     }
 
@@ -190,7 +191,7 @@ fn wait_findings(
     if let Some(read) = longest_wait_outside_outages(&reads.waits, &[writes.outages, reads.outages])
         && ack.is_none_or(|ack| read.period.overlap(ack.period).0 <= read.period.length().0 / 2)
     {
-        let causes = read.read_causes(facts, reads.outages);
+        let causes = read.causes(facts, reads.periods);
         findings.extend(describe_wait(facts, Part::Reads, read, &causes));
     }
     findings

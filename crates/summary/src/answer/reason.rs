@@ -1,6 +1,6 @@
 //! Chooses `Answer::reasons`: the few findings that best explain a run's outcome.
 
-use highwater_core::kafka::ids::BrokerSet;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::settings::Acks;
 
 use super::copies::WeakestAck;
@@ -14,27 +14,33 @@ use super::{Part, Period};
 use crate::cause::{WaitCause, WaitReason, in_time_order};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
+use crate::index::BrokerFault;
 use crate::timeout::Timeout;
 
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 const MAX_CAUSES: usize = 2;
 
 /// Explains each harm that the answer reports: the worst problem with a record, the worst delays of
-/// writes and reads, and the failed sends.
+/// writes and reads, and the failed sends. An outage that outlasts the run displaces the
+/// delays that have ended.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
     delays: &Delays<'_>,
     weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {
+    let is_stopped = [&delays.writes, &delays.reads]
+        .iter()
+        .any(|service| service.availability.has_ongoing_outage());
     let mut reasons: Vec<Finding> = match problem {
         Some(problem) if !problem.causes.is_empty() => {
             problem.causes.iter().take(MAX_CAUSES).cloned().collect()
         }
+        _ if is_stopped => Vec::new(),
         // An ELR or unclean election that lost nothing still shortened the outage.
         _ => lossless_election_finding(facts).into_iter().collect(),
     };
-    reasons.extend(explain_delays(delays, &reasons));
+    reasons.extend(explain_delays(delays, &reasons, is_stopped));
 
     // A failover is easier to judge beside the run's planned leader changes.
     if let [Finding::Because(only)] = &reasons[..]
@@ -52,6 +58,7 @@ pub(super) fn choose_reasons(
         }
     }
     reasons.extend(outlook_finding(facts, delays));
+    reasons.extend(repair_findings(facts, &delays.writes));
     reasons.extend(failures);
 
     let unwritten = facts
@@ -83,6 +90,45 @@ pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<F
         return Some(Finding::EndsAtRebalance(timer));
     }
     None
+}
+
+/// Names what must come back to end a lasting outage of writes, besides what its cause names.
+pub(super) fn repair_findings(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> Vec<Finding> {
+    let outage = writes.longest_outage().filter(|outage| outage.endless);
+    let Some(WaitCause { cause, .. }) = outage.and_then(|outage| outage.causes.first()) else {
+        return Vec::new();
+    };
+    let status = facts.index.last();
+    if cause.unmet_min_isr().is_some() {
+        return status
+            .controller_down
+            .then_some(Finding::ControllerDown)
+            .into_iter()
+            .collect();
+    }
+
+    // A follower that is only paused could still be elected, once the controller is back.
+    let is_away = |id: &BrokerId| {
+        let fault = status.fault_of(*id);
+        fault.is_some_and(|fault| fault != BrokerFault::Paused || !status.controller_down)
+    };
+    let replicas = &status.partition.replicas;
+    let brokers: BrokerSet = replicas.iter().copied().filter(is_away).collect();
+    let min = facts.final_cluster().controller.effective_min_isr();
+    let needed = (min as usize).saturating_sub(replicas.len() - brokers.len());
+
+    let awaits_one = matches!(
+        cause,
+        WaitReason::NoCandidate { .. } | WaitReason::NoReplicaUp
+    );
+    if !facts.uses_acks_all() || needed <= usize::from(awaits_one) {
+        return Vec::new();
+    }
+    vec![Finding::MustReturn {
+        needed,
+        brokers,
+        min,
+    }]
 }
 
 /// An outage or a record's wait that the answer reports.
@@ -131,11 +177,17 @@ impl<'a> Delay<'a> {
 }
 
 /// Gives each reported delay its main cause, without repeating one. A short line also gets a second
-/// cause. `said` are the findings that precede these.
-fn explain_delays(Delays { writes, reads }: &Delays<'_>, said: &[Finding]) -> Vec<Finding> {
+/// cause. `said` are the findings that precede these. If a client `is_stopped` when the run ends,
+/// delays that have ended are left to the full verdict.
+fn explain_delays(
+    Delays { writes, reads }: &Delays<'_>,
+    said: &[Finding],
+    is_stopped: bool,
+) -> Vec<Finding> {
     // The most serious delay gets a cause that several share.
     let mut delays = Delay::of(writes);
     delays.extend(Delay::of(reads));
+    delays.retain(|delay| !is_stopped || delay.period.end.is_none());
     delays.sort_by_key(|delay| {
         (
             delay.period.end.is_some(),
@@ -149,7 +201,7 @@ fn explain_delays(Delays { writes, reads }: &Delays<'_>, said: &[Finding]) -> Ve
         .filter_map(Finding::wait_cause)
         .cloned()
         .collect();
-    let mut chosen = Vec::new();
+    let mut findings = Vec::new();
     for delay in delays {
         if delay.is_brief() && !(said.is_empty() && named.is_empty()) {
             continue;
@@ -162,18 +214,12 @@ fn explain_delays(Delays { writes, reads }: &Delays<'_>, said: &[Finding]) -> Ve
                 causes.push(cause.clone());
             }
         }
-        chosen.push((delay, in_time_order(&causes)));
-        named.extend(causes);
-    }
 
-    // What has ended is told before what has not.
-    chosen.sort_by_key(|(delay, _)| delay.period.end.is_none());
-    let mut findings = Vec::new();
-    for (delay, causes) in chosen {
         let opens_line = said.is_empty() && findings.is_empty();
-        for (index, cause) in causes.iter().enumerate() {
+        for (index, cause) in in_time_order(&causes).iter().enumerate() {
             findings.push(delay.finding(cause, index == 0 && !opens_line));
         }
+        named.extend(causes);
     }
     findings
 }

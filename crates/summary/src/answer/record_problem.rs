@@ -89,7 +89,7 @@ fn find_lost_marker(facts: Facts<'_>) -> Option<RecordProblem> {
         transaction: hanging.number,
         commit: marker.commit,
     };
-    let mut causes = vec![Finding::Because(marker.cause())];
+    let mut causes = vec![Finding::Because(marker.reason().into())];
     causes.extend(loss::lossless_election_finding(facts));
     Some(RecordProblem::new(data, causes))
 }

@@ -14,6 +14,7 @@ use crate::outages::{self, Service, ServiceOutage};
 use crate::prevention::Traffic;
 use crate::timeout::Timeout;
 use crate::trial::RelativeOutcome;
+use crate::waits::{WaitPeriod, Waits};
 
 /// The interruptions and delays of either writes or reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -134,39 +135,27 @@ pub(super) struct ServiceDelays<'a> {
     pub availability: Availability,
     pub outages: &'a [ServiceOutage],
     pub waits: Vec<RecordWait<'a>>,
+    pub periods: &'a [WaitPeriod],
     /// [`Availability::wait_longer_than_outage`], with its causes.
     pub longer_wait: Option<(Period, Vec<WaitCause>)>,
 }
 
 impl<'a> ServiceDelays<'a> {
-    pub fn writes(facts: Facts<'a>, outages: &'a [ServiceOutage]) -> ServiceDelays<'a> {
-        let waits = delay::ack_waits(facts);
-        ServiceDelays::new(facts, Part::Writes, outages, waits, |wait| {
-            wait.ack_causes(facts)
-        })
-    }
-
-    pub fn reads(facts: Facts<'a>, outages: &'a [ServiceOutage]) -> ServiceDelays<'a> {
-        let waits = delay::read_waits(facts);
-        let mut reads = ServiceDelays::new(facts, Part::Reads, outages, waits, |wait| {
-            wait.read_causes(facts, outages)
-        });
-        reads.availability.frozen_hw = FrozenHw::at_end(facts);
-        reads
-    }
-
-    fn new(
-        facts: Facts<'_>,
-        part: Part,
+    pub fn new(
+        facts: Facts<'a>,
+        service: Service,
         outages: &'a [ServiceOutage],
-        waits: Vec<RecordWait<'a>>,
-        explain: impl Fn(RecordWait<'a>) -> Vec<WaitCause>,
+        run_waits: &'a Waits,
     ) -> ServiceDelays<'a> {
-        let service = if part == Part::Writes {
-            Service::Writes
-        } else {
-            Service::Reads
+        let (part, waits, frozen_hw) = match service {
+            Service::Writes => (Part::Writes, delay::ack_waits(facts), None),
+            Service::Reads => (
+                Part::Reads,
+                delay::read_waits(facts),
+                FrozenHw::at_end(facts),
+            ),
         };
+        let periods = run_waits.periods(service);
         let outage = outages::longest(outages);
         let wait = delay::longest(waits.iter().copied());
 
@@ -191,7 +180,7 @@ impl<'a> ServiceDelays<'a> {
             longest_wait: wait.map(|wait| wait.period),
             is_wait_unbatched: wait.is_some_and(|wait| wait.is_due_to_no_batching(facts)),
             stale_leader: None,
-            frozen_hw: None,
+            frozen_hw,
             timeout: None,
         };
         if !availability.has_ongoing_outage() {
@@ -201,7 +190,7 @@ impl<'a> ServiceDelays<'a> {
         let longer_wait = availability
             .wait_longer_than_outage()
             .and(wait)
-            .map(|wait| (wait.period, explain(wait)));
+            .map(|wait| (wait.period, wait.causes(facts, periods)));
         let causes = outage
             .map(|outage| &outage.causes)
             .or(longer_wait.as_ref().map(|(_, causes)| causes));
@@ -211,6 +200,7 @@ impl<'a> ServiceDelays<'a> {
             availability,
             outages,
             waits,
+            periods,
             longer_wait,
         }
     }

@@ -1,48 +1,35 @@
 //! Explains the time without a working leader.
 
 use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
-use highwater_core::kafka::message::Node;
+use highwater_core::scenario::Action;
 
 use super::{Exclusion, WaitCause, WaitReason, is_major_part};
-use crate::facts::{Facts, NOTICEABLE};
-use crate::interval::{FOREVER, Interval};
+use crate::facts::Facts;
+use crate::interval::FOREVER;
 use crate::timeout::Timeout;
+use crate::waits::WaitPeriod;
 
-/// Explains an interval in which the leader `broker` was down (if `dead`) or unresponsive.
-pub fn explain_unavailable_leader(
+/// Says if its session timeout ended a period in which the leader `broker` was down (if `dead`) or
+/// silent.
+pub fn conclude_absence(
     facts: Facts<'_>,
-    interval: &Interval,
+    period: &WaitPeriod,
     broker: BrokerId,
     dead: bool,
 ) -> WaitCause {
-    if waited_for_session(facts, interval) {
-        let brokers = [broker].into_iter().collect();
-        return WaitReason::LeaderSession { brokers, dead }
-            .with_timeout(session_timeout(facts, interval));
+    if !waited_for_session(facts, period, broker) {
+        return period.by.clone().into();
     }
-
-    let status = facts.index.at(interval.middle());
-    // The core counts a restarted broker as down until its registration is answered, but under
-    // ZooKeeper the registration itself can elect it.
-    if dead && status.is_up_without_leading(broker) {
-        return WaitReason::LateMetadata(broker).into();
-    }
-
-    let are_links_blocked = status.is_link_blocked(Node::Producer, broker)
-        && status.is_link_blocked(Node::Consumer, broker);
-    if are_links_blocked && !dead && !status.is_unresponsive(broker) {
-        return WaitReason::ClientsCutOff(broker).into();
-    }
-    WaitReason::LeaderAway { broker, dead }.into()
+    let brokers = [broker].into_iter().collect();
+    WaitReason::LeaderSession { brokers, dead }.with_timeout(session_timeout(facts, period))
 }
 
-/// The session timeout that ended an interval. It counts from the last heartbeat, unless a KRaft
-/// controller started during the interval, which restarts every session.
-pub fn session_timeout(facts: Facts<'_>, interval: &Interval) -> Timeout {
-    let mut events = facts.events_during(interval).iter();
+/// The session timeout that ended a period. It counts from the last heartbeat, unless a KRaft
+/// controller started during the period, which restarts every session.
+pub fn session_timeout(facts: Facts<'_>, period: &WaitPeriod) -> Timeout {
+    let mut events = facts.events_during(period).iter();
     let is_restarted =
         !facts.uses_zookeeper() && events.any(|event| event.kind == EventKind::ControllerStarted);
     Timeout {
@@ -51,91 +38,77 @@ pub fn session_timeout(facts: Facts<'_>, interval: &Interval) -> Timeout {
     }
 }
 
-/// The time of the last election of an active KRaft controller during the interval, if there was
-/// one.
-pub fn controller_election_time(facts: Facts<'_>, interval: &Interval) -> Option<Millis> {
-    let mut events = facts.events_during(interval).iter();
-    Some(events.rfind(|event| event.elects_controller())?.at)
-}
-
-/// Tells the brief election of a new active controller from an outage of the controller or quorum.
-pub fn explain_no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause {
-    if controller_election_time(facts, interval).is_some()
-        && Timeout::QUORUM_FETCH_TIMEOUT.can_explain(interval)
-    {
-        return WaitReason::ControllerElection.with_timeout(Timeout::QUORUM_FETCH_TIMEOUT);
-    }
-    let quorum = !facts.uses_zookeeper();
-    WaitReason::NoController { quorum }.into()
-}
-
-/// Whether a finished interval was spent waiting for a blocking broker's session to time out. The
-/// evidence is an expiry that the script did not force, or a [refused
-/// registration](was_refused_registration).
-pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
-    let brokers = interval.by.brokers();
-    let is_expiry = |event: &Event| match event.kind {
+/// Whether the session of broker `id` ran out during a finished period. The controller notices that
+/// at its periodic check, or when the restarted broker registers.
+pub fn waited_for_session(facts: Facts<'_>, period: &WaitPeriod, id: BrokerId) -> bool {
+    let ends_session = |event: &Event| match event.kind {
         EventKind::BrokerFenced {
             broker,
             session_expired: true,
-        } => brokers.contains(broker) && event.cause.rule != Rule::Script,
+        } => broker == id && event.cause.rule != Rule::Script,
+        EventKind::BrokerRegistered { broker, .. } => broker == id && had_session(facts, event, id),
         _ => false,
     };
-    interval.end.is_some()
-        && (facts.events_during(interval).iter().any(is_expiry)
-            || was_refused_registration(facts, interval))
+    period.end.is_some() && facts.events_during(period).iter().any(ends_session)
 }
 
-/// Whether the controller refused to register a broker that the interval waits for. The controller
-/// refuses a restarted broker until its old session expires.
-pub fn was_refused_registration(facts: Facts<'_>, interval: &Interval) -> bool {
-    let brokers = interval.by.brokers();
-    let mut events = facts.events_during(interval).iter();
-    events.any(|event| match event.kind {
-        EventKind::RegistrationRefused { broker, .. } => brokers.contains(broker),
-        _ => false,
-    })
+/// Whether broker `id` had a session that had to run out before its `registration`. A broker that
+/// is fenced, or has begun a controlled shutdown, can register at once.
+fn had_session(facts: Facts<'_>, registration: &Event, id: BrokerId) -> bool {
+    let mut earlier = facts.run.events[..registration.id.0 as usize].iter().rev();
+    let latest =
+        earlier.find_map(|event| match event.kind {
+            EventKind::BrokerFenced { broker, .. }
+            | EventKind::ControlledShutdownBegan { broker } => (broker == id).then_some(false),
+            EventKind::BrokerUnfenced { broker }
+            | EventKind::RegistrationRefused { broker, .. } => (broker == id).then_some(true),
+            _ => None,
+        });
+    latest.unwrap_or_else(|| !facts.index.status_after_events(0).down.contains(id))
 }
 
-/// Explains an interval in which no replica could be elected. `awaited` are the brokers that would
-/// have been eligible.
-pub fn explain_no_candidate(
-    facts: Facts<'_>,
-    interval: &Interval,
-    awaited: &BrokerSet,
-) -> WaitCause {
-    let settings = facts.settings();
+/// Tells the brief election of a new active controller from an outage of the controller or quorum.
+pub fn no_controller_reason(facts: Facts<'_>, at: Millis) -> WaitReason {
+    let steps = facts.run.scenario.steps.iter().zip(&facts.run.steps);
+    let begun = steps.filter(|(_, record)| record.began.is_some_and(|began| began <= at));
+    let mut stops = begun.map(|(step, _)| &step.action);
+    let last_stop = stops.rfind(|action| {
+        **action == Action::CONTROLLER_FAILOVER || **action == Action::KillController
+    });
+    if last_stop == Some(&Action::CONTROLLER_FAILOVER) {
+        return WaitReason::ControllerElection;
+    }
+    let quorum = !facts.uses_zookeeper();
+    WaitReason::NoController { quorum }
+}
 
-    // The election that ends the interval changes the state, so look just before it.
-    let last = interval
-        .end
-        .map_or(facts.run.end, |end| end.since(Millis(1)));
-    let state = facts.state_at(last);
+pub fn ends_with_controller_election(facts: Facts<'_>, period: &WaitPeriod) -> bool {
+    let mut events = facts.events_during(period).iter();
+    events.any(Event::elects_controller) && Timeout::QUORUM_FETCH_TIMEOUT.can_explain(period)
+}
+
+/// Why no replica can be elected at time `at`. `awaited` are the brokers that would be eligible.
+pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) -> WaitReason {
+    let rules = &facts.settings().rules;
+    let earlier = facts.events_until(at);
+    let state = facts.state_at(at);
     let controller = &state.cluster().controller;
-    let active = active_replicas(state.cluster());
-    let allows_unclean =
-        controller.config.unclean_leader_election && settings.rules.reads_unclean_config();
+    let partition = &controller.partition;
+    let down = &facts.index.at(at).down;
+    let replicas = partition.replicas.iter().copied();
+    let active: BrokerSet = replicas
+        .filter(|id| controller.is_active(*id) && !down.contains(*id))
+        .collect();
 
-    // The controller's periodic unclean election decides the length of a wait that it ended, or
-    // will end after the run. If something else ended the wait first, its setting is not named.
-    let timer_can_elect =
-        allows_unclean && !active.is_empty() && settings.rules.retries_unclean_election();
-    let timer_decides = (allows_unclean
-        && facts.events_during(interval).iter().any(is_timed_election))
-        || (timer_can_elect && interval.end.is_none());
-    let timer = timer_decides.then_some(Timeout::new(
-        "unclean.leader.election.interval.ms",
-        settings.unclean_election_interval,
-    ));
-
-    if let Some(broker) = skipped_for_new_disk(facts, interval) {
-        return WaitReason::NewDisk(broker).with_timeout(timer);
+    if let Some(broker) = skipped_for_new_disk(earlier, &active) {
+        return WaitReason::NewDisk(broker);
     }
-    if timer_decides || (timer_can_elect && !active.minus(awaited).is_empty()) {
-        return WaitReason::UncleanTimer.with_timeout(timer);
+    let allows_unclean = controller.config.unclean_leader_election && rules.reads_unclean_config();
+    if allows_unclean && !active.is_empty() && rules.retries_unclean_election() {
+        return WaitReason::UncleanTimer;
     }
-    if allows_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
-        return WaitReason::NoReplicaUp.into();
+    if allows_unclean && active.is_empty() && partition.replicas.len() > 1 {
+        return WaitReason::NoReplicaUp;
     }
 
     // Being out of sync keeps a replica from leading only while unclean election is off.
@@ -144,21 +117,52 @@ pub fn explain_no_candidate(
     } else {
         active.minus(awaited)
     };
-    let events = &facts.run.events;
-    let earlier = &events[..events.partition_point(|event| event.at <= last)];
-    let ineligible = out_of_sync
-        .minus(&controller.partition.isr)
-        .minus(&controller.partition.elr);
-    let cause = WaitReason::NoCandidate {
-        awaited: sufficient_candidates(earlier, awaited, &controller.partition.elr),
-        is_due_to_setting: settings.rules.reads_unclean_config()
-            && out_of_sync
-                .iter()
-                .any(|id| was_up_for_long(facts, interval, id)),
+    let ineligible = out_of_sync.minus(&partition.isr).minus(&partition.elr);
+    WaitReason::NoCandidate {
+        awaited: sufficient_candidates(earlier, awaited, &partition.elr),
+        is_due_to_setting: rules.reads_unclean_config() && !out_of_sync.is_empty(),
         out_of_sync,
         excluded: Exclusion::during_outage(facts, earlier, state.cluster(), &ineligible),
+    }
+}
+
+/// Blames `unclean.leader.election.enable=false` only if it decided a major part of the period.
+pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitReason {
+    let mut reason = period.by.clone();
+    if let WaitReason::NoCandidate {
+        out_of_sync,
+        is_due_to_setting,
+        ..
+    } = &mut reason
+    {
+        *is_due_to_setting &= out_of_sync
+            .iter()
+            .any(|id| was_up_for_long(facts, period, id));
+    }
+    reason
+}
+
+/// The interval of the controller's periodic unclean election, if that ended the period or will end
+/// it after the run.
+pub fn unclean_election_timer(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
+    let settings = facts.settings();
+    let ends_period = match period.end {
+        Some(_) => facts.events_during(period).iter().any(is_timed_election),
+        None => {
+            facts
+                .final_cluster()
+                .controller
+                .config
+                .unclean_leader_election
+                && settings.rules.reads_unclean_config()
+                && settings.rules.retries_unclean_election()
+        }
     };
-    cause.into()
+    let interval = settings.unclean_election_interval;
+    ends_period.then_some(Timeout::new(
+        "unclean.leader.election.interval.ms",
+        interval,
+    ))
 }
 
 /// The `candidates` whose return alone ends the wait. A member of the `elr` that crashed leaves it
@@ -181,7 +185,7 @@ fn sufficient_candidates(earlier: &[Event], candidates: &BrokerSet, elr: &Broker
 }
 
 /// Whether `broker`, which is up when the `wait` ends, was up for a major part of it.
-fn was_up_for_long(facts: Facts<'_>, wait: &Interval, broker: BrokerId) -> bool {
+fn was_up_for_long(facts: Facts<'_>, wait: &WaitPeriod, broker: BrokerId) -> bool {
     let uptimes = facts
         .index
         .spans(|status| (!status.down.contains(broker)).then_some(()));
@@ -189,22 +193,6 @@ fn was_up_for_long(facts: Facts<'_>, wait: &Interval, broker: BrokerId) -> bool 
         .iter()
         .filter_map(|span| wait.clipped(span.start, span.end.unwrap_or(FOREVER)))
         .any(|part| is_major_part(part.length(), wait.length()))
-}
-
-/// The replicas that are registered, unfenced and not shutting down.
-fn active_replicas(cluster: &Cluster) -> BrokerSet {
-    let controller = &cluster.controller;
-    let is_active = |id: &BrokerId| {
-        let registration = controller.brokers.get(id);
-        registration.is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)
-    };
-    controller
-        .partition
-        .replicas
-        .iter()
-        .copied()
-        .filter(is_active)
-        .collect()
 }
 
 fn is_timed_election(event: &Event) -> bool {
@@ -217,13 +205,11 @@ fn is_timed_election(event: &Event) -> bool {
     )
 }
 
-/// The first broker whose return with a new disk triggered no election, if the wait then went on.
-fn skipped_for_new_disk(facts: Facts<'_>, interval: &Interval) -> Option<BrokerId> {
-    facts.events_during(interval).iter().find_map(|event| {
-        let EventKind::BrokerUnfenced { broker } = event.kind else {
-            return None;
-        };
-        let remaining = interval.end_or_forever().since(event.at);
-        (event.skips_new_disk().is_some() && remaining >= NOTICEABLE).then_some(broker)
-    })
+/// The `active` broker whose return with a new disk triggered no election, since the last leader.
+fn skipped_for_new_disk(earlier: &[Event], active: &BrokerSet) -> Option<BrokerId> {
+    let is_leaderless = |event: &&Event| !matches!(&event.kind, EventKind::PartitionChanged { before, .. } if before.leader.is_some());
+    let since = earlier.iter().rev().take_while(is_leaderless);
+    since
+        .filter_map(Event::skips_new_disk)
+        .find(|id| active.contains(*id))
 }

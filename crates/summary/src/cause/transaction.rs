@@ -1,15 +1,16 @@
 //! Explains the time in which a transaction holds the LSO back.
 
 use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::event::{EventKind, TransactionState};
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis, Offset};
 use highwater_core::kafka::record::Payload;
 use highwater_core::sim::{Recovery, Run};
 
 use super::{WaitCause, WaitReason};
 use crate::facts::Facts;
-use crate::interval::{FOREVER, Interval};
+use crate::interval::FOREVER;
 use crate::timeout::Timeout;
+use crate::waits::WaitPeriod;
 
 /// A transaction that has ended, but still holds the LSO at the end of the run because no marker
 /// will close it.
@@ -63,56 +64,59 @@ impl HangingTransaction {
 }
 
 impl LostMarker {
-    pub fn cause(self) -> WaitCause {
-        WaitCause::from(WaitReason::MarkerLost {
+    pub fn reason(self) -> WaitReason {
+        WaitReason::MarkerLost {
             number: self.number,
             offset: self.offset,
             broker: self.winner,
-        })
+        }
     }
 }
 
-/// Explains an interval in which transaction `number` held the LSO at `offset`.
-pub fn explain_held_lso(
+/// Why transaction `number` holds the LSO at `offset` at time `at`.
+pub fn held_lso_reason(facts: Facts<'_>, number: u32, offset: Offset, at: Millis) -> WaitReason {
+    if facts.index.transaction_state_at(number, at) == TransactionState::Began {
+        return WaitReason::Transaction {
+            number,
+            offset,
+            timed_out: false,
+        };
+    }
+    let lost = find_lost_marker(facts.run, number, offset, at);
+    lost.map_or(
+        WaitReason::HangingTransaction { number, offset },
+        LostMarker::reason,
+    )
+}
+
+/// Adds the transaction timeout to a period of a held LSO that it ended, or will end.
+pub fn conclude_held_lso(
     facts: Facts<'_>,
-    interval: &Interval,
+    period: &WaitPeriod,
     number: u32,
     offset: Offset,
 ) -> WaitCause {
-    let open = if interval.end.is_none() {
-        facts.impact.open_transaction
-    } else {
-        None
-    };
-    // A transaction that is open in the log has no expiry once the coordinator has ended it.
-    let has_ended = open.is_some_and(|open| open.expires.is_none());
-    let hanging = WaitReason::HangingTransaction { number, offset };
+    let timeout = Timeout::transaction_timeout(facts.settings());
+    if let WaitReason::Transaction { .. } = period.by {
+        let timed_out = facts.events_during(period).iter().any(|event| {
+            event.cause.rule == Rule::TransactionTimeout
+                && matches!(event.kind, EventKind::TransactionChanged { transaction, .. } if transaction == number)
+        });
+        let cause = WaitReason::Transaction {
+            number,
+            offset,
+            timed_out,
+        };
+        return cause.with_timeout((timed_out || period.end.is_none()).then_some(timeout));
+    }
 
-    if has_ended && facts.run.outlook().transaction == Recovery::ByItself {
+    if period.end.is_none() && facts.run.outlook().transaction == Recovery::ByItself {
         // The marker of the producer's next transaction will close this one too.
         let is_next_open = facts.run.last().simulation.progress.transaction.is_some();
-        return hanging
-            .with_timeout(is_next_open.then(|| Timeout::transaction_timeout(facts.settings())));
+        return WaitReason::HangingTransaction { number, offset }
+            .with_timeout(is_next_open.then_some(timeout));
     }
-    if let Some(lost) = find_lost_marker(facts.run, number, offset, interval.middle()) {
-        return lost.cause();
-    }
-    if has_ended {
-        return hanging.into();
-    }
-
-    let timed_out = facts.events_during(interval).iter().any(|event| {
-        event.cause.rule == Rule::TransactionTimeout
-            && matches!(event.kind, EventKind::TransactionChanged { transaction, .. } if transaction == number)
-    });
-    let timeout =
-        (timed_out || open.is_some()).then(|| Timeout::transaction_timeout(facts.settings()));
-    let cause = WaitReason::Transaction {
-        number,
-        offset,
-        timed_out,
-    };
-    cause.with_timeout(timeout)
+    period.by.clone().into()
 }
 
 /// A transaction's marker that no election has dropped so far.

@@ -8,7 +8,7 @@ use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::{Blocker, OutageKind};
 
 use super::{Service, ServiceOutage, push_endless, stale_leader};
-use crate::cause::{HangingTransaction, WaitReason, explain_read_outage};
+use crate::cause::{HangingTransaction, WaitReason};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::index::StatusSpan;
 use crate::interval::{
@@ -36,7 +36,7 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     let mut outages: Vec<ServiceOutage> = gaps
         .iter()
         .filter(|gap| gap.period().length() >= NOTICEABLE)
-        .map(|gap| ServiceOutage::new(facts, Service::Reads, gap, explain_read_outage))
+        .map(|gap| ServiceOutage::new(facts, Service::Reads, gap))
         .collect();
     if let Some(hanging) = hanging_transaction_outage(facts, reads.last().copied()) {
         push_endless(&mut outages, hanging);
@@ -60,13 +60,10 @@ fn hanging_transaction_outage(
     }
 
     let (since, cause) = match lost_marker {
-        Some(marker) => (marker.at, marker.cause()),
+        Some(marker) => (marker.at, marker.reason()),
         None => {
             let (ended, _) = facts.index.transaction_ends.get(&number)?;
-            (
-                *ended,
-                WaitReason::HangingTransaction { number, offset }.into(),
-            )
+            (*ended, WaitReason::HangingTransaction { number, offset })
         }
     };
     let start = since.max(last_read.unwrap_or_default());
@@ -74,7 +71,7 @@ fn hanging_transaction_outage(
 }
 
 /// The periods in which the consumer was waiting for a response that was overdue, was fetching from
-/// a replaced leader, or had stopped with an exception.
+/// a replaced leader, was sent to a replica that it cannot reach, or had stopped with an exception.
 fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
     let run = facts.run;
     let requests: Vec<(Millis, BrokerId)> = run
@@ -96,6 +93,11 @@ fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
             end,
             by: Blocker::Unreachable(broker),
         };
+        if let Some(replica) = unreachable_redirect(facts, &request) {
+            waits.push(request.with(Blocker::Unreachable(replica)));
+            continue;
+        }
+
         let unanswered = unanswered_part(facts, &request, broker);
         // A stale leader has nothing new before the fault that ends its responses, either.
         let fault_at = unanswered.as_ref().map_or(FOREVER, |wait| wait.start);
@@ -105,6 +107,24 @@ fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
         waits.extend(unanswered);
     }
     remove_overlaps(waits)
+}
+
+/// The replica that the response to `request` sends the consumer to, if the link to it is down.
+fn unreachable_redirect(facts: Facts<'_>, request: &Interval) -> Option<BrokerId> {
+    // Most runs have no racks, and need no search through each request's events.
+    if facts.settings().client_rack.is_empty() {
+        return None;
+    }
+    let mut events = facts.events_during(request).iter();
+    events.find_map(|event| match event.kind {
+        EventKind::ConsumerSentTo { broker, .. } if Some(event.at) != request.end => {
+            let status = facts.index.at(event.at);
+            status
+                .is_link_blocked(Node::Consumer, broker)
+                .then_some(broker)
+        }
+        _ => None,
+    })
 }
 
 /// The part of a request to `broker` in which the consumer was blocked. `None` for a normal fetch.

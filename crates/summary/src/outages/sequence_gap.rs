@@ -66,8 +66,5 @@ pub fn find_outage(facts: Facts<'_>) -> Option<ServiceOutage> {
         .iter()
         .filter_map(|record| Some(record.acknowledged?.at));
     let start = acks.fold(first.called_at, Ord::max);
-    Some(ServiceOutage::endless_from(
-        start,
-        WaitReason::SequenceGap.into(),
-    ))
+    Some(ServiceOutage::endless_from(start, WaitReason::SequenceGap))
 }

@@ -14,6 +14,7 @@ use crate::facts::Facts;
 use crate::index::ClusterStatus;
 use crate::interval::{FOREVER, Interval, Period, remove_overlaps};
 use crate::timeout::Timeout;
+use crate::waits::WaitPeriod;
 
 /// The fastest possible ack, where even that is too late.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -179,22 +180,22 @@ pub(super) fn intervals(facts: Facts<'_>, writes: &[&Write], acks: &[Millis]) ->
     remove_overlaps(blocked)
 }
 
-/// Like [`cause::explain`], but says if mere slowness makes sends fail.
-pub(super) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
-    let found = cause::explain(facts, interval)?;
+/// Like [`cause::conclude`], but says if mere slowness made sends fail.
+pub(super) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
+    let found = cause::conclude(facts, period);
     let awaited = match &found.cause {
-        _ if facts.failures.is_empty() => return Some(found),
+        _ if facts.failures.is_empty() => return found,
         WaitReason::Followers {
             brokers,
             fault: FollowerFault::Slow,
             removed: false,
         } => brokers.clone(),
         WaitReason::Network => BrokerSet::new(),
-        _ => return Some(found),
+        _ => return found,
     };
 
-    match Patience::of(facts).exceeded_in(facts.index.at(interval.middle())) {
-        Some(slow) if slow.followers == awaited => Some(WaitReason::SlowAck(slow).into()),
-        _ => Some(found),
+    match Patience::of(facts).exceeded_in(facts.index.at(period.middle())) {
+        Some(slow) if slow.followers == awaited => WaitReason::SlowAck(slow).into(),
+        _ => found,
     }
 }

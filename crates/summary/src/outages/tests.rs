@@ -146,6 +146,7 @@ fn the_longest_outage_is_the_first_of_equals_or_the_one_without_an_end() {
         is_idle: false,
         blocker: None,
         causes: Vec::new(),
+        periods: Vec::new(),
     };
     let all = [
         (0, Some(999)),

@@ -48,6 +48,11 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
         WaitReason::LeaderAway { broker, .. } => {
             window.led_while(broker, |next| history.was_unresponsive(broker, next))
         }
+        WaitReason::LeaderCutOff(broker) => window.led_while(broker, |next| {
+            let is_cut_off = |peer| history.was_link_blocked(peer, broker, next);
+            let mut followers = history.partition_at(next).replicas.iter();
+            is_cut_off(Node::Controller) && followers.any(|id| is_cut_off(Node::Broker(*id)))
+        }),
         WaitReason::LateMetadata(broker) => {
             window.led_while(broker, |next| !history.acted_as_leader(broker, next))
         }
@@ -105,6 +110,10 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
                 || history.was_unresponsive(broker, next)
                 || partition.leader.is_some_and(is_cut_off)
         }),
+        WaitReason::ReadReplicaUnreachable(broker) => window.at_some_point(|partition, next| {
+            partition.leader != Some(broker)
+                && history.was_link_blocked(Node::Consumer, broker, next)
+        }),
         WaitReason::ClientsCutOff(broker) => window.led_while(broker, |next| {
             history.was_link_blocked(Node::Producer, broker, next)
                 && history.was_link_blocked(Node::Consumer, broker, next)
@@ -147,6 +156,7 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
         | WaitReason::ConsumerUnanswered { .. }
         | WaitReason::ConsumerEpochAhead
         | WaitReason::ConsumerFetchWait
+        | WaitReason::NextFetch
         | WaitReason::SequenceGap
         | WaitReason::RetryBackoff
         | WaitReason::Network
@@ -234,6 +244,29 @@ impl<'a> History<'a> {
             .iter()
             .rev()
             .find_map(|event| read(&event.kind))
+    }
+
+    /// Whether each of `brokers` has a fault when the run ends, and the other replicas are `needed`
+    /// short of `min`.
+    pub fn must_return(&self, needed: usize, brokers: &BrokerSet, min: u32) -> bool {
+        let end = self.end();
+        let partition = self.partition_at(end);
+        let has_fault = |id| {
+            let mut peers = partition
+                .leader
+                .map(Node::Broker)
+                .into_iter()
+                .chain([Node::Controller]);
+            self.was_down_at(id, end)
+                || self.was_unresponsive(id, end)
+                || self.was_paused(id, end)
+                || peers.any(|peer| self.was_link_blocked(peer, id, end))
+        };
+        let others = partition
+            .replicas
+            .iter()
+            .filter(|id| !brokers.contains(**id));
+        brokers.iter().all(has_fault) && others.count() + needed == min as usize
     }
 
     /// Under ZooKeeper, a fenced leader stays listed until it has a successor.

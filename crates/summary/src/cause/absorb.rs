@@ -1,0 +1,177 @@
+//! Gives a period's time to a neighbour, where ending the period sooner would not have shortened the
+//! wait.
+
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::BrokerSet;
+
+use super::ranking::is_minor_part;
+use super::{FollowerFault, WaitReason, conclude};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
+use crate::interval::Period;
+use crate::waits::WaitPeriod;
+
+/// Leaves only the `periods` that decided the length of their wait, and extends those.
+pub fn deciding_periods(facts: Facts<'_>, mut periods: Vec<WaitPeriod>) -> Vec<WaitPeriod> {
+    extend_min_isr(facts, &mut periods);
+
+    let mut deciding = Vec::new();
+    while let Some(mut next) = periods.pop() {
+        // A moment in between, such as a new leader's wait for its metadata, separates nothing.
+        while let Some((index, reason)) = periods
+            .iter()
+            .enumerate()
+            .rev()
+            .take_while(|(_, previous)| next.start.since(previous.end_or_forever()) < NOTICEABLE)
+            .find_map(|(index, previous)| Some((index, joint_reason(facts, previous, &next)?)))
+        {
+            next.start = periods[index].start;
+            next.by = reason;
+            periods.truncate(index);
+        }
+        deciding.push(next);
+    }
+    deciding.reverse();
+    deciding
+}
+
+/// The reason for both periods, if `next` would have ended no sooner without `previous`.
+fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> Option<WaitReason> {
+    use FollowerFault::{Down, Unreachable};
+    use WaitReason::{
+        ClientsCutOff, Followers, LeaderAway, LeaderCutOff, NextFetch, NoCandidate, NoReplicaUp,
+    };
+
+    let status = facts.index.at(next.start);
+    let are_noticeable = previous.length().min(next.length()) >= NOTICEABLE;
+    let absorbs = match (&previous.by, &next.by) {
+        // A restarted follower cannot fetch until its old session has run out.
+        (
+            Followers {
+                brokers: before,
+                fault: Down,
+                ..
+            },
+            Followers {
+                brokers,
+                fault: Unreachable,
+                ..
+            },
+        ) if before == brokers => return Some(previous.by.clone()),
+        // Some followers caught up before the others. Healthy ones never fetch at quite the same time.
+        (
+            Followers {
+                brokers: before, ..
+            },
+            Followers { brokers, .. },
+        ) => {
+            are_noticeable
+                && before != brokers
+                && brokers.minus(before).is_empty()
+                && before
+                    .minus(brokers)
+                    .minus(&status.partition.isr)
+                    .is_empty()
+        }
+        // The dead leader had no successor. If it has restarted, its session kept it out.
+        (&LeaderAway { broker, dead: true }, NoCandidate { .. } | NoReplicaUp) => {
+            next.length() >= NOTICEABLE
+                && status.down.contains(broker)
+                && status
+                    .partition
+                    .leader
+                    .is_none_or(|leader| leader == broker)
+        }
+        // A change of the topic's config decides anew who can be elected.
+        (NoCandidate { .. }, NoCandidate { .. }) => {
+            let events = facts.events_during(next).iter();
+            let mut at_start = events.take_while(|event| event.at == next.start);
+            !at_start.any(|event| matches!(event.kind, EventKind::ConfigSet { result: Ok(()), .. }))
+        }
+        // A faster election does not end a client's wait for the old leader.
+        (
+            &(LeaderAway {
+                broker,
+                dead: false,
+            }
+            | LeaderCutOff(broker)
+            | ClientsCutOff(broker)),
+            reason,
+        ) => {
+            reason.broker_awaited_by_client() == Some(broker) && timer_covers(facts, previous, next)
+        }
+        // The consumer's fetch was already waiting.
+        (_, NextFetch) => timer_covers(facts, previous, next),
+        // An earlier retry would have waited for the same followers.
+        (reason, Followers { brokers, .. }) => {
+            reason.broker_awaited_by_client().is_some()
+                && are_noticeable
+                && would_have_held_hw(facts, brokers, both(previous, next))
+        }
+        _ => false,
+    };
+    absorbs.then(|| next.by.clone())
+}
+
+fn both(previous: &WaitPeriod, next: &WaitPeriod) -> Period {
+    Period {
+        start: previous.start,
+        end: next.end,
+    }
+}
+
+/// Whether the timeout that ended `next` had been running since `previous` began.
+fn timer_covers(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> bool {
+    let total = both(previous, next).length();
+    let timeout = conclude(facts, next).timeout;
+    timeout.is_some_and(|timeout| is_minor_part(total.since(timeout.value), total))
+}
+
+/// Whether `followers` could not fetch when `period` began, and it was too short for the leader to
+/// remove them.
+fn would_have_held_hw(facts: Facts<'_>, followers: &BrokerSet, period: Period) -> bool {
+    let status = facts.index.at(period.start);
+    let is_stalled = |id| status.paused.contains(id) || status.cannot_reach_leader(id);
+    followers.iter().all(is_stalled) && period.length() <= facts.settings().replica_lag_time_max
+}
+
+/// Gives min ISR the `parts` that interrupt a long wait for it, if too few replicas were running
+/// all that time. A faster election, for example, would not have shortened such a wait.
+fn extend_min_isr(facts: Facts<'_>, parts: &mut [WaitPeriod]) {
+    let waits: Vec<(usize, u32)> = parts
+        .iter()
+        .enumerate()
+        .filter_map(|(index, part)| Some((index, part.by.unmet_min_isr()?)))
+        .collect();
+
+    for (&(before, min), &(after, next_min)) in waits.iter().zip(waits.iter().skip(1)) {
+        let between = Period {
+            start: parts[before].end_or_forever(),
+            end: Some(parts[after].start),
+        };
+        if min == next_min
+            && parts[before].length().min(between.length()) >= LONG_WAIT
+            && lacked_replicas_throughout(facts, between, min as usize)
+        {
+            let reason = parts[before].by.clone();
+            for part in &mut parts[before + 1..after] {
+                part.by = reason.clone();
+            }
+        }
+    }
+}
+
+/// Whether fewer than `min` replicas were running and in sync, except for the moment that a
+/// restarted broker needs to register.
+fn lacked_replicas_throughout(facts: Facts<'_>, period: Period, min: usize) -> bool {
+    let shortages = facts.index.spans(|status| {
+        let replicas = status.partition.replicas.iter();
+        let running = replicas.filter(|id| !status.down.contains(**id)).count();
+        (running < min && status.partition.isr.len() < min).then_some(())
+    });
+    shortages.iter().any(|span| {
+        span.start <= period.start
+            && span
+                .end
+                .is_none_or(|end| end.plus(NOTICEABLE) >= period.end_or_forever())
+    })
+}

@@ -1,0 +1,189 @@
+//! Says what held writes and reads up at each moment of a run.
+//!
+//! The live screen shows the period at its playhead, and the answer merges and ranks the periods of
+//! a whole wait. A period's reason uses only what had happened by then.
+
+#[cfg(test)]
+mod tests;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::settings::Acks;
+use highwater_core::sim::impact::{Blocker, Wait, Write};
+
+use crate::cause::{WaitReason, hidden_record_reason, refine, send_reason};
+use crate::delay::read_waits;
+use crate::facts::{Facts, SHORTEST_STALL};
+use crate::interval::{
+    FOREVER, Interval, Period, merge_preferring_first, remove_overlaps, subtract_intervals, within,
+};
+use crate::outages::{Service, ServiceOutage, ServiceOutages};
+
+/// A half-open period in which one [`WaitReason`] held a client up.
+///
+/// The reason never tells how the period ends: `removed` and `timed_out` are false, and a leader
+/// whose session is running out is [`WaitReason::LeaderAway`] or [`WaitReason::LeaderCutOff`].
+pub type WaitPeriod = Interval<WaitReason>;
+
+/// The periods of every outage, and of every record's wait of at least 200 ms.
+///
+/// An outage has its own reasons. Otherwise the reason is that of the oldest waiting record. A
+/// record that the leader lacks keeps the consumer waiting for the same reason as the producer.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Waits {
+    writes: Vec<WaitPeriod>,
+    reads: Vec<WaitPeriod>,
+}
+
+impl Waits {
+    pub(crate) fn new(facts: Facts<'_>, outages: &ServiceOutages) -> Waits {
+        let writes = write_periods(facts, periods_of(&outages.writes));
+        let reads = read_periods(facts, periods_of(&outages.reads), &writes);
+        Waits { writes, reads }
+    }
+
+    /// The periods of `service` in order of time. They do not overlap.
+    pub fn periods(&self, service: Service) -> &[WaitPeriod] {
+        match service {
+            Service::Writes => &self.writes,
+            Service::Reads => &self.reads,
+        }
+    }
+
+    /// The period of `service` that applies after all events of the millisecond `at`.
+    pub fn at(&self, service: Service, at: Millis) -> Option<&WaitPeriod> {
+        let periods = self.periods(service);
+        let next = periods.get(periods.partition_point(|period| period.end_or_forever() <= at));
+        next.filter(|period| period.start <= at)
+    }
+}
+
+fn periods_of(outages: &[ServiceOutage]) -> Vec<WaitPeriod> {
+    let periods = outages.iter().flat_map(|outage| &outage.periods);
+    periods.cloned().collect()
+}
+
+fn write_periods(facts: Facts<'_>, outages: Vec<WaitPeriod>) -> Vec<WaitPeriod> {
+    let mut oldest = OldestWaits::default();
+    for write in &facts.impact.writes {
+        if let Some(ack) = &write.ack
+            && let Some(turn) = oldest.turn_of(ack.into())
+        {
+            oldest
+                .intervals
+                .extend(ack_intervals(facts, write, ack, turn));
+        }
+    }
+
+    let others = subtract_intervals(&oldest.intervals, &outages);
+    merge_preferring_first(outages, &refine(facts, others, send_reason))
+}
+
+/// What held the `ack` of `write` up during `period`.
+fn ack_intervals(facts: Facts<'_>, write: &Write, ack: &Wait, period: Period) -> Vec<Interval> {
+    let intervals = holds_within(ack, period);
+    let (Some(hidden), Acks::All) = (&write.hidden, facts.calls()[write.send.0 as usize].acks)
+    else {
+        return intervals;
+    };
+
+    // A back-off delays nothing while an earlier attempt still waits for followers, because no
+    // retry can overtake it.
+    let mut replication = holds_within(hidden, period);
+    replication.retain(|part| matches!(part.by, Blocker::Followers(_)));
+    let (queued, sent) = intervals
+        .into_iter()
+        .partition::<Vec<_>, _>(|part| part.by == Blocker::ProducerQueue);
+    merge_preferring_first(merge_preferring_first(sent, &replication), &queued)
+}
+
+fn read_periods(
+    facts: Facts<'_>,
+    outages: Vec<WaitPeriod>,
+    writes: &[WaitPeriod],
+) -> Vec<WaitPeriod> {
+    let mut kept = read_waits(facts).into_iter().peekable();
+    let mut oldest = OldestWaits::default();
+    for write in &facts.impact.writes {
+        let record = write.records.start;
+        let end = match kept.next_if(|wait| wait.record == record) {
+            Some(wait) => wait.period.end,
+            None => Some(abandoned_at(write)).filter(|at| *at != FOREVER),
+        };
+        // Records are numbered from 1, without gaps.
+        let start = facts.verdict.records[record as usize - 1].sent.at;
+        if let Some(turn) = oldest.turn_of(Period { start, end }) {
+            oldest.intervals.extend(read_intervals(write, turn));
+        }
+    }
+
+    let (unwritten, hidden) = subtract_intervals(&oldest.intervals, &outages)
+        .into_iter()
+        .partition::<Vec<_>, _>(|part| part.by == Blocker::NotInLog);
+    let mut periods = outages;
+    periods.extend(refine(facts, hidden, hidden_record_reason));
+    for part in unwritten {
+        periods.extend(within(writes, part.period()));
+    }
+    remove_overlaps(periods)
+}
+
+/// When a record that the consumer will never receive stops waiting: once it is dropped, aborted or
+/// skipped, and the producer has finished sending it.
+fn abandoned_at(write: &Write) -> Millis {
+    let end_of = |wait: &Option<Wait>| {
+        wait.as_ref()
+            .map_or(Millis(0), |wait| wait.end.unwrap_or(FOREVER))
+    };
+    let hidden_until = write.discarded_at().unwrap_or(end_of(&write.hidden));
+    hidden_until.max(end_of(&write.ack))
+}
+
+/// What kept `write` from the consumer during `period`. The blocker is `NotInLog` before the
+/// append, and `Network` once the records are readable.
+fn read_intervals(write: &Write, period: Period) -> Vec<Interval> {
+    let whole = Interval {
+        start: period.start,
+        end: period.end,
+        by: Blocker::NotInLog,
+    };
+    let Some(hidden) = &write.hidden else {
+        return vec![whole];
+    };
+
+    let before = whole.clipped(period.start, hidden.start);
+    let after = hidden
+        .end
+        .and_then(|readable| whole.with(Blocker::Network).clipped(readable, FOREVER));
+    let during = holds_within(hidden, period);
+    before.into_iter().chain(during).chain(after).collect()
+}
+
+fn holds_within(wait: &Wait, period: Period) -> Vec<Interval> {
+    let holds = &wait.holds;
+    let first = holds.partition_point(|hold| hold.end.is_some_and(|end| end <= period.start));
+    holds[first..]
+        .iter()
+        .filter_map(|hold| Interval::from(hold).clipped(period.start, period.end_or_forever()))
+        .collect()
+}
+
+/// Collects the blockers of the oldest waiting record, from waits in the order of their sends.
+#[derive(Default)]
+struct OldestWaits {
+    intervals: Vec<Interval>,
+    /// When the last of the waits so far ended.
+    reached: Millis,
+}
+
+impl OldestWaits {
+    /// The part of `wait` in which it is the oldest. A healthy run's brief waits have none, which
+    /// keeps thousands of sends cheap.
+    fn turn_of(&mut self, wait: Period) -> Option<Period> {
+        let start = wait.start.max(self.reached);
+        if wait.length() < SHORTEST_STALL || wait.end_or_forever() <= start {
+            return None;
+        }
+        self.reached = wait.end_or_forever();
+        Some(Period { start, ..wait })
+    }
+}
