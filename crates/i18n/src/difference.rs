@@ -4,6 +4,7 @@ use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::SendId;
 use highwater_core::sim::Run;
 use highwater_core::sim::compare::{Difference, Moment, Subject, Told, send_in_b};
+use highwater_summary::RunIndex;
 
 use super::Text;
 use super::arg::{Arg, millis, set};
@@ -133,20 +134,8 @@ fn attempt_result(text: &Text, run: &Run, of: Option<SendId>, up_to: u32) -> Str
 /// Formats the leader, ISR or ELR of `run` at a time when only the other run changed it. Returns
 /// `None` if both runs then have the same value.
 fn unchanged_value(text: &Text, difference: &Difference, run: &Run) -> Option<String> {
-    // The partition state at that time is the result of the last change up to it or, if there was
-    // none, the state before the first change.
-    let mut then = None;
-    for event in &run.events {
-        if let EventKind::PartitionChanged { before, after, .. } = &event.kind {
-            if event.at > difference.at() {
-                then = then.or(Some(before));
-                break;
-            }
-            then = Some(after);
-        }
-    }
-
-    let then = then?;
+    let index = RunIndex::new(run);
+    let then = &index.at(difference.at()).partition;
     let value = match difference.subject {
         Subject::Leader => Told::Leader(then.leader),
         Subject::Isr => Told::Brokers(then.isr.clone()),

@@ -1,6 +1,5 @@
 //! Describes the first difference between runs A and B.
 
-use highwater_core::kafka::event::EventKind;
 use highwater_core::sim::compare::{Kind, Moment, Subject, send_in_b};
 use highwater_i18n::because::because;
 use highwater_i18n::difference::sentence;
@@ -93,11 +92,11 @@ fn cause(
     }
 
     let event = reason(result, subject, moment)?;
-    Some(match &event.kind {
+    Some(match result.index().partition_change(event.id) {
         // The usual explanation of a partition change describes the ISR, so a growing ELR needs its
         // own wording.
-        EventKind::PartitionChanged { before, after, .. }
-            if subject == Subject::Elr && after.elr.len() > before.elr.len() =>
+        Some(change)
+            if subject == Subject::Elr && change.after.elr.len() > change.before.elr.len() =>
         {
             say!(text, WhyTargetElr)
         }

@@ -3,12 +3,13 @@
 
 use std::mem::discriminant;
 
-use highwater_core::kafka::event::{Election, EventKind};
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Run;
 use highwater_i18n::Key;
 use highwater_summary::prevention::{ChangeCost, Problem};
 use highwater_summary::trial::{AnswerDiff, RecordChange};
+use highwater_summary::{ElectionKind, RunIndex};
 
 use crate::session::run_result::RunResult;
 use crate::toggle::Toggle;
@@ -84,16 +85,18 @@ pub fn same_outcome_remark(
 
 /// Picks the most specific reason that applies. The last arm of each toggle is its general one.
 fn explain_no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> NoEffect {
-    let runs = [&before.run, &after.run];
     let settings = &after.run.scenario.settings;
-    let elected = |how| runs.iter().any(|run| has_election(run, how));
+    let indexes = [before.index(), after.index()];
+    let changes = || indexes.into_iter().flat_map(RunIndex::partition_changes);
+    let elected = |kind| changes().any(|it| it.election.is_some_and(|it| it.kind == kind));
     let records = &after.verdict.records;
     let largest_min = settings
         .min_insync_replicas
         .max(before.run.scenario.settings.min_insync_replicas);
-    let isr_sufficed = runs
-        .iter()
-        .all(|run| smallest_isr(run) >= largest_min as usize);
+    let isr_sufficed = changes()
+        .map(|change| &change.before)
+        .chain(indexes.map(|index| &index.last().partition))
+        .all(|partition| partition.isr.len() >= largest_min as usize);
 
     let reason = match toggle {
         Toggle::Acks if records.is_empty() => Key::NoEffectNoRecords,
@@ -111,32 +114,16 @@ fn explain_no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> N
             Key::NoEffectNoAcksAll
         }
         Toggle::MinIsr => Key::NoEffectMinIsr,
-        Toggle::Unclean if elected(Election::Unclean) => Key::NoEffectElection,
-        Toggle::Unclean if elected(Election::NoLeader) => Key::NoEffectNoUnclean,
+        Toggle::Unclean if elected(ElectionKind::Unclean) => Key::NoEffectElection,
+        Toggle::Unclean if changes().any(|it| it.changes_leader() && it.election.is_none()) => {
+            Key::NoEffectNoUnclean
+        }
         Toggle::Unclean => Key::NoEffectSafeLeader,
         Toggle::Elr if !settings.rules.elr_available => Key::NoEffectNoElr,
-        Toggle::Elr if elected(Election::FromElr) => Key::NoEffectElection,
+        Toggle::Elr if elected(ElectionKind::FromElr) => Key::NoEffectElection,
         Toggle::Elr => Key::NoEffectElrUnused,
     };
     NoEffect { toggle, reason }
-}
-
-fn has_election(run: &Run, how: Election) -> bool {
-    run.events.iter().any(|event| match event.kind {
-        EventKind::PartitionChanged { election, .. } => election == how,
-        _ => false,
-    })
-}
-
-fn smallest_isr(run: &Run) -> usize {
-    let earlier = run.events.iter().filter_map(|event| match &event.kind {
-        EventKind::PartitionChanged { before, .. } => Some(before.isr.len()),
-        _ => None,
-    });
-    earlier.fold(
-        run.last().cluster().controller.partition.isr.len(),
-        usize::min,
-    )
 }
 
 /// The `acks` of each `send()` call. It can differ from the setting, because a script step may

@@ -1,17 +1,19 @@
-//! Indexes a run's state: the faults, the replica roles and the ISR after each event.
+//! Indexes a run's state: its elections, and the faults, replica roles and ISR after each event.
 //!
 //! The index is built once per run, from its events alone. The run's [`Answer`](crate::Answer) and
 //! every view read it, so they agree.
 
+mod partition;
 mod status;
 #[cfg(test)]
 mod tests;
 
-use highwater_core::kafka::event::{EventKind, TransactionState};
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::event::{Event, EventKind, TransactionState};
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::kafka::map::Map;
 use highwater_core::sim::Run;
 
+pub use partition::{Election, ElectionKind, PartitionChange};
 pub use status::{BrokerFault, ClusterStatus, ReplicaRole};
 
 use crate::interval::Period;
@@ -23,6 +25,7 @@ pub struct RunIndex {
     pub(crate) read_times: Vec<Millis>,
     /// The initial cluster status, then the status after each event that changed it.
     changes: Vec<StatusChange>,
+    partition_changes: Vec<PartitionChange>,
     /// When each transaction ended and whether it committed or aborted, by transaction number.
     pub(crate) transaction_ends: Map<u32, (Millis, TransactionState)>,
 }
@@ -45,7 +48,7 @@ pub struct StatusSpan<T> {
 }
 
 impl RunIndex {
-    pub(crate) fn new(run: &Run) -> RunIndex {
+    pub fn new(run: &Run) -> RunIndex {
         let mut status = ClusterStatus::initial(run);
         let mut changes = vec![StatusChange {
             event_count: 0,
@@ -56,8 +59,11 @@ impl RunIndex {
         let mut latest_action = None;
         let mut transaction_ends = Map::new();
         let mut read_times = Vec::new();
+        let mut partition_changes = Vec::new();
 
         for event in &run.events {
+            let change = PartitionChange::of(event, &partition_changes);
+            partition_changes.extend(change);
             match event.kind {
                 EventKind::Step { step } => {
                     latest_action = Some(&run.scenario.steps[step as usize].action)
@@ -85,6 +91,7 @@ impl RunIndex {
         RunIndex {
             read_times,
             changes,
+            partition_changes,
             transaction_ends,
         }
     }
@@ -103,6 +110,45 @@ impl RunIndex {
 
     pub fn last(&self) -> &ClusterStatus {
         self.status_after_events(u32::MAX)
+    }
+
+    /// The controller's changes to the partition, in order.
+    pub fn partition_changes(&self) -> &[PartitionChange] {
+        &self.partition_changes
+    }
+
+    /// The changes to the partition among `events`, which are consecutive events of the run.
+    pub fn partition_changes_in(&self, events: &[Event]) -> &[PartitionChange] {
+        let (Some(first), Some(last)) = (events.first(), events.last()) else {
+            return &[];
+        };
+        let all = &self.partition_changes;
+        let start = all.partition_point(|change| change.event < first.id);
+        &all[start..all.partition_point(|change| change.event <= last.id)]
+    }
+
+    /// The change to the partition that `event` reports, if it is one.
+    pub fn partition_change(&self, event: EventId) -> Option<&PartitionChange> {
+        let all = &self.partition_changes;
+        let found = all.binary_search_by_key(&event, |change| change.event);
+        found.ok().map(|index| &all[index])
+    }
+
+    /// The run's elections, in order.
+    pub fn elections(&self) -> impl DoubleEndedIterator<Item = Election> {
+        self.partition_changes.iter().filter_map(|it| it.election)
+    }
+
+    /// The broker whose expired session `event` reports: by fencing it, or by changing the
+    /// partition.
+    pub fn expired_session(&self, event: &Event) -> Option<BrokerId> {
+        match event.kind {
+            EventKind::BrokerFenced {
+                broker,
+                session_expired,
+            } => session_expired.then_some(broker),
+            _ => self.partition_change(event.id)?.expired_session(),
+        }
     }
 
     /// A transaction's state according to the coordinator, even if the log lacks the marker.

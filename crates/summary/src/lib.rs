@@ -32,7 +32,10 @@ pub use consumer_reset::ConsumerReset;
 use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};
 pub use finding::{Expiry, Finding, IsrShortfall, Records, SendLimit, Severity};
-pub use index::{BrokerFault, ClusterStatus, ReplicaRole, RunIndex, StatusSpan};
+pub use index::{
+    BrokerFault, ClusterStatus, Election, ElectionKind, PartitionChange, ReplicaRole, RunIndex,
+    StatusSpan,
+};
 use losses::UnnamedLoss;
 pub use outages::{Service, ServiceOutage, ServiceOutages, SlowAck};
 pub use prominence::Prominence;

@@ -16,6 +16,7 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::{Action, Script};
 use highwater_core::sim::{Impact, Instant, Run, Verdict};
 
+use crate::index::{PartitionChange, RunIndex};
 use crate::{Prominence, Service, Summary};
 
 /// A run with more sends than this counts as steady traffic, and its sends are merged into the
@@ -61,6 +62,16 @@ pub struct Scene {
     pub role: Role,
     /// The action and the zone's name, if a step of a [`ZoneChange`] opened the scene.
     pub zone: Option<(ZoneChange, String)>,
+}
+
+impl Scene {
+    /// The change to the partition with which a timer opens the scene, if one does.
+    pub fn opening_change<'a>(&self, index: &'a RunIndex) -> Option<&'a PartitionChange> {
+        match self.opening {
+            Opening::Timer(event) => index.partition_change(event),
+            _ => None,
+        }
+    }
 }
 
 /// An action on a whole zone that is shown as one scene, although it expands to several steps.
@@ -111,7 +122,7 @@ impl Scenes {
         impact: &Impact,
         summary: &Summary,
     ) -> Scenes {
-        let mut scenes = Scenes(builder::build_scenes(script, run, &summary.outages));
+        let mut scenes = Scenes(builder::build_scenes(script, run, summary));
         scenes.set_ends(run);
         causes::assign_roles(&mut scenes, run, verdict, impact, summary);
         scenes

@@ -1,11 +1,13 @@
 //! The elections that the partition's strip marks: those from outside the ISR, and those that lose
 //! records.
 
-use highwater_core::kafka::event::{Election, EventKind};
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::{Arg, Text, say};
+use highwater_summary::{Election, ElectionKind, RunIndex};
 
 use super::notes::Sample;
+use crate::steps::labels::election_label;
 use crate::timeline::{Lane, SendLatency};
 use crate::view::Source;
 
@@ -17,11 +19,11 @@ pub struct ElectionMark {
     pub at: Millis,
     /// The full label, then any shorter one.
     pub wordings: Vec<String>,
-    pub kind: ElectionKind,
+    pub kind: ElectionMarkKind,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ElectionKind {
+pub enum ElectionMarkKind {
     Unclean {
         /// Whether the winner was chosen as the first replica that is not down.
         is_first_live: bool,
@@ -33,15 +35,15 @@ pub enum ElectionKind {
 
 impl ElectionMark {
     pub fn is_loss(&self) -> bool {
-        matches!(self.kind, ElectionKind::Loss(_))
+        matches!(self.kind, ElectionMarkKind::Loss(_))
     }
 
     /// The shape of the marker, and the CSS class of the marker and its label.
     pub fn marker(&self) -> (&'static str, &'static str) {
         match self.kind {
-            ElectionKind::Unclean { .. } => (TRIANGLE, "chart-marker chart-warning"),
-            ElectionKind::FromElr => (DIAMOND, "chart-marker chart-readable"),
-            ElectionKind::Loss(_) => (TRIANGLE, "chart-marker chart-loss"),
+            ElectionMarkKind::Unclean { .. } => (TRIANGLE, "chart-marker chart-warning"),
+            ElectionMarkKind::FromElr => (DIAMOND, "chart-marker chart-readable"),
+            ElectionMarkKind::Loss(_) => (TRIANGLE, "chart-marker chart-loss"),
         }
     }
 
@@ -67,23 +69,16 @@ pub fn election_marks(
     let (mut losses, others): (Vec<_>, Vec<_>) = by_event
         .filter_map(|marks| {
             let event = source.run.events.get(marks[0].event?.0 as usize)?;
-            let (wordings, kind) = match &event.kind {
-                EventKind::PartitionChanged {
-                    after, election, ..
-                } => {
-                    let down = &source.index.status_after_events(event.id.0).down;
-                    let first_live = after.replicas.iter().find(|id| !down.contains(**id));
-                    describe_election(*election, after.leader?, first_live.copied(), text)?
-                }
-                // The timeline has this event only with the records that it loses.
-                EventKind::BecameLeader { broker, .. } => {
-                    let lost = source.timeline.sends.iter().filter(|send| {
-                        let mut ranges = marks.iter().filter_map(|mark| mark.records);
-                        ranges.any(|records| records.contains(send.records.first))
-                    });
-                    describe_loss(&lost.collect::<Vec<_>>(), *broker, text)
-                }
-                _ => return None,
+            // The timeline has a `BecameLeader` event only with the records that it loses.
+            let (wordings, kind) = if let EventKind::BecameLeader { broker, .. } = event.kind {
+                let lost = source.timeline.sends.iter().filter(|send| {
+                    let mut ranges = marks.iter().filter_map(|mark| mark.records);
+                    ranges.any(|records| records.contains(send.records.first))
+                });
+                describe_loss(&lost.collect::<Vec<_>>(), broker, text)
+            } else {
+                let election = source.index.partition_change(event.id)?.election?;
+                describe_election(election, source.index, text)?
             };
             let at = event.at;
             Some(ElectionMark { at, wordings, kind })
@@ -95,36 +90,31 @@ pub fn election_marks(
 
 fn describe_election(
     election: Election,
-    broker: BrokerId,
-    first_live: Option<BrokerId>,
+    index: &RunIndex,
     text: &Text,
-) -> Option<(Vec<String>, ElectionKind)> {
-    let is_first_live = election == Election::Unclean && first_live == Some(broker);
-    let unclean = |full| {
-        (
-            vec![full, say!(text, SettingUnclean)],
-            ElectionKind::Unclean { is_first_live },
-        )
+) -> Option<(Vec<String>, ElectionMarkKind)> {
+    let status = index.status_after_events(election.event.0 + 1);
+    let mut replicas = status.partition.replicas.iter();
+    let first_live = replicas.find(|id| !status.down.contains(**id));
+    let unclean = |is_first_live| {
+        let kind = ElectionMarkKind::Unclean { is_first_live };
+        (say!(text, SettingUnclean), kind)
     };
-    match election {
-        Election::Unclean => Some(unclean(say!(text, TimelineUncleanElection, broker))),
-        Election::LastKnownLeader => Some(unclean(say!(text, TimelineLastLeaderElection, broker))),
-        Election::FromElr => {
-            let full = say!(text, TimelineElrElection, broker);
-            Some((
-                vec![full, say!(text, ChartElrElection)],
-                ElectionKind::FromElr,
-            ))
-        }
-        Election::None | Election::FromIsr | Election::NoLeader => None,
-    }
+
+    let (short, kind) = match election.kind {
+        ElectionKind::Handover | ElectionKind::FromIsr => return None,
+        ElectionKind::FromElr => (say!(text, ChartElrElection), ElectionMarkKind::FromElr),
+        ElectionKind::LastKnownLeader => unclean(false),
+        ElectionKind::Unclean => unclean(first_live == Some(&election.winner)),
+    };
+    Some((vec![election_label(text, election), short], kind))
 }
 
 fn describe_loss(
     lost: &[&SendLatency],
     broker: BrokerId,
     text: &Text,
-) -> (Vec<String>, ElectionKind) {
+) -> (Vec<String>, ElectionMarkKind) {
     let n: u64 = lost.iter().map(|send| send.records.count).sum();
     let label = if lost.iter().all(|send| send.ack.is_ok()) {
         say!(text, ChartLeadsWithoutAcked, broker, n)
@@ -137,5 +127,5 @@ fn describe_loss(
         )
     };
     let times = lost.iter().map(|send| send.at).collect();
-    (vec![label], ElectionKind::Loss(times))
+    (vec![label], ElectionMarkKind::Loss(times))
 }

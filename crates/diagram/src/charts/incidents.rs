@@ -5,9 +5,7 @@
 
 use std::cmp::Ordering;
 
-use highwater_core::kafka::event::{ChangeReason, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::sim::Run;
 use highwater_i18n::{Text, say};
 use highwater_summary::{BrokerFault, NOTICEABLE, RunIndex};
 use serde::{Deserialize, Serialize};
@@ -236,7 +234,7 @@ pub(super) fn incident_bars(
         .iter()
         .filter(|mark| is_shown(IncidentKind::of_mark(mark)));
     for mark in marks.filter(|mark| (from..=to).contains(&mark.at)) {
-        if let Some(name) = point_event_label(text, source.run, mark) {
+        if let Some(name) = point_event_label(text, source.index, mark) {
             let kind = IncidentKind::of_mark(mark);
             groups.add(kind, None, name, Occurrence::instant(mark.at));
         }
@@ -310,21 +308,16 @@ fn failed_leader_label(
 
 /// Labels a duplicated record or an ISR change, such as "ISR shrinks to …". Only ISR changes that
 /// the leader requested (AlterPartition) get a label.
-fn point_event_label(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
+fn point_event_label(text: &Text, index: &RunIndex, mark: &Mark) -> Option<String> {
     if mark.kind == MarkKind::Duplicated {
         return Some(say!(text, ChartDuplicate));
     }
-    match &run.events.get(mark.event?.0 as usize)?.kind {
-        EventKind::PartitionChanged {
-            before,
-            after,
-            reason: ChangeReason::AlterPartition(_),
-            ..
-        } => match after.isr.len().cmp(&before.isr.len()) {
-            Ordering::Less => Some(say!(text, TimelineIsrShrinks, isr = after.isr)),
-            Ordering::Greater => Some(say!(text, TimelineIsrGrows, isr = after.isr)),
-            Ordering::Equal => None,
-        },
-        _ => None,
+    let change = index.partition_change(mark.event?)?;
+    let isr = &change.after.isr;
+    match isr.len().cmp(&change.before.isr.len()) {
+        _ if !change.is_proposed_by_leader() => None,
+        Ordering::Less => Some(say!(text, TimelineIsrShrinks, isr = *isr)),
+        Ordering::Greater => Some(say!(text, TimelineIsrGrows, isr = *isr)),
+        Ordering::Equal => None,
     }
 }

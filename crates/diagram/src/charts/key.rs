@@ -2,7 +2,7 @@
 
 use highwater_i18n::{Text, say};
 
-use super::elections::{ElectionKind, ElectionMark};
+use super::elections::{ElectionMark, ElectionMarkKind};
 use super::notes::{LegendEntry, Sample};
 use super::strips::{State, Strip};
 
@@ -15,12 +15,12 @@ pub fn entries(strips: &[Strip], elections: &[ElectionMark], text: &Text) -> Vec
     if shows(State::BelowMinIsr) {
         entries.push(Sample::None.named(&say!(text, StoryKeyIsr)));
     }
-    if shows(State::InElr) || election(ElectionKind::FromElr).is_some() {
+    if shows(State::InElr) || election(ElectionMarkKind::FromElr).is_some() {
         entries.push(Sample::None.named(&say!(text, StoryKeyElr)));
     }
 
     // The entry names a marker, so it must hold for every election that has that marker.
-    let unclean = |is_first_live| election(ElectionKind::Unclean { is_first_live });
+    let unclean = |is_first_live| election(ElectionMarkKind::Unclean { is_first_live });
     if let (Some(mark), None) = (unclean(true), unclean(false)) {
         entries.push(mark.sample().named(&say!(text, ChartFirstLiveWins)));
     }

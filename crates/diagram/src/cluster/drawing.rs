@@ -14,6 +14,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Instant, Run};
 use highwater_i18n::{Text, say};
+use highwater_summary::RunIndex;
 
 use super::labels::{self, Label, Tone};
 use super::network::FlightState;
@@ -67,7 +68,8 @@ pub fn draw_cluster(
 
     let narrowest_card = if parts.tree { width / 2 } else { width - left };
     let columns = COLUMNS.min(narrowest_card as u64 / min_cell_pitch(run));
-    let mut snapshot = ClusterSnapshot::with_zones(script, run, instant, columns);
+    let mut snapshot =
+        ClusterSnapshot::with_zones(script, run, &RunIndex::new(run), instant, columns);
     if !shows_messages {
         snapshot.keep_only_held_messages();
     }

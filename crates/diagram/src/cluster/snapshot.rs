@@ -2,9 +2,7 @@
 
 use highwater_core::kafka::broker::{Broker, Process};
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::event::{
-    ChangeReason, Election, Event, EventKind, Stop, TransactionState,
-};
+use highwater_core::kafka::event::{Event, EventKind, Stop, TransactionState};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
@@ -13,6 +11,7 @@ use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, FetchMode, Isolation};
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Instant, Run, Simulation};
+use highwater_summary::{ElectionKind, RunIndex};
 
 use super::clients::{self, Consumer, Sent};
 use super::history;
@@ -192,9 +191,8 @@ pub struct ClusterSnapshot {
     pub manual_fetch: bool,
     /// The session and replica lag countdowns to show, earliest deadline first.
     pub timers: Vec<Timer>,
-    /// The kind of election at the last leader change. `None` while the run's first leader is in
-    /// place.
-    pub election: Option<Election>,
+    /// How the leader was elected. `None` without a leader, and for the run's first.
+    pub election: Option<ElectionKind>,
     /// Whether the release stores leader epochs in its logs.
     pub has_epochs: bool,
     /// Whether any log has been truncated so far.
@@ -249,18 +247,6 @@ fn has_transactions(run: &Run) -> bool {
     starts_in_transaction(run) || run.events.iter().any(is_transaction)
 }
 
-fn last_election(events: &[Event]) -> Option<Election> {
-    events.iter().rev().find_map(|event| match &event.kind {
-        EventKind::PartitionChanged {
-            before,
-            after,
-            reason,
-            election,
-        } if before.leader != after.leader && *reason != ChangeReason::Created => Some(*election),
-        _ => None,
-    })
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Row {
     /// A client, a broker or the controller.
@@ -271,14 +257,16 @@ pub enum Row {
 }
 
 impl ClusterSnapshot {
-    /// Takes a snapshot in which long logs have about `columns` cells.
+    /// Takes a snapshot in which long logs have about `columns` cells. It indexes the run anew, so
+    /// use [`ClusterSnapshot::with_zones`] for the frames of playback.
     pub fn new(run: &Run, instant: Instant, columns: u64) -> ClusterSnapshot {
-        ClusterSnapshot::with_brokers(run, instant, columns, &[])
+        ClusterSnapshot::with_brokers(run, &RunIndex::new(run), instant, columns, &[])
     }
 
     /// Takes a snapshot that also has `others`, which are brokers without a replica.
     fn with_brokers(
         run: &Run,
+        index: &RunIndex,
         instant: Instant,
         columns: u64,
         others: &[BrokerId],
@@ -287,6 +275,8 @@ impl ClusterSnapshot {
         let cluster = &simulation.cluster;
         let partition = &cluster.controller.partition;
         let events = history::events(run, instant);
+        let changes = index.partition_changes_in(events);
+        let leader_change = changes.iter().rfind(|change| change.changes_leader());
 
         let ids = run.scenario.all_replicas();
         let mut commits = Commits::at_start(run);
@@ -327,7 +317,7 @@ impl ClusterSnapshot {
         if instant.at <= run.end {
             for replica in &brokers {
                 timers.extend(timer::timers_to_show(
-                    simulation, replica, events, instant.at,
+                    simulation, replica, changes, instant.at,
                 ));
             }
         }
@@ -367,7 +357,7 @@ impl ClusterSnapshot {
                 .collect(),
             manual_fetch: cluster.settings.fetch_mode == FetchMode::Manual,
             timers,
-            election: last_election(events),
+            election: leader_change.and_then(|change| Some(change.election?.kind)),
             has_epochs,
             controller_kind: cluster.settings.rules.controller,
             has_truncation: events.iter().any(
@@ -388,11 +378,12 @@ impl ClusterSnapshot {
     pub fn with_zones(
         script: &Script,
         run: &Run,
+        index: &RunIndex,
         instant: Instant,
         columns: u64,
     ) -> ClusterSnapshot {
         let others = zones::brokers_without_replica(script, &run.scenario.all_replicas());
-        let snapshot = ClusterSnapshot::with_brokers(run, instant, columns, &others);
+        let snapshot = ClusterSnapshot::with_brokers(run, index, instant, columns, &others);
         ClusterSnapshot {
             zones: Zones::new(script, run, instant, snapshot.controller_up),
             ..snapshot

@@ -1,11 +1,11 @@
 //! The session and replica lag timeouts that are counting down for a broker.
 
 use highwater_core::kafka::broker::Process;
-use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::FetchMode;
 use highwater_core::sim::Simulation;
+use highwater_summary::PartitionChange;
 
 use super::snapshot::Replica;
 
@@ -45,7 +45,7 @@ impl Timer {
 pub(super) fn timers_to_show(
     simulation: &Simulation,
     replica: &Replica,
-    events: &[Event],
+    changes: &[PartitionChange],
     now: Millis,
 ) -> Vec<Timer> {
     let running = [
@@ -65,7 +65,7 @@ pub(super) fn timers_to_show(
                 limit: timeout.limit,
                 is_hidden: timeout.kind == TimerKind::Lag
                     && (!can_leader_change_isr(simulation)
-                        || has_rejoined_since(events, replica.id, deadline)),
+                        || has_rejoined_since(changes, replica.id, deadline)),
             });
         }
     }
@@ -148,10 +148,7 @@ fn can_leader_change_isr(simulation: &Simulation) -> bool {
     controller.running && controller.partition.leader.is_some_and(reaches_controller)
 }
 
-fn has_rejoined_since(events: &[Event], broker: BrokerId, time: Millis) -> bool {
-    let mut recent = events.iter().rev().take_while(|event| event.at >= time);
-    recent.any(|event| {
-        matches!(&event.kind, EventKind::PartitionChanged { before, after, .. }
-            if after.isr.contains(broker) && !before.isr.contains(broker))
-    })
+fn has_rejoined_since(changes: &[PartitionChange], broker: BrokerId, time: Millis) -> bool {
+    let mut recent = changes.iter().rev().take_while(|change| change.at >= time);
+    recent.any(|change| change.joined_isr().contains(broker))
 }

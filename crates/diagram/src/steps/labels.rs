@@ -14,7 +14,7 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::impact::blocker;
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::losses::UnnamedLoss;
-use highwater_summary::{BrokerFault, RunIndex};
+use highwater_summary::{BrokerFault, Election, ElectionKind, RunIndex};
 
 use super::{Label, Tone};
 use crate::timeline::{LatencyRange, Mark, MarkKind, NoLatency, Span, SpanKind};
@@ -107,6 +107,17 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
         SpanKind::Fault(BrokerFault::Paused) => say!(text, TimelinePaused),
         _ => return None,
     })
+}
+
+/// Labels an election, as in "Unclean election: broker 2".
+pub fn election_label(text: &Text, election: Election) -> String {
+    let broker = election.winner;
+    match election.kind {
+        ElectionKind::Handover | ElectionKind::FromIsr => say!(text, TimelineElection, broker),
+        ElectionKind::FromElr => say!(text, TimelineElrElection, broker),
+        ElectionKind::LastKnownLeader => say!(text, TimelineLastLeaderElection, broker),
+        ElectionKind::Unclean => say!(text, TimelineUncleanElection, broker),
+    }
 }
 
 /// Explains why consumers cannot read a record at time `at`. A transaction blocks reads even after

@@ -3,8 +3,8 @@
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind, Incident, Outcome};
-use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Incident, Outcome};
+use highwater_core::kafka::ids::{BrokerSet, EventId, Millis};
 use highwater_core::kafka::settings::FetchMode;
 use highwater_core::scenario::{Action, When};
 use highwater_core::sim::Run;
@@ -12,8 +12,8 @@ use highwater_i18n::arg::broker_list;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::keys::slot;
 use highwater_i18n::{Arg, Key, Text, say, step};
-use highwater_summary::RunIndex;
 use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
+use highwater_summary::{ElectionKind, PartitionChange, RunIndex};
 
 use super::context::SceneContext;
 use super::{clients, outages, partition, retries};
@@ -52,12 +52,7 @@ pub(super) fn describe_row_consequences(context: &SceneContext<'_>, scene: &Scen
     ));
     if !with_isr {
         all.extend(describe_older_hws(context));
-        all.extend(partition::describe_isr_rejoins(
-            context.text,
-            context.run(),
-            scene,
-            context.events.end,
-        ));
+        all.extend(partition::describe_isr_rejoins(context, scene));
     }
 
     with_non_breaking_durations(&join_first_phrases(context.text, all))
@@ -107,10 +102,11 @@ fn consequence_phrases(
     with_isr: bool,
     lost: &[u64],
 ) -> Vec<String> {
+    let changes = index.partition_changes_in(events);
     let mut phrases = Vec::new();
     phrases.extend(describe_failed_step(text, run, scene));
     phrases.extend(describe_quorum_change(text, run, scene));
-    if partition::opens_with_isr_shrink(run, scene) {
+    if partition::opens_with_isr_shrink(index, scene) {
         let limit = run.scenario.settings.replica_lag_time_max;
         let lagged = say!(text, SceneLagged, time = duration(limit));
         phrases.push(say!(
@@ -121,25 +117,29 @@ fn consequence_phrases(
         ));
     }
 
-    let election = describe_election(text, run, scene, events, lost);
+    let election = describe_election(text, run, index, scene, events, lost);
     let has_election = election.is_some();
     phrases.extend(election);
     phrases.extend(describe_truncations(text, run, events));
     phrases.extend(retries::describe_redirected_retry(text, run, events));
     // After an election, omit the ISR, because the brokers' cells already show who is in sync.
     if with_isr && !has_election {
-        phrases.extend(describe_isr_change(text, events));
+        phrases.extend(describe_isr_change(text, changes));
     }
 
     phrases.extend(describe_unexpected_replication(text, run, index, events));
-    phrases.extend(describe_last_refused_append(text, events));
+    phrases.extend(describe_last_refused_append(text, events, changes));
     let mut newest_first = events.iter().rev();
     phrases.extend(newest_first.find_map(|event| describe_uncommon_event(text, run, event)));
     phrases
 }
 
 /// Explains the last append that was refused since the partition last changed.
-fn describe_last_refused_append(text: &Text, events: &[Event]) -> Option<String> {
+fn describe_last_refused_append(
+    text: &Text,
+    events: &[Event],
+    changes: &[PartitionChange],
+) -> Option<String> {
     // A "not leader" error is worth mentioning only if a send fails for good, because a retry
     // usually reaches the new leader.
     let has_failed_send = events.iter().any(|e| {
@@ -156,7 +156,7 @@ fn describe_last_refused_append(text: &Text, events: &[Event]) -> Option<String>
     events
         .iter()
         .rev()
-        .take_while(|e| !matches!(e.kind, EventKind::PartitionChanged { .. }))
+        .take_while(|e| changes.last().is_none_or(|change| e.id > change.event))
         .find_map(|event| describe_refused_append(text, event, has_failed_send))
 }
 
@@ -263,67 +263,46 @@ fn without_full_stop(sentence: String) -> String {
 fn describe_election(
     text: &Text,
     run: &Run,
+    index: &RunIndex,
     scene: &Scene,
     events: &[Event],
     lost: &[u64],
 ) -> Option<String> {
-    let (event, leader, election) = events.iter().rev().find_map(|event| match &event.kind {
-        EventKind::PartitionChanged {
-            before,
-            after,
-            election,
-            ..
-        } if before.leader != after.leader => Some((event, after.leader, *election)),
-        _ => None,
-    })?;
-    let Some(broker) = leader else {
+    let mut changes = index.partition_changes_in(events).iter();
+    let change = changes.rfind(|change| change.changes_leader())?;
+    let Some(election) = change.election else {
         return Some(say!(text, SceneNoLeader));
     };
 
-    let lacked = appended_before(run, event, lost);
-    let is_rebalance = matches!(
-        event.kind,
-        EventKind::PartitionChanged {
-            reason: ChangeReason::LeaderRebalance,
-            ..
-        }
-    );
-    match election {
-        Election::Unclean => Some(say!(text, SceneUnclean, broker)),
-        Election::FromElr => Some(say!(text, SceneFromElr, broker)),
-        // Name the records that the new leader lacks, because an election from the ISR would
-        // otherwise look harmless.
-        _ if !lacked.is_empty() => {
-            let records = Arg::RecordList(&lacked);
-            Some(say!(text, SceneLeadsWithout, broker, records))
-        }
-        _ if is_rebalance => Some(say!(text, SceneRebalanced, broker)),
-        _ if is_election_in_title(run, scene, events) => None,
-        _ => Some(say!(text, SceneLeads, broker)),
+    let broker = election.winner;
+    match election.kind {
+        ElectionKind::Unclean => return Some(say!(text, SceneUnclean, broker)),
+        ElectionKind::FromElr => return Some(say!(text, SceneFromElr, broker)),
+        ElectionKind::Handover | ElectionKind::FromIsr | ElectionKind::LastKnownLeader => {}
     }
-}
 
-/// Whether a timer opens the scene with an election from the ISR, and no broker is fenced in it.
-fn is_election_in_title(run: &Run, scene: &Scene, events: &[Event]) -> bool {
-    let Opening::Timer(opening) = scene.opening else {
-        return false;
-    };
-    let EventKind::PartitionChanged { election, .. } = run.events[opening.0 as usize].kind else {
-        return false;
-    };
+    // Name the records that the new leader lacks, because an election from the ISR would otherwise
+    // look harmless.
+    let lacked = appended_before(run, election.event, lost);
+    if !lacked.is_empty() {
+        let records = Arg::RecordList(&lacked);
+        return Some(say!(text, SceneLeadsWithout, broker, records));
+    }
+    if change.reason == ChangeReason::LeaderRebalance {
+        return Some(say!(text, SceneRebalanced, broker));
+    }
 
     let is_fencing = |event: &Event| matches!(event.kind, EventKind::BrokerFenced { .. });
-    election == Election::FromIsr && !events.iter().any(is_fencing)
+    let is_in_title = scene.opening == Opening::Timer(election.event)
+        && !election.kind.is_unclean()
+        && !events.iter().any(is_fencing);
+    (!is_in_title).then(|| say!(text, SceneLeads, broker))
 }
 
-/// Describes the net ISR change in `events`, as in "in sync: broker 2 alone".
-fn describe_isr_change(text: &Text, events: &[Event]) -> Option<String> {
-    let mut changes = events.iter().filter_map(|event| match &event.kind {
-        EventKind::PartitionChanged { before, after, .. } => Some((before, after)),
-        _ => None,
-    });
-    let (before, _) = changes.clone().next()?;
-    let (_, after) = changes.next_back()?;
+/// Describes the net effect of `changes` on the ISR, as in "in sync: broker 2 alone".
+fn describe_isr_change(text: &Text, changes: &[PartitionChange]) -> Option<String> {
+    let before = &changes.first()?.before;
+    let after = &changes.last()?.after;
     if before.isr == after.isr {
         return None;
     }
@@ -337,13 +316,13 @@ fn describe_isr_change(text: &Text, events: &[Event]) -> Option<String> {
 }
 
 /// Those of the sorted `records` that a leader had appended before `election`.
-fn appended_before(run: &Run, election: &Event, records: &[u64]) -> Vec<u64> {
+fn appended_before(run: &Run, election: EventId, records: &[u64]) -> Vec<u64> {
     if records.is_empty() {
         return Vec::new();
     }
 
     let mut appended = Vec::new();
-    for event in &run.events[..election.id.0 as usize] {
+    for event in &run.events[..election.0 as usize] {
         if let EventKind::Appended { send: Some(_), .. } = event.kind
             && let Some((first, count)) = event.kind.records()
         {

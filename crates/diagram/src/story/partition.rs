@@ -1,40 +1,36 @@
 //! Describes the changes of the ISR in a story's row.
 
-use highwater_core::kafka::event::{ChangeReason, Election, EventKind};
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::BrokerSet;
 use highwater_core::scenario::Action;
-use highwater_core::sim::{Instant, Run};
+use highwater_core::sim::Instant;
 use highwater_i18n::arg::{broker_list, format_isr_history};
-use highwater_i18n::{Text, say};
+use highwater_i18n::say;
 use highwater_summary::scenes::{Opening, Scene};
+use highwater_summary::{ElectionKind, PartitionChange, RunIndex};
 
 use super::StoryTerm;
 use super::context::SceneContext;
+use crate::view::Source;
 
 /// Whether the scene opens with the leader removing a lagging follower from the ISR.
-pub fn opens_with_isr_shrink(run: &Run, scene: &Scene) -> bool {
-    let Opening::Timer(event) = scene.opening else {
-        return false;
-    };
-    matches!(
-        &run.events[event.0 as usize].kind,
-        EventKind::PartitionChanged { before, after, reason: ChangeReason::AlterPartition(_), .. }
-            if !before.isr.minus(&after.isr).is_empty()
-    )
+pub fn opens_with_isr_shrink(index: &RunIndex, scene: &Scene) -> bool {
+    let change = scene.opening_change(index);
+    change.is_some_and(|change| change.is_proposed_by_leader() && !change.left_isr().is_empty())
 }
 
 /// Whether a leader is elected from the ELR by `limit`. A story marks the ELR only then, because it
 /// explains nothing else.
-pub fn elects_from_elr(run: &Run, limit: Instant) -> bool {
-    run.events[..run.events_before(limit)].iter().any(|event| {
-        matches!(
-            event.kind,
-            EventKind::PartitionChanged {
-                election: Election::FromElr,
-                ..
-            }
-        )
-    })
+pub fn elects_from_elr(source: &Source<'_>, limit: Instant) -> bool {
+    let past = &source.run.events[..source.run.events_before(limit)];
+    let changes = source.index.partition_changes_in(past);
+    changes.iter().any(is_election_from_elr)
+}
+
+fn is_election_from_elr(change: &PartitionChange) -> bool {
+    change
+        .election
+        .is_some_and(|election| election.kind == ElectionKind::FromElr)
 }
 
 /// Returns a row's ISR line, such as "ISR {1, 2, 3} → {1, 2}", and stores the row's ISR in `last`.
@@ -62,17 +58,12 @@ pub fn heading_abbreviations(
         .events()
         .iter()
         .filter_map(|event| match &event.kind {
-            EventKind::PartitionChanged {
-                election: Election::FromElr,
-                ..
-            } => Some(StoryTerm::Elr),
-            EventKind::PartitionChanged {
-                reason: ChangeReason::SessionExpired(_),
-                ..
-            } => None,
-            EventKind::PartitionChanged { before, after, .. } => {
-                let is_title = scene.opening == Opening::Timer(event.id);
-                (is_title && before.leader == after.leader).then_some(StoryTerm::Isr)
+            _ if let Some(change) = context.index().partition_change(event.id) => {
+                let title_names_isr = scene.opening == Opening::Timer(event.id)
+                    && !change.changes_leader()
+                    && change.expired_session().is_none();
+                let elr = is_election_from_elr(change).then_some(StoryTerm::Elr);
+                elr.or(title_names_isr.then_some(StoryTerm::Isr))
             }
             EventKind::AlterPartitionRefused { .. } => Some(StoryTerm::Isr),
             EventKind::Step { step } => {
@@ -94,27 +85,18 @@ pub fn heading_abbreviations(
     terms
 }
 
-/// Names the followers that rejoined the ISR before event id `until`, as in "broker 3 catches up
-/// and joins the ISR". Applies only to a scene opened by a script step, because its title names the
-/// step and not the ISR change.
-pub fn describe_isr_rejoins(text: &Text, run: &Run, scene: &Scene, until: u32) -> Option<String> {
+/// Names the followers that rejoined the ISR in a row, as in "broker 3 catches up and joins the
+/// ISR". Applies only to a scene opened by a script step, because its title names the step and not
+/// the ISR change.
+pub fn describe_isr_rejoins(context: &SceneContext<'_>, scene: &Scene) -> Option<String> {
     let Opening::Step(_) = scene.opening else {
         return None;
     };
 
-    let mut joined = BrokerSet::new();
-    for event in &run.events[scene.events.start as usize..until as usize] {
-        if let EventKind::PartitionChanged {
-            before,
-            after,
-            reason: ChangeReason::AlterPartition(_),
-            ..
-        } = &event.kind
-        {
-            for broker in after.isr.minus(&before.isr).iter() {
-                joined.insert(broker);
-            }
-        }
-    }
-    (!joined.is_empty()).then(|| say!(text, SceneRejoins, brokers = broker_list(&joined)))
+    let events = &context.run().events[scene.events.start as usize..context.events.end as usize];
+    let changes = context.index().partition_changes_in(events).iter();
+    let joined = changes
+        .filter(|change| change.is_proposed_by_leader())
+        .fold(BrokerSet::new(), |all, it| all.union(&it.joined_isr()));
+    (!joined.is_empty()).then(|| say!(context.text, SceneRejoins, brokers = broker_list(&joined)))
 }

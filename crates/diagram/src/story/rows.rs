@@ -62,8 +62,7 @@ impl Story {
                 numbers: &numbers,
             };
             // In a comparison, the ELR would split rows that the runs otherwise share.
-            let shows_elr =
-                sources.len() == 1 && partition::elects_from_elr(input.source.run, limit);
+            let shows_elr = sources.len() == 1 && partition::elects_from_elr(&input.source, limit);
             build_rows(input, &brokers, extent, parts, shows_elr, text)
         });
         let rows = match (rows_by_run.next().unwrap_or_default(), rows_by_run.next()) {

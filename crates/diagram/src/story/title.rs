@@ -1,6 +1,6 @@
 //! The title of a scene, in plain words.
 
-use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
+use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::rules::ControllerKind;
@@ -37,7 +37,9 @@ pub fn scene_title(
     match scene.opening {
         Opening::Start if run.scenario.start.is_some() => say!(text, SceneStart),
         Opening::Start => say!(text, SceneEmpty),
-        Opening::Timer(event) => title_of_timer_event(text, run, &run.events[event.0 as usize]),
+        Opening::Timer(event) => {
+            title_of_timer_event(text, run, index, &run.events[event.0 as usize])
+        }
         Opening::Recovery(Service::Writes) => say!(text, SceneWritesResume),
         Opening::Recovery(Service::Reads) => say!(text, SceneReadsResume),
         Opening::Step(first) => {
@@ -225,25 +227,19 @@ fn fallback_title(text: &Text, run: &Run, steps: &[u32]) -> String {
     say!(text, TimelineStep, step = words)
 }
 
-fn title_of_timer_event(text: &Text, run: &Run, event: &Event) -> String {
+fn title_of_timer_event(text: &Text, run: &Run, index: &RunIndex, event: &Event) -> String {
     match &event.kind {
-        EventKind::BrokerFenced { .. }
-        | EventKind::PartitionChanged {
-            reason: ChangeReason::SessionExpired(_),
-            ..
-        } => {
-            let brokers = broker_list(&brokers_with_sessions_expired_at(run, event));
+        _ if index.expired_session(event).is_some() => {
+            let brokers = broker_list(&brokers_with_sessions_expired_at(run, index, event));
             match run.scenario.settings.rules.controller {
                 ControllerKind::KRaft => say!(text, SceneFenced, brokers),
                 ControllerKind::ZooKeeper => say!(text, SceneZooKeeperFenced, brokers),
             }
         }
-        EventKind::PartitionChanged { before, after, .. } => {
-            let (left, joined) = (before.isr.minus(&after.isr), after.isr.minus(&before.isr));
-            match after.leader {
-                Some(broker) if before.leader != after.leader => {
-                    say!(text, SceneElected, broker)
-                }
+        _ if let Some(change) = index.partition_change(event.id) => {
+            let (left, joined) = (change.left_isr(), change.joined_isr());
+            match change.election {
+                Some(election) => say!(text, SceneElected, broker = election.winner),
                 _ if !left.is_empty() => say!(text, SceneLeavesIsr, brokers = broker_list(&left)),
                 _ if !joined.is_empty() => {
                     say!(text, SceneJoinsIsr, brokers = broker_list(&joined))
@@ -262,20 +258,10 @@ fn title_of_timer_event(text: &Text, run: &Run, event: &Event) -> String {
 }
 
 /// The brokers whose sessions expired at `event` or later in the same millisecond.
-fn brokers_with_sessions_expired_at(run: &Run, event: &Event) -> BrokerSet {
+fn brokers_with_sessions_expired_at(run: &Run, index: &RunIndex, event: &Event) -> BrokerSet {
     let later = run.events[event.id.0 as usize..].iter();
     let same_time = later.take_while(|other| other.at == event.at);
     same_time
-        .filter_map(|other| match other.kind {
-            EventKind::BrokerFenced {
-                broker,
-                session_expired: true,
-            }
-            | EventKind::PartitionChanged {
-                reason: ChangeReason::SessionExpired(broker),
-                ..
-            } => Some(broker),
-            _ => None,
-        })
+        .filter_map(|other| index.expired_session(other))
         .collect()
 }

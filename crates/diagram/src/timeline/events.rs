@@ -1,7 +1,7 @@
 //! Adds a timeline's [`MarkKind::Event`] marks for script steps, controller decisions, errors and a
 //! few other events.
 
-use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Incident};
+use highwater_core::kafka::event::{Event, EventKind, Incident};
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::scenario::Action;
 use highwater_core::scenario::value::StepOutcome;
@@ -61,15 +61,10 @@ fn lane_of(event: &Event, visible_run: &VisibleRun<'_>) -> Option<Lane> {
             };
             shown.then_some(Lane::Story)
         }
-        EventKind::PartitionChanged {
-            before,
-            after,
-            reason,
-            ..
-        } => {
-            let [before, after] = [before, after]
+        _ if let Some(change) = visible_run.index.partition_change(event.id) => {
+            let [before, after] = [&change.before, &change.after]
                 .map(|state| (state.leader, &state.isr, &state.elr, &state.replicas));
-            (before != after && *reason != ChangeReason::Created).then_some(Lane::Story)
+            (before != after).then_some(Lane::Story)
         }
         EventKind::BrokerFenced {
             session_expired: true,

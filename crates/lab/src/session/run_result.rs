@@ -73,8 +73,8 @@ impl RunResult {
 
         Arc::new(RunResult {
             scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
-            playback_steps: PlaybackSteps::new(&run, &verdict.chain),
-            pace: PlaybackSlowdowns::new(&run),
+            playback_steps: PlaybackSteps::new(&run, &summary.index, &verdict.chain),
+            pace: PlaybackSlowdowns::new(&run, &summary.index),
             traffic: TrafficPeriods::of(&run, &impact),
             history: OnceLock::new(),
             summary,
@@ -182,6 +182,7 @@ impl RunResult {
         ClusterSnapshot::with_zones(
             &self.script,
             &self.run,
+            self.index(),
             instant,
             columns - u64::from(extra_digits),
         )

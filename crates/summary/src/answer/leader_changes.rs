@@ -1,6 +1,6 @@
 //! Distinguishes planned leader changes from those that a failure forced.
 
-use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind};
+use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::RecordVerdict;
@@ -9,7 +9,7 @@ use highwater_core::sim::impact::{Blocker, Outage};
 use super::ack::Ack;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
-use crate::index::{ClusterStatus, ReplicaRole};
+use crate::index::{ClusterStatus, Election, ReplicaRole};
 use crate::timeout::Timeout;
 
 /// Whether the outage was only a wait, shorter than [`NOTICEABLE`], for the new leader to learn of
@@ -42,28 +42,16 @@ fn leader_expired_at_outage_start(facts: Facts<'_>, outage: &Outage) -> Option<B
 }
 
 /// Whether an outage counts as a planned leader change: a brief one, in which a clean election
-/// replaced a leader whose session had not expired.
+/// replaced a leader that had not failed.
 pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
-    let mut has_election = false;
-    for event in events_at_outage_start(facts, outage) {
-        if let EventKind::PartitionChanged {
-            before,
-            reason,
-            election,
-            ..
-        } = &event.kind
-            && *election != Election::None
-        {
-            let is_clean = matches!(election, Election::FromIsr | Election::FromElr);
-            let is_forced =
-                before.leader.is_none() || matches!(reason, ChangeReason::SessionExpired(_));
-            if is_forced || !is_clean {
-                return false;
-            }
-            has_election = true;
-        }
-    }
-    has_election && is_brief_leader_change(outage)
+    let events = events_at_outage_start(facts, outage);
+    let changes = facts.index.partition_changes_in(events).iter();
+    let mut moves = changes.filter(|change| change.changes_leader()).peekable();
+    let is_clean = |election: Election| !election.kind.is_unclean();
+
+    moves.peek().is_some()
+        && moves.all(|change| change.is_planned() && change.election.is_some_and(is_clean))
+        && is_brief_leader_change(outage)
 }
 
 /// Reports the first leader that was replaced on session expiry while still serving clients, so the

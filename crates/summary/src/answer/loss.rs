@@ -8,7 +8,7 @@ mod uncommitted;
 
 use std::cmp::Reverse;
 
-use highwater_core::kafka::event::{Election, Event, EventKind, Incident, Stop};
+use highwater_core::kafka::event::{Event, EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, EventId, SendId};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::settings::Acks;
@@ -19,6 +19,7 @@ use super::ack::Ack;
 use super::leader_changes::{kept_acknowledging_findings, was_acked_by_stale_leader};
 use crate::facts::Facts;
 use crate::finding::{Finding, Records};
+use crate::index::ElectionKind;
 use holdings::Holdings;
 use takeover::Takeover;
 
@@ -178,7 +179,7 @@ impl<'a> Losses<'a> {
             .of(record.record)
             .any(|held| held.is_replicated);
         match (successor, early_ack) {
-            (Some(next), _) if is_committed || (was_copied && next.kind() == Election::Unclean) => {
+            (Some(next), _) if is_committed || (was_copied && next.is(ElectionKind::Unclean)) => {
                 LossCause::Takeover(next)
             }
             (_, Some(ack)) => {
@@ -303,19 +304,6 @@ fn was_replaced(facts: Facts<'_>, broker: BrokerId, event: EventId) -> bool {
     leader.is_some_and(|leader| leader != broker)
 }
 
-/// The winner, kind and event of each election that changed the leader.
-fn elections(events: &[Event]) -> impl DoubleEndedIterator<Item = (BrokerId, Election, EventId)> {
-    events.iter().filter_map(|event| match &event.kind {
-        EventKind::PartitionChanged {
-            before,
-            after,
-            election,
-            ..
-        } if before.leader != after.leader => Some((after.leader?, *election, event.id)),
-        _ => None,
-    })
-}
-
 pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {
     !facts.verdict.lost_initial.is_empty() || facts.verdict.lost().any(|r| r.committed.is_some())
 }
@@ -326,23 +314,14 @@ pub fn lossless_election_finding(facts: Facts<'_>) -> Option<Finding> {
     if has_lost_committed_records(facts) || facts.run.cut_off {
         return None;
     }
-    let events = &facts.run.events;
-    elections(events).find_map(|(broker, election, id)| {
-        let finding = match election {
-            Election::FromElr => Finding::ElectedFromElr(broker),
-            Election::Unclean => Finding::ElectedUncleanly(broker),
-            _ => return None,
-        };
-
-        let previous = events[..=id.0 as usize]
-            .iter()
-            .rev()
-            .find_map(|event| match &event.kind {
-                EventKind::PartitionChanged { before, .. } => before.leader,
-                _ => None,
-            });
-        // Do not report the previous leader's re-election, which needs neither ELR nor unclean
-        // election.
-        (previous != Some(broker)).then_some(finding)
+    facts.index.elections().find_map(|election| {
+        let broker = election.winner;
+        match election.kind {
+            // The previous leader's re-election needs neither ELR nor unclean election.
+            _ if election.predecessor == Some(broker) => None,
+            ElectionKind::FromElr => Some(Finding::ElectedFromElr(broker)),
+            ElectionKind::Unclean => Some(Finding::ElectedUncleanly(broker)),
+            ElectionKind::Handover | ElectionKind::FromIsr | ElectionKind::LastKnownLeader => None,
+        }
     })
 }

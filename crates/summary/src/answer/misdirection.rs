@@ -1,6 +1,6 @@
 //! Finds why a send went to a broker that was not the leader.
 
-use highwater_core::kafka::event::{ChangeReason, EventKind};
+use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
 use highwater_core::kafka::ids::SendId;
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::settings::ProducerMetadata;
@@ -50,20 +50,14 @@ impl Misdirection {
     /// Explains each send whose last attempt was rejected by a broker other than the leader.
     pub(super) fn of_sends(facts: Facts<'_>) -> Map<SendId, Misdirection> {
         let has_cache = facts.settings().producer_metadata != ProducerMetadata::Fresh;
-        let mut leader = facts.index.status_after_events(0).partition.leader;
-        let mut former_leaders = Map::new();
+        let leader_at = |event: &Event| {
+            let status = facts.index.status_after_events(event.id.0);
+            status.partition.leader
+        };
         let mut sends = Map::new();
 
         for event in &facts.run.events {
             match event.kind {
-                EventKind::PartitionChanged {
-                    ref after, reason, ..
-                } if after.leader != leader => {
-                    if let Some(former) = leader {
-                        former_leaders.insert(former, LeaderMove::from(reason));
-                    }
-                    leader = after.leader;
-                }
                 EventKind::ProduceSent { send, .. } => {
                     sends.remove(&send);
                 }
@@ -71,10 +65,15 @@ impl Misdirection {
                     broker,
                     send,
                     error,
-                } if error.is_not_leader() && leader != Some(broker) => {
+                } if error.is_not_leader() && leader_at(event) != Some(broker) => {
                     let used_cache = has_cache && facts.calls()[send.0 as usize].to.is_none();
-                    let why = match former_leaders.get(&broker) {
-                        Some(change) if used_cache => Misdirection::StaleMetadata(*change),
+                    let mut changes = facts.index.partition_changes().iter();
+                    let replacement =
+                        changes.rfind(|it| it.event < event.id && it.before.leader == Some(broker));
+                    let why = match replacement {
+                        Some(change) if used_cache => {
+                            Misdirection::StaleMetadata(change.reason.into())
+                        }
                         _ => Misdirection::NotLeader,
                     };
                     sends.insert(send, why);

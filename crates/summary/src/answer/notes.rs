@@ -56,24 +56,14 @@ pub fn finished_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
     if facts.final_cluster().controller.partition.is_reassigning() {
         return None;
     }
-    facts
-        .run
-        .events
-        .iter()
-        .rev()
-        .find_map(|event| match &event.kind {
-            EventKind::PartitionChanged {
-                after,
-                reason: ChangeReason::ReassignmentCancelled,
-                ..
-            } => Some(Finding::ReassignmentCancelled(after.replicas.clone())),
-            EventKind::PartitionChanged { before, after, .. }
-                if before.is_reassigning() || before.replicas != after.replicas =>
-            {
-                Some(Finding::Reassigned(after.replicas.clone()))
-            }
-            _ => None,
-        })
+    let mut changes = facts.index.partition_changes().iter();
+    let last = changes
+        .rfind(|it| it.before.is_reassigning() || it.before.replicas != it.after.replicas)?;
+    let replicas = last.after.replicas.clone();
+    Some(match last.reason {
+        ChangeReason::ReassignmentCancelled => Finding::ReassignmentCancelled(replicas),
+        _ => Finding::Reassigned(replicas),
+    })
 }
 
 /// Reports whether the records sent with `acks=0` are all in the log. `None` if there are no such

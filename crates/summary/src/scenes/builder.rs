@@ -3,14 +3,14 @@
 use std::mem::discriminant;
 
 use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
+use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::kafka::map::Map;
 use highwater_core::scenario::{Action, Script, Statement, StepOrigin};
 use highwater_core::sim::{Instant, Run};
 
 use super::{LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_steady_traffic};
-use crate::{NOTICEABLE, Service, ServiceOutages};
+use crate::{NOTICEABLE, RunIndex, Service, Summary};
 
 /// An ISR shrink at most this long after a step or timer counts as its result, and shares its
 /// scene.
@@ -18,9 +18,10 @@ const MAX_DIRECT_SHRINK_DELAY: Millis = Millis(100);
 
 /// Divides a run into scenes. The caller still has to set each scene's `end`, `events.end` and
 /// `role`.
-pub fn build_scenes(script: &Script, run: &Run, outages: &ServiceOutages) -> Vec<Scene> {
+pub fn build_scenes(script: &Script, run: &Run, summary: &Summary) -> Vec<Scene> {
     let ends = |service| {
-        let with_sends = outages
+        let with_sends = summary
+            .outages
             .long_outages(service)
             .filter(|outage| !outage.is_idle);
         with_sends.filter_map(move |outage| Some((outage.period.end?, service)))
@@ -31,7 +32,7 @@ pub fn build_scenes(script: &Script, run: &Run, outages: &ServiceOutages) -> Vec
         recoveries.insert(at, service);
     }
 
-    let mut builder = SceneBuilder::new(script, run);
+    let mut builder = SceneBuilder::new(script, run, &summary.index);
     for events in run.events.chunk_by(|a, b| a.at == b.at) {
         for event in events {
             builder.add_event(event);
@@ -122,6 +123,7 @@ fn empty_scene(opening: Opening, first_event: u32, start: Instant) -> Scene {
 
 struct SceneBuilder<'a> {
     run: &'a Run,
+    index: &'a RunIndex,
     script: &'a Script,
     has_steady_traffic: bool,
     scenes: Vec<Scene>,
@@ -137,9 +139,10 @@ struct SceneBuilder<'a> {
 }
 
 impl<'a> SceneBuilder<'a> {
-    fn new(script: &'a Script, run: &'a Run) -> SceneBuilder<'a> {
+    fn new(script: &'a Script, run: &'a Run, index: &'a RunIndex) -> SceneBuilder<'a> {
         SceneBuilder {
             run,
+            index,
             script,
             has_steady_traffic: has_steady_traffic(run),
             scenes: vec![empty_scene(Opening::Start, 0, Instant::default())],
@@ -179,10 +182,8 @@ impl<'a> SceneBuilder<'a> {
             self.open_scene(Opening::Timer(event.id), first.unwrap_or(event).id, event);
         }
 
-        self.has_partition_changed |= matches!(
-            event.kind,
-            EventKind::PartitionChanged { .. } | EventKind::Truncated { .. }
-        );
+        self.has_partition_changed |= self.index.partition_change(event.id).is_some()
+            || matches!(event.kind, EventKind::Truncated { .. });
     }
 
     /// Opens a scene where writes or reads resume, unless a recent step or timer scene already
@@ -288,19 +289,12 @@ impl<'a> SceneBuilder<'a> {
             EventKind::BrokerFenced {
                 session_expired, ..
             } => *session_expired,
-            EventKind::PartitionChanged {
-                before,
-                after,
-                reason,
-                ..
-            } => {
-                let shrinks = matches!(reason, ChangeReason::AlterPartition(_))
-                    && after.isr.len() < before.isr.len();
-                let is_visible = (before.leader, &before.isr) != (after.leader, &after.isr);
-                let is_timed = matches!(reason, ChangeReason::SessionExpired(_));
+            _ if let Some(change) = self.index.partition_change(event.id) => {
+                let shrinks = change.is_proposed_by_leader() && change.shrinks_isr();
+                let is_visible = change.changes_leader() || change.before.isr != change.after.isr;
                 is_visible
                     && (since_action >= LONG_PAUSE
-                        || is_timed
+                        || change.expired_session().is_some()
                         || (shrinks && since_action > MAX_DIRECT_SHRINK_DELAY))
             }
             EventKind::TransactionChanged { .. } => event.cause.rule == Rule::TransactionTimeout,

@@ -2,12 +2,13 @@
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{EventKind, LinkState};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis};
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::{Impact, Instant, Run, Verdict};
 
 use super::{Role, Scenes};
 use crate::answer::{Availability, Data, Period};
+use crate::index::RunIndex;
 use crate::losses::loss_event;
 use crate::{Answer, Finding, Part, Severity, Summary, WaitReason};
 
@@ -37,7 +38,7 @@ pub fn assign_roles(
         scenes.mark_lost_records(run, verdict, impact);
         scenes.mark_truncations_to_hw(run, verdict);
     } else {
-        scenes.mark_delays(run, answer);
+        scenes.mark_delays(run, &summary.index, answer);
     }
 }
 
@@ -82,7 +83,7 @@ impl Scenes {
     }
 
     /// Marks the start of each serious delay, and the earlier events that led to it.
-    fn mark_delays(&mut self, run: &Run, answer: &Answer) {
+    fn mark_delays(&mut self, run: &Run, index: &RunIndex, answer: &Answer) {
         for (part, service) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {
             if answer.severity(part) >= Severity::Warning
                 && let Some(delay) = outage_or_wait(service)
@@ -93,7 +94,7 @@ impl Scenes {
         }
 
         for found in answer.reasons.iter().filter_map(Finding::wait_cause) {
-            for event in root_cause_events(run, answer, &found.cause) {
+            for event in root_cause_events(run, index, answer, &found.cause) {
                 self.mark(event, Role::Cause);
             }
         }
@@ -106,35 +107,37 @@ fn outage_or_wait(service: Availability) -> Option<Period> {
 
 /// Finds where the trouble began for each broker that `cause` blames: its last ISR exit or fetch
 /// pause before the delay.
-fn root_cause_events(run: &Run, answer: &Answer, cause: &WaitReason) -> Vec<EventId> {
-    let (brokers, is_origin): (&BrokerSet, fn(&EventKind, BrokerId) -> bool) = match cause {
+fn root_cause_events(
+    run: &Run,
+    index: &RunIndex,
+    answer: &Answer,
+    cause: &WaitReason,
+) -> Vec<EventId> {
+    let delay = outage_or_wait(answer.writes).or(outage_or_wait(answer.reads));
+    let start = delay.map_or(Millis(0), |period| period.start);
+    let earlier = &run.events[..run.events.partition_point(|event| event.at <= start)];
+
+    let isr_exit = |broker| {
+        let mut changes = index.partition_changes_in(earlier).iter();
+        Some(changes.rfind(|it| it.left_isr().contains(broker))?.event)
+    };
+    let fetch_pause = |broker| {
+        let mut events = earlier.iter();
+        Some(events.rfind(|it| is_fetch_pause_of(&it.kind, broker))?.id)
+    };
+    match cause {
         WaitReason::SmallIsr {
             missing: brokers, ..
         }
         | WaitReason::NoCandidate {
             out_of_sync: brokers,
             ..
-        } => (brokers, leaves_isr),
+        } => brokers.iter().filter_map(isr_exit).collect(),
         WaitReason::Followers { brokers, .. } | WaitReason::TooFarBehind(brokers) => {
-            (brokers, is_fetch_pause_of)
+            brokers.iter().filter_map(fetch_pause).collect()
         }
-        _ => return Vec::new(),
-    };
-
-    let delay = outage_or_wait(answer.writes).or(outage_or_wait(answer.reads));
-    let start = delay.map_or(Millis(0), |period| period.start);
-    brokers
-        .iter()
-        .filter_map(|broker| {
-            let mut earlier = run.events.iter().rev().skip_while(|event| event.at > start);
-            Some(earlier.find(|event| is_origin(&event.kind, broker))?.id)
-        })
-        .collect()
-}
-
-fn leaves_isr(kind: &EventKind, broker: BrokerId) -> bool {
-    matches!(kind, EventKind::PartitionChanged { before, after, .. }
-        if before.isr.contains(broker) && !after.isr.contains(broker))
+        _ => Vec::new(),
+    }
 }
 
 fn is_fetch_pause_of(kind: &EventKind, broker: BrokerId) -> bool {

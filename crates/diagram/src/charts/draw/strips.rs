@@ -13,7 +13,7 @@ use super::placement::{LabelArea, PlacedLabel, Rect, Side, gap};
 use super::states::fill;
 use super::{ChartWriter, LINE_HEIGHT, ROW_HEIGHT, TextKind, broken_line, text_width};
 use crate::charts::drawing::TEXT_HEIGHT;
-use crate::charts::elections::{ElectionKind, ElectionMark};
+use crate::charts::elections::{ElectionMark, ElectionMarkKind};
 use crate::charts::notes::{LegendEntry, Sample};
 use crate::charts::sends::CROSS;
 use crate::charts::size::ShownStrips;
@@ -314,7 +314,7 @@ impl ChartWriter<'_> {
     fn draw_elections(&mut self, run: &RunCharts, labels: &[PlacedLabel<'_>]) {
         let row = self.strips.len() - 1;
         for election in &run.elections {
-            if let ElectionKind::Loss(sent) = &election.kind {
+            if let ElectionMarkKind::Loss(sent) = &election.kind {
                 self.draw_tie(sent, election.at, row + 1, labels);
             }
         }

@@ -1,12 +1,12 @@
 //! Short labels for steps, elections and errors. A rare event gets its full caption instead.
 
-use highwater_core::kafka::event::{Election, Event, EventKind, Incident};
-use highwater_core::kafka::partition::PartitionState;
+use highwater_core::kafka::event::{Event, EventKind, Incident};
 use highwater_core::scenario::Action;
 use highwater_i18n::arg::{assignment, set};
 use highwater_i18n::{say, step};
+use highwater_summary::PartitionChange;
 
-use super::{Label, Labeller, Tone, label, plain_label, strong_label};
+use super::{Label, Labeller, Tone, election_label, label, plain_label, strong_label};
 
 impl Labeller<'_> {
     /// Labels an event. `records` names the records that it concerns, and may be empty.
@@ -15,12 +15,9 @@ impl Labeller<'_> {
         let named = !records.is_empty();
         plain_label(match event.kind {
             EventKind::Step { step } => return self.step(step),
-            EventKind::PartitionChanged {
-                ref before,
-                ref after,
-                election,
-                ..
-            } => return self.partition(before, after, election),
+            _ if let Some(change) = self.index.partition_change(event.id) => {
+                return self.partition(change);
+            }
             EventKind::BecameLeader { broker, .. } if named => {
                 return strong_label(
                     Tone::Plain,
@@ -84,24 +81,13 @@ impl Labeller<'_> {
         strong_label(Tone::Plain, phrase)
     }
 
-    fn partition(
-        &self,
-        before: &PartitionState,
-        after: &PartitionState,
-        election: Election,
-    ) -> Label {
+    fn partition(&self, change: &PartitionChange) -> Label {
         let text = self.text;
-        let leader = match (after.leader, election) {
-            _ if after.leader == before.leader => String::new(),
-            (None, _) => say!(text, TimelineNobodyElected),
-            (Some(broker), Election::LastKnownLeader) => {
-                say!(text, TimelineLastLeaderElection, broker)
-            }
-            (Some(broker), Election::Unclean) => {
-                say!(text, TimelineUncleanElection, broker)
-            }
-            (Some(broker), Election::FromElr) => say!(text, TimelineElrElection, broker),
-            (Some(broker), _) => say!(text, TimelineElection, broker),
+        let PartitionChange { before, after, .. } = change;
+        let leader = match change.election {
+            Some(election) => election_label(text, election),
+            None if change.changes_leader() => say!(text, TimelineNobodyElected),
+            None => String::new(),
         };
 
         let [isr, elr] =

@@ -7,6 +7,7 @@ use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Run;
+use highwater_summary::RunIndex;
 
 /// The minimum real time in ms for which a [turning point](is_turning_point) stays on screen, at
 /// normal speed.
@@ -25,8 +26,11 @@ pub struct PlaybackSlowdowns {
 }
 
 impl PlaybackSlowdowns {
-    pub fn new(run: &Run) -> PlaybackSlowdowns {
-        let turning_points = run.events.iter().filter(|event| is_turning_point(event));
+    pub fn new(run: &Run, index: &RunIndex) -> PlaybackSlowdowns {
+        let turning_points = run
+            .events
+            .iter()
+            .filter(|event| is_turning_point(index, event));
         PlaybackSlowdowns {
             turning_points: turning_points.map(|event| event.at).collect(),
             waits: run
@@ -57,17 +61,16 @@ impl PlaybackSlowdowns {
 
 /// Whether playback should pause on an event: a broker stop, a log truncation, a leader change or
 /// an ISR shrink.
-pub(in crate::session) fn is_turning_point(event: &Event) -> bool {
+pub(in crate::session) fn is_turning_point(index: &RunIndex, event: &Event) -> bool {
     match &event.kind {
         EventKind::BrokerStopped { .. } => true,
         EventKind::Truncated { from, to, .. } => to < from,
         // Ignore the initial election at 0 ms, because every run has it.
         _ if event.at.0 == 0 => false,
         EventKind::BecameLeader { .. } => true,
-        EventKind::PartitionChanged { before, after, .. } => {
-            before.leader != after.leader || after.isr.len() < before.isr.len()
-        }
-        _ => false,
+        _ => index
+            .partition_change(event.id)
+            .is_some_and(|change| change.changes_leader() || change.shrinks_isr()),
     }
 }
 

@@ -12,8 +12,8 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::value::{Action, StepOutcome};
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::Flight;
-use highwater_summary::Prominence;
 use highwater_summary::scenes::has_steady_traffic;
+use highwater_summary::{Prominence, RunIndex};
 
 use super::pace::is_turning_point;
 
@@ -47,7 +47,7 @@ pub struct PlaybackSteps(Vec<PlaybackStep>);
 impl PlaybackSteps {
     /// Chooses the instants at which playback stops. It always stops at the events in `chain`,
     /// which caused the outcome.
-    pub fn new(run: &Run, chain: &[EventId]) -> PlaybackSteps {
+    pub fn new(run: &Run, index: &RunIndex, chain: &[EventId]) -> PlaybackSteps {
         let mut steps: Vec<PlaybackStep> = Vec::new();
         let mut previous = None;
         let traffic = steady_traffic(run);
@@ -55,7 +55,9 @@ impl PlaybackSteps {
         for events in run.events.chunk_by(|a, b| a.at == b.at) {
             let mut candidates: Vec<_> = events
                 .iter()
-                .filter_map(|event| Some((event, playback_weight(run, event, chain, &traffic)?)))
+                .filter_map(|event| {
+                    Some((event, playback_weight(run, index, event, chain, &traffic)?))
+                })
                 .collect();
             let Some(top) = candidates.iter().map(|(_, weight)| *weight).max() else {
                 continue;
@@ -112,6 +114,7 @@ impl PlaybackSteps {
 /// Adjusts an event's [`weight`] for the `chain` of causes and the period of steady `traffic`.
 fn playback_weight(
     run: &Run,
+    index: &RunIndex,
     event: &Event,
     chain: &[EventId],
     traffic: &Range<Millis>,
@@ -120,7 +123,7 @@ fn playback_weight(
         return Some(Weight::Major);
     }
 
-    let weight = weight(run, event)?;
+    let weight = weight(run, index, event)?;
     if weight < Weight::Major && traffic.contains(&event.at) {
         return is_send(event).then_some(Weight::Routine);
     }
@@ -169,10 +172,12 @@ fn message_departure_step(run: &Run, event: &Event) -> Option<PlaybackStep> {
 }
 
 /// The importance of an event on its own. `None` if playback does not stop for it.
-fn weight(run: &Run, event: &Event) -> Option<Weight> {
+fn weight(run: &Run, index: &RunIndex, event: &Event) -> Option<Weight> {
     Some(match &event.kind {
         _ if event.idle || event.removes_nothing() => return None,
-        _ if is_turning_point(event) => Weight::Major,
+        _ if is_turning_point(index, event) || index.partition_change(event.id).is_some() => {
+            Weight::Major
+        }
         EventKind::Step { step } => return script_step_weight(run, *step as usize),
         // Skip the initial leader's election at 0 ms, because every run has it.
         EventKind::BecameLeader { .. } if event.at.0 == 0 => return None,
@@ -192,7 +197,6 @@ fn weight(run: &Run, event: &Event) -> Option<Weight> {
             state: LinkState::FetchPaused | LinkState::FetchResumed,
             ..
         }
-        | EventKind::PartitionChanged { .. }
         | EventKind::ElectionAnswered { result: Err(_) }
         | EventKind::QueryAnswered { .. }
         | EventKind::Truncated { .. } => Weight::Major,

@@ -7,7 +7,6 @@
 
 use std::ops::Range;
 
-use highwater_core::kafka::event::{ChangeReason, EventKind};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
@@ -102,34 +101,19 @@ fn wait_after_last_scene(
     (is_ahead && is_long).then_some(start..end)
 }
 
-fn timer_event<'a>(result: &'a RunResult, scene: &Scene) -> Option<&'a EventKind> {
-    match scene.opening {
-        Opening::Timer(event) => Some(&result.event(event)?.kind),
-        _ => None,
-    }
-}
-
 fn opens_with_session_expiry(result: &RunResult, scene: &Scene) -> bool {
-    matches!(
-        timer_event(result, scene),
-        Some(
-            EventKind::BrokerFenced { .. }
-                | EventKind::PartitionChanged {
-                    reason: ChangeReason::SessionExpired(_),
-                    ..
-                }
-        )
-    )
+    let Opening::Timer(event) = scene.opening else {
+        return false;
+    };
+    let event = result.event(event);
+    event.is_some_and(|event| result.index().expired_session(event).is_some())
 }
 
 /// Whether a timer opens the scene, other than by electing a leader or adding a follower to the
 /// ISR.
 fn opens_with_timeout(result: &RunResult, scene: &Scene) -> bool {
-    match timer_event(result, scene) {
-        Some(EventKind::PartitionChanged { before, after, .. }) => {
-            before.leader == after.leader && after.isr.len() < before.isr.len()
-        }
-        Some(_) => true,
-        None => matches!(scene.opening, Opening::Recovery(_)),
+    match scene.opening_change(result.index()) {
+        Some(change) => !change.changes_leader() && change.shrinks_isr(),
+        None => matches!(scene.opening, Opening::Timer(_) | Opening::Recovery(_)),
     }
 }

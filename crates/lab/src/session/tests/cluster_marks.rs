@@ -41,7 +41,13 @@ fn samples(run: &Run) -> impl Iterator<Item = Instant> {
 pub(super) fn at(script: &str, ms: Option<u64>) -> ClusterSnapshot {
     let result = RunResult::of_script(Script::parse(script).unwrap());
     let instant = ms.map_or(result.run.end(), |ms| Instant::end_of(Millis(ms)));
-    ClusterSnapshot::with_zones(&result.script, &result.run, instant, COLUMNS)
+    ClusterSnapshot::with_zones(
+        &result.script,
+        &result.run,
+        result.index(),
+        instant,
+        COLUMNS,
+    )
 }
 
 /// The cluster at the end of the run, and its description.

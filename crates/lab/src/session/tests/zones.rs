@@ -25,7 +25,13 @@ fn loses_controller(result: &RunResult) -> bool {
 
 fn at_end(session: &Session) -> ClusterSnapshot {
     let result = session.result();
-    ClusterSnapshot::with_zones(&result.script, &result.run, result.end(), COLUMNS)
+    ClusterSnapshot::with_zones(
+        &result.script,
+        &result.run,
+        result.index(),
+        result.end(),
+        COLUMNS,
+    )
 }
 
 #[test]

@@ -4,14 +4,15 @@
 //! event, in which the winner starts to lead.
 
 use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::{Election, Event, EventKind, Incident, Stop};
+use highwater_core::kafka::event::{Event, EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
 
 use super::holdings::Holdings;
-use super::{elections, was_replaced};
+use super::was_replaced;
 use crate::cause::Exclusion;
 use crate::facts::Facts;
 use crate::finding::{Finding, Records};
+use crate::index::{Election, ElectionKind};
 
 #[derive(Clone, Copy, PartialEq)]
 pub struct Takeover {
@@ -19,7 +20,7 @@ pub struct Takeover {
     pub event: EventId,
     pub leo: Offset,
     /// `None` if the broker only renewed its leadership, for example after a restart.
-    election: Option<(Election, EventId)>,
+    election: Option<Election>,
 }
 
 impl Takeover {
@@ -35,22 +36,24 @@ impl Takeover {
             } = event.kind
                 && !was_replaced(facts, broker, event.id)
             {
-                let previous = takeovers.last().map_or(0, |last| last.event.0);
-                let election = elections(&events[previous as usize..event.id.0 as usize])
-                    .rfind(|(winner, ..)| *winner == broker);
+                let since = takeovers.last().map_or(EventId(0), |last| last.event);
+                let election = facts.index.elections().rfind(|election| {
+                    election.winner == broker && (since..event.id).contains(&election.event)
+                });
                 takeovers.push(Takeover {
                     leader: broker,
                     event: event.id,
                     leo: epoch_start,
-                    election: election.map(|(_, kind, id)| (kind, id)),
+                    election,
                 });
             }
         }
         takeovers
     }
 
-    pub fn kind(self) -> Election {
-        self.election.map_or(Election::None, |(kind, _)| kind)
+    /// Whether the leader won an election of this kind.
+    pub fn is(self, kind: ElectionKind) -> bool {
+        self.election.is_some_and(|election| election.kind == kind)
     }
 
     /// Finds why the leader lacks `records`, the first of which was at `offset` from the event
@@ -68,7 +71,7 @@ impl Takeover {
             .iter()
             .rev()
             .find_map(|event| damage_finding(event, leader, offset));
-        if self.kind() != Election::Unclean {
+        if !self.is(ElectionKind::Unclean) {
             return vec![damage.unwrap_or(Finding::LeaderLacked(leader))];
         }
 
@@ -107,7 +110,7 @@ impl Takeover {
         holdings: &Holdings,
         lost: &[u64],
     ) -> Option<Finding> {
-        let (_, election) = self.election?;
+        let election = self.election?.event;
         let holders = |record: &u64| holdings.holders(*record, election);
         let mut records = lost.to_vec();
         records.retain(|record| !holders(record).contains(self.leader));

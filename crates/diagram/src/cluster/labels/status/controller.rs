@@ -2,10 +2,10 @@
 //!
 //! A value is *masked*, and drawn as "?", while a lesson's open question asks for it.
 
-use highwater_core::kafka::event::Election;
 use highwater_core::kafka::message::Node;
 use highwater_i18n::arg::broker_set;
 use highwater_i18n::{Text, say};
+use highwater_summary::ElectionKind;
 
 use super::masked;
 use crate::cluster::labels::{Label, Tone, isr};
@@ -105,11 +105,15 @@ fn elected_leader_label(text: &Text, snapshot: &ClusterSnapshot, with_reason: bo
     };
     let election = if with_reason { snapshot.election } else { None };
     tone.label(match election {
-        Some(Election::FromIsr) => say!(text, ClusterElectedFrom, broker, set = "ISR".to_owned()),
-        Some(Election::FromElr) => say!(text, ClusterElectedFrom, broker, set = "ELR".to_owned()),
-        Some(Election::Unclean) => say!(text, ClusterElectedUnclean, broker),
-        Some(Election::LastKnownLeader) => say!(text, ClusterElectedLastKnown, broker),
-        _ => say!(text, ClusterLeaderIs, broker),
+        Some(ElectionKind::Handover | ElectionKind::FromIsr) => {
+            say!(text, ClusterElectedFrom, broker, set = "ISR".to_owned())
+        }
+        Some(ElectionKind::FromElr) => {
+            say!(text, ClusterElectedFrom, broker, set = "ELR".to_owned())
+        }
+        Some(ElectionKind::Unclean) => say!(text, ClusterElectedUnclean, broker),
+        Some(ElectionKind::LastKnownLeader) => say!(text, ClusterElectedLastKnown, broker),
+        None => say!(text, ClusterLeaderIs, broker),
     })
 }
 
