@@ -210,7 +210,7 @@ pub enum SpanKind {
     Leader,
     /// A running follower, and whether it is in the controller's ISR.
     Follower(bool),
-    /// The broker is down, frozen, cut off or not fetching.
+    /// A fault stops the broker's work. A slowdown has no span.
     Fault(BrokerFault),
     /// The broker has begun a controlled shutdown and is still running.
     ShuttingDown,

@@ -3,6 +3,7 @@
 //! The index is built once per run, from its events alone. The run's [`Answer`](crate::Answer) and
 //! every view read it, so they agree.
 
+mod faults;
 mod partition;
 mod status;
 #[cfg(test)]
@@ -11,10 +12,12 @@ mod tests;
 use highwater_core::kafka::event::{Event, EventKind, TransactionState};
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::kafka::map::Map;
+use highwater_core::scenario::value::StepOutcome;
 use highwater_core::sim::Run;
 
+pub use faults::BrokerFault;
 pub use partition::{Election, ElectionKind, PartitionChange};
-pub use status::{BrokerFault, ClusterStatus, ReplicaRole};
+pub use status::{ClusterStatus, ReplicaRole};
 
 use crate::interval::Period;
 
@@ -66,7 +69,9 @@ impl RunIndex {
             partition_changes.extend(change);
             match event.kind {
                 EventKind::Step { step } => {
-                    latest_action = Some(&run.scenario.steps[step as usize].action)
+                    let is_possible =
+                        !matches!(run.steps[step as usize].outcome, StepOutcome::Impossible(_));
+                    latest_action = is_possible.then(|| &run.scenario.steps[step as usize].action);
                 }
                 EventKind::Consumed { .. } => read_times.push(event.at),
                 EventKind::TransactionChanged { transaction, state }
@@ -175,8 +180,18 @@ impl RunIndex {
         &self,
         property: impl Fn(&ClusterStatus) -> Option<T>,
     ) -> Vec<StatusSpan<T>> {
+        self.spans_until(u32::MAX, property)
+    }
+
+    /// Like [`RunIndex::spans`], for the first `events` events of the run.
+    pub fn spans_until<T: PartialEq>(
+        &self,
+        events: u32,
+        property: impl Fn(&ClusterStatus) -> Option<T>,
+    ) -> Vec<StatusSpan<T>> {
+        let count = self.changes.partition_point(|c| c.event_count <= events);
         let mut spans: Vec<StatusSpan<T>> = Vec::new();
-        for changes in self.changes.chunk_by(|a, b| a.at == b.at) {
+        for changes in self.changes[..count].chunk_by(|a, b| a.at == b.at) {
             let StatusChange { at, status, .. } = &changes[changes.len() - 1];
             let value = property(status);
             if let Some(open) = spans.last_mut().filter(|span| span.end.is_none()) {

@@ -1,16 +1,13 @@
 //! The strips above the charts: the states of each broker, and of the partition, over time.
 
-use highwater_core::kafka::event::{EventKind, LinkState};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
-use highwater_core::kafka::map::Set;
-use highwater_core::kafka::message::Node;
-use highwater_core::scenario::Action;
-use highwater_core::scenario::value::StepOutcome;
-use highwater_core::sim::Run;
+use std::collections::BTreeSet;
+
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::{Text, say};
-use highwater_summary::{BrokerFault, ClusterStatus, ReplicaRole};
+use highwater_summary::{BrokerFault, ClusterStatus, ReplicaRole, StatusSpan};
 
 use super::lags::broker_class;
+use crate::steps::labels::fault_label;
 use crate::timeline::SpanKind;
 use crate::view::Source;
 
@@ -38,16 +35,12 @@ pub enum State {
     StaleLeader,
     InSync,
     OutOfSync,
-    /// Down since before the run.
-    Down,
+    Starting,
     ShutDown,
     Crashed,
-    Frozen,
-    Isolated,
-    CutFrom(Node),
-    Paused,
+    /// Any other fault. A broker that is `Down` has been so since before the run.
+    Fault(BrokerFault),
     ShuttingDown,
-    Slow,
     InElr,
     BelowMinIsr,
     NoLeader,
@@ -60,15 +53,11 @@ impl State {
             State::StaleLeader => say!(text, StoryStaleLeader),
             State::InSync => say!(text, StoryInSync),
             State::OutOfSync => say!(text, StoryOutOfSync),
-            State::Down => say!(text, TimelineDown),
+            State::Starting => say!(text, ClusterStarting),
             State::ShutDown => say!(text, ClusterShutDown),
             State::Crashed => say!(text, ClusterCrashed),
-            State::Frozen => say!(text, TimelineFrozen),
-            State::Isolated => say!(text, TimelineIsolated),
-            State::CutFrom(node) => say!(text, TimelineCutFrom, node),
-            State::Paused => say!(text, TimelinePaused),
+            State::Fault(fault) => fault_label(text, fault),
             State::ShuttingDown => say!(text, TimelineShuttingDown),
-            State::Slow => say!(text, ClusterSlowFlow),
             State::InElr => say!(text, StoryInElr),
             State::BelowMinIsr => say!(text, TimelineBelowMinIsr),
             State::NoLeader => say!(text, ChartNoWorkingLeader),
@@ -78,11 +67,11 @@ impl State {
     /// Whether the state stops a broker's work. The others also occur for a moment in an ordinary
     /// change of leader.
     pub fn is_failure(self) -> bool {
-        use State::*;
-        matches!(
-            self,
-            Down | ShutDown | Crashed | Frozen | Isolated | CutFrom(_) | Paused
-        )
+        match self {
+            State::ShutDown | State::Crashed => true,
+            State::Fault(fault) => !fault.is_slowdown(),
+            _ => false,
+        }
     }
 }
 
@@ -114,10 +103,18 @@ impl Strip {
 
     /// Describes the states that no incident reports, for screen readers.
     pub fn describe(&self, text: &Text) -> impl Iterator<Item = String> {
-        [State::Slow, State::InElr]
+        let is_unreported = |state| match state {
+            State::Fault(fault) => fault.is_slowdown(),
+            _ => state == State::InElr,
+        };
+        let states = self.segments.iter().flat_map(|segment| &segment.states);
+        let words: BTreeSet<&String> = states
+            .filter(|(state, _)| is_unreported(*state))
+            .map(|(_, word)| word)
+            .collect();
+        words
             .into_iter()
-            .filter(|state| self.shows(*state))
-            .map(|state| say!(text, TimelineDetail, a = self.name, b = state.word(text)))
+            .map(|word| say!(text, TimelineDetail, a = self.name, b = *word))
     }
 }
 
@@ -128,11 +125,10 @@ pub fn strips(
     (from, to): (Millis, Millis),
     text: &Text,
 ) -> Vec<Strip> {
-    let moments = moments(source);
     let broker_strip = |(index, &broker)| Strip {
         name: say!(text, TimelineBroker, broker),
         class: broker_class(index),
-        segments: broker_segments(&moments, source.timeline.end, broker, text),
+        segments: broker_segments(source, broker, text),
     };
     let mut strips: Vec<Strip> = brokers.iter().enumerate().map(broker_strip).collect();
     strips.push(Strip {
@@ -162,141 +158,39 @@ fn partition_segments(source: &Source<'_>, text: &Text) -> Vec<Segment> {
         .collect()
 }
 
-/// The state of the cluster after the events of one millisecond.
-struct Moment<'a> {
-    at: Millis,
-    status: &'a ClusterStatus,
-    history: History,
+fn broker_segments(source: &Source<'_>, broker: BrokerId, text: &Text) -> Vec<Segment> {
+    let shown = source.timeline.event_count as u32;
+    let spans = source.index.spans_until(shown, |status| {
+        Some(states_of(status, broker)).filter(|states| !states.is_empty())
+    });
+    let segment = |span: StatusSpan<Vec<State>>| {
+        let end = span.end.unwrap_or(source.timeline.end);
+        Segment::new(span.start, end, &span.value, text)
+    };
+    spans.into_iter().map(segment).collect()
 }
 
-/// The initial state, and each later one that may differ from the one before it.
-fn moments<'a>(source: &Source<'a>) -> Vec<Moment<'a>> {
-    let mut history = History::default();
-    let mut moments = vec![Moment {
-        at: Millis(0),
-        status: source.index.status_after_events(0),
-        history: History::default(),
-    }];
-
-    let events = &source.run.events[..source.timeline.event_count];
-    for events in events.chunk_by(|a, b| a.at == b.at) {
-        for event in events {
-            history.apply(&event.kind, source.run);
-        }
-        let last = &events[events.len() - 1];
-        let status = source.index.status_after_events(last.id.0 + 1);
-
-        // The index stores a status once for as long as it holds.
-        let is_same = |it: &Moment<'_>| std::ptr::eq(it.status, status) && it.history == history;
-        if !moments.last().is_some_and(is_same) {
-            moments.pop_if(|moment| moment.at == last.at);
-            moments.push(Moment {
-                at: last.at,
-                status,
-                history: history.clone(),
-            });
-        }
-    }
-    moments
-}
-
-fn broker_segments(
-    moments: &[Moment<'_>],
-    end: Millis,
-    broker: BrokerId,
-    text: &Text,
-) -> Vec<Segment> {
-    let mut changes: Vec<_> = moments
-        .iter()
-        .map(|moment| (moment.at, moment.history.states(moment.status, broker)))
-        .collect();
-    changes.dedup_by_key(|(_, states)| *states);
-
-    let ends = changes.iter().skip(1).map(|(at, _)| *at);
-    let periods = changes.iter().zip(ends.chain([end]));
-    periods
-        .map(|((from, states), to)| {
-            let states: Vec<State> = states.iter().flatten().copied().collect();
-            Segment::new(*from, to, &states, text)
-        })
-        .filter(|segment| !segment.states.is_empty())
-        .collect()
-}
-
-/// The facts about brokers that a [`ClusterStatus`] lacks.
-#[derive(Clone, Default, PartialEq)]
-struct History {
-    ever_stopped: BrokerSet,
-    slow_fetchers: BrokerSet,
-    /// The sender and the receiver of each link whose latency is above the usual one.
-    slow_links: Set<(Node, Node)>,
-}
-
-impl History {
-    fn apply(&mut self, event: &EventKind, run: &Run) {
-        match *event {
-            EventKind::BrokerStopped { broker, .. } => {
-                self.ever_stopped.insert(broker);
-            }
-            EventKind::LinkChanged {
-                from,
-                to,
-                state: LinkState::Slow(latency),
-            } => {
-                if latency > run.scenario.settings.link_latency {
-                    self.slow_links.insert((from, to));
-                } else {
-                    self.slow_links.remove(&(from, to));
-                }
-            }
-            EventKind::Step { step } => {
-                let step = step as usize;
-                if let Action::SlowFetch { broker, delay } = run.scenario.steps[step].action
-                    && run.steps[step].outcome == StepOutcome::Done
-                {
-                    if delay > Millis(0) {
-                        self.slow_fetchers.insert(broker);
-                    } else {
-                        self.slow_fetchers.remove(broker);
-                    }
-                }
-            }
-            _ => {}
-        }
-    }
-
-    /// The broker's role, its worst fault and its place in the ELR, each if it has one.
-    fn states(&self, status: &ClusterStatus, broker: BrokerId) -> [Option<State>; 3] {
-        let role = match status.role_of(broker) {
-            ReplicaRole::Leader => Some(State::Leader),
-            ReplicaRole::StaleLeader => Some(State::StaleLeader),
-            ReplicaRole::InSync => Some(State::InSync),
-            ReplicaRole::OutOfSync => Some(State::OutOfSync),
-            ReplicaRole::Down | ReplicaRole::Unassigned => None,
-        };
-        let fault = match status.fault_of(broker) {
-            Some(BrokerFault::Down) if status.crashed.contains(broker) => Some(State::Crashed),
-            Some(BrokerFault::Down) if self.ever_stopped.contains(broker) => Some(State::ShutDown),
-            Some(BrokerFault::Down) => Some(State::Down),
-            Some(BrokerFault::Frozen) => Some(State::Frozen),
-            Some(BrokerFault::Isolated) => Some(State::Isolated),
-            Some(BrokerFault::CutFrom(node)) => Some(State::CutFrom(node)),
-            Some(BrokerFault::Paused) => Some(State::Paused),
-            None if status.stopping.contains(broker) => Some(State::ShuttingDown),
-            None => self.is_slow(status, broker).then_some(State::Slow),
-        };
-        let is_in_elr = status.partition.elr.contains(broker);
-        [role, fault, is_in_elr.then_some(State::InElr)]
-    }
-
-    /// A slow link between two brokers matters only if one leads, and then slows the follower.
-    fn is_slow(&self, status: &ClusterStatus, broker: BrokerId) -> bool {
-        let slows = |own, peer| {
-            own == Node::Broker(broker)
-                && !matches!(peer, Node::Broker(id) if status.partition.leader != Some(id))
-        };
-        let mut links = self.slow_links.iter();
-        links.any(|&(a, b)| slows(a, b) || slows(b, a))
-            || (self.slow_fetchers.contains(broker) && !status.leaders.contains(broker))
-    }
+/// The broker's role, its worst fault and its place in the ELR, each if it has one.
+fn states_of(status: &ClusterStatus, broker: BrokerId) -> Vec<State> {
+    let role = match status.role_of(broker) {
+        ReplicaRole::Leader => Some(State::Leader),
+        ReplicaRole::StaleLeader => Some(State::StaleLeader),
+        ReplicaRole::InSync => Some(State::InSync),
+        ReplicaRole::Starting => Some(State::Starting),
+        ReplicaRole::OutOfSync => Some(State::OutOfSync),
+        ReplicaRole::Down | ReplicaRole::Unassigned => None,
+    };
+    let fault = match status.fault_of(broker) {
+        _ if status.crashed.contains(broker) => Some(State::Crashed),
+        _ if status.shut_down.contains(broker) => Some(State::ShutDown),
+        Some(fault) if !fault.is_slowdown() => Some(State::Fault(fault)),
+        _ if status.stopping.contains(broker) => Some(State::ShuttingDown),
+        slowdown => slowdown.map(State::Fault),
+    };
+    let elr = status
+        .partition
+        .elr
+        .contains(broker)
+        .then_some(State::InElr);
+    [role, fault, elr].into_iter().flatten().collect()
 }

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use highwater_core::kafka::event::{self, Event, EventKind, Outcome};
+use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::{MessageId, Millis};
-use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::{Body, Message, Node};
 use highwater_core::kafka::rules::Truncation;
 use highwater_core::kafka::settings::FetchMode;
 use highwater_core::sim::{MessageRecord, Run, Simulation};
+use highwater_summary::ClusterStatus;
 
 use super::{clients, history};
 
@@ -44,7 +44,12 @@ pub struct Link {
 }
 
 impl Link {
-    pub(super) fn new(simulation: &Simulation, slow: &SlowLinks, from: Node, to: Node) -> Link {
+    pub(super) fn new(
+        simulation: &Simulation,
+        status: &ClusterStatus,
+        from: Node,
+        to: Node,
+    ) -> Link {
         let cluster = &simulation.cluster;
         let directions = [(from, to), (to, from)];
         let is_held = |(from, to): (Node, Node)| simulation.network.is_held(from, to);
@@ -61,32 +66,13 @@ impl Link {
             || (is_paused(simulation, from) && cluster.settings.fetch_mode != FetchMode::Manual)
         {
             LinkState::Paused
-        } else if delays_fetches || directions.iter().any(|link| slow.contains(link)) {
+        } else if delays_fetches || status.is_slow_link(from, to) {
             LinkState::Slow
         } else {
             LinkState::Open
         };
         Link { from, to, state }
     }
-}
-
-/// The sender and receiver of each link whose latency is above the usual one.
-pub(super) type SlowLinks = Set<(Node, Node)>;
-
-pub(super) fn slow_links(events: &[Event], usual: Millis) -> SlowLinks {
-    let mut links = Set::new();
-    for event in events {
-        if let EventKind::LinkChanged { from, to, state } = event.kind
-            && let event::LinkState::Slow(latency) = state
-        {
-            if latency > usual {
-                links.insert((from, to));
-            } else {
-                links.remove(&(from, to));
-            }
-        }
-    }
-    links
 }
 
 /// Whether messages from `from` to `to` get stuck while the connection stays open.

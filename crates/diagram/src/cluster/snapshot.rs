@@ -8,15 +8,15 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::record::Payload;
 use highwater_core::kafka::rules::ControllerKind;
-use highwater_core::kafka::settings::{Acks, FetchMode, Isolation};
+use highwater_core::kafka::settings::{Acks, Isolation};
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Instant, Run, Simulation};
-use highwater_summary::{ElectionKind, RunIndex};
+use highwater_summary::{BrokerFault, ClusterStatus, ElectionKind, RunIndex};
 
 use super::clients::{self, Consumer, Sent};
 use super::history;
 use super::log::{self, Cell};
-use super::network::{self, Flight, FlightState, Link, SlowLinks};
+use super::network::{self, Flight, FlightState, Link};
 use super::timer::{self, Timer, TimerKind};
 use super::zones::{self, Zones};
 use crate::marks::{Commits, LogMarks, logs_have_epochs};
@@ -46,12 +46,10 @@ pub struct Replica {
     pub paused: bool,
     /// Whether the broker fetches with a delay.
     pub slow: bool,
-    /// Whether the broker sends on a slow link, or receives on one from a client or the controller.
-    pub has_slow_link: bool,
     /// The nodes the broker cannot reach.
     pub cut_from: Vec<Node>,
-    /// Whether the broker can reach neither the controller nor another broker.
-    pub isolated: bool,
+    /// The faults that are shown on the broker, the worst first.
+    pub faults: Vec<BrokerFault>,
     pub log_start: Offset,
     /// The broker's last stable offset.
     pub lso: Offset,
@@ -74,7 +72,7 @@ impl Replica {
         run: &Run,
         simulation: &Simulation,
         events: &[Event],
-        slow: &SlowLinks,
+        status: &ClusterStatus,
         broker: &Broker,
         cells: Vec<Cell>,
     ) -> Replica {
@@ -86,7 +84,6 @@ impl Replica {
             .partition
             .leader
             .and_then(|id| cluster.broker(id)?.leader());
-        let peers = cluster.brokers.iter().map(|other| Node::Broker(other.id));
 
         Replica {
             id: broker.id,
@@ -108,13 +105,7 @@ impl Replica {
                 .filter(|(from, _)| *from == node)
                 .map(|(_, to)| to)
                 .collect(),
-            isolated: peers
-                .chain([Node::Controller])
-                .all(|peer| peer == node || simulation.network.is_cut(node, peer)),
-            has_slow_link: slow.iter().any(|(from, to)| match from {
-                Node::Broker(_) => *from == node,
-                _ => *to == node,
-            }),
+            faults: status.faults_of(broker.id),
             log_start: broker.log.log_start(),
             // After a power loss the checkpointed HW can exceed the LEO. Kafka caps it when it
             // loads the log.
@@ -137,7 +128,8 @@ impl Replica {
 
     /// Whether the broker is running, but the rest of the cluster hears nothing from it.
     pub fn is_unresponsive(&self) -> bool {
-        self.is_up() && (self.frozen || self.blackholed || self.isolated)
+        self.is_up()
+            && (self.frozen || self.blackholed || self.faults.contains(&BrokerFault::Isolated))
     }
 
     /// Whether an open question hides the broker's HW.
@@ -187,8 +179,6 @@ pub struct ClusterSnapshot {
     pub brokers: Vec<Replica>,
     /// The brokers that hold no replica.
     pub spare_brokers: Vec<BrokerId>,
-    /// Whether followers fetch only when the script tells them to.
-    pub manual_fetch: bool,
     /// The session and replica lag countdowns to show, earliest deadline first.
     pub timers: Vec<Timer>,
     /// How the leader was elected. `None` without a leader, and for the run's first.
@@ -289,7 +279,7 @@ impl ClusterSnapshot {
             .collect();
         let columns = log::column_ranges(&replicas, columns);
         let has_epochs = logs_have_epochs(&cluster.settings);
-        let slow = network::slow_links(events, cluster.settings.link_latency);
+        let status = index.status_after_events(events.len() as u32);
 
         let mut brokers: Vec<_> = replicas
             .iter()
@@ -300,7 +290,7 @@ impl ClusterSnapshot {
                     run,
                     simulation,
                     events,
-                    &slow,
+                    status,
                     marks.broker,
                     columns.iter().cloned().map(cell).collect(),
                 )
@@ -308,7 +298,7 @@ impl ClusterSnapshot {
             .collect();
         let others = others.iter().filter_map(|id| cluster.broker(*id));
         brokers.extend(
-            others.map(|broker| Replica::new(run, simulation, events, &slow, broker, Vec::new())),
+            others.map(|broker| Replica::new(run, simulation, events, status, broker, Vec::new())),
         );
 
         // Show no timers after the end of the run, where heartbeats stop and every session would
@@ -334,7 +324,7 @@ impl ClusterSnapshot {
                 (Node::Producer, producer_target),
                 (Node::Consumer, consumer.source),
             ])
-            .filter_map(|(from, to)| Some(Link::new(simulation, &slow, from, Node::Broker(to?))));
+            .filter_map(|(from, to)| Some(Link::new(simulation, status, from, Node::Broker(to?))));
 
         let (sends, has_earlier_sends) = clients::sends(cluster, events);
         ClusterSnapshot {
@@ -355,7 +345,6 @@ impl ClusterSnapshot {
                 .map(|broker| broker.id)
                 .filter(|id| !partition.replicas.contains(id))
                 .collect(),
-            manual_fetch: cluster.settings.fetch_mode == FetchMode::Manual,
             timers,
             election: leader_change.and_then(|change| Some(change.election?.kind)),
             has_epochs,

@@ -100,13 +100,23 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
         SpanKind::BelowMinIsr => say!(text, TimelineBelowMinIsr),
         SpanKind::ShuttingDown => say!(text, TimelineShuttingDown),
         SpanKind::HoldsHw => say!(text, TimelineHoldsHw),
-        SpanKind::Fault(BrokerFault::Down) => say!(text, TimelineDown),
-        SpanKind::Fault(BrokerFault::Frozen) => say!(text, TimelineFrozen),
-        SpanKind::Fault(BrokerFault::Isolated) => say!(text, TimelineIsolated),
-        SpanKind::Fault(BrokerFault::CutFrom(node)) => say!(text, TimelineCutFrom, node),
-        SpanKind::Fault(BrokerFault::Paused) => say!(text, TimelinePaused),
+        SpanKind::Fault(fault) => fault_label(text, fault),
         _ => return None,
     })
+}
+
+/// Labels a broker's fault, as in "frozen".
+pub fn fault_label(text: &Text, fault: BrokerFault) -> String {
+    match fault {
+        BrokerFault::Down => say!(text, TimelineDown),
+        BrokerFault::Frozen => say!(text, TimelineFrozen),
+        BrokerFault::Blackholed | BrokerFault::Isolated => say!(text, TimelineIsolated),
+        BrokerFault::CutFromFollowers => say!(text, TimelineCutFromFollowers),
+        BrokerFault::CutFrom(node) => say!(text, TimelineCutFrom, node),
+        BrokerFault::HeldLink(node) => say!(text, TimelineHeldLink, node),
+        BrokerFault::Paused => say!(text, TimelinePaused),
+        BrokerFault::SlowLink(_) | BrokerFault::SlowFetch => say!(text, ClusterSlowFlow),
+    }
 }
 
 /// Labels an election, as in "Unclean election: broker 2".

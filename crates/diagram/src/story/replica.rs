@@ -10,8 +10,8 @@ use super::context::SceneContext;
 use super::{HwLagBar, ReplicaCell, log};
 use crate::marks::{Fill, Line};
 use crate::part::FigurePart;
-use crate::steps::labels::{hw_lag_label, incident};
-use crate::timeline::{Span, SpanKind};
+use crate::steps::labels::{fault_label, hw_lag_label};
+use crate::timeline::Span;
 
 /// Each broker's role or fault in the previous row, so that the next row can omit unchanged ones.
 /// `None` before the first row.
@@ -63,6 +63,7 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
         ReplicaRole::StaleLeader => (Some(Line::Leader), say!(text, StoryStaleLeader)),
         ReplicaRole::Unassigned => (None, say!(text, StoryNotReplica)),
         ReplicaRole::InSync => (Some(Line::InSync), say!(text, StoryInSync)),
+        ReplicaRole::Starting => (Some(Line::OutOfSync), say!(text, ClusterStarting)),
         ReplicaRole::OutOfSync if is_eligible => (Some(Line::OutOfSync), say!(text, StoryInElr)),
         ReplicaRole::OutOfSync => (Some(Line::OutOfSync), say!(text, StoryOutOfSync)),
     };
@@ -71,19 +72,25 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
     let fault = status
         .fault_of(broker.id)
         .filter(|fault| *fault != BrokerFault::Down);
-    let role = match fault.and_then(|fault| incident(text, SpanKind::Fault(fault))) {
+    let stall = fault.filter(|fault| !fault.is_slowdown());
+    let role = match fault {
         // Omit the role of a broker that does not respond, because no client or broker can observe
         // it.
         Some(_) if status.blackholed.contains(broker.id) => say!(text, StoryUnreachable),
-        Some(fault) if line == Some(Line::InSync) => fault,
-        Some(fault) => say!(text, StoryRoleAndFault, a = role, b = fault),
+        Some(fault) if stall.is_some() && line == Some(Line::InSync) => fault_label(text, fault),
+        Some(fault) => say!(
+            text,
+            StoryRoleAndFault,
+            a = role,
+            b = fault_label(text, fault)
+        ),
         None => role,
     };
 
     ReplicaCell {
         line,
         fill: if is_up {
-            fault.map(|_| Fill::Stalled)
+            stall.map(|_| Fill::Stalled)
         } else {
             Some(Fill::Down)
         },

@@ -205,9 +205,8 @@ fn is_repaired(
                 .iter()
                 .any(|event| event.kind == EventKind::Incident { broker, what })
         }
-        BrokerFault::Isolated => !status.frozen.contains(broker),
-        BrokerFault::CutFrom(peer) => !status.is_cut(Node::Broker(broker), peer),
         BrokerFault::Paused => !status.paused.contains(broker),
+        _ => !status.faults_of(broker).contains(&fault) && !status.has_link_fault(broker, fault),
     }
 }
 
@@ -220,7 +219,7 @@ fn current_span_kinds(
     let role = match status.role_of(replica.id) {
         ReplicaRole::Leader | ReplicaRole::StaleLeader => Some(SpanKind::Leader),
         ReplicaRole::InSync => Some(SpanKind::Follower(true)),
-        ReplicaRole::OutOfSync => Some(SpanKind::Follower(false)),
+        ReplicaRole::OutOfSync | ReplicaRole::Starting => Some(SpanKind::Follower(false)),
         ReplicaRole::Down | ReplicaRole::Unassigned => None,
     };
     let hw_lag = leader.map(|leader| leader.hw.since(replica.hw));
@@ -239,7 +238,10 @@ fn current_span_kinds(
             .stopping
             .contains(replica.id)
             .then_some(SpanKind::ShuttingDown),
-        status.fault_of(replica.id).map(SpanKind::Fault),
+        status
+            .fault_of(replica.id)
+            .filter(|fault| !fault.is_slowdown())
+            .map(SpanKind::Fault),
         hw_lag,
         leo_lag,
     ]

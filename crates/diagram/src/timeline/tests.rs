@@ -101,7 +101,14 @@ fn lags_and_faults_match_the_simulators_states() {
                 } else if broker.leader().is_some() {
                     expected.push(SpanKind::Leader);
                 } else if partition.replicas.contains(&broker.id) {
-                    expected.push(SpanKind::Follower(partition.isr.contains(broker.id)));
+                    let is_starting = broker.process == Process::Registering
+                        && cluster
+                            .controller
+                            .brokers
+                            .get(&broker.id)
+                            .is_none_or(|it| it.incarnation != broker.incarnation);
+                    let is_in_sync = partition.isr.contains(broker.id) && !is_starting;
+                    expected.push(SpanKind::Follower(is_in_sync));
                     if let Some(leader) = leader {
                         expected.push(SpanKind::HwLag(leader.hw().since(broker.hw())));
                         expected.push(SpanKind::LeoLag(leader.leo().since(broker.leo())));
@@ -124,14 +131,9 @@ fn lags_and_faults_match_the_simulators_states() {
                     })
                     .map(|span| span.kind)
                     .filter(|kind| {
-                        !matches!(
-                            kind,
-                            SpanKind::Fault(
-                                BrokerFault::Isolated
-                                    | BrokerFault::CutFrom(_)
-                                    | BrokerFault::Paused
-                            )
-                        )
+                        // The random runs check the other faults, on the strips.
+                        !matches!(kind, SpanKind::Fault(fault)
+                            if ![BrokerFault::Down, BrokerFault::Frozen].contains(fault))
                     })
                     .collect();
                 // A stopped broker keeps no HW, so only the presence of its lag is compared.

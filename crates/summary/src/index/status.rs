@@ -2,11 +2,13 @@
 
 use highwater_core::kafka::event::{EventKind, Incident, LinkState, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
-use highwater_core::kafka::map::{Map, Set};
+use highwater_core::kafka::map::Map;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
+
+use super::faults::{Links, connects};
 
 /// The faults, the roles and the ISR at one point in a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,6 +27,8 @@ pub struct ClusterStatus {
     /// The brokers that are down after an unclean stop. A broker that was down from the start of
     /// the run is not included.
     pub crashed: BrokerSet,
+    /// The brokers that are down after a clean stop.
+    pub shut_down: BrokerSet,
     /// The brokers that still run, but have begun a controlled shutdown.
     pub stopping: BrokerSet,
     /// The brokers that have started, but do not fetch yet because they have not registered.
@@ -37,14 +41,17 @@ pub struct ClusterStatus {
     pub paused: BrokerSet,
     pub controller_down: bool,
     /// The brokers whose links to the controller and to every other replica are cut.
-    isolated: BrokerSet,
+    pub(super) isolated: BrokerSet,
     /// Both directions of every link that is cut.
-    cuts: Set<(Node, Node)>,
-    /// The links, as (sender, receiver), on which the script holds messages back.
-    held: Set<(Node, Node)>,
+    pub(super) cuts: Links,
+    /// The links on which the script holds messages back.
+    pub(super) held: Links,
+    /// The links whose latency is above `usual_latency`.
+    pub(super) slow_links: Links,
+    usual_latency: Millis,
     /// The latencies that `slow` steps have set, by (sender, receiver).
     pub(crate) latencies: Map<(Node, Node), Millis>,
-    /// The pauses between fetches that `slow-fetch` steps have set.
+    /// The pauses between fetches that `slow-fetch` steps have set. None is zero.
     pub(crate) fetch_delays: Map<BrokerId, Millis>,
 }
 
@@ -59,24 +66,13 @@ pub enum ReplicaRole {
     /// A follower in the controller's ISR, or a newly elected leader that has not learned of its
     /// election yet.
     InSync,
+    /// The broker runs again, but has not registered yet. The controller still lists its previous
+    /// process in the ISR, although the new one may have lost records.
+    Starting,
     /// The broker follows, and is not in the controller's ISR.
     OutOfSync,
     /// The broker has no replica of the partition.
     Unassigned,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BrokerFault {
-    /// The broker process is not running.
-    Down,
-    /// The broker process is suspended, as in a long GC pause.
-    Frozen,
-    /// The broker is blackholed, or its links to the controller and to every other replica are cut.
-    Isolated,
-    /// The broker's link to the leader or to the controller is cut.
-    CutFrom(Node),
-    /// The broker runs, but its replica fetching is paused.
-    Paused,
 }
 
 impl ClusterStatus {
@@ -93,37 +89,13 @@ impl ClusterStatus {
             ReplicaRole::StaleLeader
         } else if !partition.replicas.contains(&broker) {
             ReplicaRole::Unassigned
-        } else if partition.isr.contains(broker) {
-            ReplicaRole::InSync
-        } else {
+        } else if !partition.isr.contains(broker) {
             ReplicaRole::OutOfSync
+        } else if self.registering.contains(broker) {
+            ReplicaRole::Starting
+        } else {
+            ReplicaRole::InSync
         }
-    }
-
-    /// The broker's fault. If it has several, returns the one that [`BrokerFault`] declares first.
-    pub fn fault_of(&self, broker: BrokerId) -> Option<BrokerFault> {
-        if self.down.contains(broker) {
-            return Some(BrokerFault::Down);
-        } else if self.frozen.contains(broker) {
-            return Some(BrokerFault::Frozen);
-        } else if self.blackholed.contains(broker) || self.isolated.contains(broker) {
-            return Some(BrokerFault::Isolated);
-        }
-
-        // An isolated leader is shown as one fault of the leader, rather than as a cut link of
-        // every follower.
-        let leader = self
-            .partition
-            .leader
-            .filter(|leader| !self.isolated.contains(*leader));
-        let mut peers = leader
-            .map(Node::Broker)
-            .into_iter()
-            .chain([Node::Controller]);
-        let cut = peers.find(|peer| self.is_cut(Node::Broker(broker), *peer));
-        let is_paused = self.paused.contains(broker) && !self.leaders.contains(broker);
-        cut.map(BrokerFault::CutFrom)
-            .or(is_paused.then_some(BrokerFault::Paused))
     }
 
     /// Whether a broker is running and registered, but does not act as leader.
@@ -142,13 +114,16 @@ impl ClusterStatus {
         self.cuts.contains(&(a, b))
     }
 
-    /// Whether the link between `client` (or the controller) and a broker is cut, or holds messages
-    /// back in either direction.
+    /// Whether the link has more than the usual latency, in either direction.
+    pub fn is_slow_link(&self, a: Node, b: Node) -> bool {
+        connects(&self.slow_links, a, b)
+    }
+
+    /// Whether the link between a node and a broker is cut, or holds messages back in either
+    /// direction.
     pub(crate) fn is_link_blocked(&self, client: Node, broker: BrokerId) -> bool {
         let broker = Node::Broker(broker);
-        self.is_cut(client, broker)
-            || self.held.contains(&(client, broker))
-            || self.held.contains(&(broker, client))
+        self.is_cut(client, broker) || connects(&self.held, client, broker)
     }
 
     /// Whether requests of `client` to a broker go unanswered, without the connection being
@@ -158,10 +133,10 @@ impl ClusterStatus {
         !refuses && (self.is_unresponsive(broker) || self.is_link_blocked(client, broker))
     }
 
-    /// Whether a follower is down, unregistered, frozen, blackholed or cut off from the elected
-    /// leader.
+    /// Whether a follower is down, unregistered, frozen, blackholed, or its link to the elected
+    /// leader is cut or held.
     pub(crate) fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
-        let is_cut = |leader| self.is_cut(Node::Broker(follower), Node::Broker(leader));
+        let is_blocked = |leader| self.is_link_blocked(Node::Broker(follower), leader);
         let stopped = [
             &self.down,
             &self.registering,
@@ -169,7 +144,7 @@ impl ClusterStatus {
             &self.blackholed,
         ];
         stopped.iter().any(|set| set.contains(follower))
-            || self.partition.leader.is_some_and(is_cut)
+            || self.partition.leader.is_some_and(is_blocked)
     }
 
     /// The status before the first event.
@@ -192,6 +167,7 @@ impl ClusterStatus {
             leader_isr: partition.isr.clone(),
             partition: partition.clone(),
             down,
+            usual_latency: run.scenario.settings.link_latency,
             ..ClusterStatus::default()
         }
     }
@@ -212,6 +188,14 @@ impl ClusterStatus {
                 }
                 Some(&Action::Slow { from, to, latency }) => {
                     self.latencies.insert((from, to), latency);
+                    if latency > self.usual_latency {
+                        self.slow_links.insert((from, to));
+                    } else {
+                        self.slow_links.remove(&(from, to));
+                    }
+                }
+                Some(&Action::SlowFetch { broker, delay }) if delay == Millis(0) => {
+                    self.fetch_delays.remove(&broker);
                 }
                 Some(&Action::SlowFetch { broker, delay }) => {
                     self.fetch_delays.insert(broker, delay);
@@ -236,7 +220,9 @@ impl ClusterStatus {
                 self.down.insert(broker);
                 self.leaders.remove(broker);
                 self.frozen.remove(broker);
-                if how != Stop::Clean {
+                if how == Stop::Clean {
+                    self.shut_down.insert(broker);
+                } else {
                     self.crashed.insert(broker);
                 }
                 // A `bounce` step stops the broker uncleanly, but does not cancel a controlled
@@ -248,6 +234,7 @@ impl ClusterStatus {
             EventKind::BrokerStarted { broker, .. } => {
                 self.down.remove(broker);
                 self.crashed.remove(broker);
+                self.shut_down.remove(broker);
                 self.replaced.remove(broker);
                 // A `bounce` step keeps the broker's registration, so only other starts must
                 // register again.
@@ -342,6 +329,10 @@ impl ClusterStatus {
             let mut peers = others.copied().map(Node::Broker).chain([Node::Controller]);
             peers.all(|peer| self.is_cut(Node::Broker(*broker), peer))
         };
-        replicas.iter().copied().filter(is_isolated).collect()
+        let ends = self.cuts.iter().filter_map(|link| match link.0 {
+            Node::Broker(id) => Some(id),
+            _ => None,
+        });
+        ends.filter(is_isolated).collect()
     }
 }

@@ -101,3 +101,73 @@ fn the_index_agrees_with_the_simulator_after_every_input() {
         }
     }
 }
+
+/// Every fault of brokers 1, 2 and 3 after the steps, which all happen at 1 s.
+fn faults(steps: &str) -> [Vec<BrokerFault>; 3] {
+    let index = index(&format!("at 1s {}", steps.replace(" / ", " / at 1s ")));
+    [1, 2, 3].map(|id| index.at(Millis(1_000)).faults_of(BrokerId(id)))
+}
+
+#[test]
+fn the_fault_of_a_link_is_shown_on_one_broker() {
+    use BrokerFault::*;
+    let [one, two, three] = [1, 2, 3].map(|id| Node::Broker(BrokerId(id)));
+    for (steps, expected) in [
+        ("slow 1 3 2s", [vec![], vec![], vec![SlowLink(one)]]),
+        ("slow 3 1 2s", [vec![], vec![], vec![SlowLink(one)]]),
+        ("slow 3 1 2s / slow 3 1 1ms", [vec![], vec![], vec![]]),
+        ("hold 3 1", [vec![], vec![], vec![HeldLink(one)]]),
+        ("hold 1 2", [vec![], vec![HeldLink(one)], vec![]]),
+        ("cut 2 3", [vec![], vec![], vec![CutFrom(two)]]),
+        (
+            "cut 1 2 / cut 1 3",
+            [vec![CutFromFollowers], vec![], vec![]],
+        ),
+        (
+            "cut 1 2 / cut 2 3",
+            [vec![], vec![CutFrom(one), CutFrom(three)], vec![]],
+        ),
+        (
+            "cut consumer 1",
+            [vec![CutFrom(Node::Consumer)], vec![], vec![]],
+        ),
+        ("isolate 1", [vec![Isolated], vec![], vec![]]),
+    ] {
+        assert_eq!(faults(steps), expected, "{steps}");
+    }
+}
+
+#[test]
+fn a_restarted_broker_is_not_in_sync_before_it_registers() {
+    let index = index("at 1s kill 1 / at 2s start 1 no-wait");
+    let role = |ms| index.at(Millis(ms)).role_of(BrokerId(1));
+    assert_eq!(role(5_000), ReplicaRole::Starting);
+    assert_eq!(index.last().role_of(BrokerId(1)), ReplicaRole::InSync);
+}
+
+#[test]
+fn each_election_has_its_kind_and_predecessor() {
+    use ElectionKind::*;
+    let all_stop = "then produce / then stop 3 / then stop 2 / then kill 1";
+    for (script, expected) in [
+        ("then stop 1".to_owned(), (Handover, 1, 2)),
+        ("then kill 1".to_owned(), (FromIsr, 1, 2)),
+        (format!("{all_stop} / after 15s start 2"), (FromElr, 1, 2)),
+        (
+            format!(
+                "set elr=off unclean.leader.election.enable=true / {all_stop} / after 15s start 2"
+            ),
+            (Unclean, 1, 2),
+        ),
+        (
+            format!("set min.isr=1 / {all_stop} / after 15s start 1"),
+            (LastKnownLeader, 1, 1),
+        ),
+    ] {
+        let found: Vec<_> = index(&script)
+            .elections()
+            .map(|it| (it.kind, it.predecessor.unwrap().0, it.winner.0))
+            .collect();
+        assert_eq!(found, [expected], "{script}");
+    }
+}

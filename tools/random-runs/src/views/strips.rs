@@ -27,7 +27,7 @@ const CLASSES: [(&str, &[&str]); 7] = [
     ("chart-leader", &["leader"]),
     ("chart-stale", &["thinks it still leads"]),
     ("chart-in-sync", &["in sync"]),
-    ("chart-out-of-sync", &["out of sync"]),
+    ("chart-out-of-sync", &["out of sync", "starting"]),
     ("chart-down", &["down", "shut down", "crashed"]),
     ("chart-outage", &["below min ISR", "no working leader"]),
     ("chart-elr", &["in ELR"]),
@@ -38,7 +38,7 @@ const PATTERNS: [(&str, &[&str]); 7] = [
     ("0h4", &["shut down"]),
     ("0h5m", &["frozen"]),
     ("l5 8", &["cut off"]),
-    ("4v8", &["not fetching"]),
+    ("4v8", &["not fetching", "link held"]),
     ("l3 3l", &["shutting down"]),
     ("l3.5-3", &["slow"]),
 ];
@@ -259,10 +259,17 @@ fn elements(markup: &str) -> impl Iterator<Item = (&str, &str)> {
         .filter_map(|element| element.split_once('>'))
 }
 
-/// Splits "in sync · cut off from broker 1" into "in sync" and "cut off".
+/// Splits "in sync · cut off from broker 1" into "in sync" and "cut off". Drops the other end of a
+/// link.
 fn words(text: &str) -> impl Iterator<Item = String> {
     text.split(" · ")
-        .filter_map(|word| word.split(" from ").next().map(str::to_owned))
+        .map(|word| match word.split_once(" from ") {
+            Some((state, _)) => state.to_owned(),
+            None if word.starts_with("link to ") && word.ends_with(" held") => {
+                "link held".to_owned()
+            }
+            None => word.to_owned(),
+        })
 }
 
 fn number_after(text: &str, prefix: &str) -> i32 {

@@ -2,6 +2,8 @@
 
 use std::fmt::Write;
 
+use highwater_summary::BrokerFault;
+
 use super::ChartWriter;
 use super::placement::Rect;
 use crate::charts::strips::State;
@@ -15,8 +17,8 @@ pub fn fill(state: State) -> Option<&'static str> {
         State::Leader => "chart-leader",
         State::StaleLeader => "chart-stale",
         State::InSync => "chart-in-sync",
-        State::OutOfSync => "chart-out-of-sync",
-        State::Down | State::ShutDown | State::Crashed => "chart-down",
+        State::OutOfSync | State::Starting => "chart-out-of-sync",
+        State::Fault(BrokerFault::Down) | State::ShutDown | State::Crashed => "chart-down",
         State::BelowMinIsr | State::NoLeader => "chart-outage",
         _ => return None,
     })
@@ -28,11 +30,17 @@ fn motif(state: State) -> Option<&'static str> {
     Some(match state {
         State::Crashed | State::NoLeader => "m-2.5 4l5-8",
         State::ShutDown => "m-2 0h4",
-        State::Frozen => "m-2.5 0h5m-2.5-2.5v5",
-        State::Isolated | State::CutFrom(_) => "m-2.5-4l5 8",
-        State::Paused => "m0-4v8",
         State::ShuttingDown => "m-1.5-3l3 3l-3 3",
-        State::Slow => "m-3.5 1.5l3.5-3l3.5 3",
+        State::Fault(fault) => match fault {
+            BrokerFault::Down => return None,
+            BrokerFault::Frozen => "m-2.5 0h5m-2.5-2.5v5",
+            BrokerFault::Blackholed
+            | BrokerFault::Isolated
+            | BrokerFault::CutFromFollowers
+            | BrokerFault::CutFrom(_) => "m-2.5-4l5 8",
+            BrokerFault::HeldLink(_) | BrokerFault::Paused => "m0-4v8",
+            BrokerFault::SlowLink(_) | BrokerFault::SlowFetch => "m-3.5 1.5l3.5-3l3.5 3",
+        },
         _ => return None,
     })
 }

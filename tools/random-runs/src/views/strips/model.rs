@@ -3,7 +3,7 @@
 use highwater_core::kafka::broker::{Broker, Process};
 use highwater_core::kafka::context::Context;
 use highwater_core::kafka::event::{Event, EventKind, LinkState, Stop};
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::FetchMode;
@@ -45,15 +45,25 @@ struct Past {
     event_count: usize,
     is_clean_stop: Map<BrokerId, bool>,
     is_paused: Map<Node, bool>,
+    registered: BrokerSet,
     latencies: Map<(Node, Node), Millis>,
 }
 
 impl Past {
+    /// Whether the broker has started, and the controller has not accepted its registration.
+    fn is_unregistered(&self, broker: &Broker) -> bool {
+        broker.process == Process::Registering && !self.registered.contains(broker.id)
+    }
+
     fn catch_up(&mut self, events: &[Event]) {
         for event in &events[self.event_count..] {
             match event.kind {
                 EventKind::BrokerStopped { broker, how, .. } => {
                     self.is_clean_stop.insert(broker, how == Stop::Clean);
+                    self.registered.remove(broker);
+                }
+                EventKind::BrokerRegistered { broker, .. } => {
+                    self.registered.insert(broker);
                 }
                 EventKind::LinkChanged { from, to, state } => match state {
                     LinkState::Slow(latency) => {
@@ -86,8 +96,9 @@ fn broker_words(
             Some(_) if partition.leader == Some(id) => Some("leader"),
             Some(_) => Some("thinks it still leads"),
             None if !partition.replicas.contains(&id) => None,
-            None if partition.isr.contains(id) => Some("in sync"),
-            None => Some("out of sync"),
+            None if !partition.isr.contains(id) => Some("out of sync"),
+            None if past.is_unregistered(broker) => Some("starting"),
+            None => Some("in sync"),
         });
         words.extend(worst_fault(simulation, broker, replicas, past));
     } else {
@@ -111,36 +122,49 @@ fn worst_fault(
         cluster, network, ..
     } = simulation;
     let (id, node) = (broker.id, Node::Broker(broker.id));
-    let leader = cluster.controller.partition.leader.map(Node::Broker);
+    let partition = &cluster.controller.partition;
+    let leader = partition.leader.map(Node::Broker);
     let follows = broker.leader().is_none();
 
-    // A leader that reaches nobody is the one that is cut off, not its followers.
-    let is_alone = |leader| {
-        let mut peers = replicas
-            .iter()
-            .copied()
-            .map(Node::Broker)
-            .chain([Node::Controller]);
-        peers.all(|peer| peer == leader || network.is_cut(leader, peer))
+    let is_isolated = |own: Node| {
+        let peers = replicas.iter().copied().map(Node::Broker);
+        let mut peers = peers.chain([Node::Controller]);
+        peers.all(|peer| peer == own || network.is_cut(own, peer))
     };
-    let is_cut_off = simulation.is_blackholed(id)
-        || network.is_cut(node, Node::Controller)
-        || leader.is_some_and(|leader| network.is_cut(node, leader) && !is_alone(leader));
+    // Only links to the leader carry anything between brokers. Their fault is the follower's, unless
+    // the leader alone is isolated, or alone has that fault towards every other replica.
+    let has_link = |has_fault: &dyn Fn(Node, Node) -> bool| {
+        let is_faulty = |a, b| has_fault(a, b) || has_fault(b, a);
+        let extent = |own: Node| {
+            let mut peers = partition.replicas.iter().copied().map(Node::Broker);
+            let affects_all = peers.all(|peer| peer == own || is_faulty(own, peer));
+            (is_isolated(own), affects_all)
+        };
+        let mut brokers = cluster.brokers.iter().map(|other| Node::Broker(other.id));
+        let has_own = match leader {
+            Some(leader) if leader == node => {
+                brokers.any(|peer| is_faulty(node, peer) && extent(node) > extent(peer))
+            }
+            Some(leader) => is_faulty(node, leader) && extent(node) >= extent(leader),
+            None => false,
+        };
+        let others = [Node::Controller, Node::Producer, Node::Consumer];
+        has_own || others.into_iter().any(|peer| is_faulty(node, peer))
+    };
+    let is_cut_off = simulation.is_blackholed(id) || has_link(&|a, b| network.is_cut(a, b));
 
     // Manual fetching holds every follower, which is no fault.
     let is_paused = network.gates.get(&id).is_some_and(|gate| gate.held)
         && (cluster.settings.fetch_mode != FetchMode::Manual
             || past.is_paused.get(&node) == Some(&true));
 
-    let has_slow_link = [Node::Controller, Node::Producer, Node::Consumer]
-        .into_iter()
-        .chain(leader)
-        .flat_map(|peer| [(node, peer), (peer, node)])
-        .any(|link| past.latencies.get(&link) > Some(&cluster.settings.link_latency));
+    let usual = cluster.settings.link_latency;
+    let has_slow_link = has_link(&|a, b| past.latencies.get(&(a, b)) > Some(&usual));
 
     let faults = [
         (simulation.is_frozen(id), "frozen"),
         (is_cut_off, "cut off"),
+        (has_link(&|a, b| network.is_held(a, b)), "link held"),
         (follows && is_paused, "not fetching"),
         (broker.process == Process::ShuttingDown, "shutting down"),
         (

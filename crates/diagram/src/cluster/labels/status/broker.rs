@@ -13,6 +13,7 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Voter;
 use highwater_i18n::arg::{broker_list, list};
 use highwater_i18n::{Arg, Key, Text, say};
+use highwater_summary::BrokerFault;
 
 use super::controller::{available_voter_label, is_elr_masked};
 use super::masked;
@@ -75,6 +76,7 @@ pub(super) fn broker_status_labels(
     parts: Parts,
 ) -> Vec<Label> {
     let mut labels = state_labels(text, snapshot, replica, parts);
+    labels.extend(fault_labels(text, replica));
 
     if replica.leading.is_some() {
         if snapshot.partition.leader != Some(replica.id) {
@@ -88,25 +90,11 @@ pub(super) fn broker_status_labels(
         }
     }
 
-    let unreachable = cuts_to_name(snapshot, replica, parts);
-    if !unreachable.is_empty() {
-        let names = unreachable
-            .into_iter()
-            .map(|node| Arg::Node(node).write(text));
-        let nodes = list(text, names.collect());
-        labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
-    }
-
     labels.extend(reported_leo_label(text, snapshot, replica, parts));
     labels
 }
 
-/// With `fetch=manual`, waiting to fetch is normal and does not count as a pause.
-fn is_paused(snapshot: &ClusterSnapshot, replica: &Replica) -> bool {
-    replica.paused && !snapshot.manual_fetch
-}
-
-/// The grey labels of a broker's faults and transitions, such as a crash or a reassignment.
+/// The grey labels of a broker's process and membership, such as a crash or a reassignment.
 fn state_labels(
     text: &Text,
     snapshot: &ClusterSnapshot,
@@ -117,8 +105,6 @@ fn state_labels(
     let id = replica.id;
     let is_assigned = partition.replicas.contains(&id);
     let is_in_isr = partition.isr.contains(id);
-    let fetches = replica.is_up() && replica.leading.is_none();
-    let is_paused = is_paused(snapshot, replica);
     let shows_isr = parts.has(FigurePart::Isr) && !parts.masks(Mask::Isr);
     let is_fenced =
         parts.has(FigurePart::Controller) && replica.fenced && !parts.masks(Mask::Fencing);
@@ -150,23 +136,9 @@ fn state_labels(
         ),
         (!is_assigned, Key::ClusterNotReplica, Some("replica")),
         (is_out_of_isr, Key::ClusterOutOfIsr, Some("isr")),
-        (replica.frozen, Key::ClusterFrozen, None),
-        (replica.blackholed, Key::ClusterBlackholed, None),
-        (replica.isolated, Key::ClusterIsolated, None),
-        (
-            replica.is_up() && replica.has_slow_link,
-            Key::ClusterSlowLink,
-            None,
-        ),
         (is_fenced, fenced, Some("fenced")),
         (partition.adding.contains(&id), Key::ClusterJoining, None),
         (partition.removing.contains(&id), Key::ClusterLeaving, None),
-        (fetches && is_paused, Key::ClusterPaused, Some("fetch")),
-        (
-            fetches && !is_paused && replica.slow,
-            Key::ClusterSlow,
-            Some("fetch"),
-        ),
     ];
     let present = states.into_iter().filter(|(is_present, ..)| *is_present);
     present
@@ -188,7 +160,10 @@ fn reported_leo_label(
 ) -> Option<Label> {
     let is_shown =
         parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo) && !parts.masks(Mask::ReportedLeo);
-    if !is_shown || !is_paused(snapshot, replica) || !snapshot.partition.isr.contains(replica.id) {
+    if !is_shown
+        || !replica.faults.contains(&BrokerFault::Paused)
+        || !snapshot.partition.isr.contains(replica.id)
+    {
         return None;
     }
 
@@ -212,34 +187,33 @@ fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
     labels
 }
 
-/// The unreachable nodes that `replica` names. A cut between two drawn brokers is named once, by
-/// the one that is worse off.
-fn cuts_to_name(snapshot: &ClusterSnapshot, replica: &Replica, parts: Parts) -> Vec<Node> {
-    if replica.isolated || !replica.is_up() {
-        return Vec::new();
+/// The grey labels of a broker's faults. [`state_labels`] says how it went down.
+fn fault_labels(text: &Text, replica: &Replica) -> Vec<Label> {
+    let mut labels = Vec::new();
+    let mut unreachable = Vec::new();
+    for &fault in &replica.faults {
+        let grey = |words| Tone::Offline.label(words);
+        labels.push(match fault {
+            BrokerFault::Down => continue,
+            BrokerFault::CutFrom(node) => {
+                unreachable.push(Arg::Node(node).write(text));
+                continue;
+            }
+            BrokerFault::Frozen => grey(say!(text, ClusterFrozen)),
+            BrokerFault::Blackholed => grey(say!(text, ClusterBlackholed)),
+            BrokerFault::Isolated => grey(say!(text, ClusterIsolated)),
+            BrokerFault::CutFromFollowers => grey(say!(text, TimelineCutFromFollowers)),
+            BrokerFault::HeldLink(node) => grey(say!(text, TimelineHeldLink, node)),
+            BrokerFault::Paused => grey(say!(text, ClusterPaused)).term("fetch"),
+            BrokerFault::SlowLink(_) => grey(say!(text, ClusterSlowLink)),
+            BrokerFault::SlowFetch => grey(say!(text, ClusterSlow)).term("fetch"),
+        });
     }
+    labels.dedup();
 
-    // A greater rank is worse off. The fields are compared in order, and the id breaks a tie.
-    let rank = |broker: &Replica| {
-        let has_lost_controller = broker.cut_from.contains(&Node::Controller);
-        (
-            broker.isolated,
-            has_lost_controller,
-            broker.cut_from.len(),
-            broker.leading.is_none(),
-            broker.id,
-        )
-    };
-
-    let drawn = snapshot.rows(parts);
-    let is_named_here = |node: &Node| match snapshot.replica(*node) {
-        Some(other) if drawn.contains(node) => rank(other) < rank(replica),
-        _ => true,
-    };
-    replica
-        .cut_from
-        .iter()
-        .copied()
-        .filter(is_named_here)
-        .collect()
+    if !unreachable.is_empty() {
+        let nodes = list(text, unreachable);
+        labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
+    }
+    labels
 }
