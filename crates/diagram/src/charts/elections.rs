@@ -8,7 +8,7 @@ use highwater_summary::{Election, ElectionKind, RunIndex};
 
 use super::notes::Sample;
 use crate::steps::labels::election_label;
-use crate::timeline::{Lane, SendLatency};
+use crate::timeline::{Lane, SendLatency, Timeline};
 use crate::view::Source;
 
 const TRIANGLE: &str = "m0-5l5.5 10h-11z";
@@ -75,7 +75,7 @@ pub fn election_marks(
                     let mut ranges = marks.iter().filter_map(|mark| mark.records);
                     ranges.any(|records| records.contains(send.records.first))
                 });
-                describe_loss(&lost.collect::<Vec<_>>(), broker, text)
+                describe_loss(&lost.collect::<Vec<_>>(), source.timeline, broker, text)
             } else {
                 let election = source.index.partition_change(event.id)?.election?;
                 describe_election(election, source.index, text)?
@@ -112,11 +112,16 @@ fn describe_election(
 
 fn describe_loss(
     lost: &[&SendLatency],
+    timeline: &Timeline,
     broker: BrokerId,
     text: &Text,
 ) -> (Vec<String>, ElectionMarkKind) {
     let n: u64 = lost.iter().map(|send| send.records.count).sum();
-    let label = if lost.iter().all(|send| send.ack.is_ok()) {
+    let all_lost = timeline.sends.iter().filter(|send| send.loss.is_some());
+    let total: u64 = all_lost.map(|send| send.records.count).sum();
+    let label = if n < total {
+        say!(text, ChartLeadsWithoutSome, broker, n, total)
+    } else if lost.iter().all(|send| send.ack.is_ok()) {
         say!(text, ChartLeadsWithoutAcked, broker, n)
     } else {
         say!(

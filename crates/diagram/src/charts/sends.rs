@@ -74,9 +74,11 @@ impl Chart {
         form: Form,
         text: &Text,
     ) {
-        if form.is_live() {
-            // A healthy send would flash as waiting in any frame that catches it on its way.
-            waits.retain(|(_, wait)| !wait.is_pending() || wait.length >= Some(NOTICEABLE));
+        // A healthy send would flash as waiting in any frame that catches it on its way.
+        let is_stuck =
+            |(_, wait): &SendWait<'_>| wait.is_pending() && wait.length >= Some(NOTICEABLE);
+        if form.is_live() && !waits.iter().any(is_stuck) {
+            waits.retain(|(_, wait)| !wait.is_pending());
         }
         let waits = &waits[..];
 

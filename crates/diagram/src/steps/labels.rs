@@ -9,12 +9,12 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::record::Payload;
 use highwater_core::sim::Run;
 use highwater_core::sim::impact::Blocker;
-use highwater_i18n::arg::record_range;
+use highwater_i18n::arg::{broker_list, record_range};
 use highwater_i18n::because::Narrator;
 use highwater_i18n::impact::blocker;
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::losses::UnnamedLoss;
-use highwater_summary::{BrokerFault, Election, ElectionKind, RunIndex};
+use highwater_summary::{BrokerFault, Election, ElectionKind, PartitionChange, RunIndex};
 
 use super::{Label, Tone};
 use crate::timeline::{LatencyRange, Mark, MarkKind, NoLatency, Span, SpanKind};
@@ -116,6 +116,14 @@ pub fn fault_label(text: &Text, fault: BrokerFault) -> String {
         BrokerFault::HeldLink(node) => say!(text, TimelineHeldLink, node),
         BrokerFault::Paused => say!(text, TimelinePaused),
         BrokerFault::SlowLink(_) | BrokerFault::SlowFetch => say!(text, ClusterSlowFlow),
+    }
+}
+
+/// Says why a change left the partition without a leader, as in "no replica can be elected".
+pub fn describe_no_leader(text: &Text, change: &PartitionChange) -> String {
+    match broker_list(&change.after.elr) {
+        brokers if brokers.is_empty() => say!(text, SceneNoLeader),
+        brokers => say!(text, SceneElrUnavailable, brokers),
     }
 }
 

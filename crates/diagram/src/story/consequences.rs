@@ -18,7 +18,7 @@ use highwater_summary::{ElectionKind, PartitionChange, RunIndex};
 use super::context::SceneContext;
 use super::{clients, outages, partition, retries};
 use crate::checkpoint::has_older_hw;
-use crate::steps::labels::{duration, with_non_breaking_durations};
+use crate::steps::labels::{describe_no_leader, duration, with_non_breaking_durations};
 
 const MAX_LISTED_EFFECTS: usize = 3;
 
@@ -271,14 +271,16 @@ fn describe_election(
     let mut changes = index.partition_changes_in(events).iter();
     let change = changes.rfind(|change| change.changes_leader())?;
     let Some(election) = change.election else {
-        return Some(say!(text, SceneNoLeader));
+        return Some(describe_no_leader(text, change));
     };
 
     let broker = election.winner;
     match election.kind {
-        ElectionKind::Unclean => return Some(say!(text, SceneUnclean, broker)),
+        ElectionKind::LastKnownLeader | ElectionKind::Unclean => {
+            return Some(say!(text, SceneUnclean, broker));
+        }
         ElectionKind::FromElr => return Some(say!(text, SceneFromElr, broker)),
-        ElectionKind::Handover | ElectionKind::FromIsr | ElectionKind::LastKnownLeader => {}
+        ElectionKind::Handover | ElectionKind::FromIsr => {}
     }
 
     // Name the records that the new leader lacks, because an election from the ISR would otherwise
@@ -293,9 +295,8 @@ fn describe_election(
     }
 
     let is_fencing = |event: &Event| matches!(event.kind, EventKind::BrokerFenced { .. });
-    let is_in_title = scene.opening == Opening::Timer(election.event)
-        && !election.kind.is_unclean()
-        && !events.iter().any(is_fencing);
+    let is_in_title =
+        scene.opening == Opening::Timer(election.event) && !events.iter().any(is_fencing);
     (!is_in_title).then(|| say!(text, SceneLeads, broker))
 }
 

@@ -14,6 +14,8 @@ use highwater_i18n::{Arg, Key, Text, say};
 use highwater_summary::scenes::{Opening, Scene, ZoneChange};
 use highwater_summary::{RunIndex, Service};
 
+use crate::steps::labels::describe_no_leader;
+
 /// The title of a scene, covering its steps up to `until`.
 pub fn scene_title(
     text: &Text,
@@ -244,7 +246,7 @@ fn title_of_timer_event(text: &Text, run: &Run, index: &RunIndex, event: &Event)
                 _ if !joined.is_empty() => {
                     say!(text, SceneJoinsIsr, brokers = broker_list(&joined))
                 }
-                _ => say!(text, TimelineNobodyElected),
+                _ => say!(text, TimelineStep, step = describe_no_leader(text, change)),
             }
         }
         EventKind::TransactionChanged { .. } => say!(text, SceneTransactionTimeout),

@@ -6,7 +6,9 @@ use highwater_i18n::arg::{assignment, set};
 use highwater_i18n::{say, step};
 use highwater_summary::PartitionChange;
 
-use super::{Label, Labeller, Tone, election_label, label, plain_label, strong_label};
+use super::{
+    Label, Labeller, Tone, describe_no_leader, election_label, label, plain_label, strong_label,
+};
 
 impl Labeller<'_> {
     /// Labels an event. `records` names the records that it concerns, and may be empty.
@@ -86,7 +88,9 @@ impl Labeller<'_> {
         let PartitionChange { before, after, .. } = change;
         let leader = match change.election {
             Some(election) => election_label(text, election),
-            None if change.changes_leader() => say!(text, TimelineNobodyElected),
+            None if change.changes_leader() => {
+                say!(text, TimelineStep, step = describe_no_leader(text, change))
+            }
             None => String::new(),
         };
 

@@ -125,7 +125,17 @@ pub(super) fn consumer_status_labels(
     if let Some(records) = hidden
         && parts.has(FigurePart::Hw)
     {
-        labels.push(Tone::Quiet.label(say!(text, ClusterHidden, records)));
+        // The records of a replaced leader may be lost, so "not yet" would promise too much.
+        let leader = snapshot.partition.leader;
+        let replaced = consumer.source.filter(|id| {
+            let source = snapshot.replica(Node::Broker(*id));
+            leader.is_some_and(|leader| leader != *id)
+                && source.is_some_and(|it| it.leading.is_some())
+        });
+        labels.push(Tone::Quiet.label(match replaced {
+            Some(broker) => say!(text, ClusterPollsReplacedLeader, broker),
+            None => say!(text, ClusterHidden, records),
+        }));
     }
     if labels.is_empty() && consumer.read.is_empty() {
         labels.push(Tone::Quiet.label(say!(text, ClusterNothingRead)));
