@@ -17,7 +17,7 @@ use highwater_core::kafka::event::{Event, Outcome};
 use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset};
 use highwater_core::sim::impact::{Blocker, Hold, Impact, OutageKind};
 use highwater_core::sim::{Instant, Run, Verdict};
-use highwater_summary::losses::UnnamedLoss;
+use highwater_summary::losses::{Losses, UnnamedLoss};
 use highwater_summary::{BrokerFault, Prominence, RunIndex, ServiceOutages, Summary};
 
 /// A run as point events ([`Mark`]) and intervals ([`Span`]), each assigned to a column ([`Lane`]).
@@ -272,7 +272,7 @@ struct VisibleRun<'a> {
     verdict: &'a Verdict,
     impact: &'a Impact,
     index: &'a RunIndex,
-    unnamed_losses: &'a [(EventId, UnnamedLoss)],
+    losses: &'a Losses,
     events: &'a [Event],
     /// The time from which significant events are hidden, or `None` if the whole run is shown.
     hidden_from: Option<Millis>,
@@ -318,7 +318,7 @@ impl Timeline {
             verdict,
             impact,
             index: &summary.index,
-            unnamed_losses: &summary.unnamed_losses,
+            losses: &summary.losses,
             events,
             hidden_from,
         };

@@ -340,7 +340,7 @@ fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
 }
 
 fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let reads = answer.reads;
+    let reads = answer.reads_since_send();
     if let Some(ReadsAtEnd::FrozenHw(FrozenHw { in_sync: n, min })) = answer.reads_at_end() {
         let mut notes = vec![say!(text, AnswerTooFewInSync, n, min)];
         notes.extend(describe_past_outages(text, reads));
@@ -362,18 +362,22 @@ struct WaitMessages {
     late: Key,
     /// The same, as a note below an outage.
     late_note: Key,
+    /// The same, if a real producer's batching would have shortened it.
+    unbatched: Key,
 }
 
 const ACK_WAIT: WaitMessages = WaitMessages {
     pending: Key::AnswerAcksPending,
     late: Key::AnswerAcksLate,
     late_note: Key::AnswerAcksLate,
+    unbatched: Key::AnswerAcksUnbatched,
 };
 
 const READ_WAIT: WaitMessages = WaitMessages {
     pending: Key::AnswerStillHidden,
     late: Key::AnswerReadsLate,
     late_note: Key::AnswerReadsLateNote,
+    unbatched: Key::AnswerReadsUnbatched,
 };
 
 /// Describes how writes or reads fared in the run, and warns of an outage that begins after it.
@@ -424,11 +428,12 @@ fn describe_delays(
     // A wait that ended is the result if there was no outage, and a note otherwise.
     let describe_wait = |key| {
         let time = duration(wait?.length());
-        Some(if of.is_wait_unbatched {
-            say!(text, AnswerAcksUnbatched, time)
+        let key = if of.is_wait_unbatched {
+            messages.unbatched
         } else {
-            text.fill(key, &[(slot::time, Arg::from(&time))])
-        })
+            key
+        };
+        Some(text.fill(key, &[(slot::time, Arg::from(&time))]))
     };
     let batching = (wait.is_some() && of.is_wait_unbatched).then(|| say!(text, AnswerRealBatching));
     let Some(time) = outage else {

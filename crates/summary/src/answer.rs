@@ -37,8 +37,9 @@ use service::{Delays, ServiceDelays};
 use crate::cause::WaitReason;
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, Severity};
+use crate::losses::Losses;
 use crate::outages::{Service, ServiceOutage, ServiceOutages};
-use crate::{Analysis, NOTICEABLE, SendFailure, Timeout, Waits};
+use crate::{Analysis, NOTICEABLE, SendFailure, Timeout, Waits, read_delay};
 
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,6 +61,9 @@ pub struct Answer {
     /// The longest period in which the consumer could get no committed record, and the longest wait
     /// from append to receipt.
     pub reads: Availability,
+    /// The longest wait from a send until its record became readable, or until the consumer got it
+    /// if that was noticeably later. See [`Answer::reads_since_send`].
+    pub longest_send_to_read: Option<Period>,
     /// The longest time without a new record that was partly spent below min ISR, if it ended and
     /// is longer than `reads` shows.
     pub hw_pause: Option<Period>,
@@ -166,7 +170,12 @@ impl Answer {
         Analysis::of(run).summary.answer
     }
 
-    pub(crate) fn new(facts: Facts<'_>, outages: &ServiceOutages, waits: &Waits) -> Answer {
+    pub(crate) fn new(
+        facts: Facts<'_>,
+        outages: &ServiceOutages,
+        waits: &Waits,
+        losses: &Losses,
+    ) -> Answer {
         let record_problems = record_problem::find_all(facts);
         let data = match record_problems.first() {
             Some(worst) => worst.data.clone(),
@@ -189,6 +198,7 @@ impl Answer {
                 .map(|ack| (ack.record, ack.acks)),
             writes: delays.writes.availability,
             reads,
+            longest_send_to_read: read_delay::longest(facts, losses),
             hw_pause: hw_pause::find(facts, &outages.writes, reads.delay()),
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
@@ -222,6 +232,20 @@ impl Answer {
         }
     }
 
+    /// [`Answer::reads`] as its tile shows it, with the longest wait counted from the send. Remedies
+    /// count from the append, so that they do not report a delay of writes twice.
+    pub fn reads_since_send(&self) -> Availability {
+        let ongoing = self.reads.longest_wait.filter(|wait| wait.end.is_none());
+        match self.longest_send_to_read {
+            Some(wait) if ongoing.is_none() => Availability {
+                longest_wait: Some(wait),
+                is_wait_unbatched: self.writes.is_wait_unbatched,
+                ..self.reads
+            },
+            _ => self.reads,
+        }
+    }
+
     /// The timeouts that [`Answer::reasons`] names, each setting once.
     pub fn named_timeouts(&self) -> Vec<Timeout> {
         let mut timeouts: Vec<Timeout> = Vec::new();
@@ -249,9 +273,9 @@ impl Answer {
             Part::Writes if self.failed > 0 || self.writes.delay() >= LONG_WAIT => {
                 Severity::Warning
             }
-            Part::Reads if self.reads.delay() >= LONG_WAIT => Severity::Warning,
+            Part::Reads if self.reads_since_send().delay() >= LONG_WAIT => Severity::Warning,
             Part::Writes if self.writes.delay() >= NOTICEABLE => Severity::Neutral,
-            Part::Reads if self.reads.delay() >= NOTICEABLE => Severity::Neutral,
+            Part::Reads if self.reads_since_send().delay() >= NOTICEABLE => Severity::Neutral,
             Part::Writes | Part::Reads if self.hit_limit => Severity::Neutral,
             Part::Writes | Part::Reads => Severity::Good,
         }

@@ -1,41 +1,64 @@
-//! Indexes a finished run's losses, acks and waits, so that a frame of live play reads no events.
+//! The facts behind a run's answer, each with the event or time at which it became true. A frame of
+//! live play selects from them, and reads no events.
 
-use highwater_core::kafka::ids::{EventId, Millis};
-use highwater_core::sim::RecordVerdict;
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::sim::impact::Delivery;
-use highwater_summary::answer::{Copies, Period};
-use highwater_summary::losses::loss_event;
-use highwater_summary::{LONG_WAIT, ServiceOutage};
+use highwater_core::sim::{Impact, Run, Verdict};
 
-use crate::session::RunResult;
+use crate::answer::Copies;
+use crate::facts::{Facts, LONG_WAIT};
+use crate::index::{ClusterStatus, ReplicaRole};
+use crate::interval::Period;
+use crate::losses::Losses;
+use crate::outages::{Service, ServiceOutage};
+use crate::send_failure::SendFailure;
+use crate::{Summary, read_delay};
 
-/// The facts behind a run's answer, each with the event or time at which it became true.
+/// The outcome of a finished run as it unfolded.
 #[derive(Clone, Debug)]
-pub(in crate::session) struct OutcomeHistory {
-    /// The lost records, by ascending number.
-    pub(super) lost: Vec<(EventId, u64)>,
+pub struct History {
     /// The duplicated records, by ascending number.
-    pub(super) duplicated: Vec<(EventId, u64)>,
-    pub(super) copies: Vec<(EventId, Copies)>,
+    pub duplicated: Vec<(EventId, u64)>,
+    pub copies: Vec<(EventId, Copies)>,
     /// The number of records in each failed send.
-    pub(super) failed: Vec<(Millis, u64)>,
-    pub(super) writes: ServiceHistory,
-    pub(super) reads: ServiceHistory,
+    failed: Vec<(Millis, u64)>,
+    /// The periods in which a replaced leader took writes that are lost.
+    stale_writes: Vec<(Period, BrokerId)>,
+    writes: ServiceHistory,
+    reads: ServiceHistory,
 }
 
-impl OutcomeHistory {
-    pub(super) fn of(result: &RunResult) -> OutcomeHistory {
-        let RunResult {
+/// How writes or reads are doing at one time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ServiceState {
+    Running,
+    /// There is no outage, but a record has waited this long since its send.
+    Delayed(Millis),
+    /// An outage has lasted this long.
+    Stopped(Millis),
+    /// This broker still takes writes although it was replaced as leader, and they are lost.
+    AtReplacedLeader(BrokerId),
+}
+
+/// The outages of writes or of reads, and the long waits of single records.
+#[derive(Clone, Debug)]
+struct ServiceHistory {
+    outages: Vec<Period>,
+    waits: Vec<Period>,
+}
+
+impl History {
+    pub fn new(run: &Run, verdict: &Verdict, impact: &Impact, summary: &Summary) -> History {
+        let facts = Facts {
             run,
+            index: &summary.index,
             verdict,
             impact,
-            summary,
-            ..
-        } = result;
-
-        let records = || verdict.records.iter();
-        let lost = records().filter_map(|one| Some((certain_loss_event(result, one)?, one.record)));
-        let duplicated = records()
+            failures: &SendFailure::of_sends(&run.events),
+        };
+        let duplicated = verdict
+            .records
+            .iter()
             .filter(|one| one.duplicated)
             .filter_map(|one| Some((one.appended.last()?.since.event, one.record)));
 
@@ -47,93 +70,116 @@ impl OutcomeHistory {
                 Some((write.ack.as_ref()?.end?, count))
             });
         let unacked = writes().filter_map(|write| write.ack.as_ref().map(Period::from));
-        let hidden = writes().filter_map(|write| {
-            let wait = write.hidden.as_ref()?;
-            Some(Period {
-                start: wait.start,
-                end: wait.end.or(write.discarded_at()),
-            })
-        });
+        let unread = read_delay::waits_from_send(facts, &summary.losses);
 
-        OutcomeHistory {
-            lost: lost.collect(),
+        History {
             duplicated: duplicated.collect(),
             copies: Copies::at_each_ack(run, verdict, impact, &summary.index),
             failed: failed.collect(),
+            stale_writes: stale_writes(facts, &summary.losses),
             writes: ServiceHistory::new(&summary.outages.writes, unacked),
-            reads: ServiceHistory::new(&summary.outages.reads, hidden),
+            reads: ServiceHistory::new(&summary.outages.reads, unread),
         }
     }
-}
 
-/// Like [`loss_event`], which can blame the append of an `acks=0` record that is dropped later.
-fn certain_loss_event(result: &RunResult, record: &RecordVerdict) -> Option<EventId> {
-    let blamed = loss_event(&result.run, &result.impact, record)?;
-    match (
-        record.lost,
-        result.impact.record(record.record)?.discarded_at(),
-    ) {
-        (None, Some(dropped)) => {
-            let first = result
-                .run
-                .events
-                .partition_point(|event| event.at < dropped);
-            Some(blamed.max(EventId(first as u32)))
+    pub fn state(&self, service: Service, now: Millis) -> ServiceState {
+        let history = self.of(service);
+        if let Some(time) = longest_open(&history.outages, now) {
+            return ServiceState::Stopped(time);
         }
-        _ => Some(blamed),
+        let stale = self.stale_writes.iter().find(|it| it.0.contains(now));
+        match (stale, self.longest_wait(service, now)) {
+            (Some(&(_, broker)), _) if service == Service::Writes => {
+                ServiceState::AtReplacedLeader(broker)
+            }
+            (_, Some(time)) => ServiceState::Delayed(time),
+            (_, None) => ServiceState::Running,
+        }
     }
-}
 
-/// The outages of writes or of reads, and the long waits of single records.
-#[derive(Clone, Debug)]
-pub(super) struct ServiceHistory {
-    outages: Vec<Period>,
-    waits: Vec<Period>,
-}
+    /// How long the oldest waiting record has waited since its send, if that is at least
+    /// [`LONG_WAIT`].
+    pub fn longest_wait(&self, service: Service, now: Millis) -> Option<Millis> {
+        longest_open(&self.of(service).waits, now).filter(|time| *time >= LONG_WAIT)
+    }
 
-/// How writes or reads are doing at one time.
-pub(super) enum ServiceState {
-    Running,
-    /// There is no outage, but a record has waited this long.
-    Delayed(Millis),
-    /// An outage has lasted this long.
-    Stopped(Millis),
+    /// The latest outage that has ended by `now`.
+    pub fn last_outage(&self, service: Service, now: Millis) -> Option<Period> {
+        let mut outages = self.of(service).outages.iter().copied();
+        outages.rfind(|outage| outage.end_or_forever() <= now)
+    }
+
+    /// The number of records whose send has failed by `now`.
+    pub fn failed_records(&self, now: Millis) -> u64 {
+        let past = self.failed.iter().filter(|(at, _)| *at <= now);
+        past.map(|(_, count)| count).sum()
+    }
+
+    fn of(&self, service: Service) -> &ServiceHistory {
+        match service {
+            Service::Writes => &self.writes,
+            Service::Reads => &self.reads,
+        }
+    }
 }
 
 impl ServiceHistory {
-    fn new(outages: &[ServiceOutage], waits: impl Iterator<Item = Period>) -> ServiceHistory {
+    fn new(outages: &[ServiceOutage], waits: impl IntoIterator<Item = Period>) -> ServiceHistory {
+        let is_long = |wait: &Period| wait.length() >= LONG_WAIT;
         ServiceHistory {
             outages: outages.iter().map(|outage| outage.period).collect(),
-            waits: waits.filter(|wait| wait.length() >= LONG_WAIT).collect(),
+            waits: waits.into_iter().filter(is_long).collect(),
         }
     }
-
-    pub fn state(&self, now: Millis) -> ServiceState {
-        if let Some(time) = longest_open(&self.outages, now) {
-            return ServiceState::Stopped(time);
-        }
-        match longest_open(&self.waits, now) {
-            Some(time) if time >= LONG_WAIT => ServiceState::Delayed(time),
-            _ => ServiceState::Running,
-        }
-    }
-
-    /// The length of the latest outage that has ended by `now`.
-    pub fn last_outage(&self, now: Millis) -> Option<Millis> {
-        let mut outages = self.outages.iter();
-        outages.rfind(|outage| has_ended(outage, now))?.duration()
-    }
-}
-
-fn has_ended(period: &Period, now: Millis) -> bool {
-    period.end.is_some_and(|end| end <= now)
 }
 
 /// The age of the oldest period that is open at `now`.
 fn longest_open(periods: &[Period], now: Millis) -> Option<Millis> {
     periods
         .iter()
-        .filter(|period| period.start <= now && !has_ended(period, now))
+        .filter(|period| period.contains(now))
         .map(|period| now.since(period.start))
         .max()
+}
+
+/// Each period lasts from the loss of a record that a replaced leader appended until the next
+/// record's append, or until that broker stops acting as leader.
+fn stale_writes(facts: Facts<'_>, losses: &Losses) -> Vec<(Period, BrokerId)> {
+    let is_stale = |status: &ClusterStatus, broker| {
+        status.role_of(broker) == ReplicaRole::StaleLeader && status.partition.leader.is_some()
+    };
+    let mut periods: Vec<(Period, BrokerId)> = Vec::new();
+    for record in &facts.verdict.records {
+        let Some(append) = record.appended.last() else {
+            continue;
+        };
+        let broker = append.broker;
+        let status = facts.index.status_after_events(append.since.event.0);
+        let loss = losses
+            .event_of(record.record)
+            .filter(|_| is_stale(status, broker));
+        let open = periods
+            .last_mut()
+            .filter(|it| it.0.contains(append.since.at));
+
+        match (loss, open) {
+            (None, Some((period, _))) => period.end = Some(append.since.at),
+            (Some(loss), None) => {
+                let start = facts.event(loss).at;
+                let terms = facts.index.spans(|it| is_stale(it, broker).then_some(()));
+                let term = terms.iter().rfind(|term| term.start <= append.since.at);
+                periods.extend(term.map(|term| {
+                    (
+                        Period {
+                            start,
+                            end: term.end,
+                        },
+                        broker,
+                    )
+                }));
+            }
+            _ => {}
+        }
+    }
+    periods
 }

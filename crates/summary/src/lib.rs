@@ -10,12 +10,14 @@ mod consumer_reset;
 mod delay;
 mod facts;
 mod finding;
+mod history;
 mod index;
 mod interval;
 pub mod losses;
 mod outages;
 pub mod prevention;
 mod prominence;
+mod read_delay;
 pub mod scenes;
 mod send_failure;
 pub mod setting_names;
@@ -23,7 +25,6 @@ mod timeout;
 pub mod trial;
 mod waits;
 
-use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::{self, Impact, Run, Verdict};
 
 pub use answer::{Answer, AnswerJson, Part};
@@ -32,11 +33,12 @@ pub use consumer_reset::ConsumerReset;
 use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};
 pub use finding::{Expiry, Finding, IsrShortfall, Records, SendLimit, Severity};
+pub use history::{History, ServiceState};
 pub use index::{
     BrokerFault, ClusterStatus, Election, ElectionKind, PartitionChange, ReplicaRole, RunIndex,
     StatusSpan,
 };
-use losses::UnnamedLoss;
+use losses::Losses;
 pub use outages::{Service, ServiceOutage, ServiceOutages, SlowAck};
 pub use prominence::Prominence;
 pub use send_failure::SendFailure;
@@ -75,9 +77,7 @@ pub struct Summary {
     pub outages: ServiceOutages,
     /// What held writes and reads up, at each moment of an outage or a record's wait.
     pub waits: Waits,
-    /// Lost log entries that have no name like m1 (transaction markers, initial records), each with
-    /// the event that lost it.
-    pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
+    pub losses: Losses,
     /// The run's effect on the application's data, copies, writes and reads.
     pub answer: Answer,
 }
@@ -94,9 +94,10 @@ impl Summary {
         };
         let outages = ServiceOutages::new(facts);
         let waits = Waits::new(facts, &outages);
+        let losses = Losses::new(facts);
         Summary {
-            answer: Answer::new(facts, &outages, &waits),
-            unnamed_losses: losses::unnamed_losses(facts),
+            answer: Answer::new(facts, &outages, &waits, &losses),
+            losses,
             outages,
             waits,
             index,

@@ -11,6 +11,33 @@ use highwater_core::sim::{Impact, RecordVerdict, Run};
 use crate::cause::HangingTransaction;
 use crate::facts::{Facts, is_missing};
 
+/// Everything that a run lost, each with the event at which its loss became certain.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Losses {
+    /// The lost records, by ascending number.
+    pub records: Vec<(EventId, u64)>,
+    /// Transaction markers and initial records.
+    pub unnamed: Vec<(EventId, UnnamedLoss)>,
+}
+
+impl Losses {
+    pub(crate) fn new(facts: Facts<'_>) -> Losses {
+        let records = facts.verdict.records.iter().filter_map(|record| {
+            Some((loss_event(facts.run, facts.impact, record)?, record.record))
+        });
+        Losses {
+            records: records.collect(),
+            unnamed: unnamed_losses(facts),
+        }
+    }
+
+    /// The event in which a record was lost, if it was.
+    pub fn event_of(&self, record: u64) -> Option<EventId> {
+        let found = self.records.binary_search_by_key(&record, |loss| loss.1);
+        found.ok().map(|index| self.records[index].0)
+    }
+}
+
 /// Lost log entries that have no name like m1, because the script did not send them as records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UnnamedLoss {
@@ -27,7 +54,7 @@ pub enum UnnamedLoss {
 /// The event in which a record was lost, or `None` if it was not. A missing record counts as lost
 /// only if it was acknowledged or readable, or if it was sent with `acks=0` and no simulation limit
 /// ended the run early.
-pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
+fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
     if let Some(lost) = record.lost {
         // `lost.event` can be just the run's last event, unrelated to the loss, so search back for
         // a plausible cause. Stop at the record's ack (without an ack, where it became readable),
@@ -61,18 +88,15 @@ fn unconfirmed_loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) ->
         return Some(sent.event);
     };
 
-    // Blame a new leader in the millisecond in which the record was discarded. Without one, show
-    // the loss at the append.
-    let dropped = write
-        .discarded_at()
-        .unwrap_or_default()
-        .max(append.since.at);
-    let later = &run.events[run.events.partition_point(|event| event.at < dropped)..];
-    let mut same_time = later.iter().take_while(|event| event.at == dropped);
-    let election = same_time.find(|event| {
-        event.id > append.since.event && matches!(event.kind, EventKind::BecameLeader { .. })
-    });
-    Some(election.map_or(append.since.event, |event| event.id))
+    // Blame a new leader in the millisecond in which the record was discarded. A record that a
+    // replaced leader appends is discarded at once.
+    let dropped = write.discarded_at().unwrap_or_default();
+    let first = run.events.partition_point(|event| event.at < dropped);
+    let later = run.events.get(first.max(append.since.event.0 as usize)..)?;
+    let first = later.first()?;
+    let mut same_time = later.iter().take_while(|event| event.at == first.at);
+    let election = same_time.find(|event| matches!(event.kind, EventKind::BecameLeader { .. }));
+    Some(election.unwrap_or(first).id)
 }
 
 /// Whether an event is of a kind that can remove records from a log, or change which replica leads
@@ -90,7 +114,7 @@ fn may_cause_loss(kind: &EventKind) -> bool {
 
 /// Finds the losses of transaction markers and of records that predate the script, and the event in
 /// which each happened.
-pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
+fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
     let initial = facts.verdict.lost_initial.iter().map(|offsets| {
         let event = initial_loss_event(&facts.run.events, offsets);
         (event, UnnamedLoss::Offsets(offsets.start, offsets.end))

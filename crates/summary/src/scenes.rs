@@ -14,7 +14,7 @@ use std::ops::Range;
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::{Action, Script};
-use highwater_core::sim::{Impact, Instant, Run, Verdict};
+use highwater_core::sim::{Instant, Run, Verdict};
 
 use crate::index::{PartitionChange, RunIndex};
 use crate::{Prominence, Service, Summary};
@@ -115,16 +115,10 @@ pub enum Role {
 
 impl Scenes {
     /// Finds the scenes of a script's run, and sets the [`Role`] of each.
-    pub fn new(
-        script: &Script,
-        run: &Run,
-        verdict: &Verdict,
-        impact: &Impact,
-        summary: &Summary,
-    ) -> Scenes {
+    pub fn new(script: &Script, run: &Run, verdict: &Verdict, summary: &Summary) -> Scenes {
         let mut scenes = Scenes(builder::build_scenes(script, run, summary));
         scenes.set_ends(run);
-        causes::assign_roles(&mut scenes, run, verdict, impact, summary);
+        causes::assign_roles(&mut scenes, run, verdict, summary);
         scenes
     }
 

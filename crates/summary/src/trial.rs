@@ -126,7 +126,10 @@ impl AnswerDiff {
                 Part::Copies => RelativeOutcome::of(copies(before), copies(after)),
                 Part::Writes => RelativeOutcome::compare_availability(before.writes, after.writes)
                     .then(RelativeOutcome::of(before.failed, after.failed)),
-                Part::Reads => RelativeOutcome::compare_availability(before.reads, after.reads),
+                Part::Reads => RelativeOutcome::compare_availability(
+                    before.reads_since_send(),
+                    after.reads_since_send(),
+                ),
             }
         }))
     }

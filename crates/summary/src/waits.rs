@@ -17,6 +17,7 @@ use crate::interval::{
     FOREVER, Interval, Period, merge_preferring_first, remove_overlaps, subtract_intervals, within,
 };
 use crate::outages::{Service, ServiceOutage, ServiceOutages};
+use crate::read_delay::abandoned_at;
 
 /// A half-open period in which one [`WaitReason`] held a client up.
 ///
@@ -125,17 +126,6 @@ fn read_periods(
         periods.extend(within(writes, part.period()));
     }
     remove_overlaps(periods)
-}
-
-/// When a record that the consumer will never receive stops waiting: once it is dropped, aborted or
-/// skipped, and the producer has finished sending it.
-fn abandoned_at(write: &Write) -> Millis {
-    let end_of = |wait: &Option<Wait>| {
-        wait.as_ref()
-            .map_or(Millis(0), |wait| wait.end.unwrap_or(FOREVER))
-    };
-    let hidden_until = write.discarded_at().unwrap_or(end_of(&write.hidden));
-    hidden_until.max(end_of(&write.ack))
 }
 
 /// What kept `write` from the consumer during `period`. The blocker is `NotInLog` before the

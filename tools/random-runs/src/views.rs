@@ -79,7 +79,7 @@ impl ViewInputs {
         let source = StorySource {
             source: self.source(),
             placement: script.placement(),
-            scenes: &Scenes::new(&script, run, verdict, impact, summary),
+            scenes: &Scenes::new(&script, run, verdict, summary),
             verdict,
             impact,
         };

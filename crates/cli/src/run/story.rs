@@ -28,7 +28,7 @@ pub fn format_scenes(
             name: String::new(),
         },
         placement: script.placement(),
-        scenes: &Scenes::new(script, run, verdict, impact, summary),
+        scenes: &Scenes::new(script, run, verdict, summary),
         verdict,
         impact,
     };

@@ -87,7 +87,8 @@ fn json_has_the_answer() {
         serde_json::from_str::<serde_json::Value>(&out).unwrap()["answer"].take()
     };
     let expected = serde_json::json!({
-        "lost": [2], "fewest_copies": 2, "writes_stopped_ms": 10110, "reads_stopped_ms": 10096, "reads_late_ms": 3
+        "lost": [2], "fewest_copies": 2, "writes_stopped_ms": 10110, "reads_stopped_ms": 10096, "reads_late_ms": 3,
+        "reads_late_from_send_ms": 3
     });
     let mut found = answer(&[]);
     let keys = found.as_object_mut().unwrap();

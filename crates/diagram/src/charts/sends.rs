@@ -78,7 +78,7 @@ impl Chart {
         let is_stuck =
             |(_, wait): &SendWait<'_>| wait.is_pending() && wait.length >= Some(NOTICEABLE);
         if form.is_live() && !waits.iter().any(is_stuck) {
-            waits.retain(|(_, wait)| !wait.is_pending());
+            waits.retain(|(send, wait)| !wait.is_pending() || send.loss.is_some());
         }
         let waits = &waits[..];
 

@@ -30,7 +30,7 @@ fn story_without(text: &Text, runs: &[&Run], until: Option<Instant>, hide: &[Fig
                 summary,
             } = Analysis::of(run);
             let script = run.scenario.clone().into();
-            let scenes = Scenes::new(&script, run, &verdict, &impact, &summary);
+            let scenes = Scenes::new(&script, run, &verdict, &summary);
             let timeline = Timeline::new(run, &verdict, &impact, &summary, until);
             (timeline, scenes, verdict, impact, summary.index)
         })

@@ -9,7 +9,6 @@ use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
-use highwater_summary::losses::loss_event;
 
 use super::producer::ProduceCall;
 use super::{
@@ -89,7 +88,7 @@ pub(super) fn add_record_visibility(
         });
     }
 
-    for &(event, loss) in visible_run.unnamed_losses {
+    for &(event, loss) in &visible_run.losses.unnamed {
         let kind = MarkKind::LostUnnamed(loss);
         let mark = |event| Mark::from_event(Lane::Consumer, event, kind, None);
         timeline.marks.extend(visible_run.event(event).map(mark));
@@ -112,7 +111,7 @@ fn visible_loss<'a>(visible_run: &'a VisibleRun<'_>, record: &RecordVerdict) -> 
     if visible_run.hidden_from.is_some() && record.appended.is_empty() {
         return None;
     }
-    visible_run.event(loss_event(visible_run.run, visible_run.impact, record)?)
+    visible_run.event(visible_run.losses.event_of(record.record)?)
 }
 
 /// Whether the producer takes the record as written: it got an ack, or asked for none.

@@ -120,17 +120,13 @@ impl Cut {
         };
         let readable = so_far(send.readable, given_up);
 
-        // The loss of an `acks=0` record can be attributed to its append, before it is dropped.
-        let is_dropped_later = send.discarded.is_some_and(|at| !self.covers(at));
-        let is_early = is_dropped_later && send.ack == Err(NoLatency::NotRequested);
-
         self.covers(send.at).then(|| SendLatency {
             ack,
             readable,
             ended_without_ack: self.past(send.ended_without_ack),
             discarded: self.past(given_up.and(send.discarded)),
             appended: self.past(send.appended),
-            loss: send.loss.filter(|event| self.includes(*event) && !is_early),
+            loss: send.loss.filter(|event| self.includes(*event)),
             ..*send
         })
     }

@@ -1,8 +1,6 @@
 //! Describes one instant of live play: the answer's tiles, the caption and the announcements for
 //! screen readers. None of them mentions anything later.
 
-mod history;
-
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
 use highwater_diagram::story;
@@ -11,17 +9,16 @@ use highwater_i18n::impact::duration;
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::losses::UnnamedLoss;
 use highwater_summary::scenes::Scene;
+use highwater_summary::{History, Service, ServiceState};
 
 use super::RunResult;
-pub(super) use history::OutcomeHistory;
-use history::{ServiceHistory, ServiceState};
 
 /// A run as far as it has got by an instant.
 #[derive(Clone, Copy, Debug)]
 pub struct Present<'a> {
     text: &'a Text,
     result: &'a RunResult,
-    history: &'a OutcomeHistory,
+    history: &'a History,
     instant: Instant,
     /// The first event that has not happened.
     next_event: EventId,
@@ -53,7 +50,7 @@ impl<'a> Present<'a> {
         Present {
             text,
             result,
-            history: result.history.get_or_init(|| OutcomeHistory::of(result)),
+            history: result.history(),
             instant,
             next_event: EventId(result.run.events_before(instant) as u32),
         }
@@ -142,16 +139,16 @@ impl<'a> Present<'a> {
             Part::Data => (say!(text, AnswerData), self.data()),
             Part::Copies => (say!(text, AnswerCopies), self.copies()),
             Part::Writes => (say!(text, AnswerWrites), self.writes()),
-            Part::Reads => (say!(text, AnswerReads), self.service(&self.history.reads)),
+            Part::Reads => (say!(text, AnswerReads), self.service(Service::Reads)),
         }
     }
 
     fn data(self) -> Status {
         let text = self.text;
-        let lost = self.so_far(&self.history.lost);
+        let lost = self.so_far(&self.result.summary.losses.records);
         let mut n = lost.len() as u64;
         let mut marker = None;
-        for loss in self.so_far(&self.result.summary.unnamed_losses) {
+        for loss in self.so_far(&self.result.summary.losses.unnamed) {
             match loss {
                 UnnamedLoss::Offsets(from, to) => n = n.saturating_add(to.since(from)),
                 UnnamedLoss::Marker { commit: true } => {
@@ -199,12 +196,8 @@ impl<'a> Present<'a> {
     }
 
     fn writes(self) -> Status {
-        let mut status = self.service(&self.history.writes);
-        let failed = self.history.failed.iter();
-        let n: u64 = failed
-            .filter(|(at, _)| *at <= self.instant.at)
-            .map(|(_, count)| count)
-            .sum();
+        let mut status = self.service(Service::Writes);
+        let n = self.history.failed_records(self.instant.at);
         if n > 0 {
             status.note = Some(say!(self.text, AnswerFailed, n));
             status.severity = Severity::Warning;
@@ -212,10 +205,10 @@ impl<'a> Present<'a> {
         status
     }
 
-    fn service(self, history: &ServiceHistory) -> Status {
+    fn service(self, service: Service) -> Status {
         let text = self.text;
         let now = self.instant.at;
-        match history.state(now) {
+        match self.history.state(service, now) {
             ServiceState::Stopped(time) => Status {
                 counted: whole_seconds(time).map(|time| say!(text, LiveStoppedFor, time)),
                 ..Status::new(Severity::Warning, say!(text, LiveStopped))
@@ -224,10 +217,15 @@ impl<'a> Present<'a> {
                 note: whole_seconds(time).map(|time| say!(text, LiveWaited, time)),
                 ..Status::new(Severity::Warning, say!(text, LiveDelayed))
             },
+            ServiceState::AtReplacedLeader(broker) => Status {
+                note: Some(say!(text, LiveReplacedLeader, broker)),
+                ..Status::new(Severity::Loss, say!(text, LiveBeingLost))
+            },
             ServiceState::Running => Status {
-                note: history
-                    .last_outage(now)
-                    .map(|time| say!(text, LiveLastOutage, time = duration(time))),
+                note: self
+                    .history
+                    .last_outage(service, now)
+                    .map(|outage| say!(text, LiveLastOutage, time = duration(outage.length()))),
                 ..Status::new(Severity::Good, say!(text, LiveRunning))
             },
         }

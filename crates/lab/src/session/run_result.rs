@@ -13,12 +13,11 @@ use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
 use highwater_summary::scenes::Scenes;
 use highwater_summary::trial::AnalyzedRun;
-use highwater_summary::{Analysis, Answer, RunIndex, Summary};
+use highwater_summary::{Analysis, Answer, History, RunIndex, Summary};
 
 use super::playback::moments::Moments;
 use super::playback::pace::PlaybackSlowdowns;
 use super::playback::steps::PlaybackSteps;
-use super::present::OutcomeHistory;
 use super::traffic::TrafficPeriods;
 
 /// The most cells that a log shows when it has half of the view's width, as in a comparison or the
@@ -51,7 +50,7 @@ pub struct RunResult {
     pub times: Vec<Millis>,
     pub(super) traffic: TrafficPeriods,
     /// Computed when live play first needs it.
-    pub(super) history: OnceLock<OutcomeHistory>,
+    history: OnceLock<History>,
 }
 
 impl RunResult {
@@ -72,7 +71,7 @@ impl RunResult {
         let times = step_times(&run.scenario, &run.steps);
 
         Arc::new(RunResult {
-            scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
+            scenes: Scenes::new(&script, &run, &verdict, &summary),
             playback_steps: PlaybackSteps::new(&run, &summary.index, &verdict.chain),
             pace: PlaybackSlowdowns::new(&run, &summary.index),
             traffic: TrafficPeriods::of(&run, &impact),
@@ -106,6 +105,12 @@ impl RunResult {
     /// An index for looking up the faults, broker roles and ISR at any point of the run.
     pub fn index(&self) -> &RunIndex {
         &self.summary.index
+    }
+
+    /// The facts behind the answer, each with the time at which it became true.
+    pub fn history(&self) -> &History {
+        self.history
+            .get_or_init(|| History::new(&self.run, &self.verdict, &self.impact, &self.summary))
     }
 
     /// Builds the run's timeline, without the events from `until` on.

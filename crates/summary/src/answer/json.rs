@@ -13,6 +13,7 @@ pub struct AnswerJson {
     writes_stopped_ms: Option<u64>,
     reads_stopped_ms: Option<u64>,
     reads_late_ms: Option<u64>,
+    reads_late_from_send_ms: Option<u64>,
 }
 
 impl From<&Answer> for AnswerJson {
@@ -27,6 +28,7 @@ impl From<&Answer> for AnswerJson {
             writes_stopped_ms: ms(answer.writes.longest_outage),
             reads_stopped_ms: ms(answer.reads.longest_outage),
             reads_late_ms: ms(answer.reads.longest_wait),
+            reads_late_from_send_ms: ms(answer.longest_send_to_read),
         }
     }
 }

@@ -4,21 +4,15 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{EventKind, LinkState};
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::kafka::message::Node;
-use highwater_core::sim::{Impact, Instant, Run, Verdict};
+use highwater_core::sim::{Instant, Run, Verdict};
 
 use super::{Role, Scenes};
 use crate::answer::{Availability, Data, Period};
 use crate::index::RunIndex;
-use crate::losses::loss_event;
+use crate::losses::Losses;
 use crate::{Answer, Finding, Part, Severity, Summary, WaitReason};
 
-pub fn assign_roles(
-    scenes: &mut Scenes,
-    run: &Run,
-    verdict: &Verdict,
-    impact: &Impact,
-    summary: &Summary,
-) {
+pub fn assign_roles(scenes: &mut Scenes, run: &Run, verdict: &Verdict, summary: &Summary) {
     let answer = &summary.answer;
     if answer.data.severity() >= Severity::Warning {
         for event in &verdict.chain {
@@ -30,12 +24,12 @@ pub fn assign_roles(
             scenes.mark(reset.event, Role::Cause);
         }
     }
-    for (event, _) in &summary.unnamed_losses {
+    for (event, _) in &summary.losses.unnamed {
         scenes.mark(*event, Role::Loss);
     }
 
     if let Data::Lost { .. } = answer.data {
-        scenes.mark_lost_records(run, verdict, impact);
+        scenes.mark_lost_records(verdict, &summary.losses);
         scenes.mark_truncations_to_hw(run, verdict);
     } else {
         scenes.mark_delays(run, &summary.index, answer);
@@ -51,9 +45,9 @@ impl Scenes {
         }
     }
 
-    fn mark_lost_records(&mut self, run: &Run, verdict: &Verdict, impact: &Impact) {
+    fn mark_lost_records(&mut self, verdict: &Verdict, losses: &Losses) {
         for record in &verdict.records {
-            let Some(loss) = loss_event(run, impact, record) else {
+            let Some(loss) = losses.event_of(record.record) else {
                 continue;
             };
             self.mark(loss, Role::Loss);

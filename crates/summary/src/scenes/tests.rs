@@ -8,12 +8,10 @@ use crate::Analysis;
 
 fn scenes(run: &Run) -> Scenes {
     let Analysis {
-        verdict,
-        impact,
-        summary,
+        verdict, summary, ..
     } = Analysis::of(run);
     let script = run.scenario.clone().into();
-    Scenes::new(&script, run, &verdict, &impact, &summary)
+    Scenes::new(&script, run, &verdict, &summary)
 }
 
 #[test]

@@ -45,6 +45,8 @@ pub(super) fn availability_cell(
         timeout.is_some_and(|timeout| JAVA_CLIENT_TIMEOUTS.contains(&timeout.setting));
 
     let mut answer = run.answer.clone();
+    // The table counts a delay of reads from the append, because it has a column for writes.
+    answer.longest_send_to_read = None;
     if run.has_ongoing_write_outage() && run.has_unreadable_record() {
         // The cell gives the outage. A note under the row says that the latest record may stay
         // hidden.

@@ -1,0 +1,69 @@
+//! Measures reads from the send, as the Reads tile and the consumer's chart do.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::impact::{Wait, Write};
+
+use crate::delay::read_waits;
+use crate::facts::{Facts, NOTICEABLE};
+use crate::interval::{FOREVER, Period};
+use crate::losses::Losses;
+
+/// How long each write kept the consumer waiting. A lost record waits no longer.
+pub(crate) fn waits_from_send(facts: Facts<'_>, losses: &Losses) -> Vec<Period> {
+    let mut receipts = read_waits(facts).into_iter().peekable();
+    let wait = |write: &Write| {
+        let record = write.records.start;
+        let received = receipts.next_if(|wait| wait.record == record);
+        let end = match (readable_at(write), received) {
+            // The consumer's fetch always takes a moment, which the chart does not draw.
+            (Some(readable), Some(wait))
+                if wait.period.end_or_forever().since(readable) >= NOTICEABLE =>
+            {
+                wait.period.end_or_forever()
+            }
+            (Some(readable), _) => readable,
+            (None, _) => abandoned_at(write),
+        };
+
+        let lost = losses.event_of(record).map(|event| facts.event(event).at);
+        let end = end.min(lost.unwrap_or(FOREVER));
+        // Records are numbered from 1, without gaps.
+        let start = facts.verdict.records[record as usize - 1].sent.at;
+        Period {
+            start,
+            end: Some(end.max(start)).filter(|end| *end != FOREVER),
+        }
+    };
+    facts.impact.writes.iter().map(wait).collect()
+}
+
+/// The longest of the [`waits_from_send`] of records that became readable. If the consumer has not
+/// received one, its wait counts until it became readable.
+pub(crate) fn longest(facts: Facts<'_>, losses: &Losses) -> Option<Period> {
+    let waits = facts
+        .impact
+        .writes
+        .iter()
+        .zip(waits_from_send(facts, losses));
+    let ended = waits.filter_map(|(write, wait)| {
+        let readable = readable_at(write)?;
+        let end = Some(wait.end.map_or(readable, |end| end.max(readable)));
+        Some(Period { end, ..wait })
+    });
+    ended.rev().max_by_key(|wait| wait.length())
+}
+
+fn readable_at(write: &Write) -> Option<Millis> {
+    write.hidden.as_ref()?.end
+}
+
+/// When a record that the consumer will never receive stops waiting: once it is dropped, aborted or
+/// skipped, and the producer has finished sending it.
+pub(crate) fn abandoned_at(write: &Write) -> Millis {
+    let end_of = |wait: &Option<Wait>| {
+        wait.as_ref()
+            .map_or(Millis(0), |wait| wait.end.unwrap_or(FOREVER))
+    };
+    let hidden_until = write.discarded_at().unwrap_or(end_of(&write.hidden));
+    hidden_until.max(end_of(&write.ack))
+}
