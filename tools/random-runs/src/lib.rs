@@ -271,6 +271,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
         views::durations::check_durations,
     ),
     under_traffic("strips under traffic", 43, views::strips::check_strips),
+    under_traffic("live screens", 11, views::live::check_live_screen),
     under_traffic("bars under traffic", 29, views::bars::check_bars),
     under_traffic(
         "record marks under traffic",

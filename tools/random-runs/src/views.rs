@@ -6,6 +6,7 @@
 pub mod bars;
 pub mod durations;
 mod lags;
+pub mod live;
 pub mod records;
 mod roles;
 mod story;

@@ -13,6 +13,7 @@ mod live;
 mod live_properties;
 mod matrix;
 mod named_settings;
+mod one_account;
 mod playback;
 mod scenarios;
 mod traffic;

@@ -1,8 +1,9 @@
 //! Checks the place, look and words of the strips that Charts draws against the simulator's states,
 //! and the elections that they mark against its events.
 
-mod model;
+pub(super) mod model;
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use highwater_core::kafka::event::{Election, EventKind};
@@ -224,6 +225,14 @@ fn check_losses(views: &ViewInputs, markup: &str) -> Result<(), String> {
     Ok(())
 }
 
+/// The words on the last segment of each strip that has one, by the strip's row.
+pub(super) fn words_of_strips(charts: &Charts) -> BTreeMap<usize, Vec<String>> {
+    let markup = charts.svg(0, 4_000).markup;
+    let (strips, _) = markup.split_once("chart-axis").unwrap_or_default();
+    let segments = read_segments(strips).into_iter();
+    segments.map(|it| (it.strip, it.words)).collect()
+}
+
 fn read_segments(markup: &str) -> Vec<Segment> {
     // The baselines of the strips' names, which precede all segments.
     let mut names = Vec::new();
@@ -272,7 +281,7 @@ fn words(text: &str) -> impl Iterator<Item = String> {
         })
 }
 
-fn number_after(text: &str, prefix: &str) -> i32 {
+pub(super) fn number_after(text: &str, prefix: &str) -> i32 {
     let (_, rest) = text.split_once(prefix).unwrap_or_default();
     let digits = rest.split(|c: char| !c.is_ascii_digit()).next();
     digits.and_then(|digits| digits.parse().ok()).unwrap_or(0)
