@@ -18,7 +18,7 @@ use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset}
 use highwater_core::sim::impact::{Blocker, Hold, Impact, OutageKind};
 use highwater_core::sim::{Instant, Run, Verdict};
 use highwater_summary::losses::{Losses, UnnamedLoss};
-use highwater_summary::{BrokerFault, Prominence, RunIndex, ServiceOutages, Summary};
+use highwater_summary::{BrokerFault, Prominence, RunIndex, ServiceOutages, Summary, Waits};
 
 /// A run as point events ([`Mark`]) and intervals ([`Span`]), each assigned to a column ([`Lane`]).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -273,6 +273,7 @@ struct VisibleRun<'a> {
     impact: &'a Impact,
     index: &'a RunIndex,
     losses: &'a Losses,
+    waits: &'a Waits,
     events: &'a [Event],
     /// The time from which significant events are hidden, or `None` if the whole run is shown.
     hidden_from: Option<Millis>,
@@ -319,6 +320,7 @@ impl Timeline {
             impact,
             index: &summary.index,
             losses: &summary.losses,
+            waits: &summary.waits,
             events,
             hidden_from,
         };

@@ -188,16 +188,19 @@ impl Chart {
                 continue;
             };
 
+            let brokers = vec![broker];
             let band = LabelledBar {
-                label: say!(text, TimelineHwWaits, brokers = vec![broker]),
+                label: if intervals[labelled].1 < timeline.end {
+                    say!(text, ChartHwWaited, brokers)
+                } else {
+                    say!(text, TimelineHwWaits, brokers)
+                },
                 class: WARNING_CLASS,
                 intervals,
                 labelled,
                 is_open: false,
             };
-            let mut note = Note::of_band(&band);
-            note.wordings.insert(0, say!(text, ChartHoldsHw, broker));
-            self.notes.push(note);
+            self.notes.push(Note::of_band(&band));
             self.bands.push(band);
         }
     }

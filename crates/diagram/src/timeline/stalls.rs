@@ -5,6 +5,7 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Hold};
+use highwater_summary::{Service, WaitReason};
 
 use super::{Lane, Span, SpanKind, Timeline, VisibleRun};
 
@@ -44,8 +45,36 @@ pub(super) fn add_hw_stalls(timeline: &mut Timeline, visible_run: &VisibleRun<'_
                 }
             }
         }
-        timeline.spans.extend(stalls);
+
+        let own = stalls
+            .into_iter()
+            .flat_map(|stall| without_cut_off_leader(stall, visible_run));
+        let now = timeline.end;
+        let long = own.filter(|stall| stall.end.unwrap_or(now).since(stall.start) >= MIN_HW_STALL);
+        timeline.spans.extend(long);
     }
+}
+
+/// The parts of a stall that are the follower's fault. While the leader is cut off, it is not.
+fn without_cut_off_leader(stall: Span, visible_run: &VisibleRun<'_>) -> Vec<Span> {
+    let periods = visible_run.waits.periods(Service::Reads).iter();
+    let cut_offs = periods.filter(|period| {
+        matches!(period.by, WaitReason::LeaderCutOff(_)) && visible_run.covers(period.start)
+    });
+
+    let mut parts = Vec::new();
+    let mut start = stall.start;
+    for period in cut_offs.filter(|it| stall.end.is_none_or(|end| it.start < end)) {
+        parts.push(Span {
+            start,
+            end: Some(period.start),
+            is_interrupted: true,
+            ..stall
+        });
+        start = start.max(period.end.unwrap_or(Millis(u64::MAX)));
+    }
+    parts.push(Span { start, ..stall });
+    parts
 }
 
 /// Whether a record waits because its leader is gone. A follower that held the HW back until then
