@@ -3,8 +3,8 @@
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::Part;
 use highwater_i18n::say;
-use highwater_lab::session::Command;
 use highwater_lab::session::present::Present;
+use highwater_lab::session::{Command, Session};
 use leptos::html::P;
 use leptos::prelude::*;
 
@@ -34,7 +34,9 @@ pub fn PresentCause(
             let present = Present::new(text, &result, now);
             let suggests_fault = has_buttons && present.is_before_any_fault();
             let suggestion = suggests_fault.then(|| say!(text, LiveTryFault));
-            let sentences = std::iter::once(present.cause()).chain(suggestion);
+            let has_ended = lab.peek(Session::has_traffic_ended);
+            let ending = has_ended.then(|| say!(text, NowTrafficEnded));
+            let sentences = std::iter::once(present.cause()).chain(ending.or(suggestion));
             text.sentences(sentences.filter(|sentence| !sentence.is_empty()))
         };
 

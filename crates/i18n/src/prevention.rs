@@ -280,7 +280,7 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
     }
 }
 
-pub(crate) fn traffic_name(traffic: Traffic) -> Arg<'static> {
+pub fn traffic_name(traffic: Traffic) -> Arg<'static> {
     Arg::Said(match traffic {
         Traffic::Writes => Key::CostWrites,
         Traffic::Reads => Key::CostReads,

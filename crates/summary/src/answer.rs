@@ -28,6 +28,7 @@ pub use copies::Copies;
 pub use data::Data;
 pub use details::Details;
 pub use json::AnswerJson;
+pub(crate) use loss::explain_each_loss;
 pub use misdirection::{LeaderMove, Misdirection};
 pub use service::{Availability, FrozenHw};
 

@@ -212,7 +212,7 @@ impl WaitReason {
     }
 
     /// The `min.insync.replicas` that the ISR was below, if that is the reason.
-    pub(crate) fn unmet_min_isr(&self) -> Option<u32> {
+    pub fn unmet_min_isr(&self) -> Option<u32> {
         match *self {
             WaitReason::SmallIsr { min, .. }
             | WaitReason::ImpossibleMinIsr { min, .. }
@@ -222,7 +222,7 @@ impl WaitReason {
     }
 
     /// The former leader or unresponsive broker that a client waited for, if that is the reason.
-    fn broker_awaited_by_client(&self) -> Option<BrokerId> {
+    pub fn broker_awaited_by_client(&self) -> Option<BrokerId> {
         match *self {
             WaitReason::WrongLeader { broker, .. }
             | WaitReason::ProducerAtUnresponsiveBroker(broker)

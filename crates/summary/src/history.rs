@@ -5,11 +5,11 @@ use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{Impact, Run, Verdict};
 
-use crate::answer::Copies;
+use crate::answer::{Copies, explain_each_loss};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::index::{ClusterStatus, ReplicaRole};
 use crate::interval::Period;
-use crate::losses::Losses;
+use crate::losses::{LossCauses, Losses};
 use crate::outages::{Service, ServiceOutage};
 use crate::send_failure::SendFailure;
 use crate::{Summary, read_delay};
@@ -17,6 +17,8 @@ use crate::{Summary, read_delay};
 /// The outcome of a finished run as it unfolded.
 #[derive(Clone, Debug)]
 pub struct History {
+    /// The causes of the losses, in the order in which those were complete.
+    pub losses: Vec<LossCauses>,
     /// The duplicated records, by ascending number.
     pub duplicated: Vec<(EventId, u64)>,
     pub copies: Vec<(EventId, Copies)>,
@@ -73,6 +75,7 @@ impl History {
         let unread = read_delay::waits_from_send(facts, &summary.losses);
 
         History {
+            losses: explain_each_loss(facts, &summary.losses),
             duplicated: duplicated.collect(),
             copies: Copies::at_each_ack(run, verdict, impact, &summary.index),
             failed: failed.collect(),

@@ -26,9 +26,8 @@ pub struct Timeout {
 }
 
 impl Timeout {
-    pub(crate) const METADATA_MAX_AGE: Timeout =
-        Timeout::fixed("metadata.max.age.ms", METADATA_MAX_AGE);
-    pub(crate) const CONNECTION_SETUP_TIMEOUT: Timeout = Timeout::fixed(
+    pub const METADATA_MAX_AGE: Timeout = Timeout::fixed("metadata.max.age.ms", METADATA_MAX_AGE);
+    pub const CONNECTION_SETUP_TIMEOUT: Timeout = Timeout::fixed(
         "socket.connection.setup.timeout.ms",
         CONNECTION_SETUP_TIMEOUT,
     );
@@ -58,7 +57,7 @@ impl Timeout {
         interval.length().0 / 2 <= self.value.0
     }
 
-    pub(crate) fn session_timeout(settings: &Settings) -> Timeout {
+    pub fn session_timeout(settings: &Settings) -> Timeout {
         let (setting, checked_every) = match settings.rules.controller {
             ControllerKind::ZooKeeper => ("zookeeper.session.timeout.ms", None),
             _ => (
@@ -73,11 +72,27 @@ impl Timeout {
         }
     }
 
-    pub(crate) fn replica_lag_time(settings: &Settings) -> Timeout {
+    pub fn replica_lag_time(settings: &Settings) -> Timeout {
         Timeout {
             checked_every: Some(settings.lag_check_period()),
             ..Timeout::new("replica.lag.time.max.ms", settings.replica_lag_time_max)
         }
+    }
+
+    pub fn request_timeout(settings: &Settings) -> Timeout {
+        Timeout::new("request.timeout.ms", settings.request_timeout)
+    }
+
+    pub fn consumer_request_timeout(settings: &Settings) -> Timeout {
+        Timeout::new(
+            "consumer.request.timeout.ms",
+            settings.consumer_request_timeout,
+        )
+    }
+
+    pub fn unclean_election_interval(settings: &Settings) -> Timeout {
+        let interval = settings.unclean_election_interval;
+        Timeout::new("unclean.leader.election.interval.ms", interval)
     }
 
     pub(crate) fn transaction_timeout(settings: &Settings) -> Timeout {

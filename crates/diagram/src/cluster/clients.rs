@@ -79,7 +79,14 @@ pub struct Sent {
 /// Returns the producer's most recent sends, and whether any earlier sends were left out.
 pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
     let sends = all_sends(events);
-    let first_recent = sends.len().saturating_sub(LATEST_SENDS);
+    let mut first_recent = sends.len().saturating_sub(LATEST_SENDS);
+    // A range of missing records is shown whole, as the other views name it.
+    let earlier = sends.values().take(first_recent + 1).collect::<Vec<_>>();
+    let missing = earlier
+        .into_iter()
+        .rev()
+        .take_while(|sent| is_missing_on_leader(cluster, sent));
+    first_recent -= missing.count().saturating_sub(1);
 
     let mut listed = Vec::new();
     for (index, mut sent) in sends.values().copied().enumerate() {

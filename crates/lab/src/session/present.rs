@@ -1,5 +1,9 @@
-//! Describes one instant of live play: the answer's tiles, the caption and the announcements for
+//! Describes one instant of live play: the answer's tiles, the line under them, the caption and the announcements for
 //! screen readers. None of them mentions anything later.
+
+mod cause;
+mod line;
+mod words;
 
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
@@ -8,10 +12,11 @@ use highwater_i18n::answer::{Part, PartText, Severity};
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::losses::UnnamedLoss;
-use highwater_summary::scenes::Scene;
+use highwater_summary::scenes::{Opening, Scene};
 use highwater_summary::{History, Service, ServiceState};
 
 use super::RunResult;
+pub use cause::{Ending, PresentCause};
 
 /// A run as far as it has got by an instant.
 #[derive(Clone, Copy, Debug)]
@@ -73,17 +78,6 @@ impl<'a> Present<'a> {
         say!(self.text, AnswerLine, name, value = status.state)
     }
 
-    /// The line under the tiles: what holds the application up now, and what will end that. It has
-    /// no countdown, because screen readers hear every change.
-    pub fn cause(self) -> String {
-        say!(self.text, LiveAnswerLater)
-    }
-
-    /// Whether nothing has gone wrong yet. A view with buttons then suggests a fault to try.
-    pub fn is_before_any_fault(self) -> bool {
-        false
-    }
-
     /// The time and title of the current scene. `None` before the first.
     pub fn title(self) -> Option<String> {
         let Present { text, result, .. } = self;
@@ -95,18 +89,29 @@ impl<'a> Present<'a> {
         })
     }
 
-    /// The [title](Present::title) of the current scene, and its effects so far.
+    /// The [title](Present::title) of the current scene, its effects so far, and the records that
+    /// it lost.
     pub fn caption(self) -> Option<String> {
         let Present { text, result, .. } = self;
-        let effects =
-            story::describe_consequences(text, &result.run, result.index(), &self.scene()?);
-        let parts = [self.title()?, effects]
+        let scene = self.scene()?;
+        let effects = story::describe_consequences(text, &result.run, result.index(), &scene);
+
+        // Later losses of the scene would not fit the time that the caption gives.
+        let losses = result.summary.losses.records.iter();
+        let events = losses.clone().map(|(event, _)| *event);
+        let first = events.filter(|event| scene.events.contains(&event.0)).min();
+        let at_once = losses.filter(|(event, _)| Some(*event) == first);
+        let lost: Vec<u64> = at_once.map(|(_, record)| *record).collect();
+        let loss = (!lost.is_empty())
+            .then(|| say!(text, LiveRecordsLost, records = Arg::RecordList(&lost)));
+
+        let parts = [self.title()?, effects, loss.unwrap_or_default()]
             .into_iter()
             .filter(|part| !part.is_empty());
         Some(text.sentences(parts.map(|sentence| say!(text, FullStop, sentence))))
     }
 
-    /// The current scene, without its later steps and events.
+    /// The current scene, from its latest step on, and without its later steps and events.
     fn scene(self) -> Option<Scene> {
         let mut scene = self.result.scenes.at(self.instant).clone();
         if scene.start > self.instant {
@@ -119,6 +124,21 @@ impl<'a> Present<'a> {
         };
         scene.steps.retain(has_begun);
         scene.quorum_steps.retain(has_begun);
+
+        // A scene joins similar steps, but the caption gives one time.
+        let run = &self.result.run;
+        let began = |step: &u32| run.steps[*step as usize].began;
+        let latest = scene.steps.last().and_then(began);
+        scene.steps.retain(|step| began(step) == latest);
+        if let Some(&first) = scene.steps.first()
+            && let Some(event) = run.steps[first as usize].event
+            && latest > Some(scene.start.at)
+        {
+            scene.opening = Opening::Step(first);
+            scene.start = run.after(event);
+            scene.events.start = event.0;
+        }
+
         scene.events.end = self
             .next_event
             .0

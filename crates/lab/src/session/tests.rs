@@ -15,6 +15,7 @@ mod matrix;
 mod named_settings;
 mod one_account;
 mod playback;
+mod present_cause;
 mod scenarios;
 mod traffic;
 mod waits;

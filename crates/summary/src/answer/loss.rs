@@ -20,6 +20,7 @@ use super::leader_changes::{kept_acknowledging_findings, was_acked_by_stale_lead
 use crate::facts::Facts;
 use crate::finding::{Finding, Records};
 use crate::index::ElectionKind;
+use crate::losses::{self, LossCauses, UnnamedLoss};
 use holdings::Holdings;
 use takeover::Takeover;
 
@@ -49,13 +50,7 @@ enum LossCause {
 /// Explains the loss of the sorted records `lost` and of any initial records. The result is empty
 /// only if there are none of either.
 pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
-    let losses = Losses {
-        facts,
-        holdings: Holdings::trace(&facts.run.events, lost),
-        takeovers: Takeover::all(facts),
-        misdirections: Misdirection::of_sends(facts),
-        crashes: facts.run.events.iter().filter_map(crash).collect(),
-    };
+    let losses = Losses::new(facts, lost);
     let mut groups = losses.group_by(lost, &|record| Some(losses.cause_of(record)));
     put_largest_first(&mut groups);
     let first_takeover = groups.iter().find_map(|group| match group.cause {
@@ -107,6 +102,52 @@ fn put_largest_first(groups: &mut [LossGroup<'_>]) {
     }
 }
 
+/// Explains the run's losses one by one, in the order in which they were complete.
+pub fn explain_each_loss(facts: Facts<'_>, all: &losses::Losses) -> Vec<LossCauses> {
+    let lost: Vec<u64> = all.records.iter().map(|(_, record)| *record).collect();
+    let losses = Losses::new(facts, &lost);
+
+    let mut explained = Vec::new();
+    for group in losses.group_by(&lost, &|record| Some(losses.cause_of(record))) {
+        // An election loses its records at once. A producer that writes to the wrong place loses
+        // one after another, which counts as one loss for as long as it goes on.
+        let is_gradual = !matches!(
+            group.cause,
+            LossCause::EarlyAck { .. }
+                | LossCause::Uncommitted(_)
+                | LossCause::Takeover(_)
+                | LossCause::NoElectableCopy
+        );
+        let is_same_loss =
+            |a: &u64, b: &u64| all.event_of(*a) == all.event_of(*b) || (is_gradual && a + 1 == *b);
+        for records in group.records.chunk_by(is_same_loss) {
+            let events = records.iter().filter_map(|record| all.event_of(*record));
+            let part = LossGroup {
+                cause: group.cause,
+                // Records are numbered from 1, without gaps.
+                first: &facts.verdict.records[records[0] as usize - 1],
+                records: records.to_vec(),
+            };
+            explained.push(LossCauses {
+                began: events.clone().min().unwrap_or_default(),
+                ended: events.max().unwrap_or_default(),
+                findings: losses.describe(&part),
+            });
+        }
+    }
+
+    explained.extend(all.unnamed.iter().map(|&(event, loss)| LossCauses {
+        began: event,
+        ended: event,
+        findings: match loss {
+            UnnamedLoss::Offsets(..) => losses.explain_initial_loss(),
+            UnnamedLoss::Marker { .. } => Vec::new(),
+        },
+    }));
+    explained.sort_by_key(|loss| loss.ended);
+    explained
+}
+
 /// Records that were lost for the same reason.
 struct LossGroup<'a> {
     cause: LossCause,
@@ -124,6 +165,16 @@ struct Losses<'a> {
 }
 
 impl<'a> Losses<'a> {
+    fn new(facts: Facts<'a>, lost: &[u64]) -> Losses<'a> {
+        Losses {
+            facts,
+            holdings: Holdings::trace(&facts.run.events, lost),
+            takeovers: Takeover::all(facts),
+            misdirections: Misdirection::of_sends(facts),
+            crashes: facts.run.events.iter().filter_map(crash).collect(),
+        }
+    }
+
     fn group_by(
         &self,
         lost: &[u64],

@@ -106,10 +106,7 @@ pub fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         WaitReason::ConsumerUnanswered { broker, .. } => {
             let mut events = facts.events_during(period).iter();
             let timed_out = events.any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);
-            let timeout = Timeout::new(
-                "consumer.request.timeout.ms",
-                settings.consumer_request_timeout,
-            );
+            let timeout = Timeout::consumer_request_timeout(settings);
             return WaitReason::ConsumerUnanswered { broker, timed_out }
                 .with_timeout((timed_out || period.end.is_none()).then_some(timeout));
         }
@@ -163,7 +160,7 @@ fn conclude_wrong_leader(facts: Facts<'_>, period: &WaitPeriod, broker: BrokerId
     };
     let timeout = timeout_event
         .filter(uses_setting)
-        .map(|_| Timeout::new("request.timeout.ms", setting));
+        .map(|_| Timeout::request_timeout(facts.settings()));
     let timed_out = timeout_event.is_some();
     WaitReason::WrongLeader { broker, timed_out }.with_timeout(timeout)
 }

@@ -158,11 +158,7 @@ pub fn unclean_election_timer(facts: Facts<'_>, period: &WaitPeriod) -> Option<T
                 && settings.rules.retries_unclean_election()
         }
     };
-    let interval = settings.unclean_election_interval;
-    ends_period.then_some(Timeout::new(
-        "unclean.leader.election.interval.ms",
-        interval,
-    ))
+    ends_period.then(|| Timeout::unclean_election_interval(settings))
 }
 
 /// The `candidates` whose return alone ends the wait. A member of the `elr` that crashed leaves it

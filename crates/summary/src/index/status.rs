@@ -39,6 +39,8 @@ pub struct ClusterStatus {
     pub blackholed: BrokerSet,
     /// The brokers whose replica fetching is paused.
     pub paused: BrokerSet,
+    /// The brokers whose proposals of a new ISR the script holds back, or leaves unanswered.
+    pub isr_changes_held: BrokerSet,
     pub controller_down: bool,
     /// The brokers whose links to the controller and to every other replica are cut.
     pub(super) isolated: BrokerSet,
@@ -106,7 +108,7 @@ impl ClusterStatus {
     }
 
     /// Whether a broker is frozen or blackholed, so that requests to it time out.
-    pub(crate) fn is_unresponsive(&self, broker: BrokerId) -> bool {
+    pub fn is_unresponsive(&self, broker: BrokerId) -> bool {
         self.frozen.contains(broker) || self.blackholed.contains(broker)
     }
 
@@ -121,14 +123,14 @@ impl ClusterStatus {
 
     /// Whether the link between a node and a broker is cut, or holds messages back in either
     /// direction.
-    pub(crate) fn is_link_blocked(&self, client: Node, broker: BrokerId) -> bool {
+    pub fn is_link_blocked(&self, client: Node, broker: BrokerId) -> bool {
         let broker = Node::Broker(broker);
         self.is_cut(client, broker) || connects(&self.held, client, broker)
     }
 
     /// Whether requests of `client` to a broker go unanswered, without the connection being
     /// refused.
-    pub(crate) fn is_unresponsive_for(&self, client: Node, broker: BrokerId) -> bool {
+    pub fn is_unresponsive_for(&self, client: Node, broker: BrokerId) -> bool {
         let refuses = self.down.contains(broker) || self.is_cut(client, Node::Broker(broker));
         !refuses && (self.is_unresponsive(broker) || self.is_link_blocked(client, broker))
     }
@@ -199,6 +201,14 @@ impl ClusterStatus {
                 }
                 Some(&Action::SlowFetch { broker, delay }) => {
                     self.fetch_delays.insert(broker, delay);
+                }
+                Some(
+                    &(Action::HoldAlterPartition(id) | Action::LoseAlterPartitionResponse(id)),
+                ) => {
+                    self.isr_changes_held.insert(id);
+                }
+                Some(&Action::ReleaseAlterPartition(id)) => {
+                    self.isr_changes_held.remove(id);
                 }
                 Some(&Action::Hold { from, to }) => {
                     self.held.insert((from, to));

@@ -43,7 +43,7 @@ impl Patience {
     fn of(facts: Facts<'_>) -> Patience {
         let settings = facts.settings();
         let is_low_level = settings.producer_metadata == ProducerMetadata::Fresh;
-        let request = Timeout::new("request.timeout.ms", settings.request_timeout);
+        let request = Timeout::request_timeout(settings);
         let delivery = (!is_low_level && settings.rules.delivery_timeout)
             .then(|| Timeout::new("delivery.timeout.ms", settings.delivery_timeout));
 

@@ -1,0 +1,177 @@
+//! Chooses what the line under the live tiles says: what holds the application up now, and what
+//! will end that.
+
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::settings::{Acks, IsrMode, Settings};
+use highwater_summary::prevention::Traffic;
+use highwater_summary::{
+    ClusterStatus, LONG_WAIT, ReplicaRole, Service, ServiceState, Timeout, WaitReason,
+};
+
+use crate::session::RunResult;
+
+/// Why writes, reads or both are waiting at one instant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PresentCause {
+    pub traffic: Traffic,
+    pub reason: WaitReason,
+    /// `None` if nothing is known to end this cause.
+    pub ending: Option<Ending>,
+}
+
+/// The timer or the repair that ends a cause, if no other step comes first. Another cause may
+/// follow it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Ending {
+    /// The controller fences the broker, or each of them, when its session expires.
+    Session(Timeout),
+    /// The leader removes the followers from the ISR.
+    LagLimit(Timeout),
+    /// A client gives up on a broker, or the controller looks for a leader again.
+    Timer(Timeout),
+    /// `needed` of the `brokers` must work again.
+    Return { brokers: BrokerSet, needed: usize },
+}
+
+impl PresentCause {
+    /// The causes at time `now`: one for each service that has waited a second, or one for both.
+    pub fn all(result: &RunResult, now: Millis) -> Vec<PresentCause> {
+        let settings = &result.run.scenario.settings;
+        let reason = |service| {
+            let history = result.history();
+            let has_waited = history.longest_wait(service, now).is_some()
+                || matches!(history.state(service, now), ServiceState::Stopped(time) if time >= LONG_WAIT);
+            let period = result.summary.waits.at(service, now);
+
+            // An `acks=0` send has no wait of its own, but its record can still be on its way.
+            let undelivered = (settings.acks == Acks::None).then_some(&WaitReason::ProducerQueue);
+            let reason = period.map(|period| &period.by).or(undelivered);
+            reason.filter(|_| has_waited)
+        };
+        let causes = match (reason(Service::Writes), reason(Service::Reads)) {
+            (Some(writes), Some(reads)) if is_same_cause(writes, reads) => {
+                vec![(Traffic::Both, writes)]
+            }
+            (writes, reads) => [(Traffic::Writes, writes), (Traffic::Reads, reads)]
+                .into_iter()
+                .filter_map(|(traffic, reason)| Some((traffic, reason?)))
+                .collect(),
+        };
+
+        let status = result.index().at(now);
+        let cause = |(traffic, reason): (Traffic, &WaitReason)| PresentCause {
+            traffic,
+            ending: Ending::of(reason, status, settings),
+            reason: reason.clone(),
+        };
+        causes.into_iter().map(cause).collect()
+    }
+}
+
+/// An ISR below the minimum has one reason for writes, and another for reads.
+fn is_same_cause(writes: &WaitReason, reads: &WaitReason) -> bool {
+    writes == reads || (writes.unmet_min_isr().is_some() && reads.unmet_min_isr().is_some())
+}
+
+impl Ending {
+    fn of(reason: &WaitReason, status: &ClusterStatus, settings: &Settings) -> Option<Ending> {
+        let timer = |timeout| Some(Ending::Timer(timeout));
+        let any_of = |brokers: BrokerSet| {
+            (!brokers.is_empty()).then_some(Ending::Return { brokers, needed: 1 })
+        };
+
+        match reason {
+            &(WaitReason::LeaderAway { broker, .. }
+            | WaitReason::LeaderCutOff(broker)
+            | WaitReason::ClientsCutOff(broker)) => session_expiry(status, settings, [broker]),
+            WaitReason::Followers { brokers, .. } => {
+                session_expiry(status, settings, brokers.iter())
+                    .or_else(|| removal_by_leader(status, settings, brokers))
+            }
+            WaitReason::NoCandidate { awaited, .. } => any_of(awaited.clone()),
+            WaitReason::NoReplicaUp => any_of(status.partition.replicas.iter().copied().collect()),
+            WaitReason::SmallIsr { missing, min } | WaitReason::HwFrozen { missing, min } => {
+                let in_sync = status.partition.replicas.len().checked_sub(missing.len())?;
+                let needed = (*min as usize).checked_sub(in_sync)?;
+                let is_enough = (1..=missing.len()).contains(&needed);
+                let brokers = missing.clone();
+                (is_enough && can_change_isr(status, settings))
+                    .then_some(Ending::Return { brokers, needed })
+            }
+            WaitReason::UncleanTimer => timer(Timeout::unclean_election_interval(settings)),
+            // Any other broker rejects the request at once.
+            &WaitReason::WrongLeader { broker, .. }
+                if status.is_unresponsive_for(Node::Producer, broker)
+                    || status.role_of(broker) == ReplicaRole::StaleLeader =>
+            {
+                timer(Timeout::request_timeout(settings))
+            }
+            WaitReason::ConsumerUnanswered { broker, .. }
+                if status.is_unresponsive_for(Node::Consumer, *broker) =>
+            {
+                timer(Timeout::consumer_request_timeout(settings))
+            }
+            WaitReason::Connecting(_) | WaitReason::ConsumerConnecting(_) => {
+                timer(Timeout::CONNECTION_SETUP_TIMEOUT)
+            }
+            // A refresh helps only if the client can ask a broker that knows the new leader.
+            WaitReason::ProducerAtUnresponsiveBroker(_) => reaches_leader(status, Node::Producer)
+                .then_some(Ending::Timer(Timeout::METADATA_MAX_AGE)),
+            WaitReason::ConsumerAtStaleLeader(_) => reaches_leader(status, Node::Consumer)
+                .then_some(Ending::Timer(Timeout::METADATA_MAX_AGE)),
+            _ => None,
+        }
+    }
+}
+
+/// Whether the controller gets no heartbeat from the process that it has registered.
+fn is_silent(status: &ClusterStatus, broker: BrokerId) -> bool {
+    status.down.contains(broker)
+        || status.role_of(broker) == ReplicaRole::Starting
+        || status.is_unresponsive(broker)
+        || status.is_cut(Node::Controller, Node::Broker(broker))
+}
+
+fn session_expiry(
+    status: &ClusterStatus,
+    settings: &Settings,
+    brokers: impl IntoIterator<Item = BrokerId>,
+) -> Option<Ending> {
+    let will_expire =
+        !status.controller_down && brokers.into_iter().all(|id| is_silent(status, id));
+    will_expire.then(|| Ending::Session(Timeout::session_timeout(settings)))
+}
+
+/// A follower that is only slow may stay in the ISR for good.
+fn removal_by_leader(
+    status: &ClusterStatus,
+    settings: &Settings,
+    followers: &BrokerSet,
+) -> Option<Ending> {
+    let leader = status.partition.leader?;
+    let is_stalled = |id| {
+        !is_silent(status, id)
+            && (status.paused.contains(id) || status.is_link_blocked(Node::Broker(id), leader))
+    };
+    (followers.iter().all(is_stalled) && can_change_isr(status, settings))
+        .then(|| Ending::LagLimit(Timeout::replica_lag_time(settings)))
+}
+
+/// Whether the leader proposes changes of the ISR, and the controller receives them.
+fn can_change_isr(status: &ClusterStatus, settings: &Settings) -> bool {
+    settings.isr_mode != IsrMode::Manual
+        && !status.controller_down
+        && status.partition.leader.is_some_and(|leader| {
+            !status.is_link_blocked(Node::Controller, leader)
+                && !status.isr_changes_held.contains(leader)
+        })
+}
+
+fn reaches_leader(status: &ClusterStatus, client: Node) -> bool {
+    status.partition.leader.is_some_and(|leader| {
+        status.role_of(leader) == ReplicaRole::Leader
+            && !status.is_unresponsive(leader)
+            && !status.is_link_blocked(client, leader)
+    })
+}

@@ -1,0 +1,129 @@
+//! Composes the line under the live tiles.
+
+use highwater_core::kafka::ids::EventId;
+use highwater_core::kafka::settings::Acks;
+use highwater_i18n::headline::{brief_cause_clause, sentence};
+use highwater_i18n::impact::duration;
+use highwater_i18n::say;
+use highwater_summary::{Service, ServiceState};
+
+use super::words::Wording;
+use super::{Present, PresentCause};
+
+/// The line explains at most this many causes and losses, except that it always keeps one loss.
+const MAX_CAUSES: usize = 2;
+
+impl Present<'_> {
+    /// What holds the application up now and what will end that, then why records were lost. If
+    /// there is neither, it explains the last outage, or else what `acks` waits for.
+    ///
+    /// The line has no countdown, because screen readers hear every change.
+    pub fn cause(self) -> String {
+        let text = self.text;
+        let now = self.instant.at;
+        let wording = Wording {
+            text,
+            status: self.result.index().at(now),
+            settings: &self.result.run.scenario.settings,
+        };
+
+        let causes = PresentCause::all(self.result, now);
+        let mut sentences = wording.sentences(&causes);
+        sentences.extend(self.describe_losses(MAX_CAUSES.saturating_sub(causes.len()).max(1)));
+
+        // In the first second of an outage, the line says nothing rather than that all is well.
+        if sentences.is_empty() && self.is_running() {
+            sentences.push(
+                self.describe_last_outage()
+                    .unwrap_or_else(|| self.describe_acks()),
+            );
+        }
+        text.sentences(sentences)
+    }
+
+    /// Whether nothing has gone wrong yet. A view with buttons then suggests a fault to try.
+    pub fn is_before_any_fault(self) -> bool {
+        let index = self.result.index();
+        let faults = index.spans_until(self.next_event.0, |status| {
+            let mut replicas = status.partition.replicas.iter();
+            let has_fault = replicas.any(|id| status.fault_of(*id).is_some());
+            (has_fault || status.controller_down).then_some(())
+        });
+        faults.is_empty() && self.is_running()
+    }
+
+    /// The sentences of up to `count` losses, the latest last.
+    pub fn describe_losses(self, count: usize) -> Vec<String> {
+        let is_past = |event: EventId| event < self.next_event;
+        let losses = &self.history.losses;
+        let complete = &losses[..losses.partition_point(|loss| is_past(loss.ended))];
+        let is_losing = losses[complete.len()..].iter().any(|it| is_past(it.began));
+
+        let ongoing = self.describe_ongoing_loss(is_losing);
+        let shown = count.saturating_sub(usize::from(ongoing.is_some()));
+        let recent = &complete[complete.len().saturating_sub(shown)..];
+        let findings = recent.iter().flat_map(|loss| &loss.findings);
+        let sentences = findings.map(|finding| sentence(self.text, finding));
+        sentences.chain(ongoing).collect()
+    }
+
+    /// Names no records, because they would change with every send.
+    fn describe_ongoing_loss(self, is_losing: bool) -> Option<String> {
+        let text = self.text;
+        let acks = self.result.run.scenario.settings.acks;
+        Some(
+            match (self.history.state(Service::Writes, self.instant.at), acks) {
+                (ServiceState::AtReplacedLeader(broker), Acks::Leader) => {
+                    say!(text, NowStaleAcks, broker)
+                }
+                (ServiceState::AtReplacedLeader(broker), _) => say!(text, NowStaleWrites, broker),
+                _ if !is_losing => return None,
+                (_, Acks::None) => say!(text, NowUnnoticedLoss),
+                _ => say!(text, NowRecentLoss),
+            },
+        )
+    }
+
+    fn is_running(self) -> bool {
+        [Service::Writes, Service::Reads]
+            .iter()
+            .all(|service| self.history.state(*service, self.instant.at) == ServiceState::Running)
+    }
+
+    /// Of two outages that overlap, that of writes is told.
+    fn describe_last_outage(self) -> Option<String> {
+        let text = self.text;
+        let last = |service| {
+            let outages = self.result.summary.outages.long_outages(service);
+            let ended =
+                outages.filter(|it| it.period.end.is_some_and(|end| end <= self.instant.at));
+            ended.last()
+        };
+        let writes = last(Service::Writes);
+        let reads = last(Service::Reads)
+            .filter(|reads| writes.is_none_or(|it| it.period.end < Some(reads.period.start)));
+
+        let outage = reads.or(writes)?;
+        let time = duration(outage.length());
+        let length = match reads {
+            Some(_) => say!(text, OutageReads, time),
+            None => say!(text, OutageWrites, name = say!(text, AnswerWrites), time),
+        };
+        let cause = outage.causes.first().map(|cause| {
+            let clause = brief_cause_clause(text, cause);
+            match cause.duration {
+                Some(part) => say!(text, CausePart, time = duration(part), cause = clause),
+                None => say!(text, CauseWhole, cause = clause),
+            }
+        });
+        Some(text.sentences(std::iter::once(length).chain(cause)))
+    }
+
+    fn describe_acks(self) -> String {
+        match self.result.run.scenario.settings.acks {
+            Acks::All => say!(self.text, NowAcksAll),
+            Acks::Leader => say!(self.text, NowAcksLeader),
+            Acks::None => say!(self.text, NowAcksNone),
+        }
+    }
+}

@@ -1,0 +1,298 @@
+//! Words a [`PresentCause`] in the present tense.
+
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::settings::{Acks, Settings};
+use highwater_i18n::arg::{broker_list, either};
+use highwater_i18n::headline::cause_clause;
+use highwater_i18n::prevention::traffic_name;
+use highwater_i18n::{Text, kafka_names, say};
+use highwater_summary::prevention::Traffic;
+use highwater_summary::{BrokerFault, ClusterStatus, ReplicaRole, Timeout, WaitReason};
+
+use super::cause::{Ending, PresentCause};
+
+/// The cluster at the instant that the sentences describe.
+#[derive(Clone, Copy)]
+pub(super) struct Wording<'a> {
+    pub text: &'a Text,
+    pub status: &'a ClusterStatus,
+    pub settings: &'a Settings,
+}
+
+impl Wording<'_> {
+    /// Each reason, then what ends it.
+    pub fn sentences(self, causes: &[PresentCause]) -> Vec<String> {
+        if let [writes, reads] = causes
+            && let Some((leader, broker)) = self.leader_and_predecessor(&writes.reason)
+            && self.leader_and_predecessor(&reads.reason) == Some((leader, broker))
+        {
+            let state = self.former_leader_state(broker);
+            let both = say!(self.text, NowBothAtOldLeader, leader, broker, state);
+            let endings = causes.iter().filter_map(|cause| self.ending(cause));
+            return std::iter::once(both).chain(endings).collect();
+        }
+
+        let sentences = |cause| std::iter::once(self.reason(cause)).chain(self.ending(cause));
+        causes.iter().flat_map(sentences).collect()
+    }
+
+    /// The leader, and the other broker that a client waits for instead.
+    fn leader_and_predecessor(self, reason: &WaitReason) -> Option<(BrokerId, BrokerId)> {
+        let awaited = reason.broker_awaited_by_client()?;
+        let leader = self.status.partition.leader.filter(|it| *it != awaited)?;
+        Some((leader, awaited))
+    }
+
+    fn reason(self, cause: &PresentCause) -> String {
+        let Wording { text, status, .. } = self;
+        let traffic = traffic_name(cause.traffic);
+        let leader = status.partition.leader;
+
+        match cause.reason {
+            WaitReason::LeaderAway { broker, .. } | WaitReason::LeaderCutOff(broker) => {
+                let state = self.state(broker, 1);
+                say!(text, NowLeaderAway, traffic, broker, state)
+            }
+            WaitReason::ClientsCutOff(broker) => say!(text, NowClientsCutOff, traffic, broker),
+            WaitReason::NoController { .. } => say!(text, NowNoController, traffic),
+            WaitReason::NoCandidate {
+                ref awaited,
+                ref out_of_sync,
+                is_due_to_setting,
+                ..
+            } => {
+                let others = broker_list(out_of_sync);
+                let passed_over = (!others.is_empty()).then(|| {
+                    if is_due_to_setting {
+                        say!(text, NowUncleanOff, others)
+                    } else {
+                        say!(text, NowMayLack, others)
+                    }
+                });
+                let opening = self.awaited_leader(cause.traffic, awaited);
+                text.sentences(std::iter::once(opening).chain(passed_over))
+            }
+            WaitReason::NoReplicaUp => say!(text, NowNoReplicaUp, traffic),
+            WaitReason::SmallIsr { ref missing, min } if let Some(broker) = leader => {
+                let n = self.in_sync_without(missing);
+                match cause.traffic {
+                    Traffic::Writes => say!(text, NowRejected, broker, n, min),
+                    _ => say!(text, NowRejectedAndUnread, broker, n, min),
+                }
+            }
+            WaitReason::HwFrozen { ref missing, min } => {
+                say!(text, NowHwFrozen, n = self.in_sync_without(missing), min)
+            }
+            WaitReason::Followers { ref brokers, .. } => self.held_hw(cause.traffic, brokers),
+            WaitReason::RemovalNeededController(ref brokers) => {
+                let brokers = broker_list(brokers);
+                say!(text, NowRemovalNeedsController, traffic, brokers)
+            }
+            _ if let Some((leader, broker)) = self.leader_and_predecessor(&cause.reason) => {
+                let client = self.client(&cause.reason);
+                let state = self.former_leader_state(broker);
+                say!(text, NowAtOldLeader, leader, client, broker, state)
+            }
+            WaitReason::LateMetadata(broker) => say!(text, NowLateMetadata, traffic, broker),
+            WaitReason::Network => say!(text, NowInTransit, traffic),
+            WaitReason::Unreachable(broker) => say!(text, NowProducerCutOff, traffic, broker),
+            WaitReason::ConsumerCutOff(broker) => say!(text, NowConsumerCutOff, broker),
+            WaitReason::ProducerQueue | WaitReason::RetryBackoff => {
+                say!(text, NowProducerQueue, traffic)
+            }
+
+            // The rarer reasons share the words of the final answer.
+            WaitReason::LeaderSession { .. }
+            | WaitReason::ControllerElection
+            | WaitReason::NewDisk(_)
+            | WaitReason::UncleanTimer
+            | WaitReason::SmallIsr { .. }
+            | WaitReason::ImpossibleMinIsr { .. }
+            | WaitReason::TooFarBehind(_)
+            | WaitReason::JoiningFollowers(_)
+            | WaitReason::SlowAck(_)
+            | WaitReason::Transaction { .. }
+            | WaitReason::MarkerLost { .. }
+            | WaitReason::HangingTransaction { .. }
+            | WaitReason::PreviousTransaction(_)
+            | WaitReason::FollowerHw(_)
+            | WaitReason::ReadReplicaNotFetching(_)
+            | WaitReason::ReadReplicaUnreachable(_)
+            | WaitReason::ConsumerAtStalledFollower(_)
+            | WaitReason::WrongLeader { .. }
+            | WaitReason::ProducerAtUnresponsiveBroker(_)
+            | WaitReason::Connecting(_)
+            | WaitReason::ConsumerConnecting(_)
+            | WaitReason::SequenceGap
+            | WaitReason::ConsumerAtStaleLeader(_)
+            | WaitReason::ConsumerUnanswered { .. }
+            | WaitReason::ConsumerEpochAhead
+            | WaitReason::ConsumerStopped { .. }
+            | WaitReason::ConsumerFetchWait
+            | WaitReason::NextFetch
+            | WaitReason::ConnectionQueue(_) => {
+                let cause = cause_clause(text, &cause.reason.clone().into());
+                say!(text, NowSoFar, traffic, cause)
+            }
+        }
+    }
+
+    fn client(self, reason: &WaitReason) -> String {
+        match reason {
+            WaitReason::ConsumerUnanswered { .. }
+            | WaitReason::ConsumerConnecting(_)
+            | WaitReason::ConsumerAtStaleLeader(_) => say!(self.text, NowConsumer),
+            _ => say!(self.text, NowProducer),
+        }
+    }
+
+    /// `None` if nothing is known to end the cause, or the sentence of its reason has said it.
+    fn ending(self, cause: &PresentCause) -> Option<String> {
+        let text = self.text;
+        let client = self.client(&cause.reason);
+        let name = |timeout: &Timeout| kafka_names::name(text, timeout.setting);
+
+        Some(match (cause.ending.as_ref()?, &cause.reason) {
+            (Ending::Session(timeout), WaitReason::Followers { brokers, .. }) => {
+                say!(
+                    text,
+                    EndsFollowerSession,
+                    n = brokers.len(),
+                    setting = name(timeout)
+                )
+            }
+            (Ending::Session(timeout), &WaitReason::LeaderAway { broker, .. })
+                if self.status.role_of(broker) == ReplicaRole::Starting =>
+            {
+                say!(text, EndsOldSession, setting = name(timeout))
+            }
+            (Ending::Session(timeout), _) => say!(text, EndsSession, setting = name(timeout)),
+            (Ending::LagLimit(timeout), WaitReason::Followers { brokers, .. }) => {
+                say!(
+                    text,
+                    EndsLagLimit,
+                    n = brokers.len(),
+                    setting = name(timeout)
+                )
+            }
+            (
+                Ending::Timer(timeout),
+                WaitReason::ProducerAtUnresponsiveBroker(_) | WaitReason::ConsumerAtStaleLeader(_),
+            ) => say!(text, EndsRefresh, client, setting = name(timeout)),
+            (Ending::Timer(timeout), WaitReason::UncleanTimer) => {
+                say!(text, EndsCheck, setting = name(timeout))
+            }
+            (Ending::LagLimit(timeout) | Ending::Timer(timeout), _) => {
+                say!(text, EndsTimeout, client, setting = name(timeout))
+            }
+            (Ending::Return { .. }, WaitReason::NoCandidate { .. }) => return None,
+            (Ending::Return { brokers, needed }, _) => self.repair(brokers, *needed),
+        })
+    }
+
+    fn repair(self, brokers: &BrokerSet, needed: usize) -> String {
+        let text = self.text;
+        let which = if needed == brokers.len() {
+            say!(text, NowAllOf, brokers = broker_list(brokers))
+        } else if needed == 1 {
+            say!(text, NowAnyOf, brokers = self.any_of(brokers))
+        } else {
+            say!(text, NowSomeOf, n = needed, brokers = broker_list(brokers))
+        };
+
+        let is_running = |id| !self.status.down.contains(id);
+        if self.status.partition.leader.is_some() && brokers.iter().any(is_running) {
+            say!(text, EndsCatchUp, which)
+        } else {
+            say!(text, EndsReturn, which)
+        }
+    }
+
+    fn awaited_leader(self, traffic: Traffic, awaited: &BrokerSet) -> String {
+        let Wording { text, status, .. } = self;
+        let traffic = traffic_name(traffic);
+        let brokers = self.any_of(awaited);
+        if awaited.is_empty() {
+            say!(text, NowNoCandidate, traffic)
+        } else if awaited.minus(&status.partition.elr).is_empty() {
+            say!(text, NowAwaitsElr, traffic, brokers)
+        } else {
+            say!(text, NowAwaitsLastInSync, traffic, brokers)
+        }
+    }
+
+    fn held_hw(self, traffic: Traffic, followers: &BrokerSet) -> String {
+        let Wording { text, status, .. } = self;
+        let mut states: Vec<String> = followers
+            .iter()
+            .map(|id| self.state(id, followers.len()))
+            .collect();
+        states.dedup();
+
+        let brokers = broker_list(followers);
+        let leader_fault = status.partition.leader.and_then(|id| status.fault_of(id));
+        let state = match &states[..] {
+            _ if leader_fault == Some(BrokerFault::CutFromFollowers) => {
+                say!(text, StateLeaderCutOff)
+            }
+            [same] => same.clone(),
+            _ => say!(text, StateBehind, n = followers.len()),
+        };
+        match traffic {
+            Traffic::Reads if self.settings.acks != Acks::All => {
+                say!(text, NowReadsWaitForFollowers, brokers, state)
+            }
+            _ => {
+                let traffic = traffic_name(traffic);
+                say!(text, NowWaitForFollowers, traffic, brokers, state)
+            }
+        }
+    }
+
+    /// Why a client gets nothing from a broker that does not lead.
+    fn former_leader_state(self, broker: BrokerId) -> String {
+        let Wording { text, status, .. } = self;
+        if status.down.contains(broker) || status.is_unresponsive(broker) {
+            self.state(broker, 1)
+        } else if status.role_of(broker) == ReplicaRole::StaleLeader {
+            say!(text, StateReplaced)
+        } else {
+            say!(text, StateFormerLeader)
+        }
+    }
+
+    /// What is wrong with a broker, such as "is down". The verb agrees with `n` such brokers.
+    fn state(self, broker: BrokerId, n: usize) -> String {
+        let Wording { text, status, .. } = self;
+        match (status.fault_of(broker), status.role_of(broker)) {
+            (Some(BrokerFault::Down), _) => say!(text, StateDown, n),
+            (Some(BrokerFault::Frozen), _) => say!(text, StateFrozen, n),
+            (Some(BrokerFault::Blackholed), _) => say!(text, StateSilent, n),
+            (_, ReplicaRole::Starting) => say!(text, StateStarting, n),
+            (
+                Some(
+                    BrokerFault::Isolated
+                    | BrokerFault::CutFromFollowers
+                    | BrokerFault::CutFrom(_)
+                    | BrokerFault::HeldLink(_),
+                ),
+                _,
+            ) => say!(text, StateCutOff, n),
+            (Some(BrokerFault::Paused), _) => say!(text, StatePaused, n),
+            (Some(BrokerFault::SlowLink(_) | BrokerFault::SlowFetch), _) => {
+                say!(text, StateSlow, n)
+            }
+            (None, _) => say!(text, StateBehind, n),
+        }
+    }
+
+    fn in_sync_without(self, missing: &BrokerSet) -> usize {
+        let replicas = self.status.partition.replicas.iter();
+        replicas.filter(|id| !missing.contains(**id)).count()
+    }
+
+    /// For example, "2 or 3".
+    fn any_of(self, brokers: &BrokerSet) -> String {
+        either(self.text, brokers.iter().map(|id| id.to_string()).collect())
+    }
+}

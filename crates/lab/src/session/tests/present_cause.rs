@@ -1,0 +1,182 @@
+//! The line under the live tiles, and the caption.
+
+use highwater_i18n::{Text, every_language};
+
+use super::at;
+use super::one_account::incident;
+use crate::session::present::Present;
+
+const PAUSED: &str = "at 4.3s pause-fetch 3";
+const TWO_STOPPED: &str = "at 3.1s stop 2 / at 7.1s stop 3";
+const NO_LEADER: &str =
+    "at 3.1s stop 2 / at 7.1s stop 3 / at 16s kill 1 / at 27s start 2 no-wait / at 40s start 3";
+const EARLY_ACKS: &str = "at 3.5s pause-fetch 2 / at 4.7s pause-fetch 3 / at 8.2s kill 1";
+
+/// Settings, steps, a time in ms, and the English line then.
+const LINES: &[(&str, &str, u64, &str)] = &[
+    (
+        "",
+        PAUSED,
+        4_000,
+        "With acks=all, the leader acknowledges a write once every in-sync replica has it.",
+    ),
+    ("", PAUSED, 4_900, ""),
+    (
+        "",
+        PAUSED,
+        22_800,
+        "Writes and reads wait for broker 3, which has stopped fetching: acks=all needs every in-sync replica. \
+         The leader removes it from the ISR after replica.lag.time.max.ms.",
+    ),
+    (
+        "acks=1",
+        PAUSED,
+        22_800,
+        "Reads wait for broker 3, which has stopped fetching: a record becomes readable only when every in-sync replica has it. \
+         The leader removes it from the ISR after replica.lag.time.max.ms.",
+    ),
+    (
+        "",
+        "at 2.7s slow-fetch 3 10s",
+        20_000,
+        "Writes and reads wait for broker 3, which is slow: acks=all needs every in-sync replica.",
+    ),
+    (
+        "",
+        "at 5.2s kill 1",
+        9_000,
+        "Writes and reads wait for a new leader, because broker 1 is down. \
+         The controller notices only when the broker's session expires (broker.session.timeout.ms).",
+    ),
+    (
+        "version=2.8 acks=all",
+        "at 5.2s isolate 1",
+        9_000,
+        "Writes and reads wait for a new leader, because broker 1 is cut off. \
+         The controller notices only when the broker's session expires (zookeeper.session.timeout.ms).",
+    ),
+    (
+        "",
+        "at 5.2s kill 1",
+        20_000,
+        "Writes stopped for 8.4 s. \
+         The election had to wait until the controller noticed that broker 1 was dead (broker.session.timeout.ms = 9 s).",
+    ),
+    (
+        "",
+        TWO_STOPPED,
+        15_000,
+        "Leader 1 rejects writes, so nothing new can be read: 1 replica is in sync, and min.insync.replicas=2. \
+         Broker 2 or 3 must come back.",
+    ),
+    (
+        "min.isr=3",
+        TWO_STOPPED,
+        15_000,
+        "Leader 1 rejects writes, so nothing new can be read: 1 replica is in sync, and min.insync.replicas=3. \
+         Brokers 2 and 3 must come back.",
+    ),
+    (
+        "acks=1",
+        TWO_STOPPED,
+        15_000,
+        "New records cannot be read: committing them needs 2 replicas in sync (min.insync.replicas), and there is only 1. \
+         Broker 2 or 3 must come back.",
+    ),
+    (
+        "",
+        NO_LEADER,
+        30_000,
+        "Writes and reads have no leader. The controller waits for broker 3, which is in the ELR. \
+         Broker 2 is up, but may lack committed records, and unclean election is off.",
+    ),
+    (
+        "",
+        "at 5.2s isolate 1",
+        22_000,
+        "Broker 2 leads now, but both clients still wait for broker 1, which does not know that it was replaced. \
+         The producer waits until its attempt times out (request.timeout.ms). \
+         The consumer moves at its next metadata refresh (metadata.max.age.ms).",
+    ),
+    (
+        "acks=1",
+        "at 5.2s isolate 1",
+        22_000,
+        "Broker 2 leads now, but the consumer still waits for broker 1, which does not know that it was replaced. \
+         The consumer moves at its next metadata refresh (metadata.max.age.ms). \
+         Broker 1 does not know that it was replaced, and still acknowledges writes alone (acks=1). They are lost.",
+    ),
+    (
+        "acks=1",
+        "at 3.5s pause-fetch 2 / at 8.2s kill 1",
+        80_000,
+        "With acks=1, the leader acknowledged m8–m16 without waiting for its followers, then crashed.",
+    ),
+];
+
+#[test]
+fn the_line_gives_the_present_cause_and_what_ends_it() {
+    let text = Text::english();
+    for &(settings, steps, ms, expected) in LINES {
+        let session = incident(settings, steps);
+        let line = Present::new(&text, session.result(), at(ms)).cause();
+        assert_eq!(line, expected, "{settings} / {steps} at {ms} ms");
+    }
+}
+
+#[test]
+fn every_language_names_the_same_brokers_and_settings() {
+    let facts = |line: &str| {
+        let words = line.split(|c: char| !c.is_ascii_alphanumeric() && c != '.');
+        let words = words.map(|word| word.trim_end_matches('.').to_owned());
+        let is_fact = |word: &String| word.contains('.') || word.parse::<u32>().is_ok();
+        words
+            .filter(is_fact)
+            .collect::<std::collections::BTreeSet<_>>()
+    };
+    for &(settings, steps, ms, english) in test_sample::of(LINES) {
+        let session = incident(settings, steps);
+        for text in every_language() {
+            let line = Present::new(&text, session.result(), at(ms)).cause();
+            assert_eq!(facts(&line), facts(english), "{line}");
+        }
+    }
+}
+
+#[test]
+fn the_line_changes_only_with_the_cause() {
+    let text = Text::english();
+    for (settings, steps) in [("", PAUSED), ("acks=1", "at 5.2s isolate 1")] {
+        let session = incident(settings, steps);
+        let line = |tick: u64| Present::new(&text, session.result(), at(tick * 100)).cause();
+        assert!((160..400).all(|tick| line(tick) == line(160)), "{steps}");
+    }
+}
+
+#[test]
+fn a_fault_is_suggested_only_before_the_first() {
+    let text = Text::english();
+    let session = incident("", "at 3s stop 3 / at 5s start 3");
+    let is_suggested = |ms| Present::new(&text, session.result(), at(ms)).is_before_any_fault();
+    assert_eq!(
+        [2_000, 4_000, 20_000].map(is_suggested),
+        [true, false, false]
+    );
+}
+
+#[test]
+fn the_caption_gives_the_latest_step_its_own_time_and_names_a_loss() {
+    let text = Text::english();
+    let session = incident("acks=1", EARLY_ACKS);
+    let caption = |ms| {
+        Present::new(&text, session.result(), at(ms))
+            .caption()
+            .unwrap()
+    };
+    assert_eq!(caption(4_000), "At 3.5 s: Broker 2 stops fetching.");
+    assert_eq!(caption(6_000), "At 4.7 s: Broker 3 stops fetching.");
+    assert!(caption(19_700).ends_with("Broker 2 leads. m8–m16 are lost."));
+
+    let snapshot = session.result().cluster_snapshot(at(18_100), false);
+    assert_eq!(snapshot.sends[0].records.first, Some(8));
+}
