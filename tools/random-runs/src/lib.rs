@@ -272,6 +272,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
     ),
     under_traffic("strips under traffic", 43, views::strips::check_strips),
     under_traffic("live screens", 11, views::live::check_live_screen),
+    under_traffic("present causes", 19, views::live::check_present_causes),
     under_traffic("bars under traffic", 29, views::bars::check_bars),
     under_traffic(
         "record marks under traffic",

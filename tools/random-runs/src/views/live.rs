@@ -1,9 +1,12 @@
 //! Checks the screen of live play at sampled instants: the tiles, the cluster's cards and Charts
 //! must agree with each other, and with the run's events.
 
+mod cause;
+
+use std::collections::BTreeMap;
+
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{Millis, SendId};
-use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::{Instant, RecordVerdict};
 use highwater_diagram::charts::Charts;
@@ -17,6 +20,8 @@ use highwater_i18n::answer::PartText;
 use highwater_lab::session::RunResult;
 use highwater_lab::session::present::Present;
 use highwater_summary::{LONG_WAIT, NOTICEABLE, Part, Severity};
+
+pub use cause::check_present_causes;
 
 use super::strips::model::{Words, run_with_strips};
 use super::strips::{number_after, words_of_strips};
@@ -199,37 +204,40 @@ impl Frame<'_> {
         Ok(())
     }
 
-    /// The records whose send has no result yet.
-    fn unanswered(&self) -> Vec<&RecordVerdict> {
+    /// The number of records in each send that has no result yet. A script can send a record again.
+    fn open_sends(&self) -> BTreeMap<SendId, u64> {
         let run = &self.result.run;
-        let mut finished: Set<SendId> = Set::new();
+        let mut open = BTreeMap::new();
         for event in &run.events[..run.events_before(self.now)] {
             match event.kind {
+                EventKind::ProduceCalled { send, count, .. } => {
+                    *open.entry(send).or_default() += count
+                }
                 EventKind::DeliveryTimedOut { send }
                 | EventKind::ProduceAnswered {
                     send, retry: false, ..
                 } => {
-                    finished.insert(send);
+                    open.remove(&send);
                 }
                 _ => {}
             }
         }
-        let sent = self.sent();
-        sent.filter(|it| !finished.contains(&it.send)).collect()
+        open
     }
 
     fn check_writes(&self) -> Result<(), String> {
-        let waiting = self.unanswered();
+        let open = self.open_sends();
+        let waiting: Vec<_> = self
+            .sent()
+            .filter(|it| open.contains_key(&it.send))
+            .collect();
         let sends = self.snapshot.sends.iter();
         let on_card: u64 = sends
             .filter(|sent| matches!(sent.state, SendState::Waiting | SendState::Retrying))
             .map(|sent| sent.records.count)
             .sum();
-        if on_card != waiting.len() as u64 {
-            return Err(format!(
-                "the card has {on_card} of {} waiting",
-                waiting.len()
-            ));
+        if on_card != open.values().sum::<u64>() {
+            return Err(format!("the card has {on_card} waiting, not {open:?}"));
         }
 
         let age = |record: &&RecordVerdict| self.now.at.since(record.sent.at);

@@ -1,0 +1,268 @@
+//! Checks the line under the live tiles: that it is there, that it holds, that it knows nothing of
+//! later steps, and that the timer or repair which it names ends its cause.
+
+use std::sync::Arc;
+
+use highwater_core::kafka::broker::Process;
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::kafka::message::Node;
+use highwater_core::scenario::{Action, Scenario, Step, When};
+use highwater_core::sim::{Instant, Simulation};
+use highwater_i18n::Text;
+use highwater_lab::session::RunResult;
+use highwater_lab::session::present::{Ending, Present, PresentCause};
+use highwater_summary::prevention::Traffic;
+use highwater_summary::{Part, Service, Severity, WaitReason};
+
+use super::sampled_times;
+use crate::Case;
+
+/// The time for the messages that follow a timer.
+const TRANSIT: Millis = Millis(2_500);
+/// The time for a repaired broker to outlive its old session, register and catch up.
+const RECOVERY: Millis = Millis(60_000);
+
+/// Returns the number of causes that were checked.
+///
+/// # Errors
+///
+/// Fails at the first line that is missing, false or dependent on a later step.
+pub fn check_present_causes(case: &Case) -> Result<u64, String> {
+    if case.run().cut_off {
+        return Ok(0);
+    }
+
+    let result = RunResult::of(case);
+    let mut checked: Vec<PresentCause> = Vec::new();
+    for now in sampled_times(&result) {
+        let causes = PresentCause::all(&result, now);
+        let at = |why: String| format!("a present cause {why}, at {now}");
+        check_presence(&result, &causes, now).map_err(at)?;
+
+        let state = result.run.at(Instant::end_of(now));
+        for cause in causes {
+            if !holds(&cause.reason, &state.simulation) {
+                return Err(at(format!("does not hold: {cause:?}")));
+            }
+            // The other checks need further runs.
+            if !checked.contains(&cause) {
+                check_without_later_steps(&result, &cause, &state.simulation, now).map_err(at)?;
+                checked.push(cause);
+            }
+        }
+    }
+    Ok(checked.len() as u64)
+}
+
+fn check_presence(result: &RunResult, causes: &[PresentCause], now: Millis) -> Result<(), String> {
+    let text = Text::english();
+    let present = Present::new(&text, result, Instant::end_of(now));
+    for (part, other) in [
+        (Part::Writes, Traffic::Reads),
+        (Part::Reads, Traffic::Writes),
+    ] {
+        let tile = present.tile(part);
+        let has_waited = tile.value == "delayed" || tile.value.starts_with("stopped for");
+        if has_waited && causes.iter().all(|cause| cause.traffic == other) {
+            return Err(format!("is missing beside {tile:?}"));
+        }
+    }
+
+    let data = present.tile(Part::Data);
+    if data.severity == Severity::Loss && present.describe_losses(1).is_empty() {
+        return Err(format!("is missing beside {data:?}"));
+    }
+    Ok(())
+}
+
+/// Whether the simulator's state agrees with what the line says of it.
+fn holds(reason: &WaitReason, simulation: &Simulation) -> bool {
+    let cluster = &simulation.cluster;
+    let partition = &cluster.controller.partition;
+    let is_leader = |id| partition.leader == Some(id);
+    let leader = partition.leader.and_then(|id| cluster.broker(id));
+    let role = leader.and_then(|broker| broker.leader());
+    let is_blocked = |a: Node, b: BrokerId| {
+        let (network, b) = (&simulation.network, Node::Broker(b));
+        network.is_cut(a, b) || network.is_held(a, b) || network.is_held(b, a)
+    };
+    let is_behind = |id: BrokerId| {
+        let reported = role.and_then(|role| role.followers.get(&id)?.leo);
+        reported < leader.map(|leader| leader.leo())
+    };
+
+    match *reason {
+        WaitReason::LeaderAway { broker, dead } => {
+            is_leader(broker) && (role.is_none() == dead || simulation.is_unresponsive(broker))
+        }
+        WaitReason::LeaderCutOff(broker) => {
+            is_leader(broker) && is_blocked(Node::Controller, broker)
+        }
+        WaitReason::ClientsCutOff(broker) => {
+            is_blocked(Node::Producer, broker) && is_blocked(Node::Consumer, broker)
+        }
+        WaitReason::NoController { .. } | WaitReason::ControllerElection => {
+            !cluster.controller.running
+        }
+        WaitReason::NoCandidate {
+            ref awaited,
+            ref out_of_sync,
+            ..
+        } => {
+            let is_up = |id| cluster.is_up(Node::Broker(id));
+            role.is_none()
+                && out_of_sync
+                    .iter()
+                    .all(|id| is_up(id) && !awaited.contains(id))
+        }
+        WaitReason::NoReplicaUp | WaitReason::UncleanTimer | WaitReason::NewDisk(_) => {
+            role.is_none()
+        }
+        WaitReason::SmallIsr { ref missing, min } | WaitReason::HwFrozen { ref missing, min } => {
+            role.is_some_and(|role| {
+                let isr = &role.committed_isr;
+                isr.len() < min as usize && missing.minus(isr) == *missing
+            })
+        }
+        WaitReason::Followers { ref brokers, .. } => {
+            // Without a waiting record, the outage is that of a send that would wait.
+            let is_idle = leader.is_some_and(|leader| leader.hw() == leader.leo());
+            brokers.minus(&partition.isr).is_empty() && (is_idle || brokers.iter().all(is_behind))
+        }
+        WaitReason::RemovalNeededController(_) => !cluster.controller.running,
+        WaitReason::WrongLeader { broker, .. }
+        | WaitReason::ProducerAtUnresponsiveBroker(broker)
+        | WaitReason::ConsumerAtStaleLeader(broker) => !is_leader(broker),
+        WaitReason::Unreachable(broker) => is_leader(broker) && is_blocked(Node::Producer, broker),
+        WaitReason::ConsumerCutOff(broker) => {
+            is_leader(broker) && is_blocked(Node::Consumer, broker)
+        }
+        // The other reasons have the final answer's words, which `findings` checks.
+        _ => true,
+    }
+}
+
+fn check_without_later_steps(
+    result: &RunResult,
+    cause: &PresentCause,
+    simulation: &Simulation,
+    now: Millis,
+) -> Result<(), String> {
+    let service = match cause.traffic {
+        Traffic::Reads => Service::Reads,
+        Traffic::Writes | Traffic::Both => Service::Writes,
+    };
+    let limit = match &cause.ending {
+        Some(Ending::Session(timer) | Ending::LagLimit(timer) | Ending::Timer(timer)) => {
+            let check = timer.checked_every.unwrap_or_default();
+            Some(now.plus(timer.value).plus(check).plus(TRANSIT))
+        }
+        Some(Ending::Return { .. }) | None => None,
+    };
+
+    let alone = rerun(result, now, Vec::new(), limit.unwrap_or(now));
+    let Some(period) = alone.summary.waits.at(service, now) else {
+        return Ok(());
+    };
+    if period.by != cause.reason {
+        if service == Service::Reads && later_steps_change_what_waits([result, &alone], now) {
+            return Ok(());
+        }
+        return Err(format!(
+            "depends on later steps: {cause:?}, not {:?}",
+            period.by
+        ));
+    }
+    if limit.is_some_and(|limit| period.end.is_none_or(|end| end > limit)) && !alone.run.cut_off {
+        return Err(format!("outlasts its timer: {cause:?}"));
+    }
+
+    if let Some(Ending::Return { brokers, needed }) = &cause.ending {
+        // Any choice must do, so take the one that the controller and the leader prefer least.
+        let chosen: BrokerSet = brokers.iter().skip(brokers.len() - needed).collect();
+        let steps = chosen.iter().flat_map(|id| repairs(simulation, id));
+        let limit = now.plus(RECOVERY);
+        let repaired = rerun(result, now, steps.collect(), limit);
+        let remains = repaired.summary.waits.at(service, limit);
+        if remains.is_some_and(|period| period.start <= now) && !repaired.run.cut_off {
+            return Err(format!("outlasts its repair: {cause:?}"));
+        }
+    }
+    Ok(())
+}
+
+/// Whether a record that was sent by `now` is dropped in only one of the runs, or the consumer is
+/// redirected later. The oldest waiting record can then differ.
+fn later_steps_change_what_waits([a, b]: [&RunResult; 2], now: Millis) -> bool {
+    let is_redirected = [a, b].into_iter().any(|result| {
+        let mut later = result.run.events.iter().filter(|event| event.at > now);
+        later.any(|event| matches!(event.kind, EventKind::ConsumerSentTo { .. }))
+    });
+    let dropped = |result: &RunResult, record| {
+        let write = result.impact.record(record);
+        write
+            .and_then(|write| write.discarded_at())
+            .filter(|at| *at <= now)
+    };
+    let mut sent = a.verdict.records.iter().filter(|it| it.sent.at <= now);
+    is_redirected || sent.any(|it| dropped(a, it.record) != dropped(b, it.record))
+}
+
+/// Runs the steps that had begun by `now`, then `actions`, and goes on to the time `until`.
+fn rerun(result: &RunResult, now: Millis, actions: Vec<Action>, until: Millis) -> Arc<RunResult> {
+    let run = &result.run;
+    let mut steps = run.steps.iter();
+    let begun = steps.position(|step| step.began.is_none_or(|began| began > now));
+    let mut scenario: Scenario = run.scenario.clone();
+    scenario.steps.truncate(begun.unwrap_or(run.steps.len()));
+
+    let later = actions
+        .into_iter()
+        .map(|action| (now.plus(Millis(1)), action));
+    for (at, action) in later.chain([(until.plus(TRANSIT), Action::Check)]) {
+        let when = When::At(at);
+        scenario.steps.push(Step { when, action });
+    }
+    RunResult::of(&scenario)
+}
+
+/// The steps that undo every fault of `broker`.
+fn repairs(simulation: &Simulation, broker: BrokerId) -> Vec<Action> {
+    let cluster = &simulation.cluster;
+    let mut actions = vec![
+        Action::Thaw(broker),
+        Action::Heal(broker),
+        Action::DeliverMetadata {
+            broker,
+            count: None,
+        },
+    ];
+    let peers = cluster.brokers.iter().map(|peer| Node::Broker(peer.id));
+    let own = Node::Broker(broker);
+    for peer in peers.chain([Node::Controller]).filter(|peer| *peer != own) {
+        for (from, to) in [(own, peer), (peer, own)] {
+            let latency = cluster.settings.link_latency;
+            let count = None;
+            actions.push(Action::Slow { from, to, latency });
+            actions.push(Action::Release { from, to, count });
+        }
+    }
+
+    if cluster
+        .broker(broker)
+        .is_some_and(|it| it.process == Process::Down)
+    {
+        actions.push(Action::Start {
+            broker,
+            clean: None,
+            wait: false,
+        });
+    }
+    let delay = Millis(0);
+    actions.extend([
+        Action::ResumeFetch(broker),
+        Action::SlowFetch { broker, delay },
+    ]);
+    actions
+}
