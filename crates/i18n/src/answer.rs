@@ -157,7 +157,7 @@ pub fn explain_cause(text: &Text, answer: &Answer) -> String {
     text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
 }
 
-/// Splits [`explain_cause`] into its opening, which explains the worst harm in at most two sentences,
+/// Splits [`explain_cause`] into its opening, which explains the worst harm in at most two findings,
 /// and the rest, which a view can fold. The rest begins with the space between them.
 pub fn split_cause(text: &Text, answer: &Answer) -> (String, String) {
     let is_same_subject = |found: &&Finding| !matches!(found, Finding::OutageCause(..));

@@ -524,14 +524,31 @@ fn a_failed_send_names_the_limit_that_ran_out() {
 
 #[test]
 fn a_lost_record_that_was_never_committed_says_what_kept_it_uncommitted() {
-    const BELOW_MIN_ISR: &str = "The next leader lacked m1, which was never committed because the ISR was below min.insync.replicas=3.";
-    assert_answer("uncommitted", "", &format!("With acks=1 … {BELOW_MIN_ISR}"));
-    assert_answer("uncommitted", "acks=0", BELOW_MIN_ISR);
-    assert_answer(
-        "set acks=1 / at 0 pause-fetch 2 / at 1s produce / at 2s kill 1",
-        "",
-        "With acks=1 … never committed because broker 2 had not fetched it.",
-    );
+    for (script, settings, phrases) in [
+        (
+            "uncommitted",
+            "",
+            "With acks=1 … The record was never committed, because the ISR was below min.insync.replicas=3.",
+        ),
+        (
+            "uncommitted",
+            "acks=0",
+            "The next leader lacked m1, which was never committed because the ISR was below min.insync.replicas=3.",
+        ),
+        (
+            "at 0 pause-fetch 2 / at 1s produce / at 2s kill 1",
+            "acks=1",
+            "With acks=1 … never committed, because broker 2 had not fetched it.",
+        ),
+        // The reason keeps its place beside a second cause.
+        (
+            "reads-said-twice",
+            "",
+            "never committed, because brokers 2 and 3 had not fetched them. Broker 1 did not know",
+        ),
+    ] {
+        assert_answer(script, settings, phrases);
+    }
 }
 
 #[test]

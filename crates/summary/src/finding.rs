@@ -96,8 +96,12 @@ pub enum Finding {
     HitLimit(CutOff),
 
     /// With `acks=1`, the leader acknowledged these records before replication. `crashed` is true
-    /// if it then crashed.
-    EarlyAck { records: Records, crashed: bool },
+    /// if it then crashed. `hold` is as in [`Finding::Uncommitted`].
+    EarlyAck {
+        records: Records,
+        crashed: bool,
+        hold: Option<HwHold>,
+    },
     /// A fenced or replaced leader went on acknowledging these records.
     KeptAcknowledging { broker: BrokerId, records: Records },
     /// With `acks=1`, a leader that had already been replaced acknowledged these records, which

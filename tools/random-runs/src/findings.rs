@@ -142,10 +142,17 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
 
     Some(match finding {
         // Who acknowledged.
-        Finding::EarlyAck { records, crashed } => each(records, &|record| {
+        Finding::EarlyAck {
+            records,
+            crashed,
+            hold,
+        } => each(records, &|record| {
             history
                 .acks_of(record)
                 .any(|ack| ack.acks == Acks::Leader && (!crashed || history.crashed_after(ack)))
+                && hold.as_ref().is_none_or(|hold| {
+                    !history.was_committed(record) && history.was_held_by(record, hold)
+                })
         }),
         Finding::KeptAcknowledging { broker, records } => each(records, &|record| {
             history.acks_of(record).any(|ack| {

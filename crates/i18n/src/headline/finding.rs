@@ -55,9 +55,19 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
 
         Finding::EarlyAck {
             records,
-            crashed: true,
-        } => say!(text, LossEarlyAckCrash, records = names(records)),
-        Finding::EarlyAck { records, .. } => say!(text, EffectEarlyAck, records = names(records)),
+            crashed,
+            hold,
+        } => {
+            let n = records.len();
+            let ack = if *crashed {
+                say!(text, LossEarlyAckCrash, records = names(records))
+            } else {
+                say!(text, EffectEarlyAck, records = names(records))
+            };
+            let why = hold.iter().map(|hold| hold_clause(text, hold, n));
+            let uncommitted = why.map(|why| say!(text, LossNeverCommitted, n, why));
+            text.sentences(std::iter::once(ack).chain(uncommitted))
+        }
         Finding::KeptAcknowledging { broker, records } => {
             say!(text, KeptAcknowledging, broker, records = names(records))
         }
@@ -88,20 +98,15 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 offsets
             ),
         },
-        Finding::Uncommitted { records, hold } => {
-            let records = names(records);
-            match hold {
-                Some(HwHold::BelowMinIsr { min, .. }) => say!(text, LossBelowMinIsr, records, min),
-                Some(HwHold::Replicas(brokers)) => {
-                    say!(
-                        text,
-                        LossNotFetched,
-                        records,
-                        brokers = broker_list(brokers)
-                    )
-                }
-                None => say!(text, LossUncommitted, records),
-            }
+        Finding::Uncommitted {
+            records,
+            hold: Some(hold),
+        } => {
+            let why = hold_clause(text, hold, records.len());
+            say!(text, LossUncommitted, records = names(records), why)
+        }
+        Finding::Uncommitted { records, .. } => {
+            say!(text, LossNotYetCommitted, records = names(records))
         }
         Finding::PassedOver { records, exclusion } => say!(
             text,
@@ -401,6 +406,19 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             hidden = duration(*hidden)
         ),
         Finding::SendHint => say!(text, NothingWhy),
+    }
+}
+
+/// Says what kept `n` records from being committed.
+fn hold_clause(text: &Text, hold: &HwHold, n: usize) -> String {
+    match hold {
+        HwHold::BelowMinIsr { min, .. } => say!(text, UncommittedBelowMinIsr, min),
+        HwHold::Replicas(brokers) => say!(
+            text,
+            UncommittedNotFetched,
+            brokers = broker_list(brokers),
+            n
+        ),
     }
 }
 

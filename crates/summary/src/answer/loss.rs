@@ -8,7 +8,7 @@ mod uncommitted;
 
 use std::cmp::Reverse;
 
-use highwater_core::kafka::event::{Event, EventKind, Incident, Stop};
+use highwater_core::kafka::event::{Event, EventKind, HwHold, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, EventId, SendId};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::settings::Acks;
@@ -38,7 +38,10 @@ enum LossCause {
     /// Only this replaced leader appended the record.
     StaleAppend(BrokerId),
     /// The record was acknowledged with `acks=1`, and never committed.
-    EarlyAck { crashed: bool },
+    EarlyAck {
+        crashed: bool,
+        successor: Option<Takeover>,
+    },
     /// The record was never committed, and this next leader did not have it.
     Uncommitted(Takeover),
     /// The new leader lacked a committed record, or won an unclean election without a copied one.
@@ -51,7 +54,7 @@ enum LossCause {
 /// only if there are none of either.
 pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
     let losses = Losses::new(facts, lost);
-    let mut groups = losses.group_by(lost, &|record| Some(losses.cause_of(record)));
+    let mut groups = losses.group_by_cause(lost);
     put_largest_first(&mut groups);
     let first_takeover = groups.iter().find_map(|group| match group.cause {
         LossCause::Takeover(takeover) => Some((takeover, &group.records)),
@@ -70,15 +73,6 @@ pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
     }
 
     // These come last, so that the short answer first has a cause for each record.
-    let acknowledged_early = losses.group_by(lost, &|record| match losses.cause_of(record) {
-        LossCause::EarlyAck { .. } => losses.successor(record).map(LossCause::Uncommitted),
-        _ => None,
-    });
-    causes.extend(
-        acknowledged_early
-            .iter()
-            .flat_map(|group| losses.describe(group)),
-    );
     causes.extend(kept_acknowledging_findings(facts, &|record| {
         record.lost.is_some()
             && !matches!(
@@ -108,7 +102,7 @@ pub fn explain_each_loss(facts: Facts<'_>, all: &losses::Losses) -> Vec<LossCaus
     let losses = Losses::new(facts, &lost);
 
     let mut explained = Vec::new();
-    for group in losses.group_by(&lost, &|record| Some(losses.cause_of(record))) {
+    for group in losses.group_by_cause(&lost) {
         // An election loses its records at once. A producer that writes to the wrong place loses
         // one after another, which counts as one loss for as long as it goes on.
         let is_gradual = !matches!(
@@ -175,19 +169,13 @@ impl<'a> Losses<'a> {
         }
     }
 
-    fn group_by(
-        &self,
-        lost: &[u64],
-        cause_of: &dyn Fn(&RecordVerdict) -> Option<LossCause>,
-    ) -> Vec<LossGroup<'a>> {
+    fn group_by_cause(&self, lost: &[u64]) -> Vec<LossGroup<'a>> {
         let mut groups: Vec<LossGroup<'a>> = Vec::new();
         for record in &self.facts.verdict.records {
             if lost.binary_search(&record.record).is_err() {
                 continue;
             }
-            let Some(cause) = cause_of(record) else {
-                continue;
-            };
+            let cause = self.cause_of(record);
             match groups.iter_mut().find(|group| group.cause == cause) {
                 Some(group) => group.records.push(record.record),
                 None => groups.push(LossGroup {
@@ -216,15 +204,16 @@ impl<'a> Losses<'a> {
         {
             return LossCause::StaleAck(ack.broker);
         }
-        if self.last_held_by_leader(record).is_none() {
+        let Some(last_held) = self.last_held_by_leader(record) else {
             return if was_acked_by_stale_leader(self.facts, record, append.broker) {
                 LossCause::StaleCommit(append.broker)
             } else {
                 LossCause::StaleAppend(append.broker)
             };
-        }
+        };
 
-        let successor = self.successor(record);
+        let mut takeovers = self.takeovers.iter().copied();
+        let successor = takeovers.find(|next| next.event > last_held);
         let was_copied = self
             .holdings
             .of(record.record)
@@ -240,18 +229,11 @@ impl<'a> Losses<'a> {
                     .crashes
                     .iter()
                     .any(|(broker, crash)| *broker == ack.broker && until_loss.contains(crash));
-                LossCause::EarlyAck { crashed }
+                LossCause::EarlyAck { crashed, successor }
             }
             (Some(next), None) => LossCause::Uncommitted(next),
             (None, None) => LossCause::NoElectableCopy,
         }
-    }
-
-    /// The takeover with which the record went missing.
-    fn successor(&self, record: &RecordVerdict) -> Option<Takeover> {
-        let last_held = self.last_held_by_leader(record)?;
-        let mut takeovers = self.takeovers.iter().copied();
-        takeovers.find(|next| next.event > last_held)
     }
 
     /// The last event in which a leader that had not been replaced appended the record, or took
@@ -283,15 +265,15 @@ impl<'a> Losses<'a> {
             LossCause::StaleAck(broker) => Finding::StaleLeaderAck { broker, records },
             LossCause::StaleCommit(broker) => Finding::KeptAcknowledging { broker, records },
             LossCause::StaleAppend(broker) => Finding::StaleLeaderAppend { broker, records },
-            LossCause::EarlyAck { crashed } => Finding::EarlyAck { records, crashed },
-            LossCause::Uncommitted(next) => {
-                let since = self.last_held_by_leader(group.first).unwrap_or(next.event);
-                let events = &self.facts.run.events[since.0 as usize..next.event.0 as usize];
-                Finding::Uncommitted {
-                    hold: uncommitted::last_hold(events, &self.holdings, &records),
-                    records,
-                }
-            }
+            LossCause::EarlyAck { crashed, successor } => Finding::EarlyAck {
+                records,
+                crashed,
+                hold: successor.and_then(|next| self.last_hold(group, next)),
+            },
+            LossCause::Uncommitted(next) => Finding::Uncommitted {
+                records,
+                hold: self.last_hold(group, next),
+            },
             LossCause::NoElectableCopy => Finding::NoElectableCopy {
                 wiped: self.wiped_holder(group.first.record),
             },
@@ -306,6 +288,13 @@ impl<'a> Losses<'a> {
             }
         };
         vec![finding]
+    }
+
+    /// What kept the group's records from being committed until `next` took over.
+    fn last_hold(&self, group: &LossGroup<'_>, next: Takeover) -> Option<HwHold> {
+        let since = self.last_held_by_leader(group.first)?;
+        let events = &self.facts.run.events[since.0 as usize..next.event.0 as usize];
+        uncommitted::last_hold(events, &self.holdings, &group.records)
     }
 
     /// The last broker that lost the record with its disk.

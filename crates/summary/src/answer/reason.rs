@@ -275,6 +275,7 @@ fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Option<Finding> {
         _ => Finding::EarlyAck {
             records: vec![record],
             crashed: false,
+            hold: None,
         },
     })
 }
