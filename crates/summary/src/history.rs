@@ -22,8 +22,8 @@ pub struct History {
     /// The duplicated records, by ascending number.
     pub duplicated: Vec<(EventId, u64)>,
     pub copies: Vec<(EventId, Copies)>,
-    /// The number of records in each failed send.
-    failed: Vec<(Millis, u64)>,
+    /// The number of records in each failed send, and whether its result is unknown.
+    failed: Vec<(Millis, u64, bool)>,
     /// The periods in which a replaced leader took writes that are lost.
     stale_writes: Vec<(Period, BrokerId)>,
     writes: ServiceHistory,
@@ -69,7 +69,8 @@ impl History {
             .filter(|write| matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut))
             .filter_map(|write| {
                 let count = write.records.end - write.records.start;
-                Some((write.ack.as_ref()?.end?, count))
+                let is_unknown = facts.failures.get(&write.send) == Some(&SendFailure::Unknown);
+                Some((write.ack.as_ref()?.end?, count, is_unknown))
             });
         let unacked = writes().filter_map(|write| write.ack.as_ref().map(Period::from));
         let unread = read_delay::waits_from_send(facts, &summary.losses);
@@ -112,10 +113,12 @@ impl History {
         outages.rfind(|outage| outage.end_or_forever() <= now)
     }
 
-    /// The number of records whose send has failed by `now`.
-    pub fn failed_records(&self, now: Millis) -> u64 {
-        let past = self.failed.iter().filter(|(at, _)| *at <= now);
-        past.map(|(_, count)| count).sum()
+    /// The number of records whose send has failed by `now`, and how many of those a broker may
+    /// have appended nevertheless.
+    pub fn failed_records(&self, now: Millis) -> (u64, u64) {
+        let past = self.failed.iter().filter(|(at, ..)| *at <= now);
+        let unknown = past.clone().filter(|(.., is_unknown)| *is_unknown);
+        (past.map(|it| it.1).sum(), unknown.map(|it| it.1).sum())
     }
 
     fn of(&self, service: Service) -> &ServiceHistory {

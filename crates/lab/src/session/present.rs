@@ -8,7 +8,7 @@ mod words;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
 use highwater_diagram::story;
-use highwater_i18n::answer::{Part, PartText, Severity};
+use highwater_i18n::answer::{Part, PartText, Severity, count_failed_sends};
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::losses::UnnamedLoss;
@@ -217,9 +217,9 @@ impl<'a> Present<'a> {
 
     fn writes(self) -> Status {
         let mut status = self.service(Service::Writes);
-        let n = self.history.failed_records(self.instant.at);
-        if n > 0 {
-            status.note = Some(say!(self.text, AnswerFailed, n));
+        let (failed, unknown) = self.history.failed_records(self.instant.at);
+        if failed > 0 {
+            status.note = Some(count_failed_sends(self.text, failed, unknown));
             status.severity = Severity::Warning;
         }
         status

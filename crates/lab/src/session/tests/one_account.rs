@@ -3,6 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::cluster::labels::status_labels;
 use highwater_diagram::part::Parts;
+use highwater_diagram::timeline::NoLatency;
 use highwater_i18n::Text;
 use highwater_i18n::answer::format_part;
 use highwater_summary::{Part, Severity};
@@ -60,6 +61,25 @@ fn reads_is_not_green_while_records_wait_in_the_producer() {
         reads.value_with_note(&text),
         "delayed (a record has waited 7 s)"
     );
+}
+
+#[test]
+fn writes_counts_the_failed_sends_that_its_chart_calls_unknown() {
+    let text = Text::english();
+    let session = incident("min.isr=3", "at 5s kill 2");
+    let sends = &views::timelines(&session)[0].sends;
+    let unknown = sends.iter().filter(|it| it.ack == Err(NoLatency::Unknown));
+    assert_eq!(unknown.map(|it| it.records.count).sum::<u64>(), 5);
+
+    let result = session.result();
+    let live = Present::new(&text, result, result.run.end()).tile(Part::Writes);
+    for tile in [live, format_part(&text, result.answer(), Part::Writes)] {
+        let note = tile.note;
+        assert!(
+            note.ends_with("171 sends failed, 5 with an unknown result"),
+            "{note}"
+        );
+    }
 }
 
 #[test]
