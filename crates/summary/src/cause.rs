@@ -351,6 +351,10 @@ pub(crate) fn send_reason(facts: Facts<'_>, interval: &Interval, at: Millis) -> 
             WaitReason::LateMetadata(broker)
         }
         Blocker::LeaderDown(broker) => WaitReason::LeaderAway { broker, dead: true },
+        // ZooKeeper can keep listing a leader whose session has ended (KAFKA-3143).
+        Blocker::LeaderUnresponsive(broker) if status.fenced.contains(broker) => {
+            leader::no_candidate_reason(facts, &status.partition.isr, at)
+        }
         Blocker::LeaderUnresponsive(broker) if status.is_unresponsive(broker) => {
             WaitReason::LeaderAway {
                 broker,

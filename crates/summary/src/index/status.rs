@@ -33,6 +33,8 @@ pub struct ClusterStatus {
     pub stopping: BrokerSet,
     /// The brokers that have started, but do not fetch yet because they have not registered.
     registering: BrokerSet,
+    /// The brokers that the controller has fenced during the run, and not unfenced since.
+    pub(crate) fenced: BrokerSet,
     /// The brokers whose process is suspended, as in a long GC pause.
     pub frozen: BrokerSet,
     /// The blackholed brokers, whose network traffic is stalled.
@@ -252,6 +254,8 @@ impl ClusterStatus {
                     self.registering.insert(broker);
                 }
             }
+            EventKind::BrokerFenced { broker, .. } => return self.fenced.insert(broker),
+            EventKind::BrokerUnfenced { broker } => return self.fenced.remove(broker),
             EventKind::BrokerRegistered { broker, .. } => return self.registering.remove(broker),
             EventKind::PartitionChanged { ref after, .. } => self.apply_partition_change(after),
             EventKind::BecameLeader {

@@ -225,12 +225,13 @@ fn check_losses(views: &ViewInputs, markup: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// The words on the last segment of each strip that has one, by the strip's row.
+/// The last words on each strip that has any, by the strip's row.
 pub(super) fn words_of_strips(charts: &Charts) -> BTreeMap<usize, Vec<String>> {
     let markup = charts.svg(0, 4_000).markup;
     let (strips, _) = markup.split_once("chart-axis").unwrap_or_default();
     let segments = read_segments(strips).into_iter();
-    segments.map(|it| (it.strip, it.words)).collect()
+    let worded = segments.filter(|it| !it.words.is_empty());
+    worded.map(|it| (it.strip, it.words)).collect()
 }
 
 fn read_segments(markup: &str) -> Vec<Segment> {

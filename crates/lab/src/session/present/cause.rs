@@ -77,8 +77,10 @@ fn is_same_cause(writes: &WaitReason, reads: &WaitReason) -> bool {
 impl Ending {
     fn of(reason: &WaitReason, status: &ClusterStatus, settings: &Settings) -> Option<Ending> {
         let timer = |timeout| Some(Ending::Timer(timeout));
+        // A script can leave a healthy broker unelected, and then there is nothing to repair.
         let any_of = |brokers: BrokerSet| {
-            (!brokers.is_empty()).then_some(Ending::Return { brokers, needed: 1 })
+            let are_away = !brokers.is_empty() && brokers.iter().all(|id| is_silent(status, id));
+            are_away.then_some(Ending::Return { brokers, needed: 1 })
         };
 
         match reason {

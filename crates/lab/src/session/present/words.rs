@@ -56,7 +56,6 @@ impl Wording<'_> {
             WaitReason::ClientsCutOff(broker) => say!(text, NowClientsCutOff, traffic, broker),
             WaitReason::NoController { .. } => say!(text, NowNoController, traffic),
             WaitReason::NoCandidate {
-                ref awaited,
                 ref out_of_sync,
                 is_due_to_setting,
                 ..
@@ -69,7 +68,7 @@ impl Wording<'_> {
                         say!(text, NowMayLack, others)
                     }
                 });
-                let opening = self.awaited_leader(cause.traffic, awaited);
+                let opening = self.awaited_leader(cause);
                 text.sentences(std::iter::once(opening).chain(passed_over))
             }
             WaitReason::NoReplicaUp => say!(text, NowNoReplicaUp, traffic),
@@ -208,13 +207,18 @@ impl Wording<'_> {
         }
     }
 
-    fn awaited_leader(self, traffic: Traffic, awaited: &BrokerSet) -> String {
+    fn awaited_leader(self, cause: &PresentCause) -> String {
         let Wording { text, status, .. } = self;
-        let traffic = traffic_name(traffic);
+        let traffic = traffic_name(cause.traffic);
+        let Some(Ending::Return {
+            brokers: awaited, ..
+        }) = &cause.ending
+        else {
+            return say!(text, NowNoLeader, traffic);
+        };
+
         let brokers = self.any_of(awaited);
-        if awaited.is_empty() {
-            say!(text, NowNoCandidate, traffic)
-        } else if awaited.minus(&status.partition.elr).is_empty() {
+        if awaited.minus(&status.partition.elr).is_empty() {
             say!(text, NowAwaitsElr, traffic, brokers)
         } else {
             say!(text, NowAwaitsLastInSync, traffic, brokers)

@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
@@ -83,6 +82,14 @@ fn holds(reason: &WaitReason, simulation: &Simulation) -> bool {
     let is_leader = |id| partition.leader == Some(id);
     let leader = partition.leader.and_then(|id| cluster.broker(id));
     let role = leader.and_then(|broker| broker.leader());
+    let is_fenced = |id| {
+        cluster
+            .controller
+            .brokers
+            .get(&id)
+            .is_none_or(|it| it.fenced)
+    };
+    let is_leaderless = role.is_none() || partition.leader.is_some_and(is_fenced);
     let is_blocked = |a: Node, b: BrokerId| {
         let (network, b) = (&simulation.network, Node::Broker(b));
         network.is_cut(a, b) || network.is_held(a, b) || network.is_held(b, a)
@@ -111,13 +118,13 @@ fn holds(reason: &WaitReason, simulation: &Simulation) -> bool {
             ..
         } => {
             let is_up = |id| cluster.is_up(Node::Broker(id));
-            role.is_none()
+            is_leaderless
                 && out_of_sync
                     .iter()
                     .all(|id| is_up(id) && !awaited.contains(id))
         }
         WaitReason::NoReplicaUp | WaitReason::UncleanTimer | WaitReason::NewDisk(_) => {
-            role.is_none()
+            is_leaderless
         }
         WaitReason::SmallIsr { ref missing, min } | WaitReason::HwFrozen { ref missing, min } => {
             role.is_some_and(|role| {
@@ -161,7 +168,7 @@ fn check_without_later_steps(
         Some(Ending::Return { .. }) | None => None,
     };
 
-    let alone = rerun(result, now, Vec::new(), limit.unwrap_or(now));
+    let alone = rerun(result, now, Vec::new(), limit.unwrap_or(now).since(now));
     let Some(period) = alone.summary.waits.at(service, now) else {
         return Ok(());
     };
@@ -182,9 +189,8 @@ fn check_without_later_steps(
         // Any choice must do, so take the one that the controller and the leader prefer least.
         let chosen: BrokerSet = brokers.iter().skip(brokers.len() - needed).collect();
         let steps = chosen.iter().flat_map(|id| repairs(simulation, id));
-        let limit = now.plus(RECOVERY);
-        let repaired = rerun(result, now, steps.collect(), limit);
-        let remains = repaired.summary.waits.at(service, limit);
+        let repaired = rerun(result, now, steps.collect(), RECOVERY);
+        let remains = repaired.summary.waits.at(service, repaired.run.end);
         if remains.is_some_and(|period| period.start <= now) && !repaired.run.cut_off {
             return Err(format!("outlasts its repair: {cause:?}"));
         }
@@ -209,21 +215,23 @@ fn later_steps_change_what_waits([a, b]: [&RunResult; 2], now: Millis) -> bool {
     is_redirected || sent.any(|it| dropped(a, it.record) != dropped(b, it.record))
 }
 
-/// Runs the steps that had begun by `now`, then `actions`, and goes on to the time `until`.
-fn rerun(result: &RunResult, now: Millis, actions: Vec<Action>, until: Millis) -> Arc<RunResult> {
+/// Runs the steps that had begun by `now`, then `actions`, and goes on for `time` more.
+fn rerun(result: &RunResult, now: Millis, actions: Vec<Action>, time: Millis) -> Arc<RunResult> {
     let run = &result.run;
     let mut steps = run.steps.iter();
     let begun = steps.position(|step| step.began.is_none_or(|began| began > now));
     let mut scenario: Scenario = run.scenario.clone();
     scenario.steps.truncate(begun.unwrap_or(run.steps.len()));
 
-    let later = actions
-        .into_iter()
-        .map(|action| (now.plus(Millis(1)), action));
-    for (at, action) in later.chain([(until.plus(TRANSIT), Action::Check)]) {
-        let when = When::At(at);
-        scenario.steps.push(Step { when, action });
-    }
+    let when = When::At(now.plus(Millis(1)));
+    let later = std::iter::once(Action::Check).chain(actions);
+    scenario
+        .steps
+        .extend(later.map(|action| Step { when, action }));
+    scenario.steps.push(Step {
+        when: When::After(time.plus(TRANSIT)),
+        action: Action::Check,
+    });
     RunResult::of(&scenario)
 }
 
@@ -249,20 +257,22 @@ fn repairs(simulation: &Simulation, broker: BrokerId) -> Vec<Action> {
         }
     }
 
-    if cluster
-        .broker(broker)
-        .is_some_and(|it| it.process == Process::Down)
-    {
-        actions.push(Action::Start {
+    actions.extend([
+        Action::Start {
             broker,
             clean: None,
             wait: false,
-        });
-    }
-    let delay = Millis(0);
-    actions.extend([
+        },
+        Action::Unfence(broker),
         Action::ResumeFetch(broker),
-        Action::SlowFetch { broker, delay },
+        Action::SlowFetch {
+            broker,
+            delay: Millis(0),
+        },
+        Action::LimitFetch {
+            broker,
+            records: None,
+        },
     ]);
     actions
 }
