@@ -51,8 +51,6 @@ impl Link {
         to: Node,
     ) -> Link {
         let cluster = &simulation.cluster;
-        let directions = [(from, to), (to, from)];
-        let is_held = |(from, to): (Node, Node)| simulation.network.is_held(from, to);
         let delays_fetches = matches!(from, Node::Broker(id)
             if cluster.broker(id).is_some_and(|broker| broker.fetch_delay > Millis(0)));
 
@@ -62,7 +60,7 @@ impl Link {
             LinkState::Unresponsive
         } else if !cluster.is_up(to) {
             LinkState::Broken
-        } else if directions.into_iter().any(is_held)
+        } else if status.is_held(from, to)
             || (is_paused(simulation, from) && cluster.settings.fetch_mode != FetchMode::Manual)
         {
             LinkState::Paused

@@ -307,7 +307,7 @@ impl ClusterSnapshot {
         if instant.at <= run.end {
             for replica in &brokers {
                 timers.extend(timer::timers_to_show(
-                    simulation, replica, changes, instant.at,
+                    simulation, status, replica, changes, instant.at,
                 ));
             }
         }

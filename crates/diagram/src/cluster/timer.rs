@@ -1,11 +1,8 @@
 //! The session and replica lag timeouts that are counting down for a broker.
 
-use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::kafka::message::Node;
-use highwater_core::kafka::settings::FetchMode;
 use highwater_core::sim::Simulation;
-use highwater_summary::PartitionChange;
+use highwater_summary::{ClusterStatus, PartitionChange};
 
 use super::snapshot::Replica;
 
@@ -44,13 +41,14 @@ impl Timer {
 /// resetting both timers, so a timer appears only once it is half over or the broker has a fault.
 pub(super) fn timers_to_show(
     simulation: &Simulation,
+    status: &ClusterStatus,
     replica: &Replica,
     changes: &[PartitionChange],
     now: Millis,
 ) -> Vec<Timer> {
     let running = [
-        session_timeout(simulation, replica),
-        lag_timeout(simulation, replica),
+        session_timeout(simulation, status, replica),
+        lag_timeout(simulation, status, replica),
     ];
 
     let mut timers = Vec::new();
@@ -64,7 +62,7 @@ pub(super) fn timers_to_show(
                 deadline,
                 limit: timeout.limit,
                 is_hidden: timeout.kind == TimerKind::Lag
-                    && (!can_leader_change_isr(simulation)
+                    && (!status.can_leader_change_isr()
                         || has_rejoined_since(changes, replica.id, deadline)),
             });
         }
@@ -82,7 +80,11 @@ struct RunningTimeout {
     has_fault: bool,
 }
 
-fn session_timeout(simulation: &Simulation, replica: &Replica) -> Option<RunningTimeout> {
+fn session_timeout(
+    simulation: &Simulation,
+    status: &ClusterStatus,
+    replica: &Replica,
+) -> Option<RunningTimeout> {
     let cluster = &simulation.cluster;
     let registration = cluster.controller.brokers.get(&replica.id)?;
     if !cluster.controller.running || registration.fenced {
@@ -93,12 +95,15 @@ fn session_timeout(simulation: &Simulation, replica: &Replica) -> Option<Running
         kind: TimerKind::Session,
         since: registration.last_contact,
         limit: cluster.settings.session_timeout,
-        has_fault: replica.process == Process::Registering
-            || is_unresponsive_to(simulation, replica, Node::Controller),
+        has_fault: status.misses_heartbeats(replica.id),
     })
 }
 
-fn lag_timeout(simulation: &Simulation, replica: &Replica) -> Option<RunningTimeout> {
+fn lag_timeout(
+    simulation: &Simulation,
+    status: &ClusterStatus,
+    replica: &Replica,
+) -> Option<RunningTimeout> {
     let cluster = &simulation.cluster;
     let settings = &cluster.settings;
     let broker = cluster.broker(cluster.controller.partition.leader?)?;
@@ -115,37 +120,14 @@ fn lag_timeout(simulation: &Simulation, replica: &Replica) -> Option<RunningTime
         return None;
     }
 
-    let is_paused = replica.paused && settings.fetch_mode != FetchMode::Manual;
     Some(RunningTimeout {
         kind: TimerKind::Lag,
         since: follower.last_caught_up?,
         limit: settings.replica_lag_time_max,
-        has_fault: is_paused
+        has_fault: status.paused.contains(replica.id)
             || replica.slow
-            || is_unresponsive_to(simulation, replica, Node::Broker(broker.id)),
+            || status.cannot_reach_leader(replica.id),
     })
-}
-
-/// Whether `other` receives nothing from the replica's broker.
-fn is_unresponsive_to(simulation: &Simulation, replica: &Replica, other: Node) -> bool {
-    let node = Node::Broker(replica.id);
-    !replica.is_up()
-        || replica.frozen
-        || replica.blackholed
-        || simulation.network.is_cut(node, other)
-        || simulation.network.is_held(node, other)
-}
-
-/// Whether the leader reaches the controller, which has to accept every change of the ISR.
-fn can_leader_change_isr(simulation: &Simulation) -> bool {
-    let controller = &simulation.cluster.controller;
-    let reaches_controller = |id| {
-        let leader = Node::Broker(id);
-        !simulation.is_unresponsive(id)
-            && !simulation.network.is_cut(leader, Node::Controller)
-            && !simulation.network.is_held(leader, Node::Controller)
-    };
-    controller.running && controller.partition.leader.is_some_and(reaches_controller)
 }
 
 fn has_rejoined_since(changes: &[PartitionChange], broker: BrokerId, time: Millis) -> bool {

@@ -104,7 +104,7 @@ impl ClusterStatus {
         match fault {
             BrokerFault::CutFromFollowers => self.affects_all_replicas(broker, &self.cuts),
             BrokerFault::CutFrom(peer) => self.is_cut(node, peer),
-            BrokerFault::HeldLink(peer) => connects(&self.held, node, peer),
+            BrokerFault::HeldLink(peer) => self.is_held(node, peer),
             BrokerFault::SlowLink(peer) => self.is_slow_link(node, peer),
             _ => false,
         }

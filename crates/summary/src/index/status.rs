@@ -42,7 +42,7 @@ pub struct ClusterStatus {
     /// The brokers whose replica fetching is paused.
     pub paused: BrokerSet,
     /// The brokers whose proposals of a new ISR the script holds back, or leaves unanswered.
-    pub isr_changes_held: BrokerSet,
+    isr_changes_held: BrokerSet,
     pub controller_down: bool,
     /// The brokers whose links to the controller and to every other replica are cut.
     pub(super) isolated: BrokerSet,
@@ -118,6 +118,11 @@ impl ClusterStatus {
         self.cuts.contains(&(a, b))
     }
 
+    /// Whether the link holds messages back, in either direction.
+    pub fn is_held(&self, a: Node, b: Node) -> bool {
+        connects(&self.held, a, b)
+    }
+
     /// Whether the link has more than the usual latency, in either direction.
     pub fn is_slow_link(&self, a: Node, b: Node) -> bool {
         connects(&self.slow_links, a, b)
@@ -127,7 +132,7 @@ impl ClusterStatus {
     /// direction.
     pub fn is_link_blocked(&self, client: Node, broker: BrokerId) -> bool {
         let broker = Node::Broker(broker);
-        self.is_cut(client, broker) || connects(&self.held, client, broker)
+        self.is_cut(client, broker) || self.is_held(client, broker)
     }
 
     /// Whether requests of `client` to a broker go unanswered, without the connection being
@@ -137,9 +142,30 @@ impl ClusterStatus {
         !refuses && (self.is_unresponsive(broker) || self.is_link_blocked(client, broker))
     }
 
+    /// Whether the controller gets no heartbeat from the process that it has registered for a
+    /// broker, so that its session runs out.
+    pub fn misses_heartbeats(&self, broker: BrokerId) -> bool {
+        let link = (Node::Broker(broker), Node::Controller);
+        self.down.contains(broker)
+            || self.registering.contains(broker)
+            || self.is_unresponsive(broker)
+            || self.cuts.contains(&link)
+            || self.held.contains(&link)
+    }
+
+    /// Whether the leader reaches the controller, which has to accept every change of the ISR.
+    pub fn can_leader_change_isr(&self) -> bool {
+        let reaches_controller = |leader| {
+            !self.is_unresponsive(leader)
+                && !self.is_link_blocked(Node::Controller, leader)
+                && !self.isr_changes_held.contains(leader)
+        };
+        !self.controller_down && self.partition.leader.is_some_and(reaches_controller)
+    }
+
     /// Whether a follower is down, unregistered, frozen, blackholed, or its link to the elected
     /// leader is cut or held.
-    pub(crate) fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
+    pub fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
         let is_blocked = |leader| self.is_link_blocked(Node::Broker(follower), leader);
         let stopped = [
             &self.down,

@@ -79,7 +79,8 @@ impl Ending {
         let timer = |timeout| Some(Ending::Timer(timeout));
         // A script can leave a healthy broker unelected, and then there is nothing to repair.
         let any_of = |brokers: BrokerSet| {
-            let are_away = !brokers.is_empty() && brokers.iter().all(|id| is_silent(status, id));
+            let are_away =
+                !brokers.is_empty() && brokers.iter().all(|id| status.misses_heartbeats(id));
             are_away.then_some(Ending::Return { brokers, needed: 1 })
         };
 
@@ -127,21 +128,13 @@ impl Ending {
     }
 }
 
-/// Whether the controller gets no heartbeat from the process that it has registered.
-fn is_silent(status: &ClusterStatus, broker: BrokerId) -> bool {
-    status.down.contains(broker)
-        || status.role_of(broker) == ReplicaRole::Starting
-        || status.is_unresponsive(broker)
-        || status.is_cut(Node::Controller, Node::Broker(broker))
-}
-
 fn session_expiry(
     status: &ClusterStatus,
     settings: &Settings,
     brokers: impl IntoIterator<Item = BrokerId>,
 ) -> Option<Ending> {
     let will_expire =
-        !status.controller_down && brokers.into_iter().all(|id| is_silent(status, id));
+        !status.controller_down && brokers.into_iter().all(|id| status.misses_heartbeats(id));
     will_expire.then(|| Ending::Session(Timeout::session_timeout(settings)))
 }
 
@@ -153,7 +146,7 @@ fn removal_by_leader(
 ) -> Option<Ending> {
     let leader = status.partition.leader?;
     let is_stalled = |id| {
-        !is_silent(status, id)
+        !status.misses_heartbeats(id)
             && (status.paused.contains(id) || status.is_link_blocked(Node::Broker(id), leader))
     };
     (followers.iter().all(is_stalled) && can_change_isr(status, settings))
@@ -162,12 +155,7 @@ fn removal_by_leader(
 
 /// Whether the leader proposes changes of the ISR, and the controller receives them.
 fn can_change_isr(status: &ClusterStatus, settings: &Settings) -> bool {
-    settings.isr_mode != IsrMode::Manual
-        && !status.controller_down
-        && status.partition.leader.is_some_and(|leader| {
-            !status.is_link_blocked(Node::Controller, leader)
-                && !status.isr_changes_held.contains(leader)
-        })
+    settings.isr_mode != IsrMode::Manual && status.can_leader_change_isr()
 }
 
 fn reaches_leader(status: &ClusterStatus, client: Node) -> bool {
