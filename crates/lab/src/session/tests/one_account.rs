@@ -91,7 +91,10 @@ fn writes_to_a_replaced_leader_are_shown_as_lost() {
     assert_eq!(writes(22_000).value, "being lost");
 
     let charts = live_charts(&session, 22_000);
-    assert!(charts.contains("without 16 of the 33 lost"), "{charts}");
+    assert!(
+        charts.contains("without 16 records (33 lost in all)"),
+        "{charts}"
+    );
     let snapshot = session.result().cluster_snapshot(at(22_000), false);
     let consumer = highwater_core::kafka::message::Node::Consumer;
     let labels = status_labels(&text, &snapshot, consumer, Parts::ALL);

@@ -39,7 +39,7 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "",
         "at 2.7s slow-fetch 3 10s",
         20_000,
-        "Writes and reads wait for broker 3, which is slow: acks=all needs every in-sync replica.",
+        "Writes and reads wait for broker 3, which is slow to confirm new records: acks=all needs every in-sync replica.",
     ),
     (
         "",
@@ -94,7 +94,7 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "",
         "at 5.2s isolate 1",
         22_000,
-        "Broker 2 leads now, but both clients still wait for broker 1, which does not know that it was replaced. \
+        "Broker 2 leads now, but both clients still wait for broker 1, which still acts as the leader. \
          The producer waits until its attempt times out (request.timeout.ms). \
          The consumer moves at its next metadata refresh (metadata.max.age.ms).",
     ),
@@ -102,7 +102,7 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "acks=1",
         "at 5.2s isolate 1",
         22_000,
-        "Broker 2 leads now, but the consumer still waits for broker 1, which does not know that it was replaced. \
+        "Broker 2 leads now, but the consumer still waits for broker 1, which still acts as the leader. \
          The consumer moves at its next metadata refresh (metadata.max.age.ms). \
          Broker 1 does not know that it was replaced, and still acknowledges writes alone (acks=1). They are lost.",
     ),

@@ -150,7 +150,7 @@ fn state_labels(
         .collect()
 }
 
-/// "leader sees LEO 2", for a paused follower whose log is longer than it last reported. The leader
+/// "leader sees LEO 2", for a paused or slow follower whose log is longer than it last reported. The leader
 /// computes the HW from the reported LEO, so the label explains why the HW does not advance.
 fn reported_leo_label(
     text: &Text,
@@ -158,10 +158,11 @@ fn reported_leo_label(
     replica: &Replica,
     parts: Parts,
 ) -> Option<Label> {
+    let reports_late = |fault: &BrokerFault| *fault == BrokerFault::Paused || fault.is_slowdown();
     let is_shown =
         parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo) && !parts.masks(Mask::ReportedLeo);
     if !is_shown
-        || !replica.faults.contains(&BrokerFault::Paused)
+        || !replica.faults.iter().any(reports_late)
         || !snapshot.partition.isr.contains(replica.id)
     {
         return None;
