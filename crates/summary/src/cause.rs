@@ -432,6 +432,9 @@ pub(crate) fn read_outage_reason(
 ) -> Option<WaitReason> {
     match interval.by {
         Blocker::Unreachable(broker) => Some(clients::missing_response_reason(facts, broker, at)),
+        Blocker::WrongLeader(broker) if facts.index.at(at).is_unresponsive(broker) => {
+            Some(clients::missing_response_reason(facts, broker, at))
+        }
         Blocker::WrongLeader(broker) => Some(WaitReason::ConsumerAtStaleLeader(broker)),
         _ => send_reason(facts, interval, at),
     }

@@ -22,7 +22,7 @@ pub(crate) fn waits_from_send(facts: Facts<'_>, losses: &Losses) -> Vec<Period> 
                 wait.period.end_or_forever()
             }
             (Some(readable), _) => readable,
-            (None, _) => abandoned_at(write),
+            (None, _) => abandoned_at(facts, write),
         };
 
         let lost = losses.event_of(record).map(|event| facts.event(event).at);
@@ -59,11 +59,13 @@ fn readable_at(write: &Write) -> Option<Millis> {
 
 /// When a record that the consumer will never receive stops waiting: once it is dropped, aborted or
 /// skipped, and the producer has finished sending it.
-pub(crate) fn abandoned_at(write: &Write) -> Millis {
-    let end_of = |wait: &Option<Wait>| {
-        wait.as_ref()
-            .map_or(Millis(0), |wait| wait.end.unwrap_or(FOREVER))
-    };
-    let hidden_until = write.discarded_at().unwrap_or(end_of(&write.hidden));
-    hidden_until.max(end_of(&write.ack))
+pub(crate) fn abandoned_at(facts: Facts<'_>, write: &Write) -> Millis {
+    let end_of = |wait: &Wait| wait.end.unwrap_or(FOREVER);
+    // An `acks=0` send has no wait, and is finished when its request leaves.
+    let record = &facts.verdict.records[write.records.start as usize - 1];
+    let request_left = record.last_outcome.map(|(_, since)| since.at);
+    let sent_until = write.ack.as_ref().map(end_of).or(request_left);
+
+    let hidden_until = write.discarded_at().or(write.hidden.as_ref().map(end_of));
+    hidden_until.max(sent_until).unwrap_or_default()
 }

@@ -108,7 +108,7 @@ fn read_periods(
         let record = write.records.start;
         let end = match kept.next_if(|wait| wait.record == record) {
             Some(wait) => wait.period.end,
-            None => Some(abandoned_at(write)).filter(|at| *at != FOREVER),
+            None => Some(abandoned_at(facts, write)).filter(|at| *at != FOREVER),
         };
         // Records are numbered from 1, without gaps.
         let start = facts.verdict.records[record as usize - 1].sent.at;

@@ -33,8 +33,8 @@ pub struct ClusterStatus {
     pub stopping: BrokerSet,
     /// The brokers that have started, but do not fetch yet because they have not registered.
     registering: BrokerSet,
-    /// The brokers that the controller has fenced during the run, and not unfenced since.
-    pub(crate) fenced: BrokerSet,
+    /// The brokers whose session has ended, and that the controller has not unfenced since.
+    pub fenced: BrokerSet,
     /// The brokers whose process is suspended, as in a long GC pause.
     pub frozen: BrokerSet,
     /// The blackholed brokers, whose network traffic is stalled.
@@ -196,6 +196,7 @@ impl ClusterStatus {
                 .collect(),
             leader_isr: partition.isr.clone(),
             partition: partition.clone(),
+            fenced: down.clone(),
             down,
             usual_latency: run.scenario.settings.link_latency,
             ..ClusterStatus::default()

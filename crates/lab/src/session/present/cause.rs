@@ -76,7 +76,13 @@ fn is_same_cause(writes: &WaitReason, reads: &WaitReason) -> bool {
 
 impl Ending {
     fn of(reason: &WaitReason, status: &ClusterStatus, settings: &Settings) -> Option<Ending> {
-        let timer = |timeout| Some(Ending::Timer(timeout));
+        // Giving up on a broker helps a client only if it can then go to a working leader.
+        let producer =
+            |timeout| reaches_leader(status, Node::Producer).then_some(Ending::Timer(timeout));
+        let consumer = |timeout| {
+            let can_move = settings.consumer_reads_from.is_none();
+            (can_move && reaches_leader(status, Node::Consumer)).then_some(Ending::Timer(timeout))
+        };
         // A script can leave a healthy broker unelected, and then there is nothing to repair.
         let any_of = |brokers: BrokerSet| {
             let are_away =
@@ -102,27 +108,25 @@ impl Ending {
                 (is_enough && can_change_isr(status, settings))
                     .then_some(Ending::Return { brokers, needed })
             }
-            WaitReason::UncleanTimer => timer(Timeout::unclean_election_interval(settings)),
+            WaitReason::UncleanTimer => {
+                Some(Ending::Timer(Timeout::unclean_election_interval(settings)))
+            }
             // Any other broker rejects the request at once.
             &WaitReason::WrongLeader { broker, .. }
                 if status.is_unresponsive_for(Node::Producer, broker)
                     || status.role_of(broker) == ReplicaRole::StaleLeader =>
             {
-                timer(Timeout::request_timeout(settings))
+                producer(Timeout::request_timeout(settings))
             }
             WaitReason::ConsumerUnanswered { broker, .. }
                 if status.is_unresponsive_for(Node::Consumer, *broker) =>
             {
-                timer(Timeout::consumer_request_timeout(settings))
+                consumer(Timeout::consumer_request_timeout(settings))
             }
-            WaitReason::Connecting(_) | WaitReason::ConsumerConnecting(_) => {
-                timer(Timeout::CONNECTION_SETUP_TIMEOUT)
-            }
-            // A refresh helps only if the client can ask a broker that knows the new leader.
-            WaitReason::ProducerAtUnresponsiveBroker(_) => reaches_leader(status, Node::Producer)
-                .then_some(Ending::Timer(Timeout::METADATA_MAX_AGE)),
-            WaitReason::ConsumerAtStaleLeader(_) => reaches_leader(status, Node::Consumer)
-                .then_some(Ending::Timer(Timeout::METADATA_MAX_AGE)),
+            WaitReason::Connecting(_) => producer(Timeout::CONNECTION_SETUP_TIMEOUT),
+            WaitReason::ConsumerConnecting(_) => consumer(Timeout::CONNECTION_SETUP_TIMEOUT),
+            WaitReason::ProducerAtUnresponsiveBroker(_) => producer(Timeout::METADATA_MAX_AGE),
+            WaitReason::ConsumerAtStaleLeader(_) => consumer(Timeout::METADATA_MAX_AGE),
             _ => None,
         }
     }
@@ -133,8 +137,8 @@ fn session_expiry(
     settings: &Settings,
     brokers: impl IntoIterator<Item = BrokerId>,
 ) -> Option<Ending> {
-    let will_expire =
-        !status.controller_down && brokers.into_iter().all(|id| status.misses_heartbeats(id));
+    let is_expiring = |id| status.misses_heartbeats(id) && !status.fenced.contains(id);
+    let will_expire = !status.controller_down && brokers.into_iter().all(is_expiring);
     will_expire.then(|| Ending::Session(Timeout::session_timeout(settings)))
 }
 

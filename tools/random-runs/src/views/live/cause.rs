@@ -20,7 +20,7 @@ use crate::Case;
 /// The time for the messages that follow a timer.
 const TRANSIT: Millis = Millis(2_500);
 /// The time for a repaired broker to outlive its old session, register and catch up.
-const RECOVERY: Millis = Millis(60_000);
+const RECOVERY: Millis = Millis(40_000);
 
 /// Returns the number of causes that were checked.
 ///
@@ -188,10 +188,18 @@ fn check_without_later_steps(
     if let Some(Ending::Return { brokers, needed }) = &cause.ending {
         // Any choice must do, so take the one that the controller and the leader prefer least.
         let chosen: BrokerSet = brokers.iter().skip(brokers.len() - needed).collect();
-        let steps = chosen.iter().flat_map(|id| repairs(simulation, id));
-        let repaired = rerun(result, now, steps.collect(), RECOVERY);
+        let steps: Vec<Action> = chosen
+            .iter()
+            .flat_map(|id| repairs(simulation, id))
+            .collect();
+        // A broker that is shutting down can be started only later.
+        let twice = [&steps[..], &[Action::Wait(RECOVERY)], &steps].concat();
+        let repaired = rerun(result, now, twice, RECOVERY);
+        // An earlier step that never completes keeps the repair from running.
+        let is_applied = repaired.run.steps.iter().all(|step| step.began.is_some());
         let remains = repaired.summary.waits.at(service, repaired.run.end);
-        if remains.is_some_and(|period| period.start <= now) && !repaired.run.cut_off {
+        if remains.is_some_and(|period| period.start <= now) && is_applied && !repaired.run.cut_off
+        {
             return Err(format!("outlasts its repair: {cause:?}"));
         }
     }
