@@ -459,3 +459,11 @@ fn a_lasting_outage_names_a_cut_link_besides_min_isr() {
          could not reach leader 1.",
     );
 }
+
+#[test]
+fn a_session_that_frees_a_cut_off_consumer_is_named() {
+    assert_opening(
+        "set acks=1\nat 0 cut consumer 1\nat 1s isolate 1\nat 20s check",
+        "The consumer could not reach leader 1 (broker.session.timeout.ms = 9 s",
+    );
+}

@@ -448,8 +448,12 @@ pub(crate) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         WaitReason::LeaderAway { broker, dead } => {
             leader::conclude_absence(facts, period, broker, dead)
         }
-        WaitReason::LeaderCutOff(broker) | WaitReason::ClientsCutOff(broker) => {
-            leader::conclude_absence(facts, period, broker, false)
+        WaitReason::LeaderCutOff(broker) => leader::conclude_absence(facts, period, broker, false),
+        // An election frees a client that cannot reach the leader.
+        WaitReason::ClientsCutOff(broker)
+        | WaitReason::Unreachable(broker)
+        | WaitReason::ConsumerCutOff(broker) => {
+            reason.with_timeout(leader::conclude_absence(facts, period, broker, false).timeout)
         }
         WaitReason::ControllerElection | WaitReason::RemovalNeededController(_)
             if leader::ends_with_controller_election(facts, period) =>

@@ -6,6 +6,7 @@
 #[cfg(test)]
 mod tests;
 
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
@@ -66,7 +67,17 @@ fn periods_of(outages: &[ServiceOutage]) -> Vec<WaitPeriod> {
 fn write_periods(facts: Facts<'_>, outages: Vec<WaitPeriod>) -> Vec<WaitPeriod> {
     let mut oldest = OldestWaits::default();
     for write in &facts.impact.writes {
-        if let Some(ack) = &write.ack
+        if write.ack.is_none()
+            && let Some(hidden) = &write.hidden
+            && let Some(turn) = oldest.turn_of(Period {
+                start: sent_at(facts, write),
+                end: Some(hidden.start),
+            })
+        {
+            oldest
+                .intervals
+                .extend(unconfirmed_intervals(facts, write, turn));
+        } else if let Some(ack) = &write.ack
             && let Some(turn) = oldest.turn_of(ack.into())
         {
             oldest
@@ -77,6 +88,37 @@ fn write_periods(facts: Facts<'_>, outages: Vec<WaitPeriod>) -> Vec<WaitPeriod> 
 
     let others = subtract_intervals(&oldest.intervals, &outages);
     merge_preferring_first(outages, &refine(facts, others, send_reason))
+}
+
+fn sent_at(facts: Facts<'_>, write: &Write) -> Millis {
+    // Records are numbered from 1, without gaps.
+    facts.verdict.records[write.records.start as usize - 1]
+        .sent
+        .at
+}
+
+/// Where an `acks=0` send was during `period`, before its append. The core has no wait for it.
+fn unconfirmed_intervals(
+    facts: Facts<'_>,
+    write: &Write,
+    period: Period,
+) -> impl Iterator<Item = Interval> {
+    let queued = Interval {
+        start: period.start,
+        end: period.end,
+        by: Blocker::ProducerQueue,
+    };
+    let mut events = facts.events_during(&queued).iter();
+    let request = events.find(
+        |event| matches!(event.kind, EventKind::ProduceSent { send, .. } if send == write.send),
+    );
+    let left_at = request.map_or(period.start, |event| event.at);
+
+    let in_transit = queued.with(Blocker::Network).clipped(left_at, FOREVER);
+    queued
+        .clipped(period.start, left_at)
+        .into_iter()
+        .chain(in_transit)
 }
 
 /// What held the `ack` of `write` up during `period`.
@@ -110,8 +152,7 @@ fn read_periods(
             Some(wait) => wait.period.end,
             None => Some(abandoned_at(facts, write)).filter(|at| *at != FOREVER),
         };
-        // Records are numbered from 1, without gaps.
-        let start = facts.verdict.records[record as usize - 1].sent.at;
+        let start = sent_at(facts, write);
         if let Some(turn) = oldest.turn_of(Period { start, end }) {
             oldest.intervals.extend(read_intervals(write, turn));
         }

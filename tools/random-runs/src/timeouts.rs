@@ -67,6 +67,10 @@ pub fn check_deciding_timeouts_are_named(case: &Case) -> Result<u64, String> {
             let Some(after) = run_with(case, &before.run, setting, Millis(value.0 / 4)) else {
                 continue;
             };
+            // A shorter timeout can also fire in an earlier fault, and the outage is then another.
+            if changes_before(&after.run, start) != changes_before(&before.run, start) {
+                continue;
+            }
             let remaining: u64 = after
                 .summary
                 .outages
@@ -88,6 +92,15 @@ pub fn check_deciding_timeouts_are_named(case: &Case) -> Result<u64, String> {
         }
     }
     Ok(deciding)
+}
+
+/// The changes of the partition before time `at`.
+fn changes_before(run: &Run, at: Millis) -> Vec<&EventKind> {
+    let earlier = run.events.iter().take_while(|event| event.at < at);
+    let kinds = earlier.map(|event| &event.kind);
+    kinds
+        .filter(|kind| matches!(kind, EventKind::PartitionChanged { .. }))
+        .collect()
 }
 
 /// Whether a step other than a send or a check began so shortly before `end` that it may have ended

@@ -14,15 +14,22 @@ use crate::waits::WaitPeriod;
 pub fn deciding_periods(facts: Facts<'_>, mut periods: Vec<WaitPeriod>) -> Vec<WaitPeriod> {
     extend_min_isr(facts, &mut periods);
 
+    let wait_end = periods
+        .last()
+        .map(WaitPeriod::end_or_forever)
+        .unwrap_or_default();
     let mut deciding = Vec::new();
     while let Some(mut next) = periods.pop() {
+        let is_last = wait_end.since(next.end_or_forever()) < LONG_WAIT;
         // A moment in between, such as a new leader's wait for its metadata, separates nothing.
         while let Some((index, reason)) = periods
             .iter()
             .enumerate()
             .rev()
             .take_while(|(_, previous)| next.start.since(previous.end_or_forever()) < NOTICEABLE)
-            .find_map(|(index, previous)| Some((index, joint_reason(facts, previous, &next)?)))
+            .find_map(|(index, previous)| {
+                Some((index, joint_reason(facts, previous, &next, is_last)?))
+            })
         {
             next.start = periods[index].start;
             next.by = reason;
@@ -34,8 +41,14 @@ pub fn deciding_periods(facts: Facts<'_>, mut periods: Vec<WaitPeriod>) -> Vec<W
     deciding
 }
 
-/// The reason for both periods, if `next` would have ended no sooner without `previous`.
-fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> Option<WaitReason> {
+/// The reason for both periods, if `next` would have ended no sooner without `previous`. `is_last`
+/// tells whether service resumed after `next`.
+fn joint_reason(
+    facts: Facts<'_>,
+    previous: &WaitPeriod,
+    next: &WaitPeriod,
+    is_last: bool,
+) -> Option<WaitReason> {
     use FollowerFault::{Down, Unreachable};
     use WaitReason::{
         ClientsCutOff, Followers, LeaderAway, LeaderCutOff, NextFetch, NoCandidate, NoReplicaUp,
@@ -97,7 +110,9 @@ fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> O
             | ClientsCutOff(broker)),
             reason,
         ) => {
-            reason.broker_awaited_by_client() == Some(broker) && timer_covers(facts, previous, next)
+            is_last
+                && reason.broker_awaited_by_client() == Some(broker)
+                && timer_covers(facts, previous, next)
         }
         // The consumer's fetch was already waiting.
         (_, NextFetch) => timer_covers(facts, previous, next),

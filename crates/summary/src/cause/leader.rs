@@ -69,13 +69,23 @@ fn had_session(facts: Facts<'_>, registration: &Event, id: BrokerId) -> bool {
 
 /// Tells the brief election of a new active controller from an outage of the controller or quorum.
 pub fn no_controller_reason(facts: Facts<'_>, at: Millis) -> WaitReason {
-    let steps = facts.run.scenario.steps.iter().zip(&facts.run.steps);
-    let begun = steps.filter(|(_, record)| record.began.is_some_and(|began| began <= at));
-    let mut stops = begun.map(|(step, _)| &step.action);
-    let last_stop = stops.rfind(|action| {
-        **action == Action::CONTROLLER_FAILOVER || **action == Action::KillController
-    });
-    if last_stop == Some(&Action::CONTROLLER_FAILOVER) {
+    let earlier = facts.events_until(at);
+    let stop = earlier
+        .iter()
+        .rposition(|event| event.kind == EventKind::ControllerStopped);
+    let (before, since) = earlier.split_at(stop.unwrap_or_default());
+    let action = |event: &Event| match event.kind {
+        EventKind::Step { step } => Some(&facts.run.scenario.steps[step as usize].action),
+        _ => None,
+    };
+
+    // Losing the quorum cancels an election.
+    if before.iter().rev().find_map(action) == Some(&Action::CONTROLLER_FAILOVER)
+        && since
+            .iter()
+            .filter_map(action)
+            .all(|later| *later != Action::KillController)
+    {
         return WaitReason::ControllerElection;
     }
     let quorum = !facts.uses_zookeeper();

@@ -8,6 +8,7 @@ use highwater_core::kafka::cause::{Rule, Value};
 use highwater_core::kafka::event::{EventKind, Incident};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId};
 use highwater_core::kafka::message::Node;
+use highwater_core::scenario::Action;
 use highwater_summary::answer::Period;
 use highwater_summary::{Exclusion, FollowerFault, WaitCause, WaitReason};
 
@@ -72,7 +73,15 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
         WaitReason::NoController { .. } | WaitReason::RemovalNeededController(_) => {
             window.at_some_point(|_, next| history.was_controller_down(next))
         }
-        WaitReason::ControllerElection => window.has(|kind| *kind == EventKind::ControllerStarted),
+        WaitReason::ControllerElection => window.at_some_point(|_, next| {
+            let is_failover = |kind: &EventKind| {
+                matches!(*kind, EventKind::Step { step }
+                    if history.run.scenario.steps[step as usize].action == Action::CONTROLLER_FAILOVER)
+            };
+            let mut earlier = history.before(next).iter().rev().map(|event| &event.kind);
+            history.was_controller_down(next)
+                && earlier.find(|kind| is_failover(kind) || **kind == EventKind::ControllerStarted).is_some_and(is_failover)
+        }),
 
         // The ISR.
         WaitReason::SmallIsr { ref missing, min } | WaitReason::HwFrozen { ref missing, min } => {
@@ -184,14 +193,33 @@ impl Window<'_> {
             })
     }
 
-    /// Whether the broker's session expired, or kept its next process from registering.
+    /// Whether the broker's session expired, kept its next process from registering, or had run out
+    /// unnoticed when that process registered.
     fn waited_for_session(&self, id: BrokerId) -> bool {
-        self.has(|kind| match *kind {
+        self.events.iter().any(|event| match event.kind {
             EventKind::BrokerFenced {
                 broker,
                 session_expired: true,
             }
             | EventKind::RegistrationRefused { broker, .. } => broker == id,
+            EventKind::BrokerRegistered { broker, .. } if broker == id => {
+                let could_register_at_once = self.history.latest(event.id, |kind| match *kind {
+                    EventKind::BrokerFenced { broker, .. }
+                    | EventKind::ControlledShutdownBegan { broker }
+                        if broker == id =>
+                    {
+                        Some(true)
+                    }
+                    EventKind::BrokerRegistered { broker, .. }
+                    | EventKind::BrokerUnfenced { broker }
+                        if broker == id =>
+                    {
+                        Some(false)
+                    }
+                    _ => None,
+                });
+                could_register_at_once != Some(true)
+            }
             _ => false,
         })
     }
