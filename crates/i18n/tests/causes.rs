@@ -467,3 +467,11 @@ fn a_session_that_frees_a_cut_off_consumer_is_named() {
         "The consumer could not reach leader 1 (broker.session.timeout.ms = 9 s",
     );
 }
+
+#[test]
+fn a_client_link_or_a_slow_follower_takes_no_replica_from_min_isr() {
+    assert_cause(
+        "set min.isr=3 / at 0 slow-fetch 2 50ms / at 1s cut producer 1",
+        "The producer could not reach leader 1.",
+    );
+}

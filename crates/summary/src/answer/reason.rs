@@ -1,6 +1,7 @@
 //! Chooses `Answer::reasons`: the few findings that best explain a run's outcome.
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 
 use super::copies::WeakestAck;
@@ -107,11 +108,20 @@ pub(super) fn repair_findings(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> V
             .collect();
     }
 
-    // A follower that is only paused could still be elected, once the controller is back.
-    let is_away = |id: &BrokerId| {
-        let fault = status.fault_of(*id);
-        fault.is_some_and(|fault| fault != BrokerFault::Paused || !status.controller_down)
+    let leader = status.partition.leader.map(Node::Broker);
+    let keeps_out_of_isr = |fault: BrokerFault| match fault {
+        BrokerFault::Down
+        | BrokerFault::Frozen
+        | BrokerFault::Blackholed
+        | BrokerFault::Isolated => true,
+        BrokerFault::CutFrom(peer) | BrokerFault::HeldLink(peer) => {
+            peer == Node::Controller || Some(peer) == leader
+        }
+        // A paused follower could still be elected, once the controller is back.
+        BrokerFault::Paused => !status.controller_down,
+        BrokerFault::CutFromFollowers | BrokerFault::SlowLink(_) | BrokerFault::SlowFetch => false,
     };
+    let is_away = |id: &BrokerId| status.faults_of(*id).into_iter().any(keeps_out_of_isr);
     let replicas = &status.partition.replicas;
     let brokers: BrokerSet = replicas.iter().copied().filter(is_away).collect();
     let min = facts.final_cluster().controller.effective_min_isr();
