@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
@@ -168,7 +169,7 @@ fn check_without_later_steps(
         Some(Ending::Return { .. }) | None => None,
     };
 
-    let alone = rerun(result, now, Vec::new(), limit.unwrap_or(now).since(now));
+    let alone = rerun(result, now, &[&[]], limit.unwrap_or(now).since(now));
     let Some(period) = alone.summary.waits.at(service, now) else {
         return Ok(());
     };
@@ -192,14 +193,20 @@ fn check_without_later_steps(
             .iter()
             .flat_map(|id| repairs(simulation, id))
             .collect();
-        // A broker that is shutting down can be started only later.
-        let twice = [&steps[..], &[Action::Wait(RECOVERY)], &steps].concat();
-        let repaired = rerun(result, now, twice, RECOVERY);
-        // An earlier step that never completes keeps the repair from running.
-        let is_applied = repaired.run.steps.iter().all(|step| step.began.is_some());
+        // A broker that is shutting down can be started only in a second round. A running follower
+        // is restarted then too, because the line does not say what makes it catch up.
+        let cluster = &simulation.cluster;
+        let follows = |id: &BrokerId| {
+            cluster
+                .broker(*id)
+                .and_then(Broker::follower)
+                .is_some_and(|it| it.leader.is_some())
+        };
+        let kills = chosen.iter().filter(follows).map(Action::Kill);
+        let second: Vec<Action> = kills.chain(steps.clone()).collect();
+        let repaired = rerun(result, now, &[&steps, &second], RECOVERY);
         let remains = repaired.summary.waits.at(service, repaired.run.end);
-        if remains.is_some_and(|period| period.start <= now) && is_applied && !repaired.run.cut_off
-        {
+        if remains.is_some_and(|period| period.start <= now) && !repaired.run.cut_off {
             return Err(format!("outlasts its repair: {cause:?}"));
         }
     }
@@ -223,23 +230,22 @@ fn later_steps_change_what_waits([a, b]: [&RunResult; 2], now: Millis) -> bool {
     is_redirected || sent.any(|it| dropped(a, it.record) != dropped(b, it.record))
 }
 
-/// Runs the steps that had begun by `now`, then `actions`, and goes on for `time` more.
-fn rerun(result: &RunResult, now: Millis, actions: Vec<Action>, time: Millis) -> Arc<RunResult> {
+/// Runs the steps that had begun by `now`, then each of `rounds`, with `time` after each.
+fn rerun(result: &RunResult, now: Millis, rounds: &[&[Action]], time: Millis) -> Arc<RunResult> {
     let run = &result.run;
     let mut steps = run.steps.iter();
     let begun = steps.position(|step| step.began.is_none_or(|began| began > now));
     let mut scenario: Scenario = run.scenario.clone();
     scenario.steps.truncate(begun.unwrap_or(run.steps.len()));
 
-    let when = When::At(now.plus(Millis(1)));
-    let later = std::iter::once(Action::Check).chain(actions);
-    scenario
-        .steps
-        .extend(later.map(|action| Step { when, action }));
-    scenario.steps.push(Step {
-        when: When::After(time.plus(TRANSIT)),
-        action: Action::Check,
-    });
+    let mut add = |when, action| scenario.steps.push(Step { when, action });
+    add(When::At(now.plus(Millis(1))), Action::Check);
+    for round in rounds {
+        for action in *round {
+            add(When::After(Millis(0)), action.clone());
+        }
+        add(When::After(time.plus(TRANSIT)), Action::Check);
+    }
     RunResult::of(&scenario)
 }
 
