@@ -85,13 +85,13 @@ fn the_opening_sentence_explains_the_loss_by_the_events_and_names_no_setting() {
     for (view, expected) in [
         (
             FrontView::OverTime,
-            "m9–m18 were acknowledged while broker 2 was out of sync, and broker 2 later became \
-             leader instead of broker 3, which had them.",
+            "m9–m18 were acknowledged without out-of-sync broker 2, which later became leader \
+             although broker 3 had them.",
         ),
         (
             FrontView::StepByStep,
-            "m2 was acknowledged while broker 2 was out of sync, and broker 2 later became leader \
-             instead of broker 3, which had it.",
+            "m2 was acknowledged without out-of-sync broker 2, which later became leader although \
+             broker 3 had it.",
         ),
     ] {
         let puzzle = Puzzle::new(view, &front_page());
