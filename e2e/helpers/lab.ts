@@ -2,6 +2,7 @@
 import type { FrameLocator, Locator, Page } from "@playwright/test";
 
 export const verdict = (page: Page) => page.getByRole("status", { name: "Verdict" });
+export const presentCause = (scope: Page | FrameLocator) => scope.getByRole("status", { name: "Present cause" });
 export const playhead = (page: Page) => page.getByRole("slider").and(page.locator("input"));
 export const editor = (page: Page) => page.getByRole("textbox", { name: "Script text" });
 export const title = (page: Page) => page.getByRole("heading", { level: 1 });

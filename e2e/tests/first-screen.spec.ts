@@ -55,6 +55,7 @@ test.describe("without scripts", () => {
   test("the front page has its answer and one legible drawing at every size", async ({ page }) => {
     await page.goto("./");
     await expect(verdict(page)).toContainText("m9–m18 lost after their acks");
+    await expect(page.getByText(/^m9–m18 were acknowledged without out-of-sync broker 2/)).toBeVisible();
     const drawing = frontCharts(page).locator("svg:visible");
     for (const [width, height] of [[360, 640], [600, 900], [768, 1024], [1000, 700], [1366, 650], [1280, 800], [1920, 1080]]) {
       await page.setViewportSize({ width, height });

@@ -1,7 +1,7 @@
 // The front page and its puzzles.
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
-import { box, button, frontCharts, paste, stepByStep, story, toggle, verdict } from "../helpers/lab";
+import { box, button, frontCharts, paste, presentCause, stepByStep, story, toggle, verdict } from "../helpers/lab";
 import { labelFaults } from "../helpers/labels";
 import { expect, fits, open, ready, test } from "../helpers/page";
 
@@ -48,7 +48,8 @@ for (const screen of ["on a laptop", "@mobile"]) {
       await expect(part).toBeInViewport({ ratio: 0.99 });
     }
     await expect(verdict(page)).not.toContainText(/unclean|ELR|copies/i);
-    await expect(page.locator(".front-cause")).toHaveCount(0);
+    await expect(page.getByText(/^m9–m18 were acknowledged without out-of-sync broker 2/)).toBeVisible();
+    await expect(page.locator(".front-stage")).not.toContainText(/ELR|election is/);
     await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
     await fits(page);
     await expectAccessible(page);
@@ -63,6 +64,8 @@ for (const screen of ["on a laptop", "@mobile"]) {
     await page.keyboard.press("Enter");
     await expect(verdict(page).getByText("no loss")).toBeInViewport();
     await expect(page.getByText("Change one setting")).toBeHidden();
+    await expect(presentCause(page)).toBeInViewport();
+    await expect(presentCause(page)).not.toContainText("Try crashing");
     const charts = page.getByRole("slider", { name: /^Charts/ });
     for (const size of isMobile ? [PHONE] : [DESKTOP, LAPTOP]) {
       await page.setViewportSize(size);
@@ -83,6 +86,15 @@ for (const screen of ["on a laptop", "@mobile"]) {
     await expect(frontCharts(page)).toContainText("ELR");
   });
 }
+
+test("the charts define the high watermark and the LEO", async ({ page }) => {
+  await open(page);
+  for (const [term, definition] of [["high watermark", /^High watermark/i], ["LEO", /log end offset/i]] as const) {
+    await frontCharts(page).getByText(term, { exact: true }).hover();
+    await expect(page.getByRole("tooltip")).toHaveText(definition);
+    await page.keyboard.press("Escape");
+  }
+});
 
 test("the keyboard flips a toggle, whose cost is given in either view", async ({ page }) => {
   await open(page);

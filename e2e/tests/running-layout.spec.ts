@@ -1,7 +1,7 @@
-// The lab's buttons hold still, and stay beside the charts, while records flow.
+// The lab's buttons hold still, and stay beside their effects, while records flow.
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
-import { box, button, LAB, playhead, timelines, verdict } from "../helpers/lab";
+import { box, button, LAB, playhead, presentCause, timelines, verdict } from "../helpers/lab";
 import { expect, fits, open, test } from "../helpers/page";
 
 const DESKTOP = { width: 1440, height: 900 };
@@ -71,7 +71,7 @@ for (const [row, size] of [PHONE, LAPTOP, DESKTOP].entries()) {
     });
   }
 
-  test(`the brokers' buttons are beside the charts, and one spot crashes and restarts, at ${size.width} px`, async ({ page }) => {
+  test(`the brokers' buttons are beside the tiles and their line, and one spot crashes and restarts, at ${size.width} px`, async ({ page }) => {
     await page.setViewportSize(size);
     await play(page, HEALTHY);
     const spot = await centre(button(card(page, "Broker 1"), "Crash"));
@@ -82,14 +82,12 @@ for (const [row, size] of [PHONE, LAPTOP, DESKTOP].entries()) {
       await expect(button(card(page, "Broker 1"), next)).toBeFocused();
       for (const broker of [1, 2, 3]) expect(await isExposed(button(card(page, `Broker ${broker}`), /Crash|Restart/))).toBe(true);
 
-      // The acks chart ends at the next one's title. Each tick replaces the titles, so they are found and measured in one step.
-      const [acksTop, acksBottom] = await timelines(page).evaluate((charts) => {
-        const texts = [...charts.querySelectorAll("text")];
-        return ["Producer acks", "Follower HW lag"].map((title) => texts.find((text) => text.textContent === title)?.getBoundingClientRect().top);
-      });
-      const all = await box(timelines(page));
-      expect(acksTop).toBeGreaterThan(0);
-      expect(size === PHONE ? acksBottom : all.y + all.height).toBeLessThanOrEqual((await box(card(page, "Playback"))).y);
+      for (const part of [verdict(page).getByText("Writes", { exact: true }), button(page, "Skip to the end")]) expect(await isExposed(part)).toBe(true);
+      await expect(presentCause(page)).toBeInViewport({ ratio: 0.99 });
+      if (size !== PHONE) {
+        const charts = await box(timelines(page));
+        expect(charts.y + charts.height).toBeLessThanOrEqual((await box(card(page, "Playback"))).y);
+      }
     }
     await expect(page).toHaveURL(/kill_1.*start_1/);
   });
@@ -110,6 +108,20 @@ for (const [row, size] of [PHONE, LAPTOP, DESKTOP].entries()) {
     await expect.poll(async () => Math.abs((await box(keepSending(page))).y - before.y)).toBeLessThan(1.5);
   });
 }
+
+test("a phone pins the tiles and their line over any card, and Skip to the end shows the answer @mobile", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await play(page, HEALTHY.replace("&", "~1s_kill_1&"));
+  await button(card(page, "Playback"), "Pause").click();
+  await playhead(page).fill("1000");
+  for (const control of await card(page, "Cluster").locator("button:visible").all()) expect((await box(control)).height).toBeGreaterThanOrEqual(32);
+
+  await card(page, "Controller").evaluate((controller) => controller.scrollIntoView({ block: "center" }));
+  const skip = button(page, "Skip to the end");
+  for (const part of [card(page, "Controller").getByRole("timer"), verdict(page).getByText(/^stopped for/).first(), skip]) expect(await isExposed(part)).toBe(true);
+  await page.mouse.click(...(await centre(skip)));
+  await expect(verdict(page).getByText("nothing lost")).toBeInViewport({ ratio: 0.99 });
+});
 
 test("a long tile leaves room for the fix beside the cluster", async ({ page }) => {
   await page.setViewportSize(LAPTOP);
@@ -141,7 +153,7 @@ test("Keep sending starts and stops the traffic @phone", async ({ page }) => {
   expect(await isExposed(keepSending(page))).toBe(true);
   await page.keyboard.press("Enter");
   await expect(keepSending(page)).not.toBeChecked();
-  await expect(timelines(page).getByText("Producer acks", { exact: true })).toBeInViewport();
+  await expect(verdict(page).getByText("nothing lost")).toBeInViewport();
   await expectAccessible(page);
 });
 
