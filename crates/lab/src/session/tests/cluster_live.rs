@@ -48,10 +48,7 @@ fn a_countdown_names_its_effect_and_then_the_check_that_it_awaits() {
         label(deadline - 2_000),
         "broker 1's session expires in 2.0 s"
     );
-    assert_eq!(
-        label(deadline),
-        "broker 1's session expired, awaiting check"
-    );
+    assert_eq!(label(deadline), "broker 1's session ends at next check");
 }
 
 #[test]
