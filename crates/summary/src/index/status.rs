@@ -225,7 +225,10 @@ impl ClusterStatus {
                         self.slow_links.remove(&(from, to));
                     }
                 }
-                Some(&Action::SlowFetch { broker, delay }) if delay == Millis(0) => {
+                Some(&Action::SlowFetch {
+                    broker,
+                    delay: Millis(0),
+                }) => {
                     self.fetch_delays.remove(&broker);
                 }
                 Some(&Action::SlowFetch { broker, delay }) => {

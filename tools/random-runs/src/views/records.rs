@@ -287,12 +287,11 @@ pub fn check_rejections(case: &Case) -> Result<u64, String> {
             is_rejected,
             ..
         } = finding
+            && records.iter().all(|record| rejected.contains(record)) != *is_rejected
         {
-            if records.iter().all(|record| rejected.contains(record)) != *is_rejected {
-                return Err(format!(
-                    "the verdict and the timelines disagree on a rejection: {records:?}"
-                ));
-            }
+            return Err(format!(
+                "the verdict and the timelines disagree on a rejection: {records:?}"
+            ));
         }
     }
 
