@@ -124,7 +124,8 @@ fn reads_wait_for_the_reason_of_writes_until_the_append() {
 
 #[test]
 fn an_acks_0_send_has_a_reason_until_its_append() {
-    let (_, analysis) = analyze("set acks=0 / at 0 slow producer 1 3s / at 1s produce");
+    let (_, analysis) =
+        analyze("set acks=0 / at 0 slow producer 1 3s / at 1s produce / at 6s check");
     let period = analysis.summary.waits.at(Service::Reads, Millis(3_000));
     assert_eq!(period.unwrap().by, WaitReason::Network);
 }
