@@ -106,7 +106,7 @@ fn a_change_of_min_isr_clears_the_elr() {
     assert_cause(
         "then stop 3 / then stop 2 / then config min.insync.replicas=3 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "The controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 could not take over, because a change of \
+        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over, because a change of \
          min.insync.replicas had cleared the ELR. Writes need brokers 1 and 3 to recover \
          (min.insync.replicas=3).",
     );
@@ -116,7 +116,7 @@ fn a_change_of_min_isr_clears_the_elr() {
 fn an_old_release_has_no_elr() {
     assert_cause(
         "set version=3.9 / then stop 3 / then stop 2 / then kill 1 / then await-fenced 1 / then start 2",
-        "The controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 could not take over, because it had left \
+        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over, because it had left \
          the ISR, and this release has no ELR.",
     );
 }
@@ -126,7 +126,7 @@ fn elr_is_not_blamed_where_it_would_not_have_helped() {
     assert_cause(
         "set elr=off / then stop 3 / then kill 2 / then await-fenced 2 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "The controller waited for broker 1, because broker 2 was not in the ISR \
+        "Writes are still stopped: no leader could be elected without broker 1, because broker 2 was not in the ISR \
          (unclean.leader.election.enable=false).",
     );
 }
@@ -194,7 +194,7 @@ fn a_leader_that_had_the_records_until_its_disk_was_wiped_did_not_lack_them() {
          after 207ms begin-transaction / after 318ms produce 2 acks=0 transactional / \
          after 10ms kill 2 / then start 2 / after 15s wipe 2",
         "Broker 2 lost its disk, and no replica that can be elected still has a copy. Writes are \
-         still stopped: the controller waited for broker 2.",
+         still stopped: no leader could be elected without broker 2.",
     );
 }
 
@@ -244,7 +244,7 @@ fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
         "set defaults=kafka rf=2 / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 280s config \
          unclean.leader.election.enable=true / at 305s produce",
         "Unclean election let broker 2 take over from outside the ISR. For 275 s of the outage, \
-         the controller waited for broker 1 (unclean.leader.election.enable=false); broker 2 could \
+         no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could \
          not take over, because it was not in the ELR (the ISR had met min.insync.replicas=1 without it). \
          For 20 s, the unclean election waited for the controller's periodic check \
          (unclean.leader.election.interval.ms = 300 s).",
@@ -257,7 +257,7 @@ fn a_wait_is_split_where_unclean_election_is_switched_off_again() {
         "set defaults=kafka rf=2 elr=off / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 30s \
          config unclean.leader.election.enable=true / at 200s config \
          unclean.leader.election.enable=false / at 220s start 1",
-        "For 45 s, the controller waited for broker 1, because broker 2 was not in the ISR \
+        "For 45 s, no leader could be elected without broker 1, because broker 2 was not in the ISR \
          (unclean.leader.election.enable=false). For 170 s, the unclean election waited for the \
          controller's periodic check.",
     );
@@ -301,7 +301,7 @@ fn a_restarted_leader_that_has_registered_is_not_down() {
     assert_cause(
         "set version=2.6 replicas=1 min.isr=1 / at 1s kill 1 / at 20s slow controller 1 3s / at 21s \
          start 1 no-wait / at 30s check",
-        "For 20 s, the controller waited for broker 1. \
+        "For 20 s, no leader could be elected without broker 1. \
          For 3 s, broker 1 had not learned that it was elected.",
     );
 }
@@ -334,7 +334,7 @@ fn an_election_gets_no_share_of_an_outage_that_min_isr_decides() {
 fn elr_is_not_blamed_where_it_would_have_lost_records() {
     assert_cause(
         &format!("set elr=off acks=1 / {LEADER_RETURNS_LAST}"),
-        "The controller waited for broker 1, because brokers 2 and 3 were not in the ISR \
+        "No leader could be elected without broker 1, because brokers 2 and 3 were not in the ISR \
          (unclean.leader.election.enable=false). The consumer had to wait, because the HW could \
          not advance while the ISR was below min.insync.replicas=3.",
     );
@@ -399,7 +399,7 @@ fn a_leader_is_blamed_only_for_the_time_that_it_was_cut_off() {
 fn every_broker_that_writes_need_is_named() {
     assert_opening(
         include_str!("reports/no-other-replica.hw"),
-        "The controller waited for broker 1, 2 or 3. Writes need brokers 1, 2 and 3 to recover \
+        "Writes are still stopped: no leader could be elected without broker 1, 2 or 3. Writes need brokers 1, 2 and 3 to recover \
          (min.insync.replicas=3).",
     );
 }

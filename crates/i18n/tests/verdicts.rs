@@ -110,7 +110,10 @@ fn the_session_timeout_is_blamed_only_if_it_decided_the_outage() {
     let script = |wait| {
         format!("set defaults=kafka rf=1 / then produce / then kill 1 / after {wait} start 1")
     };
-    assert_verdict(&script("12s"), "then). The controller waited for broker 1.");
+    assert_verdict(
+        &script("12s"),
+        "then). No leader could be elected without broker 1.",
+    );
     assert_verdict(&script("1s"), "broker.session.timeout.ms");
 }
 
@@ -169,7 +172,7 @@ fn reported_incidents_get_their_answer() {
         ),
         (
             "new-broker-id",
-            "have been stopped since … waited for broker 1001",
+            "have been stopped since … elected without broker 1001",
         ),
         (
             "reassign-target-dies",

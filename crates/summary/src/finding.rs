@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::event::{HwHold, Outcome};
+use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::impact::{Blocker, Delivery};
@@ -100,7 +100,7 @@ pub enum Finding {
     EarlyAck {
         records: Records,
         crashed: bool,
-        hold: Option<HwHold>,
+        hold: Option<CommitObstacle>,
     },
     /// A fenced or replaced leader went on acknowledging these records.
     KeptAcknowledging { broker: BrokerId, records: Records },
@@ -120,7 +120,7 @@ pub enum Finding {
     /// replicas in it never fetched them.
     Uncommitted {
         records: Records,
-        hold: Option<HwHold>,
+        hold: Option<CommitObstacle>,
     },
     /// A broker had these records at the election that lost them, but could not win.
     PassedOver {
@@ -355,4 +355,15 @@ impl Finding {
     pub fn timeout(&self) -> Option<Timeout> {
         self.wait_cause()?.timeout
     }
+}
+
+/// What kept a lost record from being committed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CommitObstacle {
+    /// The ISR was below this effective `min.insync.replicas`.
+    BelowMinIsr(u32),
+    /// These members of the ISR never fetched the record.
+    Followers(BrokerSet),
+    /// This leader was isolated or blackholed, so that no follower could fetch.
+    LeaderCutOff(BrokerId),
 }

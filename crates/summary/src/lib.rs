@@ -32,7 +32,7 @@ pub use cause::{Exclusion, ExclusionReason, FollowerFault, WaitCause, WaitReason
 pub use consumer_reset::ConsumerReset;
 use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};
-pub use finding::{Expiry, Finding, IsrShortfall, Records, SendLimit, Severity};
+pub use finding::{CommitObstacle, Expiry, Finding, IsrShortfall, Records, SendLimit, Severity};
 pub use history::{History, ServiceState};
 pub use index::{
     BrokerFault, ClusterStatus, Election, ElectionKind, PartitionChange, ReplicaRole, RunIndex,

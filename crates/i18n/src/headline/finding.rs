@@ -1,10 +1,9 @@
 //! Describes each [`Finding`] about a run, such as a loss or an outage, in a sentence or two.
 
-use highwater_core::kafka::event::HwHold;
 use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::verdict::CutOff;
 use highwater_summary::answer::{Data, Period};
-use highwater_summary::{Finding, Part};
+use highwater_summary::{CommitObstacle, Finding, Part};
 
 use super::cause::{self, cause_clause, read_delay_clause};
 use super::failure;
@@ -410,10 +409,11 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
 }
 
 /// Says what kept `n` records from being committed.
-fn hold_clause(text: &Text, hold: &HwHold, n: usize) -> String {
+fn hold_clause(text: &Text, hold: &CommitObstacle, n: usize) -> String {
     match hold {
-        HwHold::BelowMinIsr { min, .. } => say!(text, UncommittedBelowMinIsr, min),
-        HwHold::Replicas(brokers) => say!(
+        CommitObstacle::LeaderCutOff(broker) => say!(text, UncommittedLeaderCutOff, broker),
+        CommitObstacle::BelowMinIsr(min) => say!(text, UncommittedBelowMinIsr, min),
+        CommitObstacle::Followers(brokers) => say!(
             text,
             UncommittedNotFetched,
             brokers = broker_list(brokers),

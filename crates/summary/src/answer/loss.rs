@@ -8,7 +8,7 @@ mod uncommitted;
 
 use std::cmp::Reverse;
 
-use highwater_core::kafka::event::{Event, EventKind, HwHold, Incident, Stop};
+use highwater_core::kafka::event::{Event, EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, EventId, SendId};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::settings::Acks;
@@ -18,7 +18,7 @@ use super::Misdirection;
 use super::ack::Ack;
 use super::leader_changes::{kept_acknowledging_findings, was_acked_by_stale_leader};
 use crate::facts::Facts;
-use crate::finding::{Finding, Records};
+use crate::finding::{CommitObstacle, Finding, Records};
 use crate::index::ElectionKind;
 use crate::losses::{self, LossCauses, UnnamedLoss};
 use holdings::Holdings;
@@ -291,10 +291,10 @@ impl<'a> Losses<'a> {
     }
 
     /// What kept the group's records from being committed until `next` took over.
-    fn last_hold(&self, group: &LossGroup<'_>, next: Takeover) -> Option<HwHold> {
+    fn last_hold(&self, group: &LossGroup<'_>, next: Takeover) -> Option<CommitObstacle> {
         let since = self.last_held_by_leader(group.first)?;
         let events = &self.facts.run.events[since.0 as usize..next.event.0 as usize];
-        uncommitted::last_hold(events, &self.holdings, &group.records)
+        uncommitted::last_hold(self.facts.index, events, &self.holdings, &group.records)
     }
 
     /// The last broker that lost the record with its disk.

@@ -168,6 +168,13 @@ impl<'a> Delay<'a> {
         delays
     }
 
+    /// Whether this is an ongoing outage that began noticeably earlier than its present cause.
+    fn has_changed_cause(&self) -> bool {
+        let outage = self.service.longest_outage().filter(|_| self.is_outage);
+        let last = outage.and_then(|outage| outage.periods.last());
+        last.is_some_and(|it| it.end.is_none() && it.start.since(self.period.start) >= LONG_WAIT)
+    }
+
     fn is_brief(&self) -> bool {
         self.period.length() < LONG_WAIT
     }
@@ -225,7 +232,8 @@ fn explain_delays(
             }
         }
 
-        let opens_line = said.is_empty() && findings.is_empty();
+        // As the line's opening, a cause reads as that of the whole outage.
+        let opens_line = said.is_empty() && findings.is_empty() && !delay.has_changed_cause();
         for (index, cause) in in_time_order(&causes).iter().enumerate() {
             findings.push(delay.finding(cause, index == 0 && !opens_line));
         }

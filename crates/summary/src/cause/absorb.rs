@@ -85,10 +85,10 @@ fn joint_reason(
                     .minus(&status.partition.isr)
                     .is_empty()
         }
-        // The dead leader had no successor. If it has restarted, its session kept it out.
-        (&LeaderAway { broker, dead: true }, NoCandidate { .. } | NoReplicaUp) => {
+        // The failed leader had no successor. If it has restarted, its session kept it out.
+        (&LeaderAway { broker, .. }, NoCandidate { .. } | NoReplicaUp) => {
             next.length() >= NOTICEABLE
-                && status.down.contains(broker)
+                && (status.down.contains(broker) || status.is_unresponsive(broker))
                 && status
                     .partition
                     .leader

@@ -43,6 +43,8 @@ pub struct ClusterStatus {
     pub paused: BrokerSet,
     /// The brokers whose proposals of a new ISR the script holds back, or leaves unanswered.
     isr_changes_held: BrokerSet,
+    /// The brokers from which the script holds the controller's metadata back.
+    pub metadata_held: BrokerSet,
     pub controller_down: bool,
     /// The brokers whose links to the controller and to every other replica are cut.
     pub(super) isolated: BrokerSet,
@@ -153,6 +155,10 @@ impl ClusterStatus {
             || self.held.contains(&link)
     }
 
+    pub(crate) fn is_cut_off_from_cluster(&self, broker: BrokerId) -> bool {
+        self.isolated.contains(broker) || self.blackholed.contains(broker)
+    }
+
     /// Whether the leader reaches the controller, which has to accept every change of the ISR.
     pub fn can_leader_change_isr(&self) -> bool {
         let reaches_controller = |leader| {
@@ -241,6 +247,15 @@ impl ClusterStatus {
                 }
                 Some(&Action::ReleaseAlterPartition(id)) => {
                     self.isr_changes_held.remove(id);
+                }
+                Some(&Action::HoldMetadata(id)) => {
+                    self.metadata_held.insert(id);
+                }
+                Some(&Action::DeliverMetadata {
+                    broker,
+                    count: None,
+                }) => {
+                    self.metadata_held.remove(broker);
                 }
                 Some(&Action::Hold { from, to }) => {
                     self.held.insert((from, to));

@@ -7,8 +7,9 @@ use highwater_core::kafka::event::{
     ChangeReason, Election, Event, EventKind, HwHold, Incident, Stop,
 };
 use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
+use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
-use highwater_summary::{Exclusion, ExclusionReason};
+use highwater_summary::{CommitObstacle, Exclusion, ExclusionReason};
 
 use super::history::{Change, History};
 
@@ -180,7 +181,7 @@ impl<'a> History<'a> {
 
     /// Whether a leader that had the record reported this reason for its HW, and the named
     /// followers never had the record.
-    pub fn was_held_by(&self, record: u64, hold: &HwHold) -> bool {
+    pub fn was_held_by(&self, record: u64, hold: &CommitObstacle) -> bool {
         let ever_had = |broker| {
             let mut entries = self.entries.iter();
             entries.any(|entry| entry.broker == broker && entry.record == record)
@@ -189,13 +190,21 @@ impl<'a> History<'a> {
             let EventKind::HwHeld { broker, why, .. } = &event.kind else {
                 return false;
             };
-            let is_same = match (hold, why) {
-                (HwHold::Replicas(named), HwHold::Replicas(awaited)) => {
+            let is_same = || match (hold, why) {
+                (CommitObstacle::Followers(named), HwHold::Replicas(awaited)) => {
                     named.iter().all(|id| awaited.contains(id) && !ever_had(id))
                 }
-                _ => hold == why,
+                (CommitObstacle::LeaderCutOff(leader), HwHold::Replicas(awaited)) => {
+                    let is_cut = |id| self.was_link_blocked(Node::Broker(id), *leader, event.id);
+                    leader == broker
+                        && (self.was_unresponsive(*leader, event.id) || awaited.iter().all(is_cut))
+                }
+                (CommitObstacle::BelowMinIsr(named), HwHold::BelowMinIsr { min, .. }) => {
+                    named == min
+                }
+                _ => false,
             };
-            is_same && self.holds(*broker, record, event.id)
+            self.holds(*broker, record, event.id) && is_same()
         })
     }
 

@@ -321,7 +321,7 @@ impl<'a> History<'a> {
         latest.unwrap_or_else(|| self.starts_down(id))
     }
 
-    fn was_unresponsive(&self, id: BrokerId, next: EventId) -> bool {
+    pub fn was_unresponsive(&self, id: BrokerId, next: EventId) -> bool {
         let lasts = |fault, repair| {
             let latest = self.latest(next, |kind| match *kind {
                 EventKind::Incident { broker, what }
