@@ -418,6 +418,9 @@ pub(crate) fn hidden_record_reason(
         } => transaction::held_lso_reason(facts, transaction, offset, at),
         Blocker::FollowerHw(broker) => followers::stale_read_replica_reason(facts, broker, at),
         Blocker::FetchWait(_) => WaitReason::ConsumerFetchWait,
+        Blocker::Network if clients::is_consumer_epoch_ahead(facts, at) => {
+            WaitReason::ConsumerEpochAhead
+        }
         Blocker::Network => WaitReason::NextFetch,
         _ => return send_reason(facts, interval, at),
     })

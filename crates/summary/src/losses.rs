@@ -4,12 +4,12 @@
 use std::ops::Range;
 
 use highwater_core::kafka::event::{Event, EventKind, Stop};
-use highwater_core::kafka::ids::{EventId, Offset};
-use highwater_core::sim::impact::Delivery;
+use highwater_core::kafka::ids::{EventId, Millis, Offset};
+use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use highwater_core::sim::{Impact, RecordVerdict, Run};
 
 use crate::cause::HangingTransaction;
-use crate::facts::{Facts, is_missing};
+use crate::facts::{Facts, LONG_WAIT, is_missing};
 use crate::finding::Finding;
 
 /// Everything that a run lost, each with the event at which its loss became certain.
@@ -62,6 +62,21 @@ pub enum UnnamedLoss {
     },
 }
 
+/// When a record that never became readable was aborted, or left the leader's log after its last
+/// append. [`Write::discarded_at`] can be much later, because it counts from the last election.
+pub fn dropped_at(write: &Write, record: &RecordVerdict) -> Option<Millis> {
+    let discarded = write.discarded_at()?;
+    let appended = record.appended.last()?.since.at;
+    let mut holds = write.hidden.iter().flat_map(|wait| &wait.holds);
+    let first = holds.find(|hold| {
+        hold.by == Blocker::NotInLog
+            && hold
+                .end
+                .is_none_or(|end| end.since(hold.start.max(appended)) >= LONG_WAIT)
+    });
+    Some(first.map_or(discarded, |hold| hold.start))
+}
+
 /// The event in which a record was lost, or `None` if it was not. A missing record counts as lost
 /// only if it was acknowledged or readable, or if it was sent with `acks=0` and no simulation limit
 /// ended the run early.
@@ -101,7 +116,7 @@ fn unconfirmed_loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) ->
 
     // Blame a new leader in the millisecond in which the record was discarded. A record that a
     // replaced leader appends is discarded at once.
-    let dropped = write.discarded_at().unwrap_or_default();
+    let dropped = dropped_at(write, record).unwrap_or_default();
     let first = run.events.partition_point(|event| event.at < dropped);
     let later = run.events.get(first.max(append.since.event.0 as usize)..)?;
     let first = later.first()?;

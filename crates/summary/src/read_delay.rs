@@ -6,7 +6,7 @@ use highwater_core::sim::impact::{Wait, Write};
 use crate::delay::read_waits;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::{FOREVER, Period};
-use crate::losses::Losses;
+use crate::losses::{Losses, dropped_at};
 
 /// How long each write kept the consumer waiting. A lost record waits no longer.
 pub(crate) fn waits_from_send(facts: Facts<'_>, losses: &Losses) -> Vec<Period> {
@@ -66,6 +66,6 @@ pub(crate) fn abandoned_at(facts: Facts<'_>, write: &Write) -> Millis {
     let request_left = record.last_outcome.map(|(_, since)| since.at);
     let sent_until = write.ack.as_ref().map(end_of).or(request_left);
 
-    let hidden_until = write.discarded_at().or(write.hidden.as_ref().map(end_of));
+    let hidden_until = dropped_at(write, record).or(write.hidden.as_ref().map(end_of));
     hidden_until.max(sent_until).unwrap_or_default()
 }

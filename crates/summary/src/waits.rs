@@ -7,13 +7,15 @@
 mod tests;
 
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
 
 use crate::cause::{WaitReason, hidden_record_reason, refine, send_reason};
 use crate::delay::read_waits;
 use crate::facts::{Facts, SHORTEST_STALL};
+use crate::index::StatusSpan;
 use crate::interval::{
     FOREVER, Interval, Period, merge_preferring_first, remove_overlaps, subtract_intervals, within,
 };
@@ -158,6 +160,12 @@ fn read_periods(
         }
     }
 
+    // Whether a cut link makes an outage depends on when it heals, but its reason must not.
+    let cut_off = consumer_cut_off_periods(facts);
+    let waits = oldest.intervals.iter();
+    let blocked: Vec<_> = waits.flat_map(|it| within(&cut_off, it.period())).collect();
+    let outages = merge_preferring_first(outages, &blocked);
+
     let (unwritten, hidden) = subtract_intervals(&oldest.intervals, &outages)
         .into_iter()
         .partition::<Vec<_>, _>(|part| part.by == Blocker::NotInLog);
@@ -167,6 +175,26 @@ fn read_periods(
         periods.extend(within(writes, part.period()));
     }
     remove_overlaps(periods)
+}
+
+/// The periods in which a consumer that reads from the leader cannot reach it.
+fn consumer_cut_off_periods(facts: Facts<'_>) -> Vec<WaitPeriod> {
+    let settings = facts.settings();
+    if settings.consumer_reads_from.is_some() || !settings.client_rack.is_empty() {
+        return Vec::new();
+    }
+    let spans = facts.index.spans(|status| {
+        let leader = status.partition.leader;
+        leader.filter(|id| {
+            status.leaders.contains(*id) && status.is_link_blocked(Node::Consumer, *id)
+        })
+    });
+    let period = |span: StatusSpan<BrokerId>| WaitPeriod {
+        start: span.start,
+        end: span.end,
+        by: WaitReason::ConsumerCutOff(span.value),
+    };
+    spans.into_iter().map(period).collect()
 }
 
 /// What kept `write` from the consumer during `period`. The blocker is `NotInLog` before the

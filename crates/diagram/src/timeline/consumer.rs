@@ -9,6 +9,7 @@ use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
+use highwater_summary::losses::dropped_at;
 
 use super::producer::ProduceCall;
 use super::{
@@ -77,8 +78,7 @@ pub(super) fn add_record_visibility(
             ack: call.ack.map(|at| at.since(record.sent.at)),
             readable: readable.map(|at| at.since(record.sent.at)),
             ended_without_ack: call.ended_without_ack,
-            discarded: write
-                .discarded_at()
+            discarded: dropped_at(write, record)
                 .filter(|at| readable == Err(NoLatency::NeverReadable) && visible_run.covers(*at)),
             appended: record
                 .appended

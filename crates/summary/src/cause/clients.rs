@@ -5,6 +5,7 @@ use highwater_core::kafka::cause::{Quantity, Rule};
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis, SendId};
 use highwater_core::kafka::message::Node;
+use highwater_core::scenario::Action;
 use highwater_core::sim::impact::Delivery;
 
 use super::{WaitCause, WaitReason, followers};
@@ -37,21 +38,25 @@ pub fn missing_response_reason(facts: Facts<'_>, broker: BrokerId, at: Millis) -
         return WaitReason::ReadReplicaUnreachable(broker);
     }
 
-    let state = facts.state_at(at);
-    let consumer = &state.cluster().consumer;
-    // The consumer ignores metadata older than the epoch of its position, so it sends nothing.
-    if consumer.position_epoch > Some(status.partition.leader_epoch)
-        && !status.is_unresponsive_for(Node::Consumer, broker)
-    {
+    if is_consumer_epoch_ahead(facts, at) && !status.is_unresponsive_for(Node::Consumer, broker) {
         return WaitReason::ConsumerEpochAhead;
     }
-    match consumer.connecting_to() {
+    match facts.state_at(at).cluster().consumer.connecting_to() {
         Some(broker) => WaitReason::ConsumerConnecting(broker),
         None => WaitReason::ConsumerUnanswered {
             broker,
             timed_out: false,
         },
     }
+}
+
+/// Whether the consumer ignores the metadata as older than the epoch of its position, and so sends
+/// nothing. Only a script's `restart-consumer` step can give it such an epoch.
+pub fn is_consumer_epoch_ahead(facts: Facts<'_>, at: Millis) -> bool {
+    let mut steps = facts.run.scenario.steps.iter();
+    steps.any(|step| matches!(step.action, Action::RestartConsumer { .. }))
+        && facts.state_at(at).cluster().consumer.position_epoch
+            > Some(facts.partition_at(at).leader_epoch)
 }
 
 /// The replica that the script names for the consumer, or else the last that a leader sent it to.

@@ -3,6 +3,7 @@
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
+use highwater_core::kafka::rules::{ControllerKind, LastKnownLeader};
 use highwater_core::kafka::settings::{Acks, IsrMode, Settings};
 use highwater_summary::prevention::Traffic;
 use highwater_summary::{
@@ -83,10 +84,14 @@ impl Ending {
             let can_move = settings.consumer_reads_from.is_none();
             (can_move && reaches_leader(status, Node::Consumer)).then_some(Ending::Timer(timeout))
         };
-        // A script can leave a healthy broker unelected, and then there is nothing to repair.
+        // A script can leave a healthy broker unelected, and then there is nothing to repair. A
+        // crashed one leaves the ELR, and can be elected only as the last known leader.
+        let bars_crashed =
+            settings.elr_enabled() && settings.rules.last_known_leader == LastKnownLeader::Off;
+        let can_return =
+            |id| status.misses_heartbeats(id) && !(bars_crashed && status.crashed.contains(id));
         let any_of = |brokers: BrokerSet| {
-            let are_away =
-                !brokers.is_empty() && brokers.iter().all(|id| status.misses_heartbeats(id));
+            let are_away = !brokers.is_empty() && brokers.iter().all(can_return);
             are_away.then_some(Ending::Return { brokers, needed: 1 })
         };
 
@@ -105,7 +110,9 @@ impl Ending {
                 let needed = (*min as usize).checked_sub(in_sync)?;
                 let is_enough = (1..=missing.len()).contains(&needed);
                 let brokers = missing.clone();
-                (is_enough && can_change_isr(status, settings))
+                // The leader adds a broker only once its metadata shows that it is unfenced.
+                let is_informed = !status.metadata_held.contains(status.partition.leader?);
+                (is_enough && is_informed && can_change_isr(status, settings))
                     .then_some(Ending::Return { brokers, needed })
             }
             WaitReason::UncleanTimer => {
@@ -138,7 +145,12 @@ fn session_expiry(
     brokers: impl IntoIterator<Item = BrokerId>,
 ) -> Option<Ending> {
     let is_expiring = |id| status.misses_heartbeats(id) && !status.fenced.contains(id);
-    let will_expire = !status.controller_down && brokers.into_iter().all(is_expiring);
+    // Under ZooKeeper, one of the brokers is the controller.
+    let mut replicas = status.partition.replicas.iter();
+    let has_controller = !status.controller_down
+        && (settings.rules.controller == ControllerKind::KRaft
+            || replicas.any(|id| !status.misses_heartbeats(*id)));
+    let will_expire = has_controller && brokers.into_iter().all(is_expiring);
     will_expire.then(|| Ending::Session(Timeout::session_timeout(settings)))
 }
 

@@ -3,10 +3,11 @@
 
 use std::sync::Arc;
 
-use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::broker::{Broker, Process};
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
+use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Action, Scenario, Step, When};
 use highwater_core::sim::{Instant, Simulation};
 use highwater_i18n::Text;
@@ -134,9 +135,23 @@ fn holds(reason: &WaitReason, simulation: &Simulation) -> bool {
             })
         }
         WaitReason::Followers { ref brokers, .. } => {
-            // Without a waiting record, the outage is that of a send that would wait.
+            // A follower that has every record still holds up the next one, if it cannot fetch.
+            let is_stalled = |id| {
+                let gate = simulation.network.gates.get(&id);
+                cluster
+                    .broker(id)
+                    .is_none_or(|it| matches!(it.process, Process::Down | Process::Registering))
+                    || simulation.is_unresponsive(id)
+                    || gate.is_some_and(|gate| gate.held)
+                    || partition
+                        .leader
+                        .is_some_and(|leader| is_blocked(Node::Broker(id), leader))
+            };
             let is_idle = leader.is_some_and(|leader| leader.hw() == leader.leo());
-            brokers.minus(&partition.isr).is_empty() && (is_idle || brokers.iter().all(is_behind))
+            brokers.minus(&partition.isr).is_empty()
+                && brokers
+                    .iter()
+                    .all(|id| is_idle || is_behind(id) || is_stalled(id))
         }
         WaitReason::RemovalNeededController(_) => !cluster.controller.running,
         WaitReason::WrongLeader { broker, .. }
@@ -174,7 +189,16 @@ fn check_without_later_steps(
         return Ok(());
     };
     if period.by != cause.reason {
-        if service == Service::Reads && later_steps_change_what_waits([result, &alone], now) {
+        // In a run with any `acks=all` send, only those sends decide what an outage of writes is.
+        let uses_acks_all = |of: &RunResult| {
+            let calls = &of.run.last().cluster().producer.calls;
+            calls.iter().any(|call| call.acks == Acks::All)
+        };
+        let is_judged_alike = result.run.scenario.settings.acks == Acks::All
+            || uses_acks_all(result) == uses_acks_all(&alone);
+        if !is_judged_alike
+            || (service == Service::Reads && later_steps_change_what_waits([result, &alone], now))
+        {
             return Ok(());
         }
         return Err(format!(
@@ -193,8 +217,8 @@ fn check_without_later_steps(
             .iter()
             .flat_map(|id| repairs(simulation, id))
             .collect();
-        // A broker that is shutting down can be started only in a second round. A running follower
-        // is restarted then too, because the line does not say what makes it catch up.
+        // A broker that is shutting down can be started only in a later round. A running follower
+        // is restarted too, because the line does not say what makes it catch up.
         let cluster = &simulation.cluster;
         let follows = |id: &BrokerId| {
             cluster
@@ -202,9 +226,8 @@ fn check_without_later_steps(
                 .and_then(Broker::follower)
                 .is_some_and(|it| it.leader.is_some())
         };
-        let kills = chosen.iter().filter(follows).map(Action::Kill);
-        let second: Vec<Action> = kills.chain(steps.clone()).collect();
-        let repaired = rerun(result, now, &[&steps, &second], RECOVERY);
+        let kills: Vec<Action> = chosen.iter().filter(follows).map(Action::Kill).collect();
+        let repaired = rerun(result, now, &[&steps, &kills, &steps], RECOVERY);
         let remains = repaired.summary.waits.at(service, repaired.run.end);
         if remains.is_some_and(|period| period.start <= now) && !repaired.run.cut_off {
             return Err(format!("outlasts its repair: {cause:?}"));
