@@ -172,7 +172,10 @@ fn read_periods(
     let mut periods = outages;
     periods.extend(refine(facts, hidden, hidden_record_reason));
     for part in unwritten {
-        periods.extend(within(writes, part.period()));
+        // A record that no send is carrying waits for the application to send it again.
+        let resend = part.with(WaitReason::ProducerQueue);
+        let sends = within(writes, part.period());
+        periods.extend(merge_preferring_first(sends, &[resend]));
     }
     remove_overlaps(periods)
 }

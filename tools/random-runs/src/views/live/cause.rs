@@ -179,7 +179,12 @@ fn check_without_later_steps(
     let limit = match &cause.ending {
         Some(Ending::Session(timer) | Ending::LagLimit(timer) | Ending::Timer(timer)) => {
             let check = timer.checked_every.unwrap_or_default();
-            Some(now.plus(timer.value).plus(check).plus(TRANSIT))
+            // The consumer acts on a timer only once its current fetch has been answered.
+            let poll = match service {
+                Service::Reads => result.run.scenario.settings.consumer_fetch_wait_max,
+                Service::Writes => Millis(0),
+            };
+            Some(now.plus(timer.value).plus(check).plus(poll).plus(TRANSIT))
         }
         Some(Ending::Return { .. }) | None => None,
     };
