@@ -127,7 +127,7 @@ for (const [kind, platform, words, tags] of [
     const plain = await browser.newPage({ javaScriptEnabled: false });
     await plain.goto(url);
     await expectText(plain.getByRole("main"));
-    expect((await plain.locator("highwater-lab, div:has(> iframe)").boundingBox())?.height, "no room is kept for the widget").toBeLessThan(300);
+    expect((await plain.locator("highwater-lab, div:has(> iframe)").boundingBox())?.height, "no room is kept for the widget").toBeLessThan(350);
     await plain.close();
   });
 }

@@ -151,7 +151,7 @@ fn the_lag_plot_names_a_follower_that_holds_the_hw_for_a_second() {
         let script = format!("set acks=1\nslow-fetch 3 {delay}\nrepeat 20 after 500ms produce");
         let drawing = charts(&run(&script)).svg(0, 640);
         assert!(draws(&drawing, "in sync · slow"));
-        assert_eq!(draws(&drawing, "Broker 3 holds the leader's HW"), is_named);
+        assert_eq!(draws(&drawing, "HW waited for broker 3"), is_named);
     }
 }
 

@@ -236,8 +236,8 @@ fn a_fault_is_named_once_on_the_broker_that_has_it() {
     assert_eq!(
         status(&split, broker(1)),
         [
-            "cut off from the cluster",
             "fenced",
+            "cut off from the cluster",
             "thinks it still leads"
         ]
     );
@@ -282,7 +282,10 @@ fn a_follower_that_has_just_rejoined_is_not_called_late() {
         at 6s slow-fetch 2 400ms\nat 6.1s resume-fetch 2";
     let snapshot = at(script, Some(6_200));
     assert!(snapshot.partition.isr.contains(BrokerId(2)) && !snapshot.timers.is_empty());
-    assert_eq!(status(&snapshot, broker(2)), ["slow fetch"]);
+    assert_eq!(
+        status(&snapshot, broker(2)),
+        ["slow fetch", "leader sees LEO 1"]
+    );
 }
 
 #[test]
