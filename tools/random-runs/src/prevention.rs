@@ -251,7 +251,7 @@ impl SummarizedRun {
                     && self.has_reordering() == matches!(problem, Some(Problem::Reorder(_)))
                     && match problem {
                         Some(Problem::FailedSends) => self.has_failed_send(),
-                        None => !self.has_failed_send(),
+                        None => !self.has_failed_record(),
                         Some(_) => true,
                     }
             }
@@ -293,6 +293,20 @@ impl SummarizedRun {
             .events
             .iter()
             .any(|event| send_error(event).is_some())
+    }
+
+    /// Whether a send failed, other than a script's repeat of records that were acknowledged.
+    fn has_failed_record(&self) -> bool {
+        let is_acked = |record: u64| {
+            let verdict = &self.verdict.records[record as usize - 1];
+            verdict.acknowledged.is_some()
+        };
+        let mut failed = self.run.events.iter().filter_map(send_error);
+        failed.any(|(send, _)| {
+            let mut writes = self.impact.writes.iter();
+            let write = writes.find(|write| write.send == send);
+            write.is_some_and(|write| !write.records.clone().all(is_acked))
+        })
     }
 
     fn has_lost_record(&self) -> bool {

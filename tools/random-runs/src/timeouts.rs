@@ -7,7 +7,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Action, When, names};
-use highwater_core::sim::Run;
+use highwater_core::sim::{Instant, Run};
 use highwater_summary::answer::Period;
 use highwater_summary::{Finding, Service};
 
@@ -57,7 +57,8 @@ pub fn check_deciding_timeouts_are_named(case: &Case) -> Result<u64, String> {
             .run
             .events
             .iter()
-            .filter(|event| (start..=end).contains(&event.at));
+            .filter(|event| (start..=end).contains(&event.at))
+            .filter(|event| !is_proposal_of_replaced_leader(&before.run, event));
         let mut fired: Vec<_> = during
             .filter_map(|event| timeout_behind(event, &case.settings))
             .collect();
@@ -92,6 +93,15 @@ pub fn check_deciding_timeouts_are_named(case: &Case) -> Result<u64, String> {
         }
     }
     Ok(deciding)
+}
+
+/// The controller ignores such a proposal, so its timeout ends nothing.
+fn is_proposal_of_replaced_leader(run: &Run, event: &Event) -> bool {
+    let EventKind::IsrProposed { leader, .. } = event.kind else {
+        return false;
+    };
+    let state = run.at(Instant::end_of(event.at));
+    state.cluster().controller.partition.leader != Some(leader)
 }
 
 /// The changes of the partition before time `at`.

@@ -32,7 +32,10 @@ impl History<'_> {
                         }
                         // A `release` step heals no cut, and with a count it ends no hold either.
                         (LinkState::Open, Some(Action::Release { count: Some(_), .. })) => {}
-                        (LinkState::Open, Some(Action::Release { .. })) => {
+                        (
+                            LinkState::Open,
+                            Some(Action::Release { .. } | Action::ReleaseAlterPartition(_)),
+                        ) => {
                             held_senders.remove(&from);
                         }
                         (LinkState::Open, _) => is_cut = false,

@@ -9,6 +9,7 @@ use highwater_diagram::part::Parts;
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
+use highwater_summary::losses::dropped_at;
 
 use super::ViewInputs;
 use super::lags::{Lags, run_with_lags};
@@ -189,7 +190,7 @@ fn read_wait(views: &ViewInputs, record: &RecordVerdict) -> (Millis, String) {
 
     if let Some(end) = hidden.and_then(|wait| wait.end) {
         (end, format!(": {}", length(end)))
-    } else if let Some(end) = write.and_then(|write| write.discarded_at()) {
+    } else if let Some(end) = write.and_then(|write| dropped_at(write, record)) {
         (end, format!(": waits {}, never readable", length(end)))
     } else if hidden.is_some() || is_in_flight() {
         let end = views.run.end;

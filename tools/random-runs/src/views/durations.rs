@@ -267,7 +267,7 @@ fn ends_fault(state: &str, id: BrokerId, event: &Event) -> bool {
             [from, to].contains(&Node::Broker(id))
                 && match link {
                     LinkState::FetchResumed => state == "not fetching",
-                    LinkState::Open => state.starts_with("cut off"),
+                    LinkState::Open => state.starts_with("cut off") || state.ends_with(" held"),
                     _ => false,
                 }
         }
