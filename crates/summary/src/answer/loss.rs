@@ -338,10 +338,12 @@ fn crash(event: &Event) -> Option<(BrokerId, EventId)> {
     }
 }
 
-/// Whether the controller's leader was another broker than `broker` when `event` happened.
+/// Whether the controller's latest leader was another broker than `broker` when `event` happened.
+/// That leader may have failed since.
 fn was_replaced(facts: Facts<'_>, broker: BrokerId, event: EventId) -> bool {
     let leader = facts.index.status_after_events(event.0).partition.leader;
-    leader.is_some_and(|leader| leader != broker)
+    let last_elected = || Some(facts.index.elections().rfind(|it| it.event < event)?.winner);
+    leader.or_else(last_elected).is_some_and(|it| it != broker)
 }
 
 pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {

@@ -92,9 +92,10 @@ impl<'a> History<'a> {
     }
 
     pub fn was_replaced(&self, broker: BrokerId, event: EventId) -> bool {
-        self.partition_at(event)
-            .leader
-            .is_some_and(|leader| leader != broker)
+        let earlier = self.changes.iter().filter(|it| it.event.id < event);
+        let last_leader = earlier.filter_map(|it| it.after.leader).next_back();
+        let leader = self.partition_at(event).leader.or(last_leader);
+        leader.is_some_and(|leader| leader != broker)
     }
 
     pub fn session_expired(&self, broker: BrokerId) -> bool {
