@@ -452,8 +452,9 @@ pub(crate) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
             leader::conclude_absence(facts, period, broker, dead)
         }
         WaitReason::LeaderCutOff(broker) => leader::conclude_absence(facts, period, broker, false),
-        // An election frees a client that cannot reach the leader.
+        // An election frees a client whose leader is out of its reach, or of the controller's.
         WaitReason::ClientsCutOff(broker)
+        | WaitReason::LateMetadata(broker)
         | WaitReason::Unreachable(broker)
         | WaitReason::ConsumerCutOff(broker) => {
             reason.with_timeout(leader::conclude_absence(facts, period, broker, false).timeout)

@@ -71,7 +71,18 @@ pub fn conclude_held_hw(
     fault: FollowerFault,
 ) -> WaitCause {
     let last_status = facts.index.at(period.end_or_forever());
-    let have_left = period.end.is_some() && brokers.minus(&last_status.partition.isr) == brokers;
+    let left = brokers.minus(&last_status.partition.isr);
+    // The followers that left decided the period if the others held nothing up, or if their removal
+    // began a new leader epoch, which restarts the lag limit of the others.
+    let (before, after) = (facts.partition_at(period.start), &last_status.partition);
+    let restarts_lag = before.leader == after.leader && before.leader_epoch != after.leader_epoch;
+    let is_partial = period.end.is_some() && !left.is_empty() && left != brokers;
+    let brokers = if is_partial && (restarts_lag || is_all_committed(facts, period)) {
+        left.clone()
+    } else {
+        brokers
+    };
+    let have_left = period.end.is_some() && left == brokers;
     let removal_timeout = match proposed_isr_shrink_rule(facts.events_during(period), &brokers) {
         _ if !have_left => None,
         Some(Rule::LagMessages) => return WaitReason::TooFarBehind(brokers).into(),
@@ -98,6 +109,17 @@ pub fn conclude_held_hw(
         removed: removal_timeout.is_some(),
     };
     cause.with_timeout(timeout)
+}
+
+/// Whether the leader's HW is at its LEO when `period` ends.
+fn is_all_committed(facts: Facts<'_>, period: &WaitPeriod) -> bool {
+    period.end.is_some_and(|end| {
+        let state = facts.state_at(end);
+        let cluster = state.cluster();
+        let leader = cluster.controller.partition.leader;
+        let leader = leader.and_then(|id| cluster.broker(id));
+        leader.is_some_and(|leader| leader.hw() == leader.leo())
+    })
 }
 
 /// Why the consumer's read replica has a lower HW than the leader at time `at`.

@@ -8,6 +8,7 @@ use super::absorb::deciding_periods;
 use super::{WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Period, total_length};
+use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
 
 /// A cause shorter than [`LONG_WAIT`] is reported if it took at least the wait divided by this.
@@ -34,7 +35,7 @@ pub fn causes_of(
     let conclude_stretch = |stretch: WaitPeriod| {
         let mut found = conclude(facts, &stretch);
         let has_fired = found.timeout.is_some() && found.cause != stretch.by;
-        if needed_repair_anyway(facts, &found.cause, &stretch, &periods) {
+        if needed_repair_anyway(facts, &found, &stretch, &periods) {
             found.timeout = None;
         }
         (found, (has_fired, stretch.length()))
@@ -77,18 +78,22 @@ fn stretches(alike: &[WaitPeriod]) -> impl Iterator<Item = WaitPeriod> {
 /// wait went on until a repair. Changing that timeout would then change nothing.
 fn needed_repair_anyway(
     facts: Facts<'_>,
-    cause: &WaitReason,
+    found: &WaitCause,
     stretch: &WaitPeriod,
     periods: &[WaitPeriod],
 ) -> bool {
+    // A restarted broker stays away until its old session has expired, whatever the lag limit.
+    let is_lag_limit = found.timeout == Some(Timeout::replica_lag_time(facts.settings()));
     let have_fault = |brokers: &BrokerSet, period: &WaitPeriod| {
         let status = facts.index.at(period.end_or_forever());
-        brokers.iter().any(|id| status.fault_of(id).is_some())
+        let is_locked_out = |id| is_lag_limit && status.registering.contains(id);
+        let is_away = |id| status.fault_of(id).is_some() || is_locked_out(id);
+        brokers.iter().any(is_away)
     };
     let mut following = periods
         .iter()
         .filter(|next| follows_within(NOTICEABLE, stretch, next) && next.length() >= NOTICEABLE);
-    match cause {
+    match &found.cause {
         WaitReason::Followers { brokers, .. } => {
             have_fault(brokers, stretch) && following.any(|next| next.by.unmet_min_isr().is_some())
         }

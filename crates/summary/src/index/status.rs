@@ -32,7 +32,7 @@ pub struct ClusterStatus {
     /// The brokers that still run, but have begun a controlled shutdown.
     pub stopping: BrokerSet,
     /// The brokers that have started, but do not fetch yet because they have not registered.
-    registering: BrokerSet,
+    pub(crate) registering: BrokerSet,
     /// The brokers whose session has ended, and that the controller has not unfenced since.
     pub fenced: BrokerSet,
     /// The brokers whose process is suspended, as in a long GC pause.
