@@ -85,11 +85,18 @@ impl Ending {
             (can_move && reaches_leader(status, Node::Consumer)).then_some(Ending::Timer(timeout))
         };
         // A script can leave a healthy broker unelected, and then there is nothing to repair. A
-        // crashed one leaves the ELR, and can be elected only as the last known leader.
-        let bars_crashed =
-            settings.elr_enabled() && settings.rules.last_known_leader == LastKnownLeader::Off;
-        let can_return =
-            |id| status.misses_heartbeats(id) && !(bars_crashed && status.crashed.contains(id));
+        // crashed one leaves the ELR, and can be elected only as the last known leader. A
+        // script's initial state can also list an ELR that the release ignores.
+        let is_barred = |id| {
+            if settings.elr_enabled() {
+                settings.rules.last_known_leader == LastKnownLeader::Off
+                    && status.crashed.contains(id)
+            } else {
+                status.partition.elr.contains(id)
+            }
+        };
+        let is_gone = |id| status.down.contains(id) || status.fenced.contains(id);
+        let can_return = |id| status.misses_heartbeats(id) && is_gone(id) && !is_barred(id);
         let any_of = |brokers: BrokerSet| {
             let are_away = !brokers.is_empty() && brokers.iter().all(can_return);
             are_away.then_some(Ending::Return { brokers, needed: 1 })
@@ -161,11 +168,12 @@ fn removal_by_leader(
     followers: &BrokerSet,
 ) -> Option<Ending> {
     let leader = status.partition.leader?;
-    let is_stalled = |id| {
-        !status.misses_heartbeats(id)
-            && (status.paused.contains(id) || status.is_link_blocked(Node::Broker(id), leader))
-    };
-    (followers.iter().all(is_stalled) && can_change_isr(status, settings))
+    let is_stalled =
+        |id| status.paused.contains(id) || status.is_link_blocked(Node::Broker(id), leader);
+    // In older releases, fencing any member of the ISR restarts the lag limit of the others.
+    let mut isr = status.partition.isr.iter();
+    let is_isr_alive = isr.all(|id| !status.misses_heartbeats(id));
+    (is_isr_alive && followers.iter().all(is_stalled) && can_change_isr(status, settings))
         .then(|| Ending::LagLimit(Timeout::replica_lag_time(settings)))
 }
 
