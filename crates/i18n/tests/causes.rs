@@ -106,7 +106,7 @@ fn a_change_of_min_isr_clears_the_elr() {
     assert_cause(
         "then stop 3 / then stop 2 / then config min.insync.replicas=3 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over, because a change of \
+        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); even when it was up, broker 2 could not take over, because a change of \
          min.insync.replicas had cleared the ELR. Writes need brokers 1 and 3 to recover \
          (min.insync.replicas=3).",
     );
@@ -116,7 +116,7 @@ fn a_change_of_min_isr_clears_the_elr() {
 fn an_old_release_has_no_elr() {
     assert_cause(
         "set version=3.9 / then stop 3 / then stop 2 / then kill 1 / then await-fenced 1 / then start 2",
-        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over, because it had left \
+        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); even when it was up, broker 2 could not take over, because it had left \
          the ISR, and this release has no ELR.",
     );
 }
@@ -137,7 +137,7 @@ fn a_member_of_the_elr_cannot_win_while_it_is_down() {
         "set unclean=true min.isr=2 / then stop 3 / then produce / then stop 2 / then stop 1 / then start 3 / then \
          start 2",
         "Unclean election made broker 3 the leader although it did not have m1. Broker 1 had m1, \
-         but it was down. For 1.7 s of the outage, the ISR was below min.insync.replicas=2.",
+         but it was down. For 1.7 s of the write outage, the ISR was below min.insync.replicas=2.",
     );
 }
 
@@ -154,7 +154,7 @@ fn a_dead_follower_delays_only_the_consumer_with_acks_1() {
 fn a_new_disk_is_not_blamed_for_the_time_before_its_broker_returned() {
     assert_cause(
         "set unclean=true / then produce / then stop 3 / then stop 2 / then wipe 1 / then await-fenced 1 / then start 1 / then start 2",
-        "ELR let broker 2 take over with every committed record. For 9.1 s of the outage, every \
+        "ELR let broker 2 take over with every committed record. For 9.1 s of the write outage, every \
          replica was unavailable, so none could be elected.",
     );
 }
@@ -243,8 +243,8 @@ fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
     assert_cause(
         "set defaults=kafka rf=2 / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 280s config \
          unclean.leader.election.enable=true / at 305s produce",
-        "Unclean election let broker 2 take over from outside the ISR. For 275 s of the outage, \
-         no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could \
+        "Unclean election let broker 2 take over from outside the ISR. For 275 s of the write outage, \
+         no leader could be elected without broker 1 (unclean.leader.election.enable=false); even when it was up, broker 2 could \
          not take over, because it was not in the ELR (the ISR had met min.insync.replicas=1 without it). \
          For 20 s, the unclean election waited for the controller's periodic check \
          (unclean.leader.election.interval.ms = 300 s).",
@@ -473,5 +473,15 @@ fn a_client_link_or_a_slow_follower_takes_no_replica_from_min_isr() {
     assert_cause(
         "set min.isr=3 / at 0 slow-fetch 2 50ms / at 1s cut producer 1",
         "The producer could not reach leader 1.",
+    );
+}
+
+#[test]
+fn a_leader_stays_replaced_while_its_successor_is_down() {
+    assert_cause(
+        "set client=java acks=0 / at 0 traffic every 1s for 30s / at 0.5s isolate 1 / at 12s stop 3 / at 14s stop 2 \
+         / at 20s start 2 no-wait",
+        "The next leader lacked m1–m10, which were never committed because leader 1 was cut off from its \
+         followers. Broker 1 appended m11–m30 after it had been replaced as leader.",
     );
 }

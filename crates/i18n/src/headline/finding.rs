@@ -239,7 +239,10 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::OutageCause(part, found) => {
             let cause = cause::brief_cause_clause(text, found);
             match (found.duration, part) {
-                (Some(time), _) => say!(text, CauseOfOutagePart, time = duration(time), cause),
+                (Some(time), Part::Writes) => {
+                    say!(text, CauseOfWritesPart, time = duration(time), cause)
+                }
+                (Some(time), _) => say!(text, CauseOfReadsPart, time = duration(time), cause),
                 (None, Part::Writes) => say!(text, CauseOfPastWrites, cause),
                 (None, _) => say!(text, CauseOfPastReads, cause),
             }

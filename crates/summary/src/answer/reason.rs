@@ -16,6 +16,7 @@ use crate::cause::{WaitCause, WaitReason, in_time_order};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
 use crate::index::BrokerFault;
+use crate::outages::ServiceOutage;
 use crate::timeout::Timeout;
 
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
@@ -159,7 +160,13 @@ impl<'a> Delay<'a> {
             causes,
         };
         let mut delays = Vec::new();
-        if let Some(outage) = service.longest_outage() {
+        // A held HW outlasts an ongoing outage that a timer will end, so Reads states only that.
+        let is_outlasted = |outage: &&ServiceOutage| {
+            service.availability.frozen_hw.is_some()
+                && outage.period.end.is_none()
+                && !outage.endless
+        };
+        if let Some(outage) = service.longest_outage().filter(|it| !is_outlasted(it)) {
             delays.push(delay(true, outage.period, &outage.causes[..]));
         }
         if let Some((period, causes)) = &service.longer_wait {

@@ -5,7 +5,7 @@ use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::scenario::Action;
 
-use super::{Exclusion, WaitCause, WaitReason, is_major_part};
+use super::{Exclusion, WaitCause, WaitReason};
 use crate::facts::Facts;
 use crate::interval::FOREVER;
 use crate::timeout::Timeout;
@@ -136,7 +136,8 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
     }
 }
 
-/// Blames `unclean.leader.election.enable=false` only if it decided a major part of the period.
+/// Blames `unclean.leader.election.enable=false` only for replicas that were up for a good part of
+/// the period.
 pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitReason {
     let mut reason = period.by.clone();
     if let WaitReason::NoCandidate {
@@ -145,9 +146,9 @@ pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitReaso
         ..
     } = &mut reason
     {
-        *is_due_to_setting &= out_of_sync
-            .iter()
-            .any(|id| was_up_for_long(facts, period, id));
+        let was_up = |id: &BrokerId| was_up_for_long(facts, period, *id);
+        *out_of_sync = out_of_sync.iter().filter(was_up).collect();
+        *is_due_to_setting &= !out_of_sync.is_empty();
     }
     reason
 }
@@ -190,7 +191,7 @@ fn sufficient_candidates(earlier: &[Event], candidates: &BrokerSet, elr: &Broker
         .collect()
 }
 
-/// Whether `broker`, which is up when the `wait` ends, was up for a major part of it.
+/// Whether `broker`, which is up when the `wait` ends, was up for at least a quarter of it.
 fn was_up_for_long(facts: Facts<'_>, wait: &WaitPeriod, broker: BrokerId) -> bool {
     let uptimes = facts
         .index
@@ -198,7 +199,7 @@ fn was_up_for_long(facts: Facts<'_>, wait: &WaitPeriod, broker: BrokerId) -> boo
     uptimes
         .iter()
         .filter_map(|span| wait.clipped(span.start, span.end.unwrap_or(FOREVER)))
-        .any(|part| is_major_part(part.length(), wait.length()))
+        .any(|part| part.length().0 >= wait.length().0 / 4)
 }
 
 fn is_timed_election(event: &Event) -> bool {
