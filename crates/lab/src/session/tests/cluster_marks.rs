@@ -260,7 +260,7 @@ fn a_fault_is_named_once_on_the_broker_that_has_it() {
         "set client=java\nat 0ms produce\nat 4s blackhole 1\nat 4.5s produce",
         None,
     );
-    assert_eq!(status(&dead, broker(1)), ["network silent", "fenced"]);
+    assert_eq!(status(&dead, broker(1)), ["fenced", "network silent"]);
     assert_eq!(
         labels::card_class(&dead, broker(1), Parts::ALL),
         "cl-card cl-silent"
