@@ -9,6 +9,7 @@ mod figures;
 mod fuzz;
 mod import_bench;
 mod install;
+mod lesson_preview;
 mod library;
 mod package;
 mod paths;
@@ -85,7 +86,13 @@ enum Lesson {
     /// Check the lessons, or one of them, against the model
     Check { slug: Option<OsString> },
     /// Serve the site and reload it when a lesson changes
-    Serve(serve::Port),
+    Serve {
+        /// Render only this lesson or challenge after an edit, which is much faster
+        #[arg(value_parser = lesson_preview::parse_slug)]
+        slug: Option<String>,
+        #[command(flatten)]
+        port: serve::Port,
+    },
 }
 
 #[derive(Args)]
@@ -123,7 +130,10 @@ fn run(command: Command) -> Result<()> {
         Command::Fuzz(options) => fuzz::run(sh, &options),
         Command::Evidence { as_tested } => evidence::run(sh, as_tested),
         Command::Screenshots(options) => screenshots::run(sh, &options),
-        Command::Lesson(Lesson::Serve(port)) => serve::watch(sh, &port, "lessons/"),
+        Command::Lesson(Lesson::Serve { slug, port }) => match slug {
+            Some(slug) => lesson_preview::run(sh, &slug, &port),
+            None => serve::watch(sh, &port, "lessons/"),
+        },
         Command::Lesson(Lesson::Check { slug }) => {
             std::env::set_current_dir(paths::root())?;
             forward("highwater", &["lesson", "check"], slug.as_slice())
@@ -175,6 +185,7 @@ mod tests {
             "lesson check",
             "lesson check five-states",
             "lesson serve --port=9000",
+            "lesson serve five-states --port=9000",
             "test --native",
             "test --cases",
             "test --wasm",
@@ -195,6 +206,7 @@ mod tests {
         for line in [
             "nothing",
             "serve --port 0",
+            "lesson serve no-such-lesson",
             "test --native --wasm",
             "fuzz",
             "fuzz --runs 0",

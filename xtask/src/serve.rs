@@ -20,7 +20,7 @@ pub struct Options {
 pub struct Port {
     /// If it is busy, the next free port is used
     #[arg(long, default_value_t = 8080, value_parser = value_parser!(u16).range(1..))]
-    port: u16,
+    pub port: u16,
 }
 
 pub fn run(sh: &Shell, options: &Options) -> Result<()> {

@@ -35,10 +35,14 @@ pub fn spawn(folder: &Path, port: u16, prefix: &str) -> Result<String> {
         .layer(middleware::from_fn(keep_prefix))
         .layer(set(header::ACCESS_CONTROL_ALLOW_ORIGIN, "*"))
         .layer(set(header::CACHE_CONTROL, "no-cache"));
+    Ok(format!("{}{prefix}/", spawn_router(router, port)?))
+}
 
+/// Serves `router` until the process ends, and returns its origin.
+pub fn spawn_router(router: Router, port: u16) -> Result<String> {
     let listener = listen(port)?;
     listener.set_nonblocking(true)?;
-    let url = format!("http://{}{prefix}/", listener.local_addr()?);
+    let origin = format!("http://{}", listener.local_addr()?);
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()?;
@@ -47,7 +51,7 @@ pub fn spawn(folder: &Path, port: u16, prefix: &str) -> Result<String> {
             axum::serve(tokio::net::TcpListener::from_std(listener)?, router).await
         })
     });
-    Ok(url)
+    Ok(origin)
 }
 
 /// `ServeDir` redirects `folder` to `folder/` without knowing the prefix, so the redirect is made

@@ -27,11 +27,30 @@ pub fn write(site: &Site, recordings: &[IndexEntry]) -> Result<Vec<Vec<content::
         previews::write(site, &course)?;
     }
 
-    let course = &course;
+    in_every_language(|text| write_language(site, &course, text, recordings))
+}
+
+/// Writes one lesson or challenge without loading the others, so it has no links to them.
+pub fn write_one(site: &Site, slug: &str) -> Result<()> {
+    let course = Course::load(Path::new("."), Some(slug))?;
+    for warning in course.lessons.iter().flat_map(|lesson| &lesson.warnings) {
+        eprintln!("{warning}");
+    }
+
+    in_every_language(|text| {
+        let pages = course.pages(text).into_iter();
+        pages
+            .filter(|page| matches!(page, content::Page::Lesson(_) | content::Page::Challenge(_)))
+            .try_for_each(|page| write_page(site, &course, page, text))
+    })?;
+    Ok(())
+}
+
+/// Calls `write` for each of [`Locale::ALL`], in parallel.
+fn in_every_language<T: Send>(write: impl Fn(&Text) -> Result<T> + Sync) -> Result<Vec<T>> {
+    let write = &write;
     thread::scope(|scope| {
-        let threads = Locale::ALL.map(|locale| {
-            scope.spawn(move || write_language(site, course, site::text(locale), recordings))
-        });
+        let threads = Locale::ALL.map(|locale| scope.spawn(move || write(site::text(locale))));
         threads
             .into_iter()
             .map(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic)))
@@ -54,27 +73,30 @@ fn write_language(
         if let content::Page::Lesson(lesson) = &content {
             lessons.push(lesson.clone());
         }
-
-        let mut page = page_metadata(&content, text);
-        if let Route::Lesson(slug) = &page.route
-            && let Some(lesson) = course.lesson(slug)
-        {
-            page.preview = Some(write_pictures(site, lesson, text)?.to_owned());
-        }
-
-        // Escape `</` and `<!`, because they could end or corrupt the `<script>` element that holds
-        // this JSON.
-        let json = serde_json::to_string(&content)?
-            .replace("</", r"<\/")
-            .replace("<!", r"<\u0021");
-        site.write_page(page, || {
-            view! {
-                <CoursePage page=content />
-                <script type="application/json" id=CONTENT_ID inner_html=json></script>
-            }
-        })?;
+        write_page(site, course, content, text)?;
     }
     Ok(lessons)
+}
+
+fn write_page(site: &Site, course: &Course, content: content::Page, text: &Text) -> Result<()> {
+    let mut page = page_metadata(&content, text);
+    if let Route::Lesson(slug) = &page.route
+        && let Some(lesson) = course.lesson(slug)
+    {
+        page.preview = Some(write_pictures(site, lesson, text)?.to_owned());
+    }
+
+    // Escape `</` and `<!`, because they could end or corrupt the `<script>` element that holds
+    // this JSON.
+    let json = serde_json::to_string(&content)?
+        .replace("</", r"<\/")
+        .replace("<!", r"<\u0021");
+    site.write_page(page, || {
+        view! {
+            <CoursePage page=content />
+            <script type="application/json" id=CONTENT_ID inner_html=json></script>
+        }
+    })
 }
 
 fn page_metadata(content: &content::Page, text: &Text) -> PageMetadata {

@@ -1,4 +1,7 @@
 //! Trunk's post-build hook: renders the static pages and writes the site's data files.
+//!
+//! With the arguments `SLUG SITE OUTPUT`, it renders only that lesson into `OUTPUT`, using the
+//! assets of the finished `SITE`.
 
 mod check_and_import;
 mod document;
@@ -14,8 +17,11 @@ mod shell;
 mod site;
 mod widget_files;
 
-use anyhow::{Context, Result};
+use std::path::{Path, PathBuf};
 
+use anyhow::{Context, Result, bail};
+
+use shell::Shell;
 use site::Site;
 
 #[allow(unexpected_cfgs, reason = "`erase_components` is a flag of Leptos")]
@@ -26,9 +32,23 @@ fn main() -> Result<()> {
         );
     }
 
+    let arguments: Vec<_> = std::env::args_os().skip(1).collect();
+    match &arguments[..] {
+        [] => write_site(),
+        [slug, finished, output] => {
+            let shell = Shell::of_finished_site(Path::new(finished))?;
+            lessons::write_one(&Site::new(output.into(), shell), &slug.to_string_lossy())
+        }
+        _ => bail!("found {arguments:?}, expected no arguments or SLUG SITE OUTPUT"),
+    }
+}
+
+fn write_site() -> Result<()> {
     let output = std::env::var_os("TRUNK_STAGING_DIR")
+        .map(PathBuf::from)
         .context("TRUNK_STAGING_DIR is not set; run `trunk build`")?;
-    let site = Site::open(output.into())?;
+    let shell = Shell::build(&output)?;
+    let site = Site::new(output, shell);
 
     for folder in ["lessons", "check", "import", "evidence", "gallery"] {
         site.write_language_redirect(folder)?;

@@ -64,10 +64,7 @@ impl Shell {
             .split_once("<script>")
             .and_then(|(_, rest)| rest.split_once("</script>"))
             .map(|(script, _)| script.to_owned());
-        let mut policy = attribute_values(&source, "default-src")?.concat();
-        if live_reload.is_some() {
-            policy = policy.replace("script-src", "script-src 'unsafe-inline'");
-        }
+        let policy = security_policy(&source, live_reload.is_some())?;
 
         // The boot script keeps its name, so that an outdated page can still report that its module
         // is gone.
@@ -91,6 +88,47 @@ impl Shell {
             korean: messages(Locale::Ko)?,
             chinese: messages(Locale::Zh)?,
             live_reload,
+            lab_url: None,
+        })
+    }
+
+    /// Finds the assets of a finished site, for pages whose server adds a script that reloads them.
+    pub fn of_finished_site(folder: &Path) -> Result<Shell> {
+        let source = fs::read_to_string("index.html").context("cannot read index.html")?;
+        let entries =
+            fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))?;
+        let names: Vec<String> = entries
+            .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
+            .collect();
+
+        let find = |stem: &str, extension: &str| {
+            let prefix = format!("{stem}-");
+            let found = names
+                .iter()
+                .find(|name| name.starts_with(&prefix) && name.ends_with(extension));
+            found
+                .cloned()
+                .with_context(|| format!("{} has no {prefix}*{extension}", folder.display()))
+        };
+        let module = |name| {
+            anyhow::Ok(Module {
+                js: find(name, ".js")?,
+                wasm: find(name, ".wasm")?,
+            })
+        };
+
+        let has_live_reload = true;
+        Ok(Shell {
+            policy: security_policy(&source, has_live_reload)?,
+            stylesheet: find("style", ".css")?,
+            boot: "boot.js".to_owned(),
+            lab: module("lab")?,
+            widget: module("widget")?,
+            pages: module("pages")?,
+            worker: module("worker")?,
+            korean: find(Locale::Ko.folder(), ".txt")?,
+            chinese: find(Locale::Zh.folder(), ".txt")?,
+            live_reload: None,
             lab_url: None,
         })
     }
@@ -124,6 +162,16 @@ impl Shell {
             Route::Evidence => None,
         }
     }
+}
+
+/// The content security policy of `index.html`. Live reload needs an inline script.
+fn security_policy(html: &str, has_live_reload: bool) -> Result<String> {
+    let policy = attribute_values(html, "default-src")?.concat();
+    Ok(if has_live_reload {
+        policy.replace("script-src", "script-src 'unsafe-inline'")
+    } else {
+        policy
+    })
 }
 
 /// The attribute values in `html` that start with `prefix`, in order.

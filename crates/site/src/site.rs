@@ -37,17 +37,16 @@ pub struct Site {
 }
 
 impl Site {
-    pub fn open(output: PathBuf) -> Result<Site> {
+    pub fn new(output: PathBuf, shell: Shell) -> Site {
         let address = std::env::var("HIGHWATER_ADDRESS")
             .ok()
             .filter(|address| !address.is_empty())
             .map(|address| format!("{}/", address.trim_end_matches('/')));
-        let shell = Shell::build(&output)?;
-        Ok(Site {
+        Site {
             output,
             shell,
             address,
-        })
+        }
     }
 
     /// Converts a path relative to the site root into a path in the output folder.
