@@ -75,6 +75,7 @@
       const fixed = Number(this.getAttribute("height"));
       if (fixed >= 80) return fixed;
       if (this.fitted) return this.fitted;
+      if (this.hasAttribute("buttons") && !this.matches("[rows],[columns]")) return this.offsetWidth < 660 ? 960 : 860;
       const show = this.getAttribute("show") ?? "";
       const twoDiagrams = /cluster/i.test(show) && /acks|lag|visibility|messages/i.test(show);
       return 640 + (this.hasAttribute("question") ? 160 : 0) + (twoDiagrams ? 300 : 0);

@@ -19,6 +19,7 @@ pub mod records;
 pub mod reload;
 mod remark;
 pub mod run_warnings;
+pub mod running_cluster;
 pub mod script_link;
 pub mod segmented;
 pub mod share;

@@ -4,7 +4,7 @@ use leptos::ev::EventDescriptor;
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, ResizeObserver};
+use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry, ResizeObserver};
 
 pub fn on_window<E: EventDescriptor + 'static>(event: E, handler: impl Fn(E::EventType) + 'static)
 where
@@ -64,4 +64,36 @@ pub fn use_size(find: impl Fn() -> Option<Element> + 'static) -> Memo<(u32, u32)
         SizeObserver::new(&element, move || request_animation_frame(measure.clone()))
     });
     Memo::new(move |_| size.get())
+}
+
+/// Observes whether an element is on screen until it is dropped.
+struct VisibilityObserver {
+    observer: IntersectionObserver,
+    _callback: Closure<dyn Fn(Vec<IntersectionObserverEntry>)>,
+}
+
+impl Drop for VisibilityObserver {
+    fn drop(&mut self) {
+        self.observer.disconnect();
+    }
+}
+
+/// Whether any part of an element is on screen. In a frame, that is the host page's screen.
+pub fn use_on_screen(node: NodeRef<Div>) -> Memo<bool> {
+    let is_on_screen = RwSignal::new(false);
+    Effect::new(move |_: Option<Option<VisibilityObserver>>| {
+        let element = node.get()?;
+        let callback = Closure::new(move |changes: Vec<IntersectionObserverEntry>| {
+            if let Some(latest) = changes.last() {
+                is_on_screen.try_set(latest.is_intersecting());
+            }
+        });
+        let observer = IntersectionObserver::new(callback.as_ref().unchecked_ref()).ok()?;
+        observer.observe(&element);
+        Some(VisibilityObserver {
+            observer,
+            _callback: callback,
+        })
+    });
+    Memo::new(move |_| is_on_screen.get())
 }

@@ -71,7 +71,7 @@ pub fn ClusterView(
     let shows_messages = lab.select(Session::shows_messages_in_transit);
     // Under traffic the labels change all the time, which must not move the buttons.
     let is_steady =
-        move || controls.get() != Controls::NONE && lab.run.read().run.scenario.has_traffic();
+        move || controls.get() != Controls::None && lab.run.read().run.scenario.has_traffic();
     let extras = StoredValue::new(extras);
 
     let board = move |is_b: bool, hw_guess| {

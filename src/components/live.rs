@@ -2,7 +2,7 @@
 
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::Part;
-use highwater_i18n::say;
+use highwater_i18n::{Key, say};
 use highwater_lab::session::present::Present;
 use highwater_lab::session::{Command, Session};
 use leptos::html::P;
@@ -17,9 +17,9 @@ use crate::store::use_lab;
 /// line each if their causes differ. Its height is fixed, so a long text scrolls.
 #[component]
 pub fn PresentCause(
-    /// Whether the brokers have Crash and Pause buttons, which the line may then suggest.
+    /// The sentences that suggest what to try, until the first fault.
     #[prop(optional)]
-    has_buttons: bool,
+    hints: &'static [Key],
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
@@ -32,8 +32,9 @@ pub fn PresentCause(
         let describe = |is_b| {
             let result = lab.result(is_b);
             let present = Present::new(text, &result, now);
-            let suggests_fault = has_buttons && present.is_before_any_fault();
-            let suggestion = suggests_fault.then(|| say!(text, LiveTryFault));
+            let suggests_fault = !hints.is_empty() && present.is_before_any_fault();
+            let suggestion = suggests_fault
+                .then(|| text.sentences(hints.iter().map(|hint| text.fill(*hint, &[]))));
             let has_ended = lab.peek(Session::has_traffic_ended);
             let ending = has_ended.then(|| say!(text, NowTrafficEnded));
             let sentences = std::iter::once(present.cause()).chain(ending.or(suggestion));

@@ -28,8 +28,9 @@ const PAUSE_ICON: &str = "M2 1h4v12H2zM8 1h4v12H8z";
 const PREVIOUS_ICON: &str = "M2 2h2v10H2zM12 2v10L5 7z";
 const NEXT_ICON: &str = "M10 2h2v10h-2zM2 2v10l7-5z";
 
-/// Advances the playhead on every animation frame during playback. [`Playback`] already calls this.
-pub fn use_frame_loop() {
+/// Advances the playhead on every animation frame during playback, unless it `is_suspended`.
+/// [`Playback`] already calls this.
+pub fn use_frame_loop(is_suspended: Signal<bool>) {
     let lab = use_lab();
     // Each frame notifies this trigger, which reruns the effect to request the next frame.
     let frame = Trigger::new();
@@ -37,7 +38,7 @@ pub fn use_frame_loop() {
     let previous_frame = StoredValue::new(None);
     Effect::new(move || {
         frame.track();
-        if !lab.playing.get() {
+        if !lab.playing.get() || is_suspended.get() {
             previous_frame.set_value(None);
             return;
         }
@@ -71,10 +72,13 @@ pub fn Playback(
     /// must handle the key.
     #[prop(optional)]
     space_key: bool,
+    /// Stops the clock while it is true.
+    #[prop(optional, into)]
+    is_suspended: Signal<bool>,
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    use_frame_loop();
+    use_frame_loop(is_suspended);
 
     // Turn announcements off during playback, because captions change faster than a screen reader
     // can speak them.

@@ -3,7 +3,7 @@
 
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{self, Part, PartText, Severity};
-use highwater_i18n::say;
+use highwater_i18n::{Key, say};
 use highwater_lab::session::playback::Progress;
 use highwater_lab::session::present::Present;
 use leptos::prelude::*;
@@ -22,9 +22,9 @@ pub fn Verdict(
     /// still change the run there.
     #[prop(optional)]
     looks_ahead: bool,
-    /// Whether the page's brokers have Crash and Pause buttons.
+    /// The sentences that suggest what to try, until the first fault of live play.
     #[prop(optional)]
-    has_buttons: bool,
+    hints: &'static [Key],
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
@@ -65,7 +65,7 @@ pub fn Verdict(
             <Show when=move || revealed.get()>
                 <dl class="answer">{Part::ALL.map(|part| view! { <AnswerTile part /> })}</dl>
                 <Show when=move || lab.is_live.get() fallback=explanation>
-                    <PresentCause has_buttons />
+                    <PresentCause hints />
                 </Show>
             </Show>
         </div>

@@ -8,8 +8,9 @@ mod state;
 mod table;
 
 use highwater_diagram::part::FigurePart;
-use highwater_i18n::say;
 use highwater_i18n::warnings::WarningSeverity;
+use highwater_i18n::{Key, say};
+use highwater_lab::controls::Button;
 use highwater_lab::export::{missing_retries, settings_for_display};
 use highwater_lab::link::widget::caption_lines;
 use highwater_lab::question;
@@ -24,6 +25,7 @@ use crate::components::prevention::PreventedByLine;
 use crate::components::question::Question;
 use crate::components::records::RecordsTable;
 use crate::components::run_warnings::RunWarnings;
+use crate::components::running_cluster::RunningCluster;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
 use crate::i18n::{Localized, use_language, use_text};
@@ -48,11 +50,10 @@ pub fn EmbedPage(
 
     provide_context(widget.options.read_value().figure.parts);
     let is_table = widget.outcomes.read_value().is_some();
+    let has_buttons = widget.options.read_value().figure.has_buttons();
     let title = Memo::new(
         move |_| match widget.options.read_value().figure.heading.as_str() {
-            "" => widget
-                .lab
-                .peek(|session| naming::name(language.text(), session)),
+            "" => naming::name(language.text(), &widget.original.read_value()),
             heading => heading.to_owned(),
         },
     );
@@ -62,13 +63,15 @@ pub fn EmbedPage(
     let content = move || {
         let body = if is_table {
             view! { <OutcomeTableView widget /> }.into_any()
+        } else if has_buttons {
+            view! { <RunningContent widget /> }.into_any()
         } else {
             view! { <Content widget /> }.into_any()
         };
         view! {
             <h1>{title}<ReleaseLabel /></h1>
             {body}
-            <Footer widget can_expand=!is_table />
+            <Footer widget can_expand=!is_table && !has_buttons />
             <Caption widget />
         }
     };
@@ -87,6 +90,28 @@ pub fn EmbedPage(
                 {widget.load_error.read_value().is_none().then(content)}
             </Localized>
         </main>
+    }
+}
+
+#[component]
+fn RunningContent(widget: Widget) -> impl IntoView {
+    let figure = widget.options.get_value().figure;
+    let buttons = figure.buttons;
+    let hints: &[Key] = if buttons.has(Button::Crash) && buttons.has(Button::Pause) {
+        &[Key::LiveTryFault]
+    } else {
+        &[]
+    };
+
+    view! {
+        <RunningCluster
+            original=widget.original
+            buttons
+            toggles=figure.controls
+            parts=figure.parts
+            has_answer=figure.answer
+            hints
+        />
     }
 }
 

@@ -21,8 +21,8 @@ mod toolbar;
 mod viewport;
 mod workspace;
 
-use highwater_i18n::say;
 use highwater_i18n::warnings::WarningSeverity;
+use highwater_i18n::{Key, say};
 use highwater_lab::link;
 use highwater_lab::session::Session;
 use leptos::prelude::*;
@@ -101,7 +101,7 @@ fn LabLayout() -> impl IntoView {
             <div class="lab-answer">
                 <Notices />
                 <Clamp>
-                    <Verdict looks_ahead=true has_buttons=true />
+                    <Verdict looks_ahead=true hints=&[Key::LiveTryFault, Key::LiveTryLoss] />
                     <PreventedByLine />
                     <RunWarnings only=WarningSeverity::Note />
                 </Clamp>

@@ -189,6 +189,9 @@ pub struct Parts {
     masked: u32,
     /// Whether the cluster's nodes form a [tree](crate::cluster::tree_levels) instead of rows.
     pub tree: bool,
+    /// Whether only the brokers have cards. Unlike hiding the controller, this keeps their labels
+    /// "fenced" and "ELR".
+    brokers_only: bool,
 }
 
 impl Parts {
@@ -196,6 +199,7 @@ impl Parts {
         hidden: 0,
         masked: 0,
         tree: false,
+        brokers_only: false,
     };
 
     /// Hides all of the cluster view except the leader's log, including its empty cells and record
@@ -219,10 +223,11 @@ impl Parts {
     /// any broker may lead.
     pub fn has_node(self, node: Node) -> bool {
         match node {
+            Node::Broker(_) => true,
+            _ if self.brokers_only => false,
             Node::Producer => self.has(FigurePart::Producer),
             Node::Consumer => self.has(FigurePart::Consumer),
             Node::Controller => self.has(FigurePart::Controller),
-            Node::Broker(_) => true,
         }
     }
 
@@ -260,6 +265,15 @@ impl Parts {
             self.set(part, listed.contains(&part));
         }
         self
+    }
+
+    /// Reduces the cluster view to a row for each broker.
+    pub fn with_brokers_only(self) -> Parts {
+        Parts {
+            tree: false,
+            brokers_only: true,
+            ..self.without([FigurePart::Legend])
+        }
     }
 
     /// Arranges the cluster view as a tree and hides [`HIDDEN_IN_TREE`]. Falls back to rows for

@@ -1,20 +1,28 @@
 //! The actions that the user can apply to each node of the cluster view, such as crashing a broker.
 
+mod buttons;
+
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::{Action, ElectionKind, Produce};
 use highwater_diagram::cluster::{ClusterSnapshot, Replica, Zone};
 use highwater_i18n::{Key, Text, say};
 
+pub use self::buttons::{Button, Buttons};
 use crate::session::Command;
 
 const BATCH_SIZE: u64 = 3;
 const SLOW_FETCH: Millis = Millis(10_000);
 
-/// Whether the cluster view offers actions, such as crashing a broker. By default it does not.
+/// The actions that the cluster view offers, such as crashing a broker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Controls {
-    enabled: bool,
+pub enum Controls {
+    /// The cluster view is read-only.
+    #[default]
+    None,
+    /// Only these buttons on the brokers, and no menus.
+    Only(Buttons),
+    All,
 }
 
 /// A button or menu item.
@@ -35,14 +43,9 @@ pub struct ControlSet {
 }
 
 impl Controls {
-    /// Offers no actions, so the cluster view is read-only.
-    pub const NONE: Controls = Controls { enabled: false };
-    /// Offers every action in the cluster view.
-    pub const ALL: Controls = Controls { enabled: true };
-
-    /// Returns the actions that apply to `node` in its current state. Empty for [`Controls::NONE`].
+    /// Returns the actions that apply to `node` in its current state.
     pub fn node_controls(&self, text: &Text, snapshot: &ClusterSnapshot, node: Node) -> ControlSet {
-        if !self.enabled {
+        if *self == Controls::None {
             return ControlSet::default();
         }
 
@@ -61,6 +64,10 @@ impl Controls {
             _ => {}
         }
 
+        if let Controls::Only(buttons) = self {
+            offer.keep_only(*buttons);
+        }
+
         // A node's only action needs no menu.
         if offer.buttons.is_empty() && offer.menu.len() == 1 {
             offer.buttons.append(&mut offer.menu);
@@ -68,15 +75,15 @@ impl Controls {
         offer
     }
 
-    /// Returns a button that crashes or restarts the zone, and a menu of network actions. Empty for
-    /// [`Controls::NONE`].
+    /// Returns a button that crashes or restarts the zone, and a menu of network actions. Only
+    /// [`Controls::All`] has them.
     pub fn zone_controls(
         &self,
         text: &Text,
         snapshot: &ClusterSnapshot,
         zone: &Zone,
     ) -> ControlSet {
-        if !self.enabled {
+        if *self != Controls::All {
             return ControlSet::default();
         }
 
@@ -140,6 +147,16 @@ impl ControlSet {
         self.menu.iter().find(|item| {
             item.label == earlier.label || (is_retention(item) && is_retention(earlier))
         })
+    }
+
+    /// Removes the actions that `buttons` do not allow, and makes buttons of the rest.
+    fn keep_only(&mut self, buttons: Buttons) {
+        // Crash stays last, where Restart takes its place.
+        let last = self.buttons.pop();
+        self.buttons.append(&mut self.menu);
+        self.buttons.extend(last);
+        self.buttons
+            .retain(|it| matches!(&it.command, Command::Act(action) if buttons.allow(action)));
     }
 
     fn add_button(&mut self, label: String, action: Action) {

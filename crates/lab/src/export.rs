@@ -12,16 +12,17 @@ mod settings;
 mod table;
 
 use highwater_diagram::file::SvgFile;
-use highwater_diagram::part::FigurePart;
+use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::picture::{Figure, TextStyle};
 use highwater_diagram::view::Panel;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
 pub use self::settings::{missing_retries, settings_for_display, shared_settings_for_display};
+use crate::controls::Buttons;
 use crate::link::widget::{self, Height};
 use crate::session::outcomes::Outcomes;
-use crate::session::{Session, describe, naming};
+use crate::session::{Command, Session, describe, naming};
 
 /// A picture of a run as SVG, with the texts that accompany it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,6 +44,10 @@ pub struct Export {
 impl Export {
     /// Draws the session's current view, or the table of outcomes if `options` has one.
     pub fn of(session: &Session, text: &Text, options: &ExportOptions<'_>) -> Export {
+        if options.figure.has_buttons() {
+            return Export::of_running_cluster(session, text, options);
+        }
+
         let mut session = session.clone();
         // As in a widget, draw timelines instead of the Messages view while a prediction question
         // is unanswered. Do the same if the figure selects only some timelines and does not ask for
@@ -71,11 +76,7 @@ impl Export {
             about = format!("{about} {}", options.figure.caption);
         }
 
-        let link = options.link.clone().unwrap_or_else(|| {
-            let language = text.locale().tag();
-            session.figure_link(&options.figure, Height::Unspecified, language)
-        });
-        let link = format!("{}{link}", options.page);
+        let link = format!("{}{}", options.page, figure_link(&session, text, options));
 
         let file = SvgFile {
             figure: add_heading_and_footer(drawing, text, options, &name, &settings),
@@ -95,6 +96,21 @@ impl Export {
         }
     }
 
+    /// Draws only the cluster before any fault, because the outcome is up to the reader.
+    fn of_running_cluster(session: &Session, text: &Text, options: &ExportOptions<'_>) -> Export {
+        let mut still = options.clone();
+        still.link = Some(figure_link(session, text, options));
+        still.figure.buttons = Buttons::default();
+        still.figure.answer = false;
+        still.figure.parts = still.figure.parts.only(&[PartView::Timelines], &[]);
+
+        let mut session = session.clone();
+        // Seeking to the end leaves live play, whose pauses draw the messages in transit.
+        session.apply(Command::Last);
+        session.apply(Command::Seek(session.instant_before_faults()));
+        Export::of(&session, text, &still)
+    }
+
     /// Adds the link, title and description to a PNG rendering of this picture.
     pub fn annotate_png(&self, image: &[u8]) -> Result<Vec<u8>, png::PngError> {
         png::with_texts(
@@ -106,6 +122,14 @@ impl Export {
             ],
         )
     }
+}
+
+/// The query and fragment that reopen the picture in the lab.
+fn figure_link(session: &Session, text: &Text, options: &ExportOptions<'_>) -> String {
+    options.link.clone().unwrap_or_else(|| {
+        let language = text.locale().tag();
+        session.figure_link(&options.figure, Height::Unspecified, language)
+    })
 }
 
 /// The main drawing of a picture and its texts. See [`Export`] for `title`, `about` and `alt`.

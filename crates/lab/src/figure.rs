@@ -10,6 +10,7 @@ use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_diagram::style::Theme;
 
 pub use self::entry::TableEntry;
+use crate::controls::Buttons;
 use crate::link::widget::{PredictionKind, QUESTIONS, control_name};
 use crate::toggle::Toggle;
 
@@ -33,6 +34,8 @@ pub struct FigureSpec {
     pub columns: String,
     /// The settings that the widget's reader can change.
     pub controls: Vec<Toggle>,
+    /// The faults that the widget's reader can cause. With any, the figure is a running cluster.
+    pub buttons: Buttons,
     /// The outcome that the reader must predict, and the question's text. Empty text selects the
     /// default wording.
     pub question: Option<(PredictionKind, String)>,
@@ -50,6 +53,7 @@ impl Default for FigureSpec {
             rows: String::new(),
             columns: String::new(),
             controls: Toggle::ALL.into(),
+            buttons: Buttons::default(),
             question: None,
             theme: Theme::Auto,
         }
@@ -57,6 +61,14 @@ impl Default for FigureSpec {
 }
 
 impl FigureSpec {
+    /// The diagrams of a figure with buttons, unless its author chooses others.
+    pub(crate) const RUNNING_DIAGRAMS: &[FigurePart] = &[FigurePart::Cluster, FigurePart::Acks];
+
+    /// Whether readers can break the figure's cluster.
+    pub fn has_buttons(&self) -> bool {
+        !self.buttons.is_empty()
+    }
+
     pub fn has_timelines_or_messages(&self) -> bool {
         self.parts.has(FigurePart::Requests) || self.parts.has_any(&[PartView::Timelines])
     }
@@ -77,7 +89,11 @@ impl FigureSpec {
             parts.set(FigurePart::Requests, false);
         }
 
-        let has_diagram = parts.has_any(PartView::IN_SHOW_ATTRIBUTE);
+        let has_diagram = if self.has_buttons() {
+            parts.has_any(&[PartView::Timelines])
+        } else {
+            parts.has_any(PartView::IN_SHOW_ATTRIBUTE)
+        };
         let has_table_column = parts.has_any(&[PartView::Table]);
         if shown || (has_diagram && has_table_column) {
             self.parts = parts;
@@ -93,7 +109,7 @@ impl FigureSpec {
         attributes
     }
 
-    fn all_attributes(&self) -> [(&'static str, String); 10] {
+    fn all_attributes(&self) -> [(&'static str, String); 11] {
         let names = |views, shown| {
             let parts = FigurePart::of(views).filter(|part| self.parts.has(*part) == shown);
             parts.map(FigurePart::name).collect::<Vec<_>>().join(",")
@@ -121,6 +137,7 @@ impl FigureSpec {
             ("columns", self.columns.trim().to_owned()),
             ("show", names(PartView::IN_SHOW_ATTRIBUTE, true)),
             ("controls", controls),
+            ("buttons", self.buttons.attribute()),
             ("hide", names(PartView::IN_HIDE_ATTRIBUTE, false)),
             ("layout", layout.to_owned()),
             ("answer", if self.answer { "on" } else { "off" }.to_owned()),

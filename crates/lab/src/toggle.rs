@@ -4,9 +4,10 @@ use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
 use highwater_i18n::{Text, prevention, say};
 use highwater_summary::trial::SettingsChange;
+use serde::{Deserialize, Serialize};
 
 /// One of the four main settings.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Toggle {
     /// The producer's `acks`: how many replicas must have a record before it is acknowledged.
     Acks,

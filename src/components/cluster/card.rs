@@ -49,7 +49,7 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     let has_status_line = move || match node {
         Node::Controller => true,
         Node::Consumer => false,
-        _ => board.controls.get() != Controls::NONE || has_added_button,
+        _ => board.controls.get() != Controls::None || has_added_button,
     };
 
     let is_leader =

@@ -6,7 +6,7 @@ use highwater_lab::session::{naming, views};
 use highwater_lab::snippet::{FigureKind, kind};
 use leptos::prelude::*;
 
-use super::fields::{Dropdown, EmbedFormCheckbox, EmbedFormTextField};
+use super::fields::{Checkbox, Dropdown, EmbedFormCheckbox, EmbedFormTextField};
 use super::table::TableRowsEditor;
 use super::use_share;
 use crate::i18n::use_text;
@@ -77,6 +77,11 @@ pub fn FigureOptions() -> impl IntoView {
     let share = use_share();
     let text = use_text();
     let kind = Memo::new(move |_| share.form.read().kind);
+    let has_buttons = Memo::new(move |_| share.form.read().figure.has_buttons());
+    let set_breakable = move |is_on| {
+        let session = share.session.read_value();
+        share.form.write().set_breakable(is_on, &session);
+    };
     let locale = Memo::new(move |_| share.form.read().locale);
     let name = Signal::derive(move || naming::name(share.text.get(), &share.session.read_value()));
 
@@ -88,7 +93,9 @@ pub fn FigureOptions() -> impl IntoView {
                 placeholder=name
             />
             {move || match kind.get() {
-                FigureKind::Cluster => Some(view! { <ClusterFigureOptions /> }.into_any()),
+                FigureKind::Cluster if !has_buttons.get() => {
+                    Some(view! { <ClusterFigureOptions /> }.into_any())
+                }
                 // The editor reads the rows once, and another language may translate them.
                 FigureKind::Table => Some(view! {
                     <For
@@ -99,10 +106,15 @@ pub fn FigureOptions() -> impl IntoView {
                 }.into_any()),
                 _ => None,
             }}
-            <div hidden=move || kind.get() == FigureKind::Table>
+            <div class="share-checks" hidden=move || kind.get() == FigureKind::Table>
                 <EmbedFormCheckbox
                     label=say!(text, EmbedAnswer)
                     field=|form| &mut form.figure.answer
+                />
+                <Checkbox
+                    label=say!(text, EmbedBreakable)
+                    checked=has_buttons
+                    on_change=set_breakable
                 />
             </div>
         </div>

@@ -102,7 +102,18 @@ fn DiagramOptions() -> impl IntoView {
     let share = use_share();
     let text = use_text();
     let form = share.form;
-    let views = FigurePart::of(PartView::IN_SHOW_ATTRIBUTE).map(figure_part_checkbox);
+    // A running cluster always has the brokers and Charts, and plays from its start.
+    let has_buttons = Memo::new(move |_| form.read().figure.has_buttons());
+    let views = move || {
+        let views = if has_buttons.get() {
+            &[PartView::Timelines]
+        } else {
+            PartView::IN_SHOW_ATTRIBUTE
+        };
+        FigurePart::of(views)
+            .map(figure_part_checkbox)
+            .collect_view()
+    };
 
     let toggles = Toggle::ALL.map(|toggle| {
         let checked = Signal::derive(move || form.read().figure.controls.contains(&toggle));
@@ -136,12 +147,13 @@ fn DiagramOptions() -> impl IntoView {
     };
 
     view! {
-        <fieldset><legend>{say!(text, EmbedViews)}</legend>{views.collect_view()}</fieldset>
+        <fieldset><legend>{say!(text, EmbedViews)}</legend>{views}</fieldset>
         <Dropdown
             label=say!(text, TimelineStyle)
             options=timeline_views.into()
             selected=Signal::derive(move || Some(form.read().timeline_view as usize))
             on_change=choose_view
+            attr:hidden=has_buttons
         />
         <fieldset><legend>{say!(text, EmbedToggles)}</legend>{toggles.collect_view()}</fieldset>
         <Dropdown
@@ -149,8 +161,9 @@ fn DiagramOptions() -> impl IntoView {
             options=questions
             selected=question
             on_change=ask
+            attr:hidden=has_buttons
         />
-        <div class="share-pair">
+        <div class="share-pair" hidden=has_buttons>
             <EmbedFormTextField
                 label=say!(text, EmbedStart)
                 field=|form| &mut form.start

@@ -32,7 +32,8 @@ pub fn PlaybackCaption(
 #[component]
 pub fn MoreSection(#[prop(optional)] open: bool, children: Children) -> impl IntoView {
     let text = use_text();
-    use_frame_loop();
+    let is_suspended = Signal::stored(false);
+    use_frame_loop(is_suspended);
     view! {
         <details class="lesson-fold lesson-more" open=open>
             <summary>{say!(text, LessonMore)}</summary>

@@ -17,10 +17,11 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
     let options = widget.options.get_value();
     let parts = options.figure.parts;
     let height = options.height;
-    let is_table = widget.outcomes.read_value().is_some();
+    // A table and a running cluster have layouts of their own.
+    let is_replay = widget.outcomes.read_value().is_none() && !options.figure.has_buttons();
     let has_all_toggles = options.figure.controls.len() == Toggle::ALL.len();
-    let has_timelines = !is_table && parts.has_any(&[PartView::Timelines]);
-    let has_cluster = !is_table && parts.has(FigurePart::Cluster);
+    let has_timelines = is_replay && parts.has_any(&[PartView::Timelines]);
+    let has_cluster = is_replay && parts.has(FigurePart::Cluster);
     let has_two_diagrams = has_cluster && options.figure.has_timelines_or_messages();
 
     let timeline_view =
@@ -40,7 +41,7 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
         let compared = lab.run_b.get();
         let is_story = timeline_view == Some(TimelineView::Story);
         let is_charts = timeline_view == Some(TimelineView::Charts);
-        let is_collapsed = !widget.expanded.get() && !is_table;
+        let is_collapsed = !widget.expanded.get() && is_replay;
         let is_opened = is_story && is_scene_open.get();
         let has_question = widget.prompt.read().is_some();
         let differs = compared.as_ref().is_some_and(|b| {

@@ -37,7 +37,7 @@ pub struct Widget {
     /// The run that a table's link opens in the lab while no run is expanded.
     table_session: StoredValue<Option<Session>>,
     /// The session as its author published it.
-    original: StoredValue<Session>,
+    pub(super) original: StoredValue<Session>,
 }
 
 impl Widget {
@@ -96,10 +96,11 @@ impl Widget {
         self.play_outcome_on_answer();
     }
 
-    /// Whether the figure's runs differ from those that its author published. A table's runs never
+    /// Whether the figure's settings differ from those that its author published. A table's never
     /// change. Reactive.
     pub(super) fn is_changed(self) -> bool {
-        let is_original = |session: &Session| session.has_same_runs(&self.original.read_value());
+        let is_original =
+            |session: &Session| session.has_same_settings(&self.original.read_value());
         self.outcomes.read_value().is_none() && !self.lab.with_content(is_original)
     }
 

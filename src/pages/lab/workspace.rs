@@ -62,7 +62,7 @@ fn Cluster() -> impl IntoView {
         buttons: vec![(Node::Producer, ViewFn::from(KeepSending))],
         ..ClusterOverrides::default()
     };
-    view! { <Provider value=overrides><ClusterView controls=Controls::ALL /></Provider> }
+    view! { <Provider value=overrides><ClusterView controls=Controls::All /></Provider> }
 }
 
 #[component]

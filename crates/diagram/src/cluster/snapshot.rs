@@ -422,7 +422,7 @@ impl ClusterSnapshot {
         let all = self.timers.iter().copied().filter(|timer| !timer.is_hidden);
         let mut timers = all.filter(|timer| shows_lag || timer.kind == TimerKind::Session);
         let is_on_controller =
-            |timer: &Timer| parts.has(FigurePart::Controller) && timer.kind == TimerKind::Session;
+            |timer: &Timer| parts.has_node(Node::Controller) && timer.kind == TimerKind::Session;
 
         match node {
             Node::Controller => timers.find(is_on_controller),
@@ -454,17 +454,10 @@ impl ClusterSnapshot {
                 || self.partition.leader.is_none_or(|leader| leader == *id)
         });
 
-        let mut rows = Vec::new();
-        if parts.has(FigurePart::Producer) {
-            rows.push(Node::Producer);
-        }
+        let mut rows = vec![Node::Producer];
         rows.extend(brokers.map(Node::Broker));
-        if parts.has(FigurePart::Consumer) {
-            rows.push(Node::Consumer);
-        }
-        if parts.has(FigurePart::Controller) {
-            rows.push(Node::Controller);
-        }
+        rows.extend([Node::Consumer, Node::Controller]);
+        rows.retain(|node| parts.has_node(*node));
         rows
     }
 

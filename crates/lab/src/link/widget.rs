@@ -9,6 +9,7 @@ use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::style::Theme;
 
 use super::{LinkError, query};
+use crate::controls::{Button, Buttons};
 use crate::figure::FigureSpec;
 use crate::snippet::hosting;
 use crate::toggle::Toggle;
@@ -32,7 +33,7 @@ pub const THEMES: &[&str] = &["auto", "light", "dark"];
 /// The parameters that only widgets accept.
 pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
-    "load", "heading", "answer", "rows", "columns", "hide", "layout", "lab",
+    "load", "heading", "answer", "rows", "columns", "hide", "layout", "lab", "buttons",
 ];
 /// The valid values of the `layout` attribute, which arranges the cluster view.
 const LAYOUTS: &[&str] = &["rows", "tree"];
@@ -50,12 +51,17 @@ pub const HEIGHT_LIMITS: (u32, u32) = (80, 4_000);
 pub const NARROW_BREAKPOINT: u32 = 660;
 
 /// The default height of a widget with one diagram, in px. `embed.js` has a copy of this and the
-/// next two constants, so that it can reserve space on the page.
+/// next three constants, so that it can reserve space on the page.
 const BASE_HEIGHT: u32 = 640;
 /// The extra height of a widget that asks the reader a question, in px.
 const QUESTION_HEIGHT: u32 = 160;
 /// The extra height of a widget that shows both the cluster view and timelines, in px.
 const SECOND_DIAGRAM_HEIGHT: u32 = 300;
+/// The default heights of a widget with `buttons` in a wide and in a narrow column, in px.
+const RUNNING_HEIGHTS: [u32; 2] = [860, 960];
+
+/// The step that a script needs if its widget has `buttons`.
+pub(crate) const TRAFFIC_STEP: Expected = Expected::OneOf(&["traffic every 500ms for 60s"]);
 
 /// The outcome that a question asks the reader to predict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -136,6 +142,7 @@ impl WidgetOptions {
             Height::Fixed(height) => [height; 2],
             Height::Fitted(heights) => heights,
             Height::Content => [0; 2],
+            Height::Unspecified | Height::Auto if self.figure.has_buttons() => RUNNING_HEIGHTS,
             Height::Unspecified | Height::Auto => [default; 2],
         }
     }
@@ -192,9 +199,18 @@ pub fn read(address: &str) -> WidgetOptions {
     if options.figure.rows.is_empty() {
         options.figure.rows = std::mem::take(&mut options.figure.columns);
     }
-    // A table of outcomes shows every result at once, so drop the prediction question.
+    // A table of outcomes shows every result at once, so it has nothing to predict or break.
     if !options.figure.rows.is_empty() {
         options.figure.question = None;
+        options.figure.buttons = Buttons::default();
+    }
+    if options.figure.has_buttons() {
+        let parts = &mut options.figure.parts;
+        *parts = if seen.contains(&"show") && parts.has_any(&[PartView::Timelines]) {
+            parts.only(&[PartView::Diagrams], &[FigurePart::Cluster])
+        } else {
+            parts.only(PartView::IN_SHOW_ATTRIBUTE, FigureSpec::RUNNING_DIAGRAMS)
+        };
     }
 
     options.link.push('?');
@@ -268,6 +284,18 @@ fn set_lab(options: &mut WidgetOptions, url: &str) {
     }
 }
 
+fn set_buttons(options: &mut WidgetOptions, list: &str) {
+    // A bare `buttons` counts as one empty word, so that its author learns the values.
+    let mut words = split_list(list);
+    let first = words.next().unwrap_or_default();
+    for word in std::iter::once(first).chain(words) {
+        match Button::from_name(word) {
+            Some(button) => options.figure.buttons.insert(button),
+            None => reject_attribute(options, "buttons", word, Expected::OneOf(Button::NAMES)),
+        }
+    }
+}
+
 /// Reads `KIND` or `KIND: wording`, such as `lost: Which records are gone?`.
 fn set_question(options: &mut WidgetOptions, value: &str) {
     let (kind, words) = value.split_once(':').unwrap_or((value, ""));
@@ -308,6 +336,7 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
                 }
             }
         }
+        "buttons" => set_buttons(options, word),
         "start" => options.start = parse_time(options, name, word),
         "end" => options.end = parse_time(options, name, word),
         "theme" => match Theme::of(word) {

@@ -153,6 +153,11 @@ impl Session {
         Session::with_script(entry.id, entry.text)
     }
 
+    /// Opens a script with an empty undo history.
+    pub fn of_script(text: &str) -> Session {
+        Session::with_script(library::DEFAULT_ID, text)
+    }
+
     /// Opens a script whose origin is the library entry `id`.
     pub(super) fn with_script(id: &'static str, text: &str) -> Session {
         let (script, errors) = match Script::parse(text) {

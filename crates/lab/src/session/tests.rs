@@ -1,6 +1,7 @@
 //! Tests of the commands and of undo.
 #![allow(clippy::unwrap_used)]
 
+mod buttons;
 mod clock;
 mod cluster;
 mod cluster_live;

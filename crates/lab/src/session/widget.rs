@@ -6,6 +6,7 @@ use highwater_core::sim::Instant;
 use highwater_diagram::messages::Retries;
 use highwater_diagram::part::FigurePart;
 use highwater_diagram::style::Theme;
+use highwater_diagram::view::TimelineView;
 use highwater_summary::answer::Data;
 
 use super::command::Command;
@@ -36,6 +37,56 @@ impl Session {
     /// Applies the widget options that depend on the run. If the widget shows a recording, call
     /// this after it loads.
     pub fn apply_widget_options(&mut self, options: &mut WidgetOptions) {
+        if options.figure.has_buttons() && !self.scenario.has_traffic() {
+            let found = std::mem::take(&mut options.figure.buttons).attribute();
+            let mistake = LinkError::new("buttons", 0, &found, widget::TRAFFIC_STEP);
+            options.mistakes.push(mistake);
+        }
+
+        if options.figure.has_buttons() {
+            self.cue_running_cluster();
+        } else {
+            self.cue_replay(options);
+        }
+
+        self.history = Default::default();
+        if let Some(opened) = self.opened.take() {
+            options
+                .mistakes
+                .extend(opened.mistakes.iter().map(suggest_attribute));
+        }
+    }
+
+    /// Prepares a script with traffic for a reader who will break it: live play waits at the start,
+    /// in Charts, and the traffic extends itself.
+    pub fn cue_running_cluster(&mut self) {
+        self.messages = false;
+        self.timeline_view = Some(TimelineView::Charts);
+        self.extends_traffic = true;
+        self.cue_live_play();
+    }
+
+    /// Whether live play is paused at its start.
+    pub fn is_cued(&self) -> bool {
+        self.present() == Some(self.begin()) && !self.playing()
+    }
+
+    /// An instant at which the traffic has made a few sends, but before any other step has acted.
+    pub(crate) fn instant_before_faults(&self) -> Instant {
+        const SENDS: u64 = 4;
+        let steps = self.scenario.steps.iter().zip(&self.result.times);
+        let limits = steps.filter_map(|(step, at)| match step.action.traffic() {
+            Some(traffic) => Some(at.plus(Millis(traffic.interval().0 * (SENDS + 1)))),
+            None => step.action.plain_send().is_none().then_some(*at),
+        });
+        Instant {
+            at: limits.min().unwrap_or_default(),
+            position: 0,
+        }
+    }
+
+    /// Sets the playhead, the time range and the question of a widget that replays its author's run.
+    fn cue_replay(&mut self, options: &mut WidgetOptions) {
         let has_playhead = link::read(&options.link).view.playhead.is_some();
         self.messages |= options.figure.parts.has(FigurePart::Requests);
         if options.start.is_some() || options.end.is_some() {
@@ -62,12 +113,6 @@ impl Session {
 
         // Seeking clamps the playhead to the new time range.
         self.seek(self.playhead);
-        self.history = Default::default();
-        if let Some(opened) = self.opened.take() {
-            options
-                .mistakes
-                .extend(opened.mistakes.iter().map(suggest_attribute));
-        }
     }
 
     /// The instant at which `figure` opens, if its diagram has a better one than the lab's default.
@@ -140,10 +185,10 @@ impl Session {
         link::write(&view) + &fragment::write(&attributes)
     }
 
-    /// Whether both sessions run the same steps with the same settings, in run A and in any run B.
-    pub fn has_same_runs(&self, other: &Session) -> bool {
-        let own = self.runs().map(|result| &result.run.scenario);
-        own.eq(other.runs().map(|result| &result.run.scenario))
+    /// Whether both sessions have the same settings, in run A and in any run B.
+    pub fn has_same_settings(&self, other: &Session) -> bool {
+        let own = self.runs().map(|result| &result.run.scenario.settings);
+        own.eq(other.runs().map(|result| &result.run.scenario.settings))
     }
 
     /// Whether all settings in a host message are valid. A message is applied whole or not at all.

@@ -62,7 +62,7 @@ impl Embed {
             return vec![question.wording(text)];
         }
 
-        if !options.figure.answer {
+        if !options.figure.answer || options.figure.has_buttons() {
             // Build the alt text without the caption, which is shown separately and could crowd out
             // the description.
             let mut bare = self.clone();

@@ -7,9 +7,11 @@ use serde::{Deserialize, Serialize};
 
 use super::kind::{self, FigureKind};
 use super::platform::Platform;
+use crate::controls::{Button, Buttons};
 use crate::figure::{FigureSpec, fragment};
 use crate::link::{self, Playhead};
 use crate::session::{Session, views};
+use crate::toggle::Toggle;
 
 /// The lesson step that the Share dialog was opened from, or that the gallery offers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -136,6 +138,7 @@ impl EmbedForm {
     pub fn choose_kind(&mut self, kind: FigureKind, session: &Session) {
         let figure = &mut self.figure;
         self.kind = kind;
+        figure.buttons = Buttons::default();
         figure.parts = match kind {
             FigureKind::Story | FigureKind::Charts | FigureKind::Table => {
                 FigureSpec::default().parts
@@ -178,16 +181,40 @@ impl EmbedForm {
             None
         };
         if !self.has_diagram_options() {
-            self.figure.question = None;
-            self.start.clear();
-            self.end.clear();
+            self.clear_question_and_range();
         }
     }
 
-    /// The kind to mark as chosen. `None` for the Steps view, which is no kind's default.
+    /// Makes the figure a running cluster that readers can break, or else the Charts of its run.
+    pub fn set_breakable(&mut self, is_on: bool, session: &Session) {
+        if !is_on {
+            return self.choose_kind(FigureKind::Charts, session);
+        }
+
+        self.kind = FigureKind::Cluster;
+        self.timeline_view = TimelineView::Charts;
+        self.clear_question_and_range();
+
+        let figure = &mut self.figure;
+        figure.buttons = Buttons::of(&[Button::Crash, Button::Pause]);
+        figure.parts = Parts::ALL.only(PartView::IN_SHOW_ATTRIBUTE, FigureSpec::RUNNING_DIAGRAMS);
+        figure.answer = true;
+        if figure.controls.is_empty() {
+            figure.controls.push(Toggle::Acks);
+        }
+    }
+
+    fn clear_question_and_range(&mut self) {
+        self.figure.question = None;
+        self.start.clear();
+        self.end.clear();
+    }
+
+    /// The kind to mark as chosen. `None` for the Steps view and for a figure with buttons, which
+    /// are no kind's default.
     pub fn selected_kind(&self) -> Option<FigureKind> {
         let is_steps = self.kind == FigureKind::Story && self.timeline_view == TimelineView::Steps;
-        (!is_steps).then_some(self.kind)
+        (!is_steps && !self.figure.has_buttons()).then_some(self.kind)
     }
 
     /// Makes the kind match the diagrams, after the author has changed those. Unlike
@@ -240,7 +267,9 @@ impl EmbedForm {
     pub fn hideable_parts(&self) -> Vec<FigurePart> {
         let parts = self.figure.parts;
         let is_run = self.has_diagram_options();
+        let is_running = self.figure.has_buttons();
         let is_offered = |part: &FigurePart| match part.view() {
+            view if is_running && (view == PartView::Nodes || *part == FigurePart::Legend) => false,
             _ if parts.tree && HIDDEN_IN_TREE.contains(part) => false,
             _ if *part == FigurePart::Offsets && parts.has(FigurePart::Lateness) => false,
             PartView::Timelines | PartView::Diagrams => false,
@@ -273,7 +302,11 @@ impl EmbedForm {
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
             || self.timeline_view == TimelineView::Steps
             || self.figure.question.is_some();
-        view.playhead = if has_moment { self.playhead } else { None };
+        view.playhead = if has_moment && !self.figure.has_buttons() {
+            self.playhead
+        } else {
+            None
+        };
         view.messages = self.figure.parts.has(FigurePart::Requests);
         view.timeline_view = Some(self.timeline_view);
         if self.kind == FigureKind::Table {

@@ -169,7 +169,7 @@ fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
                     <a href=href target="_blank">{say!(text, LessonOpenLab)}</a>
                 </div>
                 <Toggles />
-                <ClusterView controls=Controls::ALL />
+                <ClusterView controls=Controls::All />
                 <Playback />
                 <Verdict />
                 <p class="quiet">{say!(text, LessonTryNote)}</p>

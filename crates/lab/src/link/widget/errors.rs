@@ -4,7 +4,7 @@ use highwater_core::scenario::Expected;
 use highwater_i18n::mistake::{expected, with_suggestion};
 use highwater_i18n::{Text, say};
 
-use super::MAX_RUNS;
+use super::{MAX_RUNS, TRAFFIC_STEP};
 use crate::link::LinkError;
 
 /// Returns a sentence for each error. If a row or a column has an error, a last sentence explains
@@ -32,6 +32,7 @@ fn error_message(text: &Text, error: &LinkError) -> String {
         // A bad version is seldom the author's typo: the link was cut short or is from a newer
         // release. The link's own error message explains these causes.
         ("v", _) => error.message(text),
+        ("buttons", step) if *step == TRAFFIC_STEP => say!(text, WidgetNeedsTraffic),
         ("rows", &Expected::Number { max, .. }) => say!(
             text,
             TableTooManyRows,

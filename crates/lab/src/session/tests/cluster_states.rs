@@ -248,7 +248,7 @@ fn an_open_menu_follows_the_running_cluster() {
     for text in every_language().iter() {
         let [opened, later, crashed] = [2_200, 4_200, 7_000].map(|ms| {
             let snapshot = result.cluster_snapshot(result.settle(Millis(ms)), false);
-            Controls::ALL.node_controls(text, &snapshot, broker(1))
+            Controls::All.node_controls(text, &snapshot, broker(1))
         });
 
         assert_ne!(opened.menu, later.menu);

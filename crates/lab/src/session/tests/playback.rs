@@ -33,7 +33,7 @@ pub(super) fn view(session: &Session) -> ClusterSnapshot {
 }
 
 pub(super) fn controls(session: &Session, node: Node) -> Vec<Control> {
-    let offer = Controls::ALL.node_controls(&Text::english(), &view(session), node);
+    let offer = Controls::All.node_controls(&Text::english(), &view(session), node);
     [offer.buttons, offer.menu].concat()
 }
 

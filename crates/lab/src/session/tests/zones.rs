@@ -104,7 +104,7 @@ fn free_play_fails_and_restarts_a_zone() {
     );
     for (label, works) in [("Fail the zone", false), ("Restart the zone", true)] {
         let before = at_end(&session);
-        let offer = Controls::ALL.zone_controls(&Text::english(), &before, &before.zones.all[0]);
+        let offer = Controls::All.zone_controls(&Text::english(), &before, &before.zones.all[0]);
         assert_eq!(offer.buttons[0].label, label);
         session.apply(Command::Last);
         session.apply(offer.buttons[0].command.clone());

@@ -201,7 +201,7 @@ fn a_toggle_changes_the_runs_until_it_is_set_back() {
             for value in toggle.values(settings).into_iter().chain([own.clone()]) {
                 session.apply_host_request(HostRequest::Set(toggle.name(), value.clone()));
                 assert_eq!(
-                    session.has_same_runs(&original),
+                    session.has_same_settings(&original),
                     value == own,
                     "{id}: {toggle:?} {value}"
                 );
