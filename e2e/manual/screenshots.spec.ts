@@ -133,15 +133,31 @@ picture("share", 860, async (page) => {
   return dialog;
 });
 
-picture("widget", 800, async (page) => {
+/** Opens a post with a snippet of the manual, whose address of Highwater is `placeholder`. */
+async function openPost(page: Page, docs: string, placeholder: string) {
   const site = test.info().project.use.baseURL ?? "";
-  const snippet = readDocs("guide.md").split("```html")[1].split("```")[0].replaceAll("https://lab.example/", site);
+  const snippet = docs.split("```html")[1].split("```")[0].replaceAll(placeholder, site);
   const body = `<!doctype html><html lang="en"><body style="width:760px">${snippet}`;
   await page.route("**/post.html", (route) => route.fulfill({ contentType: "text/html", body }));
   await page.goto("./post.html");
 
   const widget = page.frameLocator("iframe");
   await ready(widget);
+  return widget;
+}
+
+picture("running-widget", 900, async (page) => {
+  const widget = await openPost(page, readDocs("sharing.md").split("### A cluster that")[1], "https://HOST/");
+  const playback = widget.getByRole("group", { name: "Playback" });
+  await playback.getByRole("slider").fill("2000");
+  await widget.getByRole("button", { name: "Crash" }).first().click();
+  await expect(widget.getByText(/stopped for [4-6]/).first()).toBeVisible();
+  await button(playback, "Pause").click();
+  return page.locator("highwater-lab");
+});
+
+picture("widget", 800, async (page) => {
+  const widget = await openPost(page, readDocs("guide.md"), "https://lab.example/");
   await widget.getByRole("radio", { name: "3" }).check();
   return page.locator("highwater-lab");
 });

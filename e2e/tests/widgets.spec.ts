@@ -274,7 +274,7 @@ test("the example post says what its widgets show", async ({ page }) => {
   await expect(election.locator("html")).toHaveAttribute("data-theme", "dark");
 });
 
-for (const [folder, lang, count] of [["", "en", 4], ["en/", "en", 9], ["ko/", "ko", 9], ["zh/", "zh-Hans", 9]] as const) {
+for (const [folder, lang, count] of [["", "en", 4], ["en/", "en", 10], ["ko/", "ko", 10], ["zh/", "zh-Hans", 10]] as const) {
   test(`every widget in embed-examples/${folder} is valid @full`, async ({ page }) => {
     await page.goto(`embed-examples/${folder}`);
     for (let nth = 0; nth < count; nth++) {
