@@ -12,7 +12,8 @@
     const requested = only ?? /^#step-(\d+)/.exec(location.hash)?.[1] ?? root.dataset.step ?? query.get("step");
     const step = Number.parseInt(requested ?? "", 10) || 1;
     root.dataset.step = String(step);
-    sheet.replaceSync(`.lesson-static:has(#${kind ?? "step"}-${step}) .lesson-step:not(#step-${step}) { display: none }`);
+    const others = `.lesson-step:not(#step-${step}), :not(#step-${step}) + .experiment`;
+    sheet.replaceSync(`.lesson-static:has(#${kind ?? "step"}-${step}) :is(${others}) { display: none }`);
   }
 
   // An embedded lesson fills the height that its snippet reserves, as a widget does.

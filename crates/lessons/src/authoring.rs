@@ -12,6 +12,7 @@ mod comparison;
 mod course;
 mod decision;
 mod diagnostic;
+mod experiment;
 mod lanes;
 mod lesson;
 mod markdown;

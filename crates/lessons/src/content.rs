@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::challenge::Rules;
 use crate::clip::LessonClip;
+use crate::experiment::Setup;
 use crate::marks::LessonMarks;
 
 /// A page under `lessons/`.
@@ -88,6 +89,7 @@ pub struct Lesson {
     pub chapter: String,
     /// Its steps; at least one.
     pub steps: Vec<Step>,
+    pub experiment: Option<Experiment>,
     pub next: Link,
     /// The following page of its chapter, if `next` skips it to stay on the core path.
     pub next_in_chapter: Option<Link>,
@@ -127,6 +129,17 @@ pub struct Step {
     /// The setting that the reader can change. Only a last step that is a still picture of one run
     /// has one.
     pub setting: Option<Setting>,
+}
+
+/// A task on a running cluster, below the last step. It is neither a step nor graded.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Experiment {
+    pub heading: String,
+    /// The task, and what to look for.
+    pub task_html: String,
+    /// The explanation, which the reader unfolds.
+    pub result_html: String,
+    pub setup: Setup,
 }
 
 /// A control that switches between runs of the lesson.

@@ -11,6 +11,7 @@ pub mod challenge;
 pub mod clip;
 pub mod content;
 pub mod decision;
+pub mod experiment;
 pub mod lanes;
 pub mod marks;
 pub mod progress;

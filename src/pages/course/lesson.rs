@@ -8,6 +8,7 @@ mod answer;
 mod buttons;
 pub(super) mod decision;
 mod ending;
+mod experiment;
 mod lanes;
 mod metrics;
 mod navigation;
@@ -32,6 +33,7 @@ use leptos::prelude::*;
 
 use super::prose::{Title, inline};
 use crate::i18n::use_text;
+use experiment::ExperimentSection;
 use navigation::Navigator;
 use reference::ReferenceSection;
 use step::Step;
@@ -53,6 +55,14 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
         }
     };
 
+    let shows_last_step = Memo::new(move |_| shown_steps().contains(&count));
+    let experiment = move || {
+        let experiment = navigator.lesson.read_value().experiment.clone()?;
+        shows_last_step
+            .get()
+            .then(|| view! { <ExperimentSection experiment /> })
+    };
+
     view! {
         <main
             id="main"
@@ -65,6 +75,7 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
             })}
             <Title chapter title />
             <For each=shown_steps key=|number| *number let:number><Step navigator number /></For>
+            {experiment}
             <a
                 class="lesson-whole"
                 href=move || format!("./?step={}", navigator.step())

@@ -35,6 +35,7 @@ impl SettingsCard {
         let facts = Facts {
             claims: claim::check_all(&spec.claims, &runs, source),
             allowed: Allowed::new(&[], &runs),
+            experiment: None,
         };
         let prose = prose::load(context, SLUG, &facts, source, |sections, source| {
             if sections.iter().any(|section| section.prompt.is_some()) {

@@ -110,6 +110,7 @@ impl Challenge {
         let mut facts = Facts {
             claims: claim::check_all(&spec.claims, &runs, source),
             allowed: Allowed::new(&spec.names, &runs),
+            experiment: None,
         };
         // The prose may mention and label every offered value, even one that no run uses.
         let mut setting_names = Vec::new();

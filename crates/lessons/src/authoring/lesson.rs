@@ -17,7 +17,8 @@ use super::numbers::Allowed;
 use super::prose::{self, Context, Facts, Prose, Section};
 use super::spec::{self, Expression};
 use super::step::Step;
-use super::{results, setting};
+use super::{experiment, results, setting};
+use crate::experiment::Setup;
 use crate::lanes::RUN_LETTERS;
 use crate::query::Mismatch;
 
@@ -32,6 +33,7 @@ pub struct Lesson {
     pub(super) runs: Runs,
     pub(super) titles: Titles,
     pub(super) steps: Vec<Step>,
+    pub(super) experiment: Option<Setup>,
     /// The id and Kafka version of each recording of a real cluster that shows the same behaviour
     /// as this lesson.
     pub(super) recordings: Vec<(String, String)>,
@@ -46,12 +48,18 @@ impl Lesson {
         if spec.runs.is_empty() {
             source.error("there is no run; expected `A = \"scenario.hw\"` under `[runs]`");
         }
+        let resolved = spec.experiment.as_ref().and_then(|own| {
+            let script = script_for_run(context.root, slug, &own.script, source)?;
+            experiment::resolve(own, &script, &spec.names, source)
+        });
+        let (experiment, experiment_facts) = resolved.unzip();
         // `source` collects errors. Stop here if a run has one, because the rest needs the runs.
         source.check()?;
 
         let facts = Facts {
             claims: claim::check_all(&spec.claims, &runs, source),
             allowed: Allowed::new(&spec.names, &runs),
+            experiment: experiment_facts.map(Box::new),
         };
         comparison::check(&spec, &runs, &facts.allowed, source);
         setting::check_position(&spec, source);
@@ -88,14 +96,20 @@ impl Lesson {
             runs,
             titles: spec.title,
             steps,
+            experiment,
             recordings,
             prose,
         })
     }
 
-    /// Returns the scripts of a step's runs with the lesson's title as their `title` line, so that
-    /// the lab names the lesson.
+    /// Returns the [titled](Lesson::titled) scripts of a step's runs.
     pub(super) fn titled_scripts(&self, step: &Step, locale: Locale) -> Vec<String> {
+        let scripts = step.clip.scripts.iter();
+        scripts.map(|script| self.titled(script, locale)).collect()
+    }
+
+    /// Gives `script` the lesson's title as its `title` line, so that the lab names the lesson.
+    pub(super) fn titled(&self, script: &str, locale: Locale) -> String {
         // Only the first line is wanted: the title in script syntax.
         let printed = print(&Scenario {
             title: self.prose[&locale].title.replace('`', ""),
@@ -103,14 +117,11 @@ impl Lesson {
         });
         let title = printed.lines().next().unwrap_or_default();
 
-        let scripts = step.clip.scripts.iter().map(|script| {
-            let body = match script.split_once('\n') {
-                Some((first, rest)) if first.starts_with("title ") => rest,
-                _ => script,
-            };
-            format!("{title}\n{body}")
-        });
-        scripts.collect()
+        let body = match script.split_once('\n') {
+            Some((first, rest)) if first.starts_with("title ") => rest,
+            _ => script,
+        };
+        format!("{title}\n{body}")
     }
 
     pub fn step_count(&self) -> usize {

@@ -1,5 +1,5 @@
 //! The Markdown file of one language: `# Title`, `> Description`, then `## ` sections with at most
-//! one `### ` question.
+//! one `### ` question. A lesson may end with an `@experiment` section.
 
 use std::collections::BTreeMap;
 use std::iter::once;
@@ -16,6 +16,8 @@ use crate::query::{Mismatch, Value};
 
 /// Starts a line that is a sentence of a walkthrough.
 pub const SENTENCE_MARKER: &str = "@then";
+/// Starts the heading of a lesson's experiment.
+const EXPERIMENT_MARKER: &str = "@experiment";
 
 /// The inputs that all lessons share.
 pub struct Context<'a> {
@@ -28,6 +30,8 @@ pub struct Context<'a> {
 pub struct Facts {
     pub claims: BTreeMap<String, Value>,
     pub allowed: Allowed,
+    /// Replaces these facts in the section of a lesson's experiment.
+    pub experiment: Option<Box<Facts>>,
 }
 
 #[derive(Debug, Default)]
@@ -35,7 +39,38 @@ pub struct Prose {
     pub title: String,
     pub description: String,
     pub sections: Vec<Section>,
+    pub experiment: Option<ExperimentProse>,
     pub terms: Marked,
+}
+
+#[derive(Debug, Default)]
+pub struct ExperimentProse {
+    line: usize,
+    pub heading: String,
+    pub task: String,
+    /// The text below `---`. Only invalid prose has none.
+    pub result: Option<String>,
+}
+
+impl ExperimentProse {
+    fn add_line(&mut self, number: usize, line: &str, source: &mut Source) {
+        if line.starts_with(['#', '@']) {
+            let expected = "plain text, because the experiment is the last section";
+            source.error_on_line(number, Mismatch::new(line, expected));
+        } else if line.trim() == "---" && self.result.is_none() {
+            self.result = Some(String::new());
+        } else {
+            let block = self.result.as_mut().unwrap_or(&mut self.task);
+            block.extend([line, "\n"]);
+        }
+    }
+
+    fn is_complete(&self) -> bool {
+        let result = self.result.as_deref().unwrap_or_default();
+        [&self.heading, &self.task, result]
+            .iter()
+            .all(|part| !part.trim().is_empty())
+    }
 }
 
 #[derive(Debug, Default)]
@@ -142,6 +177,12 @@ fn check_translated(prose: &Prose, languages: &[(Locale, Prose)], source: &mut S
 fn parse(source: &mut Source, facts: &Facts, text: &Text) -> Prose {
     let mut prose = Prose::default();
     for (number, line) in (1..).zip(source.text.clone().lines()) {
+        let is_experiment = prose.experiment.is_some() || line.starts_with(EXPERIMENT_MARKER);
+        let facts = match &facts.experiment {
+            Some(own) if is_experiment => own,
+            _ => facts,
+        };
+
         // The name in an annotation is checked against the step instead.
         let annotation = Annotation::parse(number, line);
         let words = annotation.as_ref().map_or(line, |one| one.text.as_str());
@@ -156,7 +197,15 @@ fn parse(source: &mut Source, facts: &Facts, text: &Text) -> Prose {
             source.error_on_line(number, error);
             line.to_owned()
         });
-        if let Some(annotation) = Annotation::parse(number, &line)
+        if let Some(experiment) = &mut prose.experiment {
+            experiment.add_line(number, &line, source);
+        } else if let Some(heading) = line.strip_prefix(EXPERIMENT_MARKER) {
+            prose.experiment = Some(ExperimentProse {
+                line: number,
+                heading: heading.trim().to_owned(),
+                ..ExperimentProse::default()
+            });
+        } else if let Some(annotation) = Annotation::parse(number, &line)
             && let Some(section) = prose.sections.last_mut()
         {
             section.annotations.add(annotation, source);
@@ -171,7 +220,25 @@ fn parse(source: &mut Source, facts: &Facts, text: &Text) -> Prose {
     if prose.description.is_empty() {
         source.error("the description is missing; expected `> One sentence.` under the title");
     }
+    check_experiment(&prose, facts, source);
     prose
+}
+
+fn check_experiment(prose: &Prose, facts: &Facts, source: &mut Source) {
+    const FORM: &str = "expected `@experiment Heading`, the task, `---` and what it shows";
+    match (&prose.experiment, &facts.experiment) {
+        (None, Some(_)) => source.error(format!("the experiment is missing; {FORM}")),
+        (Some(own), None) => {
+            source.error_on_line(
+                own.line,
+                "`@experiment` needs `[experiment]` in lesson.toml",
+            );
+        }
+        (Some(own), Some(_)) if !own.is_complete() => {
+            source.error_on_line(own.line, format!("the experiment is incomplete; {FORM}"));
+        }
+        _ => {}
+    }
 }
 
 /// Adds a line to the part of `prose` that its first word and its position select.
@@ -245,6 +312,17 @@ fn render(prose: &mut Prose, terms: &Terms, text: &Text, source: &mut Source) {
             match markdown::render(block, quote, terms, &mut marked) {
                 Ok(html) => *block = html,
                 Err(error) => source.error_on_line(section.line, error),
+            }
+        }
+        prose.terms.extend(marked);
+    }
+
+    if let Some(experiment) = &mut prose.experiment {
+        let mut marked = Marked::new();
+        for block in once(&mut experiment.task).chain(&mut experiment.result) {
+            match markdown::render(block, None, terms, &mut marked) {
+                Ok(html) => *block = html,
+                Err(error) => source.error_on_line(experiment.line, error),
             }
         }
         prose.terms.extend(marked);

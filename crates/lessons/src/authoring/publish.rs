@@ -95,6 +95,7 @@ impl Course {
                         .zip(&prose.sections)
                         .map(|(step, section)| step_content(lesson, step, section, text))
                         .collect(),
+                    experiment: experiment_content(lesson, text),
                     next,
                     next_in_chapter,
                     is_introduction: lesson.is_introduction,
@@ -314,6 +315,21 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         prediction,
         setting: setting.map(|setting| setting_content(lesson, setting, annotations, text)),
     }
+}
+
+fn experiment_content(lesson: &Lesson, text: &Text) -> Option<content::Experiment> {
+    let prose = lesson.prose[&text.locale()].experiment.as_ref()?;
+    let mut setup = lesson.experiment.clone()?;
+    for script in [&mut setup.script, &mut setup.solved_script] {
+        *script = lesson.titled(script, text.locale());
+    }
+
+    Some(content::Experiment {
+        heading: say!(text, ExperimentTitle, name = prose.heading),
+        task_html: prose.task.clone(),
+        result_html: prose.result.clone()?,
+        setup,
+    })
 }
 
 fn localized_clip(lesson: &Lesson, step: &Step, text: &Text) -> LessonClip {

@@ -48,6 +48,19 @@ pub struct Lesson {
     pub parts: Option<Expression>,
     #[serde(rename = "step")]
     pub steps: Vec<Step>,
+    pub experiment: Option<Experiment>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Experiment {
+    pub script: Expression,
+    pub buttons: Expression,
+    pub toggles: Option<Expression>,
+    pub panel: Option<Expression>,
+    pub solution: Spanned<Vec<Expression>>,
+    #[serde(default)]
+    pub claims: BTreeMap<String, Expression>,
 }
 
 #[derive(Clone, Default, Deserialize)]

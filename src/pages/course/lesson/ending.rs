@@ -1,5 +1,5 @@
 //! The end of a lesson: the score, links to retry missed or unanswered questions, and links to the
-//! lab and to the chapter's next page.
+//! experiment, to the lab and to the chapter's next page.
 
 use highwater_i18n::say;
 use highwater_lab::link::RUNNING_CLUSTER_QUERY;
@@ -8,6 +8,7 @@ use highwater_lessons::content::QuestionSolution;
 use highwater_lessons::progress::Grade;
 use leptos::prelude::*;
 
+use super::experiment::ExperimentLink;
 use super::navigation::Navigator;
 use crate::i18n::use_text;
 use crate::pages::course::progress::use_progress;
@@ -27,6 +28,9 @@ pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
     });
 
     view! {
+        {lesson.experiment.as_ref().map(|experiment| view! {
+            <ExperimentLink heading=experiment.heading.clone() />
+        })}
         {lesson.is_introduction.then(|| view! { <RunningClusterLink /> })}
         {is_scored.then(|| view! { <ScoreSummary navigator finished /> })}
         {next_in_chapter}
