@@ -88,3 +88,25 @@ test("the dots and the button are on the caption's centre line", async ({ page }
   const [bar, ...parts] = boxes.map(({ top, bottom }) => (top + bottom) / 2);
   for (const part of parts) expect(part).toBeCloseTo(bar, 0);
 });
+
+for (const step of [6, 9, 10, 11]) {
+  test(`the played sentences of step ${step}, which has lanes, stay in view`, async ({ page }) => {
+    await open(page, `lessons/en/first-ten-minutes/?step=${step}`);
+    const reveal = page.locator(".question").getByRole("button", { name: "Show me" });
+    await ((await reveal.count()) ? reveal : continueButton(page)).click();
+    for (let count = 0; count < 2; count++) await continueButton(page).click();
+    await expect(played(page)).toHaveCount(3);
+    for (const row of await played(page).all()) await expect(row).toBeInViewport({ ratio: 0.99 });
+  });
+}
+
+test("a phone keeps the sentence that answers the question @mobile", async ({ page }) => {
+  await open(page, HW);
+  await button(page, "Show me").click();
+  for (let count = 0; count < 2; count++) await continueButton(page).click();
+  const leader = page.getByRole("group", { name: "Broker 1", exact: true });
+  await expect(leader).toContainText(/HW\s3/);
+  await expect(page.locator(".question").getByText("Broker 3 holds")).toBeInViewport();
+  await button(page, "Return to moment 1").click();
+  await expect(leader).toContainText(/HW\s2/);
+});

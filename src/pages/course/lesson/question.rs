@@ -6,7 +6,7 @@ use leptos::prelude::*;
 
 use super::answer::StepAnswer;
 use super::player::StepPlayer;
-use super::walkthrough::{Conclusion, Sentences};
+use super::walkthrough::{AnsweringSentence, Conclusion, Sentences};
 use crate::components::question::{OutcomePlayback, Question};
 use crate::i18n::use_text;
 use crate::pages::course::prose::{Prose, Trace, inline};
@@ -49,6 +49,7 @@ pub fn StepQuestion(
 
     let walkthrough = player.outcome_walkthrough();
     let clip = player.clip;
+    let sentences = StoredValue::new(sentences_html);
     let explanation = Callback::new(move |()| {
         let feedback = view! { <Prose html=feedback_html.clone() /><Trace lines=trace.clone() /> };
         let Some(player) = walkthrough else {
@@ -64,7 +65,7 @@ pub fn StepQuestion(
             }
         });
         view! {
-            <Sentences player clip first html=sentences_html.clone() />
+            <Sentences player clip first html=sentences.get_value() />
             <Conclusion player>{feedback}{retry}</Conclusion>
         }
         .into_any()
@@ -87,7 +88,12 @@ pub fn StepQuestion(
                 outcome
                 grades_only
             >
-                {(!grades_only).then(|| explanation.run(()))}
+                {match walkthrough {
+                    Some(player) if grades_only => {
+                        view! { <AnsweringSentence player html=sentences.get_value() /> }.into_any()
+                    }
+                    _ => explanation.run(()),
+                }}
             </Question>
         </div>
         <Show when=move || grades_only && !player.waiting.get()>{explanation.run(())}</Show>

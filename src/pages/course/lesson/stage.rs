@@ -12,7 +12,6 @@ use super::picture::StepPicture;
 use super::player::StepPlayer;
 use super::setting::{SettingChoice, SettingControl};
 use super::views::{FoldedView, StepFigure};
-use super::walkthrough::PlayedSentences;
 use crate::browser::focus;
 use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::playback::Playback;
@@ -35,8 +34,8 @@ pub fn SimulationColumn(
     results: Option<[String; 2]>,
     /// The text directly under the cluster.
     caption: ViewFn,
-    /// Every sentence of the step's walkthrough.
-    sentences_html: StoredValue<Vec<String>>,
+    /// The list of played sentences, if it belongs under the picture.
+    played: ViewFn,
     /// The control above the picture. The run of its value replaces that of `figure` and `player`.
     setting: Option<SettingChoice>,
     in_sandbox: RwSignal<bool>,
@@ -54,6 +53,7 @@ pub fn SimulationColumn(
     let toggle = move || view! { <SandboxToggle in_sandbox label=say!(text, LessonTry) /> };
     let lesson_run = move |figure: StepFigure, player: StepPlayer| {
         let caption = caption.clone();
+        let played = played.clone();
         let overrides = overrides.clone();
         let results = results.clone();
         let children = children.clone();
@@ -62,9 +62,7 @@ pub fn SimulationColumn(
         view! {
             <Provider value=player.lab>
                 <Provider value=overrides><StepPicture figure player results caption /></Provider>
-                {player.walkthrough.map(|player| view! {
-                    <PlayedSentences player clip=figure.clip html=sentences_html />
-                })}
+                {played.run()}
                 {offers_sandbox.then(|| view! {
                     <div class="lesson-try lesson-live">{toggle()}</div>
                 })}

@@ -18,7 +18,9 @@ use super::setting::{SettingChoice, SettingResult};
 use super::share::ShareStepButton;
 use super::stage::SimulationColumn;
 use super::views::StepFigure;
-use super::walkthrough::{Announcer, Conclusion, Sentences, SubjectMarks, follow_walkthrough};
+use super::walkthrough::{
+    Announcer, Conclusion, PlayedSentences, Sentences, SubjectMarks, follow_walkthrough,
+};
 use super::watch::OutcomeExplanation;
 use crate::components::cluster::ClusterOverrides;
 use crate::i18n::use_text;
@@ -142,6 +144,16 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
             .into_any(),
     };
 
+    // Lanes take the room under the picture.
+    let played = ViewFn::from(move || {
+        walkthrough.map(|player| view! { <PlayedSentences player clip html /> })
+    });
+    let (under_text, under_picture) = if clip.read_value().lanes.is_some() {
+        (played, ViewFn::default())
+    } else {
+        (ViewFn::default(), played)
+    };
+
     let is_last = number == lesson.steps.len();
     view! {
         <section
@@ -163,6 +175,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                 </div>
                 {sentences}
                 {question_or_conclusion}
+                {under_text.run()}
                 {is_last.then(|| view! { <Ending navigator finished /> })}
                 <Pager navigator current=number walkthrough>{in_pager}</Pager>
                 {walkthrough.map(|player| view! { <Announcer player /> })}
@@ -173,7 +186,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                 overrides
                 results
                 caption
-                sentences_html=html
+                played=under_picture
                 setting
                 in_sandbox
                 offers_sandbox=is_last

@@ -9,6 +9,6 @@ mod viewport;
 
 pub use caption::{Caption, ContinueButton};
 pub use player::WalkthroughPlayer;
-pub use sentences::{Announcer, Conclusion, PlayedSentences, Sentences};
+pub use sentences::{Announcer, AnsweringSentence, Conclusion, PlayedSentences, Sentences};
 pub use subject::{SubjectMarks, SubjectMessages};
 pub use viewport::follow_walkthrough;

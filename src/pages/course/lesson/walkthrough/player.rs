@@ -3,7 +3,7 @@
 //! Five counts describe the sentences. `lead_up` of them precede the question, and only those are
 //! `available` until it is answered. The reader has reached `cursor.shown` of them. The first
 //! `listed` appear with the step's text, and the caption presents the rest one at a time. Of
-//! those, a wide screen keeps the ones before `cursor.played` in a list under the caption.
+//! those, a wide screen keeps the ones before `cursor.played` in a list.
 
 use gloo_timers::callback::Timeout;
 use highwater_core::sim::Instant;

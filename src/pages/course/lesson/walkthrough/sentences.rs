@@ -103,6 +103,40 @@ pub fn PlayedSentences(
     }
 }
 
+/// Keeps the sentence that answers the question once the caption has moved on. CSS shows it only
+/// where there is no room for [`PlayedSentences`].
+#[component]
+pub fn AnsweringSentence(
+    player: WalkthroughPlayer,
+    /// The sentences that follow the question.
+    html: Vec<String>,
+) -> impl IntoView {
+    let walkthrough = player.walkthrough.read_value();
+    let index = walkthrough.answer?;
+    // The last sentence stays in the caption.
+    let (_, earlier) = html.split_last()?;
+    let html = earlier
+        .get(index.checked_sub(walkthrough.lead_up)?)?
+        .clone();
+
+    Some(view! {
+        <div
+            class="walk-kept"
+            class:walk-unplayed={move || player.cursor.get().played <= index}
+            hidden={move || player.listed.get() > index}
+        >
+            <button
+                class="walk-number"
+                aria-label=say!(use_text(), WalkthroughReturn, n = index + 1)
+                on:click=move |_| player.jump(index)
+            >
+                {index + 1}
+            </button>
+            <div class="lesson-prose" inner_html=html></div>
+        </div>
+    })
+}
+
 /// A listed sentence with its decision lines. A click anywhere in it returns to its moment.
 #[component]
 fn SentenceRow(

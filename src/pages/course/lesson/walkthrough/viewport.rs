@@ -144,6 +144,11 @@ fn fit_sentence(index: usize, is_first: bool) {
     if is_first || lanes > LANE_GROWTH {
         distance = distance.max(lanes);
     }
+    // The list has its full height from its first sentence on, so this scrolls only once.
+    let played = overflow(".lesson-stage .walk-played");
+    if played <= cluster.top() - MARGIN {
+        distance = distance.max(played);
+    }
     if is_under_reply {
         distance = distance.min(top_of(".question-status:has(.question-wrong)"));
     }
