@@ -5,7 +5,7 @@ import { expect, fits, open, test } from "../helpers/page";
 import { continueButton, decisionLines } from "../helpers/walkthrough";
 
 const MIN_ISR = "lessons/en/min-isr-is-a-threshold/";
-const REJECTION = /in\ssync\s1\s<\smin\sISR\s2\s→\sreject\sm3/;
+const REJECTION = /ISR\ssize\s1\s<\smin\sISR\s2\s→\sreject\sm3/;
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const node = (page: Page, name: string) => page.getByRole("group", { name, exact: true });

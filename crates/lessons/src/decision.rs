@@ -17,7 +17,7 @@ pub enum Emphasis {
     Result,
 }
 
-/// A line such as "acks=all: in sync 1 < min ISR 2 → reject m3", in one language.
+/// A line such as "acks=all: ISR size 1 < min ISR 2 → reject m3", in one language.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct DecisionLine {
     /// The pieces of its plain text, with their spaces.

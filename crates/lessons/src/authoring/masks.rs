@@ -97,8 +97,8 @@ pub fn of_question(
         Quantity::Replica(value, id) => match value {
             ReplicaValue::Hw if is_follower(id) => &[Mask::FollowerHw],
             ReplicaValue::Hw => of_part(FigurePart::Hw),
-            ReplicaValue::Leo if is_follower(id) => &[Mask::FollowerLeo],
-            ReplicaValue::Leo => of_part(FigurePart::Leo),
+            // A log's cells show where it ends, so a mask would hide nothing.
+            ReplicaValue::Leo => &[],
             ReplicaValue::Lso => &[Mask::Lso],
             ReplicaValue::EpochCache | ReplicaValue::Log => &[],
         },

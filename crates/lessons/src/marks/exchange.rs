@@ -1,5 +1,7 @@
 //! The row that shows one request and its response.
 
+use std::mem::discriminant;
+
 use highwater_core::kafka::ids::EventId;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::rules::Truncation;
@@ -98,10 +100,22 @@ impl ExchangeRow {
         let arrived = arrived.map(|response| &response.message.body);
         let name = message_fields::name(&message.body).trim_end_matches("Request");
 
+        // The cards then show the effects of a newer request, which this one would contradict.
+        let is_superseded = run.messages[exchange.request + 1..].iter().any(|later| {
+            (later.message.from, later.message.to) == (message.from, message.to)
+                && discriminant(&later.message.body) == discriminant(&message.body)
+                && later.end_event.is_some_and(has_happened)
+        });
+        let kind = if is_superseded {
+            say!(text, ClusterPreviousRequest, name)
+        } else {
+            say!(text, ClusterRequest, name)
+        };
+
         Some([
             ExchangeLine {
                 route: route(message.from, message.to),
-                kind: say!(text, ClusterRequest, name),
+                kind,
                 content: content(Direction::Request, sent, say!(text, ClusterNotSent)),
             },
             ExchangeLine {

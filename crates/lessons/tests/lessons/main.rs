@@ -8,6 +8,7 @@ mod comparisons;
 mod compatibility;
 mod decisions;
 mod ending;
+mod experiments;
 mod lanes;
 mod marks;
 mod pacing;

@@ -58,7 +58,10 @@ fn the_picture_does_not_print_the_answer() {
         assert!(cards.peek().is_some(), "{subject} {picture}");
         // The name of a broker or a record is no answer by itself.
         let is_name = answer.starts_with("broker") || answer.starts_with('m') || answer.len() < 2;
-        if !is_name && cards.any(|card| card.contains(&answer)) {
+        // A log's cells show its present LEO anyway, so the number stays too.
+        if answer.starts_with("LEO") && !step.clip.has_spoilers() {
+            assert!(!picture.contains("LEO ?"), "{picture}");
+        } else if !is_name && cards.any(|card| card.contains(&answer)) {
             spoiled.push(format!("{prompt} {answer}: {picture}"));
         }
     }

@@ -150,7 +150,7 @@ fn a_lost_response_and_a_lost_request_are_told_apart() {
 
 #[test]
 fn a_sentence_stays_played_once_the_reader_has_left_it() {
-    let clip = &lesson("first-ten-minutes").steps[10].clip;
+    let clip = &lesson("first-ten-minutes").steps[2].clip;
     let walkthrough = clip.walkthrough.as_ref().unwrap();
     let mut session = clip.session(true);
     let mut cursor = Cursor::default();
@@ -191,7 +191,6 @@ fn the_sentences_that_are_marked_as_answers_match_their_snapshot() {
 fn the_prose_accounts_for_the_duration_in_a_decision_line() {
     for (slug, number, sentence, counts_from_m2) in [
         ("first-ten-minutes", 6, 1, true),
-        ("first-ten-minutes", 11, 1, false),
         ("in-sync-by-time", 4, 0, true),
         ("in-sync-by-time", 4, 3, true),
         ("what-an-operator-sees", 3, 0, true),
@@ -213,6 +212,29 @@ fn the_prose_accounts_for_the_duration_in_a_decision_line() {
             "{seconds}: {words}"
         );
     }
+}
+
+#[test]
+fn a_request_is_labelled_previous_once_the_next_one_has_arrived() {
+    let clip = &lesson("every-field-of-a-fetch").steps[1].clip;
+    let session = clip.session(true);
+    let row = clip.marks.request.as_ref().unwrap();
+
+    let moments = clip.walkthrough.as_ref().unwrap().moments.iter();
+    let kinds = moments.map(|moment| {
+        let lines = row.lines(
+            &Text::english(),
+            &session.result().run,
+            0,
+            moment.instant(),
+            false,
+        );
+        lines.unwrap()[0].kind.clone()
+    });
+    assert_eq!(
+        kinds.collect::<Vec<_>>(),
+        ["Fetch request", "Previous Fetch request"]
+    );
 }
 
 #[test]

@@ -1,0 +1,243 @@
+//! Each experiment's task works at a reader's pace, and an author's mistakes are reported.
+
+use std::fs;
+use std::path::PathBuf;
+
+use highwater_core::scenario::print_action;
+use highwater_i18n::Text;
+use highwater_i18n::answer::Part;
+use highwater_i18n::warnings::{WarningSeverity, script_warnings};
+use highwater_lab::session::present::Present;
+use highwater_lab::session::{Command, Session};
+use highwater_lab::toggle::Toggle;
+use highwater_lessons::authoring::Course;
+use highwater_lessons::experiment::Setup;
+use highwater_lessons::query::Condition;
+
+use super::broken::{LESSON, assert_mistakes_are_reported, repository_with_lesson};
+use super::{PAGES, lesson, lessons};
+
+/// The ways in which a reader may follow each task. `until` waits for a condition on the run, and
+/// `read` for words in the tiles or the line under them. `now` allows no wait.
+const TASKS: &str = "
+first-ten-minutes | kill 1; read session; read last outage; now lost = none
+hw-is-the-lowest-leo | pause-fetch 2; read Reads: delayed; read Writes: running; until isr = 1,3; read Reads: running
+hw-is-the-lowest-leo | pause-fetch 3; read Reads: delayed; resume-fetch 3; read Reads: running; now isr = 1,2,3
+acks-on-one-script | pause-fetch 2; kill 1; read records lost; now leader = 2; flip acks=all; read Writes: running; read no loss
+min-isr-is-a-threshold | stop 3; stop 2; read rejects; flip min.isr=1; read Writes: running; read 1 of 3; flip min.isr=3; read rejects
+min-isr-is-a-threshold | stop 1; stop 2; read rejects; flip min.isr=1; read Writes: running; read 1 of 3
+unclean-election | stop 2; stop 3; kill 1; start 2; until leader = 2; start 1; read records lost; flip unclean=false; until leader = 1; read no loss
+unclean-election | stop 2; stop 3; kill 1; start 3; until leader = 3; start 1; read records lost; flip unclean=false; until leader = 1; read no loss
+in-sync-by-time | pause-fetch 3; read Writes: stopped; until isr = 1,2; read Writes: running; read 2 of 3
+how-long-is-a-failover | stop 1; until leader = 2; now downtime < 1s; kill 2; read session; until leader = 3; now downtime > 5s
+eligible-leader-replicas | stop 2; stop 3; kill 1; start 2; start 3; until leader = 3; read Writes: running; read no loss; flip elr=off; now leader = none
+eligible-leader-replicas | stop 3; stop 2; kill 1; start 2; start 3; until leader = 2; read Writes: running; read no loss; flip elr=off; now leader = none
+";
+
+/// The seconds before each click. The first click may also be what starts the cluster.
+const PACES: [[u64; 5]; 6] = [
+    [2; 5],
+    [10; 5],
+    [5; 5],
+    [0, 3, 3, 3, 3],
+    [2, 10, 2, 10, 2],
+    [9, 2, 7, 2, 4],
+];
+/// The time by which a task must have shown its result.
+const DEADLINE_MS: u64 = 65_000;
+
+struct Reader<'a> {
+    setup: &'a Setup,
+    session: Session,
+}
+
+impl Reader<'_> {
+    fn wait_a_second(&mut self) {
+        if !self.session.playing() {
+            self.session.apply(Command::PlayPause);
+        }
+        self.session.apply(Command::Tick(1_000.0));
+    }
+
+    fn wait_for(&mut self, what: &str, is_there: impl Fn(&Self) -> bool) {
+        while !is_there(self) {
+            let is_in_time = self.session.playhead().at.0 < DEADLINE_MS;
+            assert!(
+                is_in_time,
+                "{what}\n{}\n{}",
+                self.screen(),
+                self.session.text()
+            );
+            self.wait_a_second();
+        }
+    }
+
+    fn screen(&self) -> String {
+        let text = Text::english();
+        let present = Present::new(&text, self.session.result(), self.session.playhead());
+        let tiles = Part::ALL.map(|part| present.tile(part));
+        let tiles = tiles.map(|it| format!("{}: {} ({})\n", it.name, it.value, it.note));
+        tiles.concat() + &present.cause()
+    }
+
+    fn holds(&self, condition: &str) -> bool {
+        let condition = Condition::try_from(condition.to_owned()).unwrap();
+        condition
+            .holds(self.session.result(), self.session.playhead())
+            .unwrap()
+    }
+
+    fn click(&mut self, step: &str) {
+        let find = |reader: &Self| {
+            let offered = reader.setup.offered_actions(&reader.session);
+            offered.into_iter().find(|it| print_action(it) == step)
+        };
+        // Restart appears only once a shutdown has finished.
+        self.wait_for(step, |reader| find(reader).is_some());
+        self.session.apply(Command::Act(find(self).unwrap()));
+    }
+
+    fn flip(&mut self, setting: &str) {
+        let (name, value) = setting.split_once('=').unwrap();
+        assert!(
+            self.setup
+                .toggles
+                .contains(&Toggle::from_name(name).unwrap())
+        );
+        let [name, value] = [name, value].map(str::to_owned);
+        self.session.apply(Command::SetSetting { name, value });
+    }
+}
+
+fn assert_no_warning(session: &Session) {
+    let result = session.result();
+    let mut warnings = script_warnings(&Text::english(), &result.script, &result.run);
+    warnings.retain(|it| it.severity == WarningSeverity::Warning);
+    assert_eq!(warnings, [], "{}", session.text());
+    assert!(session.errors().is_empty() && session.error().is_none());
+}
+
+#[test]
+fn each_task_shows_its_result_in_about_a_minute_at_any_pace() {
+    let tasks = TASKS.lines().filter_map(|line| line.split_once(" | "));
+    let cases = tasks.flat_map(|task| PACES.map(|pace| (task, pace)));
+    for ((slug, task), pace) in test_sample::of(cases) {
+        let setup = &lesson(slug).experiment.as_ref().unwrap().setup;
+        let session = setup.session();
+        let mut reader = Reader { setup, session };
+        let mut gaps = pace.into_iter();
+
+        for step in task.split("; ") {
+            match step.split_once(' ').unwrap() {
+                ("read", words) => reader.wait_for(step, |it| it.screen().contains(words)),
+                ("until", condition) => reader.wait_for(step, |it| it.holds(condition)),
+                ("now", condition) => assert!(reader.holds(condition), "{slug} {pace:?}: {step}"),
+                ("flip", setting) => reader.flip(setting),
+                _ => {
+                    (0..gaps.next().unwrap()).for_each(|_| reader.wait_a_second());
+                    reader.click(step);
+                }
+            }
+            assert_no_warning(&reader.session);
+        }
+    }
+}
+
+#[test]
+fn each_experiment_has_a_tested_task_and_a_solution_that_plays() {
+    for lesson in lessons(&PAGES) {
+        let has_task = TASKS.contains(&format!("\n{} | ", lesson.entry.slug));
+        assert_eq!(
+            lesson.experiment.is_some(),
+            has_task,
+            "{}",
+            lesson.entry.slug
+        );
+
+        if let Some(experiment) = &lesson.experiment {
+            let solved = experiment.setup.solved_session();
+            assert!(solved.is_cued() && solved.scenario().steps.len() > 1);
+            assert_no_warning(&solved);
+        }
+    }
+}
+
+const SPEC: &str = r#"[runs]
+A = "traffic.hw"
+B = "traffic.hw acks=1"
+[[step]]
+until = "m1.sent"
+ask = { fate = "m1" }
+[[step]]
+show = "A B"
+[experiment]
+script = "traffic.hw"
+buttons = "crash"
+toggles = "acks"
+solution = ["at 2s kill 1", "at 3s start 1"]
+claims = { next = "solution acks=0: leader = 2" }
+"#;
+
+const PROSE: &str = "# Title
+> Summary.
+## One
+### Kept?
+> Wrong.
+## Two
+> Takeaway.
+@experiment Crash
+The task with `acks=0`.
+---
+Broker {next} leads.
+";
+
+const MISTAKES: &str = r#"
+lesson.toml | script = "traffic | script = "scenario | lesson.toml:10: found `scenario.hw`, expected a script with a step such as `traffic
+lesson.toml | "crash" | "crush" | lesson.toml:11: found `crush`, expected one of crash, pause, stop
+lesson.toml | "acks" | "retries" | lesson.toml:12: found `retries`, expected one of acks
+lesson.toml | at 2s kill | kill | lesson.toml:13: found `kill 1`, expected a timed step
+lesson.toml | kill 1 | stop 1 | found `stop 1`, expected a step that has a button at 2s: kill 1, kill 2, kill 3
+lesson.toml | at 3s | at 1s | found `1s`, expected a time between 2s and
+lesson.toml | "at 2s kill 1", "at 3s start 1" |  | expected at least one step
+lesson.toml | leader = 2 | leader = 3 | lesson.toml:14: claim `next`: found `3`, expected 2
+en.md | Takeaway | With `acks=0` | `acks=0` is unchecked
+en.md | The task | Wait 9 s | en.md:9: the number `9` is unchecked
+en.md | The task | ## Three | en.md:9: found `## Three
+ko.md | --- | More. | ko.md:8: the experiment is incomplete
+zh.md | @experiment | Experiment | zh.md: the experiment is missing
+"#;
+
+fn repository(name: &str) -> PathBuf {
+    let repository = repository_with_lesson(name, SPEC, PROSE);
+    let script = repository.join("lessons").join(LESSON).join("traffic.hw");
+    fs::write(script, "set client=java\ntraffic every 5s for 20s").unwrap();
+    repository
+}
+
+#[test]
+fn mistakes_in_an_experiment_are_reported() {
+    assert_mistakes_are_reported(&repository("experiment-mistakes"), MISTAKES);
+}
+
+#[test]
+fn an_experiment_is_no_step_and_only_it_plays_live() {
+    let course = Course::load(&repository("experiment-steps"), Some(LESSON)).unwrap();
+    let pages = course.pages(&Text::english());
+    let lesson = lessons(&pages).next().unwrap();
+    assert_eq!(lesson.entry.steps, 2);
+    assert!(lesson.steps[1].body_html.contains("class=\"takeaway"));
+    assert!(
+        lesson
+            .experiment
+            .as_ref()
+            .unwrap()
+            .setup
+            .session()
+            .is_live()
+    );
+
+    let clip = &lesson.steps[0].clip;
+    let mut session = clip.session(false);
+    clip.play_outcome(&mut session);
+    assert!(session.playing() && !session.is_live());
+}

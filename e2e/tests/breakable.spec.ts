@@ -1,0 +1,169 @@
+// A running cluster that readers can break, in a post and in a lesson.
+import type { FrameLocator, Locator, Page } from "@playwright/test";
+import { expectAccessible } from "../helpers/axe";
+import { expect, fits, height, post, test, toggle, verdict, widget } from "../helpers/blog";
+import { editor, showTab } from "../helpers/lab";
+import { open, fits as pageFits, ready } from "../helpers/page";
+import { openBuilder, snippetOf } from "../helpers/share";
+import { layoutShift, shiftOfLateLoad } from "../helpers/shift";
+
+const TRAFFIC = "?script=set_client=java~0_traffic_every_500ms_for_60s&v=1";
+const COLUMN = { filler: 0, style: "body { max-width: 700px } main { padding-bottom: 200vh }" };
+
+type Scope = FrameLocator | Locator;
+const button = (within: Scope, name: string) => within.getByRole("button", { name, exact: true });
+const broker = (within: Scope, id: number) => within.getByRole("group", { name: `Broker ${id}`, exact: true });
+const player = (within: Scope) => within.getByRole("group", { name: "Playback" });
+const cause = (within: Scope) => within.getByRole("status", { name: "Present cause" });
+const seconds = async (within: Scope) => Number.parseFloat(await within.locator(".player-clock").innerText());
+const experiment = (page: Page) => page.getByRole("region", { name: /^Experiment/ });
+
+for (const [column, reserved] of [[700, 860], [358, 960]] as const) {
+  test(`a reader breaks the cluster of a post ${column} px wide, which never shifts`, async ({ page, site, context }) => {
+    await page.setViewportSize({ width: column + 32, height: 1200 });
+    const attributes = `buttons="crash,pause" controls="acks" caption="My words." style="display:block;min-height:${reserved}px"`;
+    expect(await shiftOfLateLoad(page, site, site.script + site.lab(attributes, TRAFFIC))).toBeLessThan(0.005);
+    const inside = widget(page);
+    const place = await broker(inside, 3).boundingBox();
+    const expectSteady = async () => {
+      await fits(page);
+      expect(await height(page)).toBe(reserved);
+      expect(await broker(inside, 3).boundingBox()).toEqual(place);
+    };
+    await expect(cause(inside)).toContainText("Try crashing the leader");
+    expect(await seconds(inside)).toBe(0);
+    await expectSteady();
+
+    await inside.locator(".running-play").click();
+    await expect.poll(() => seconds(inside)).toBeGreaterThan(1);
+    await button(broker(inside, 1), "Crash").click();
+    await expect(cause(inside)).toContainText(/wait for a new leader.*session/);
+    await button(player(inside), "Pause").click();
+    await expect(inside.getByText("Written for the original settings")).toHaveCount(0);
+    await expectSteady();
+    await expectAccessible(page);
+
+    await expect(verdict(inside)).toContainText("3 of 3");
+    await toggle(inside, "acks", "1").check();
+    await expect(verdict(inside)).toContainText("1 of 3");
+    await expect(button(broker(inside, 1), "Restart")).toBeVisible();
+    await expectSteady();
+
+    const [lab] = await Promise.all([context.waitForEvent("page"), inside.getByRole("link", { name: "Open in the lab" }).click()]);
+    await ready(lab);
+    await expect(lab.getByRole("alert")).toHaveCount(0);
+    await showTab(lab, "Script");
+    await expect(editor(lab)).toHaveValue(/acks=1.*traffic.*kill 1/s);
+    await lab.close();
+
+    await button(inside, "Skip to the end").click();
+    await expect(verdict(inside)).toContainText("Full verdict");
+    await fits(page);
+    expect(await height(page)).toBe(reserved);
+
+    await button(inside, "Reset").click();
+    await expect(toggle(inside, "acks", "all")).toBeChecked();
+    await expect(button(broker(inside, 1), "Crash")).toBeVisible();
+    expect(await seconds(inside)).toBe(0);
+    await expectSteady();
+    expect(await layoutShift(page)).toBeLessThan(0.005);
+  });
+}
+
+test("the keyboard breaks and repairs the cluster in a plain iframe", async ({ page, site }) => {
+  const url = site.at(`embed.html${TRAFFIC.replace("&v=1", "&buttons=crash&v=1")}`);
+  await page.goto(site.put("/", post(`<iframe src="${url}" title="Cluster" style="width:100%;height:860px;border:0"></iframe>`, COLUMN)));
+  const inside = page.frameLocator("iframe");
+  await ready(inside);
+  await expect(inside.getByRole("main")).toHaveJSProperty("offsetHeight", 860);
+  const tabTo = async (target: Locator) => {
+    for (let count = 0; count < 30 && !(await target.evaluate((node) => node.matches(":focus"))); count++) await page.keyboard.press("Tab");
+    await expect(target).toBeFocused();
+  };
+
+  await tabTo(button(broker(inside, 1), "Crash"));
+  await page.keyboard.press("Enter");
+  await expect(button(broker(inside, 1), "Restart")).toBeFocused();
+  await expect(cause(inside)).toContainText("new leader");
+  await page.keyboard.press("Enter");
+  await expect(button(broker(inside, 1), "Crash")).toBeFocused();
+  await tabTo(button(inside, "Reset"));
+  await page.keyboard.press("Space");
+  await expect(button(inside, "Play")).toBeVisible();
+});
+
+test("the clock stops while the widget is off screen", async ({ page, site }) => {
+  await site.visit(site.lab(`buttons="stop" autoplay`, TRAFFIC), COLUMN);
+  await fits(page);
+  const inside = widget(page);
+  await expect.poll(() => seconds(inside)).toBeGreaterThan(0);
+
+  await page.evaluate(() => scrollTo(0, 1500));
+  let stopped = 0;
+  await expect(async () => {
+    stopped = await seconds(inside);
+    await page.waitForTimeout(1000);
+    expect(await seconds(inside)).toBe(stopped);
+  }).toPass({ timeout: 10_000 });
+  await page.evaluate(() => scrollTo(0, 0));
+  await expect.poll(() => seconds(inside)).toBeGreaterThan(stopped);
+});
+
+test("embed.js reserves the height for buttons before the app loads @phone", async ({ page, site, isMobile }) => {
+  await page.route("**/*.wasm", () => {});
+  await page.goto(site.put("/", post(site.lab(`buttons="crash"`, TRAFFIC), { head: site.script })), { waitUntil: "commit" });
+  await expect(page.locator("highwater-lab")).toHaveJSProperty("offsetHeight", isMobile ? 960 : 860);
+});
+
+test("Share makes a figure that readers can break, if its script has traffic", async ({ page, site }) => {
+  const dialog = await openBuilder(page, "?scenario=state-e&v=1");
+  await dialog.getByLabel("Readers can break it").check();
+  await expect(dialog.getByRole("alert")).toContainText("a script without traffic");
+
+  await openBuilder(page, TRAFFIC);
+  await dialog.getByLabel("Readers can break it").check();
+  await expect(dialog.getByRole("textbox", { name: "Snippet" })).toHaveValue(/buttons="crash,pause"/);
+  expect(await shiftOfLateLoad(page, site, await snippetOf(dialog))).toBeLessThan(0.005);
+  await button(broker(widget(page), 3), "Pause").click();
+  await expect(cause(widget(page))).toContainText("broker 3");
+});
+
+test("an experiment loads below the last step, and Show me solves it @phone", async ({ page }) => {
+  await open(page, "lessons/en/acks-on-one-script/");
+  const section = experiment(page);
+  await expect(section).toHaveCount(0);
+  await page.setViewportSize({ width: page.viewportSize()?.width ?? 0, height: 600 });
+  await page.getByRole("list", { name: "Steps" }).getByRole("link").last().click();
+  await expect(section).toContainText("pause broker 2");
+  await expect(broker(section, 1)).toHaveCount(0);
+  const progress = () => page.evaluate(() => localStorage.getItem("highwater.lessons"));
+  const before = await progress();
+
+  await page.getByRole("link", { name: /^Experiment/ }).click();
+  await expect(section.getByRole("heading")).toBeInViewport();
+  await button(section, "Show me").click();
+  const tiles = section.getByRole("status", { name: "Verdict" });
+  await expect(tiles).toBeInViewport();
+  await section.getByLabel("Speed").selectOption("8");
+  await expect(tiles).toContainText("records lost");
+  await button(player(section), "Pause").click();
+  await section.getByRole("radio", { name: "all" }).check();
+  await expect(tiles).toContainText("no loss");
+
+  await section.getByText("What it shows").click();
+  await expect(section).toContainText("9 acknowledged records are lost");
+  await pageFits(page);
+  await expectAccessible(page);
+  expect(await progress()).toBe(before);
+});
+
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
+
+  test("an experiment has its task and its explanation", async ({ page }) => {
+    await page.goto("lessons/en/first-ten-minutes/");
+    await experiment(page).getByText("What it shows").click();
+    await expect(experiment(page).getByText("No record is lost")).toBeVisible();
+    expect((await experiment(page).boundingBox())?.height).toBeLessThan(400);
+  });
+});
