@@ -141,3 +141,10 @@ test("a story that is one line too tall for its height stays whole @phone", asyn
   await expect(widget(page).locator(".st-tight").getByRole("rowheader")).toHaveCount(7);
   expect(await height(page)).toBe(shorter);
 });
+
+test("a released cluster figure has its Play button within its reserved height", async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 420 });
+  await page.goto("embed.html?scenario=state-e&show=cluster&hide=epochs,consumer&height=420,610&lang=en&v=1");
+  await expect(page.getByText(/prevented by/i)).toBeAttached();
+  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeInViewport({ ratio: 0.99 });
+});

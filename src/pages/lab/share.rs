@@ -69,12 +69,21 @@ pub fn FigureNotice() -> impl IntoView {
             return None;
         }
 
+        // A link does not say whether its settings are still the author's, so only a change made
+        // here is certain.
+        let opened_with = page.lab.settings.get_untracked();
+        let label = move || {
+            if *page.lab.settings.read() == opened_with {
+                say!(text, CaptionPublished)
+            } else {
+                say!(text, CaptionOriginal)
+            }
+        };
+
         Some(view! {
             <div class="lab-row share-opened">
-                // A link does not say whether its settings are still the author's, so the label is
-                // always there.
                 <span>
-                    <b hidden=figure.caption.is_empty()>{say!(text, CaptionOriginal)}</b>" "
+                    <b hidden=figure.caption.is_empty()>{label}</b>" "
                     {figure.caption.clone()}
                 </span>
                 <button
