@@ -154,7 +154,7 @@ test("a walkthrough is copied from the gallery, and plays in a post @phone", asy
 test("on a phone, the gallery starts with a figure and folds the hosting settings @mobile", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await openGallery(page);
-  await expect(page.locator("highwater-lab").first()).toBeInViewport({ ratio: 0.5 });
+  expect((await page.locator("highwater-lab").first().boundingBox())?.y).toBeLessThan(664 / 2);
   await expect(page.getByLabel("Public address")).toBeHidden();
 
   await page.getByText("Platform and hosting").click();

@@ -15,7 +15,7 @@ const FETCH = "lessons/en/the-fetch-is-the-ack/";
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const radio = (page: Page | FrameLocator, name: string) => page.getByRole("radio", { name, exact: true });
-const cluster = (page: Page) => page.locator(".cluster-view:visible");
+const cluster = (page: Page) => page.locator(".cluster-view:visible:not(.experiment *)");
 const status = (page: Page) => page.locator(".question").getByRole("status");
 
 const results = (page: Page) => page.getByRole("group", { name: "Results" });
@@ -89,7 +89,7 @@ for (const viewport of [
       await open(page, `lessons/en/${path}`);
       for (const link of await page.getByRole("list", { name: "Steps" }).getByRole("link").all()) {
         await link.click();
-        await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
+        await expect(page.getByRole("heading", { level: 2 }).first()).toBeFocused();
         await expectActionAndBrokersInView(page);
         if (!(await page.locator(".question").count())) continue;
         if (await continueButton(page).count()) {
@@ -393,7 +393,7 @@ test("a newcomer starts the course, leaves and continues", async ({ page }) => {
   await page.locator(".lesson-text .term").first().click();
   await expect(page.getByRole("tooltip")).toBeInViewport();
   await page.getByRole("link", { name: /^Step 6 / }).click();
-  await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
+  await expect(page.getByRole("heading", { level: 2 }).first()).toBeFocused();
   for (const name of ["broker 1", "broker 2"]) await page.getByRole("checkbox", { name }).check();
   await submit(page);
   await button(page, "Skip").click();
@@ -600,7 +600,7 @@ for (const language of ["en", "ko", "zh"]) {
       if (!steps.length) await expectSoundScreen(page, language);
       for (const link of steps) {
         await link.press("Enter");
-        await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
+        await expect(page.getByRole("heading", { level: 2 }).first()).toBeFocused();
         do {
           if (await page.locator(".question button.main").isVisible()) {
             await setPhoneHeight(844);
@@ -610,7 +610,7 @@ for (const language of ["en", "ko", "zh"]) {
           if (await sentence(page).count()) await expectSentenceOnScreen(page);
           await expectSoundScreen(page, language);
         } while (await playByKeyboard(page));
-        await tabTo(page, page.locator(".btn.main:visible"));
+        await tabTo(page, page.locator(".lesson-step .btn.main:visible"));
       }
     });
   }

@@ -8,7 +8,7 @@ const MIN_ISR = "lessons/en/min-isr-is-a-threshold/";
 const REJECTION = /ISR\ssize\s1\s<\smin\sISR\s2\s→\sreject\sm3/;
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const node = (page: Page, name: string) => page.getByRole("group", { name, exact: true });
+const node = (page: Page, name: string) => page.locator(".lesson-step").getByRole("group", { name, exact: true });
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
@@ -55,7 +55,7 @@ for (const viewport of [
   test(`the last step's setting redraws the picture on a ${viewport.width}×${viewport.height} screen`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await open(page, `${MIN_ISR}?step=6`);
-    const control = page.getByRole("radiogroup", { name: "min.insync.replicas" });
+    const control = page.locator(".lesson-step").getByRole("radiogroup", { name: "min.insync.replicas" });
     const result = page.locator(".lesson-setting-result");
     await expect(control).toBeInViewport({ ratio: 1 });
     await expect(decisionLines(page)).toHaveText(REJECTION);
@@ -83,7 +83,7 @@ test.describe("without scripts", () => {
 
   test("a decision line follows its sentence, and a setting lists its values", async ({ page }) => {
     await page.goto(`./${MIN_ISR}`);
-    const steps = page.getByRole("region");
+    const steps = page.getByRole("region", { name: /^(?!Experiment)/ });
     const sentences = steps.first().getByRole("list", { name: "What happens" }).getByRole("listitem");
     await expect(sentences.last().getByText(REJECTION)).toBeVisible();
 

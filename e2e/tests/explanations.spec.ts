@@ -57,7 +57,7 @@ async function expectUncoveredStep(page: Page): Promise<void> {
   await playWrongly(page);
   const cue = page.locator(".lesson-cue");
   while (await cue.isVisible()) {
-    await expect(page.locator(".btn.main:visible")).toHaveCount(1);
+    await expect(page.locator(".lesson-step .btn.main:visible")).toHaveCount(1);
     await cue.click();
     await settle(page);
   }
@@ -93,7 +93,7 @@ for (const viewport of [DESKTOP, PHONE]) {
           await open(page, `lessons/${language}/${path}`);
           for (const link of await page.locator(".lesson-steps a").all()) {
             await link.click();
-            await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
+            await expect(page.getByRole("heading", { level: 2 }).first()).toBeFocused();
             await expectUncoveredStep(page);
             steps++;
           }
