@@ -2,7 +2,8 @@
 //! receiver, then insertion order, so adding an unrelated entry does not reorder them.
 
 use crate::kafka::ids::{BrokerSet, EventId, MessageId, Millis};
-use crate::kafka::message::{Message, Node};
+use crate::kafka::message::{Body, Message, Node};
+use crate::kafka::settings::Acks;
 use crate::kafka::sink::Timer;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -132,6 +133,14 @@ impl Agenda {
         });
         let times = self.entries.iter().chain(timers).map(Entry::at);
         times.max().unwrap_or_default()
+    }
+
+    /// Whether an `acks=0` request is on its way to a broker.
+    pub(super) fn has_unconfirmed_send(&self) -> bool {
+        self.entries.iter().any(|entry| {
+            matches!(&entry.due, Due::Arrival { message, .. }
+                if matches!(&message.body, Body::ProduceRequest(request) if request.acks == Acks::None))
+        })
     }
 
     /// Cancels the arrival of a message and returns the message.

@@ -68,7 +68,12 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
     if simulation.now < until {
         return RunStatus::Until(until);
     }
-    if until == limit && has_pending_work(simulation) {
+
+    // The producer is done with an `acks=0` send once it has left, but its record is not lost.
+    let is_in_transit = simulation.agenda.has_unconfirmed_send();
+    if is_in_transit && simulation.now < limit {
+        RunStatus::Until(limit)
+    } else if is_in_transit || (until == limit && has_pending_work(simulation)) {
         RunStatus::HitLimit(limit.max(simulation.now))
     } else {
         RunStatus::Over(last)

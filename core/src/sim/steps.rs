@@ -343,6 +343,9 @@ impl Simulation {
         }
 
         self.unfreeze(broker);
+        if matches!(action, Action::Bounce { .. }) {
+            self.break_parked_fetches(broker);
+        }
         self.on_broker(
             broker,
             event,
@@ -361,6 +364,19 @@ impl Simulation {
             self.close_connections(Node::Broker(broker));
         }
         StepOutcome::Done
+    }
+
+    /// Disconnects the fetchers that wait at a broker, whose next process will not respond to them.
+    fn break_parked_fetches(&mut self, id: BrokerId) {
+        let broker = self.cluster.broker(id).into_iter();
+        let broken = broker
+            .flat_map(|broker| &broker.parked_fetches)
+            .filter_map(|fetch| {
+                let (from, to) = self.network.forget(fetch.request)?;
+                Some((fetch.request, from, to))
+            })
+            .collect();
+        self.break_requests(broken);
     }
 
     /// Whether an admin call fails immediately: no broker is running, and the client is set not to

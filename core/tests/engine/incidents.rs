@@ -154,3 +154,17 @@ fn a_fast_rolling_restart_rejects_a_write() {
         [3]
     );
 }
+
+#[test]
+fn followers_fetch_again_from_a_bounced_leader() {
+    let run = run("at 0 traffic every 500ms for 20s / at 2.8s bounce 1");
+    assert_eq!(records(&run, |r| r.acknowledged.is_some()).len(), 40);
+    assert_eq!(leadership(&run), (Some(1), vec![1, 2, 3]));
+}
+
+#[test]
+fn a_run_waits_for_an_acks_0_request_in_transit() {
+    let arrives = run("set acks=0 / at 0 slow producer 1 3s / at 1s produce");
+    assert!(record(&arrives, 1).in_final_log && !arrives.cut_off);
+    assert!(run("set acks=0 / at 0 slow producer 1 200s / at 1s produce").cut_off);
+}
