@@ -141,7 +141,7 @@ fn last_min_isr_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<Ka
 fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
     let leader = facts.final_cluster().acting_leader()?.id;
     let terms = facts.index.spans(|status| status.partition.leader);
-    let has_moved = terms.iter().any(|term| term.value != leader)
+    let has_moved = terms.iter().any(|term| term.by != leader)
         || facts.index.status_after_events(0).partition.leader != Some(leader);
     has_moved.then_some(leader)
 }

@@ -8,10 +8,10 @@ use highwater_core::kafka::map::Map;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, Settings};
-use highwater_core::sim::impact::{Blocker, Delivery};
+use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{Impact, Instant, RecordVerdict, Run, State, Verdict};
 
-use crate::index::{ClusterStatus, RunIndex};
+use crate::index::RunIndex;
 use crate::interval::{Interval, Period};
 use crate::send_failure::SendFailure;
 
@@ -85,21 +85,6 @@ impl<'a> Facts<'a> {
     pub fn events_until(self, at: Millis) -> &'a [Event] {
         let events = &self.run.events;
         &events[..events.partition_point(|event| event.at <= at)]
-    }
-
-    /// The periods in which `blocker` finds a reason for a client to wait, such as a cut link to
-    /// the leader.
-    pub fn blocked_intervals(
-        self,
-        blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>,
-    ) -> Vec<Interval> {
-        let spans = self.index.spans(blocker).into_iter();
-        let intervals = spans.map(|span| Interval {
-            start: span.start,
-            end: span.end,
-            by: span.value,
-        });
-        intervals.collect()
     }
 
     /// Whether the simulation limit interrupted `period` before it became a [`LONG_WAIT`]. Even a

@@ -19,7 +19,7 @@ pub use faults::BrokerFault;
 pub use partition::{Election, ElectionKind, PartitionChange};
 pub use status::{ClusterStatus, ReplicaRole};
 
-use crate::interval::Period;
+use crate::interval::{Interval, Period};
 
 /// The [`ClusterStatus`] at every point of a run. A lookup is a binary search.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,15 +39,6 @@ struct StatusChange {
     event_count: u32,
     at: Millis,
     status: ClusterStatus,
-}
-
-/// A half-open period in which a property of the [`ClusterStatus`] keeps one value.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StatusSpan<T> {
-    pub start: Millis,
-    /// When the period ends, or `None` if it outlasts the run.
-    pub end: Option<Millis>,
-    pub value: T,
 }
 
 impl RunIndex {
@@ -167,10 +158,7 @@ impl RunIndex {
     /// The periods without a controller.
     pub(crate) fn controller_outages(&self) -> Vec<Period> {
         let spans = self.spans(|status| status.controller_down.then_some(()));
-        let periods = spans.into_iter();
-        periods
-            .map(|StatusSpan { start, end, .. }| Period { start, end })
-            .collect()
+        spans.iter().map(Interval::period).collect()
     }
 
     /// Splits the run wherever `property` changes, and omits the periods in which it is `None`. For
@@ -179,7 +167,7 @@ impl RunIndex {
     pub fn spans<T: PartialEq>(
         &self,
         property: impl Fn(&ClusterStatus) -> Option<T>,
-    ) -> Vec<StatusSpan<T>> {
+    ) -> Vec<Interval<T>> {
         self.spans_until(u32::MAX, property)
     }
 
@@ -188,22 +176,22 @@ impl RunIndex {
         &self,
         events: u32,
         property: impl Fn(&ClusterStatus) -> Option<T>,
-    ) -> Vec<StatusSpan<T>> {
+    ) -> Vec<Interval<T>> {
         let count = self.changes.partition_point(|c| c.event_count <= events);
-        let mut spans: Vec<StatusSpan<T>> = Vec::new();
+        let mut spans: Vec<Interval<T>> = Vec::new();
         for changes in self.changes[..count].chunk_by(|a, b| a.at == b.at) {
             let StatusChange { at, status, .. } = &changes[changes.len() - 1];
             let value = property(status);
             if let Some(open) = spans.last_mut().filter(|span| span.end.is_none()) {
-                if value.as_ref() == Some(&open.value) {
+                if value.as_ref() == Some(&open.by) {
                     continue;
                 }
                 open.end = Some(*at);
             }
-            spans.extend(value.map(|value| StatusSpan {
+            spans.extend(value.map(|value| Interval {
                 start: *at,
                 end: None,
-                value,
+                by: value,
             }));
         }
         spans

@@ -51,8 +51,8 @@ impl From<&Wait> for Period {
     }
 }
 
-/// A half-open period with one reason for waiting. With a [`Blocker`], it mirrors the core's
-/// [`Hold`].
+/// A half-open period with one value, such as a reason for waiting. With a [`Blocker`], it mirrors
+/// the core's [`Hold`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Interval<T = Blocker> {
     pub start: Millis,

@@ -36,8 +36,8 @@ pub use finding::{CommitObstacle, Expiry, Finding, IsrShortfall, Records, SendLi
 pub use history::{History, ServiceState};
 pub use index::{
     BrokerFault, ClusterStatus, Election, ElectionKind, PartitionChange, ReplicaRole, RunIndex,
-    StatusSpan,
 };
+pub use interval::Interval;
 use losses::Losses;
 pub use outages::{Service, ServiceOutage, ServiceOutages, SlowAck};
 pub use prominence::Prominence;

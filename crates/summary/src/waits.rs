@@ -7,7 +7,7 @@
 mod tests;
 
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
@@ -15,7 +15,6 @@ use highwater_core::sim::impact::{Blocker, Wait, Write};
 use crate::cause::{WaitReason, hidden_record_reason, refine, send_reason};
 use crate::delay::read_waits;
 use crate::facts::{Facts, SHORTEST_STALL};
-use crate::index::StatusSpan;
 use crate::interval::{
     FOREVER, Interval, Period, merge_preferring_first, remove_overlaps, subtract_intervals, within,
 };
@@ -186,18 +185,11 @@ fn consumer_cut_off_periods(facts: Facts<'_>) -> Vec<WaitPeriod> {
     if settings.consumer_reads_from.is_some() || !settings.client_rack.is_empty() {
         return Vec::new();
     }
-    let spans = facts.index.spans(|status| {
-        let leader = status.partition.leader;
-        leader.filter(|id| {
-            status.leaders.contains(*id) && status.is_link_blocked(Node::Consumer, *id)
-        })
-    });
-    let period = |span: StatusSpan<BrokerId>| WaitPeriod {
-        start: span.start,
-        end: span.end,
-        by: WaitReason::ConsumerCutOff(span.value),
-    };
-    spans.into_iter().map(period).collect()
+    facts.index.spans(|status| {
+        let leader = status.partition.leader?;
+        (status.leaders.contains(leader) && status.is_link_blocked(Node::Consumer, leader))
+            .then_some(WaitReason::ConsumerCutOff(leader))
+    })
 }
 
 /// What kept `write` from the consumer during `period`. The blocker is `NotInLog` before the

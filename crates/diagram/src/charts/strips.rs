@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::{Text, say};
-use highwater_summary::{BrokerFault, ClusterStatus, ReplicaRole, StatusSpan};
+use highwater_summary::{BrokerFault, ClusterStatus, Interval, ReplicaRole};
 
 use super::lags::broker_class;
 use crate::steps::labels::fault_label;
@@ -163,9 +163,9 @@ fn broker_segments(source: &Source<'_>, broker: BrokerId, text: &Text) -> Vec<Se
     let spans = source.index.spans_until(shown, |status| {
         Some(states_of(status, broker)).filter(|states| !states.is_empty())
     });
-    let segment = |span: StatusSpan<Vec<State>>| {
+    let segment = |span: Interval<Vec<State>>| {
         let end = span.end.unwrap_or(source.timeline.end);
-        Segment::new(span.start, end, &span.value, text)
+        Segment::new(span.start, end, &span.by, text)
     };
     spans.into_iter().map(segment).collect()
 }

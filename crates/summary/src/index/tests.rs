@@ -16,7 +16,7 @@ fn spans<T: PartialEq>(
     index: &RunIndex,
     property: impl Fn(&ClusterStatus) -> Option<T>,
 ) -> Vec<(u64, Option<u64>, T)> {
-    let parts = |span: StatusSpan<T>| (span.start.0, span.end.map(|end| end.0), span.value);
+    let parts = |span: Interval<T>| (span.start.0, span.end.map(|end| end.0), span.by);
     index.spans(property).into_iter().map(parts).collect()
 }
 

@@ -10,7 +10,6 @@ use highwater_core::sim::impact::{Blocker, OutageKind};
 use super::{Service, ServiceOutage, push_endless, stale_leader};
 use crate::cause::{HangingTransaction, WaitReason};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
-use crate::index::StatusSpan;
 use crate::interval::{
     FOREVER, Gap, Interval, intervals_of_waits, remove_overlaps, subtract_intervals,
 };
@@ -168,14 +167,14 @@ fn unanswered_part(facts: Facts<'_>, request: &Interval, broker: BrokerId) -> Op
 fn parts_at_stale_leader(
     mut request: Interval,
     broker: BrokerId,
-    replaced: &[StatusSpan<BrokerSet>],
+    replaced: &[Interval<BrokerSet>],
 ) -> Vec<Interval> {
     request.by = Blocker::WrongLeader(broker);
     let first = replaced.partition_point(|span| span.end.is_some_and(|end| end <= request.start));
     replaced[first..]
         .iter()
         .take_while(|span| span.start < request.end_or_forever())
-        .filter(|span| span.value.contains(broker))
+        .filter(|span| span.by.contains(broker))
         .filter_map(|span| request.clipped(span.start, span.end.unwrap_or(FOREVER)))
         .collect()
 }

@@ -150,7 +150,7 @@ pub(super) fn intervals(facts: Facts<'_>, writes: &[&Write], acks: &[Millis]) ->
     }
 
     let patience = Patience::of(facts);
-    let slow = facts.blocked_intervals(&|status| {
+    let slow = facts.index.spans(|status| {
         let SlowAck { followers, .. } = patience.exceeded_in(status)?;
         Some(if followers.is_empty() {
             Blocker::Network

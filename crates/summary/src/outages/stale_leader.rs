@@ -64,7 +64,7 @@ pub fn sending_to_unresponsive_broker(facts: Facts<'_>) -> Vec<Interval> {
 
     let mut intervals = Vec::new();
     for broker in facts.run.scenario.all_replicas() {
-        let unresponsive_periods = facts.blocked_intervals(&|status| {
+        let unresponsive_periods = facts.index.spans(|status| {
             (status.is_unresponsive_for(Node::Producer, broker)
                 && status.partition.leader != Some(broker))
             .then_some(Blocker::WrongLeader(broker))
@@ -110,7 +110,7 @@ fn serving(facts: Facts<'_>, service: Service, is_served: IsServed<'_>) -> Vec<I
 /// The periods in which `broker` acts as leader although it no longer is, and the client can reach
 /// it.
 fn terms(facts: Facts<'_>, service: Service, broker: BrokerId) -> Vec<Interval> {
-    facts.blocked_intervals(&|status| {
+    facts.index.spans(|status| {
         let is_reachable =
             !status.is_unresponsive(broker) && !status.is_link_blocked(service.client(), broker);
         (is_reachable && status.role_of(broker) == ReplicaRole::StaleLeader)

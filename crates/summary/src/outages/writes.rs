@@ -197,7 +197,7 @@ fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
 
 /// The periods in which the producer's link to the leader is cut, or is held in either direction.
 fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
-    facts.blocked_intervals(&|status| {
+    facts.index.spans(|status| {
         let leader = status.partition.leader?;
         status
             .is_link_blocked(Node::Producer, leader)
@@ -235,7 +235,7 @@ fn stalled_follower_intervals(facts: Facts<'_>) -> Vec<Interval> {
     }
 
     let counts_pauses = waits_for_followers(facts);
-    facts.blocked_intervals(&|status: &ClusterStatus| {
+    facts.index.spans(|status: &ClusterStatus| {
         let followers = status.leader_isr.without(status.partition.leader?);
         let is_stalled = |id: &_| {
             status.cannot_reach_leader(*id) || (counts_pauses && status.paused.contains(*id))

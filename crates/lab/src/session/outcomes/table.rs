@@ -302,10 +302,7 @@ fn describe_isr(text: &Text, session: &Session) -> String {
     let first = &index.status_after_events(0).partition;
     let last = &index.last().partition;
     let isrs = index.spans(|status| Some(status.partition.isr.clone()));
-    let smallest = isrs
-        .iter()
-        .map(|span| &span.value)
-        .min_by_key(|isr| isr.len());
+    let smallest = isrs.iter().map(|span| &span.by).min_by_key(|isr| isr.len());
     let dip = smallest.filter(|isr| isr.len() < first.isr.len().min(last.isr.len()));
     let isr = format_isr_history(
         [Some(&first.isr), dip, Some(&last.isr)]
