@@ -10,7 +10,7 @@ use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, Status, descri
 use crate::impacts::impacts;
 use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, CONTROLLER, MIN_ISR, VOTERS};
 use crate::location::Location;
-use crate::problem::Problem;
+use crate::problem::{Problem, UncertainConfig};
 use crate::quorum::Majority;
 use crate::report::ImportReport;
 use crate::scenario::Outage;
@@ -55,6 +55,9 @@ impl Assessment {
         }
         if report.findings.is_empty() {
             self.add(no_partitions_reason(report));
+        }
+        if let Some(at) = missing_hosts(report) {
+            self.add(Reason::UncertainConfig(at, UncertainConfig::MissingHosts));
         }
     }
 
@@ -144,6 +147,20 @@ impl Assessment {
 
 fn problems(report: &ImportReport) -> impl Iterator<Item = &Problem> {
     report.problems.iter().map(|(_, problem)| problem)
+}
+
+/// The first Compose file with one broker, unless other such files or described partitions show the
+/// rest of the cluster.
+fn missing_hosts(report: &ImportReport) -> Option<Location> {
+    let mut hosts = report
+        .problems
+        .iter()
+        .filter_map(|(at, problem)| match problem {
+            Problem::OtherBrokersAssumed(factor) => Some((*at, *factor)),
+            _ => None,
+        });
+    let (at, factor) = hosts.next()?;
+    (1 + hosts.count() < factor && !report.has_partitions()).then_some(at)
 }
 
 fn no_partitions_reason(report: &ImportReport) -> Reason {

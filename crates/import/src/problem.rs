@@ -32,6 +32,8 @@ pub enum UncertainConfig {
     OptionalService,
     /// A Strimzi cluster takes its brokers from node pools that are not in the input.
     MissingNodePool,
+    /// Compose files with one broker each show fewer brokers than a topic needs.
+    MissingHosts,
 }
 
 /// Something in the input that was skipped, is doubtful or is dangerous. It never quotes a line,

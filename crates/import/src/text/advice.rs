@@ -115,6 +115,7 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         Reason::UncertainConfig(_, UncertainConfig::MissingNodePool) => {
             say!(text, ImportNextNodePools)
         }
+        Reason::UncertainConfig(_, UncertainConfig::MissingHosts) => say!(text, ImportNextHosts),
         Reason::UnknownSoftware(at) | Reason::UncertainConfig(at, _) => {
             let unverified = &report.unverified_settings;
             if unverified.iter().any(|name| name == ACKS) {

@@ -112,6 +112,7 @@ fn uncertain_config_message(text: &Text, kind: UncertainConfig) -> String {
         UncertainConfig::OwnQuorum => say!(text, ImportFormOwnQuorum),
         UncertainConfig::UnmergedService => say!(text, ImportFormUnmerged),
         UncertainConfig::OptionalService => say!(text, ImportFormOptional),
+        UncertainConfig::MissingHosts => say!(text, ImportFormMissingHosts),
         UncertainConfig::MissingNodePool => say!(text, ImportFormNoNodePool),
     }
 }

@@ -1,6 +1,8 @@
 //! Files that do not show which brokers run, or whose settings reach only some of them.
 
 use highwater_i18n::Text;
+use highwater_import::ImportAnswer::{Safe, Unknown};
+use highwater_import::Source;
 use highwater_import::text::advice_for_reason;
 
 use crate::cases::{check, read};
@@ -180,4 +182,23 @@ fn auto_creation_follows_the_groups_of_a_chart_and_the_clusters_of_an_operator()
         CREATES,
         &format!("{without}---\n{}", cluster("num.partitions: 3")),
     );
+}
+
+#[test]
+fn compose_files_with_one_broker_each_must_show_enough_hosts() {
+    let host = |id| {
+        Source {
+        name: format!("host{id}.yml"),
+        text: format!(
+            "services:\n  kafka{id}:\n    image: confluentinc/cp-kafka:7.6.0\n    environment: \
+             {{KAFKA_BROKER_ID: {id}, KAFKA_DEFAULT_REPLICATION_FACTOR: 3, KAFKA_MIN_INSYNC_REPLICAS: 2}}\n"
+        ).into(),
+    }
+    };
+    let hosts = [1, 2, 3].map(host);
+    let answers = [1, 2, 3].map(|count| {
+        let report = highwater_import::import(&hosts[..count], &[]).expect("a report");
+        report.assessment.answer()
+    });
+    assert_eq!(answers, [Unknown, Unknown, Safe]);
 }
