@@ -1,5 +1,6 @@
 //! Measures reads from the send, as the Reads tile and the consumer's chart do.
 
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Wait, Write};
 
@@ -63,8 +64,12 @@ pub(crate) fn abandoned_at(facts: Facts<'_>, write: &Write) -> Millis {
     let end_of = |wait: &Wait| wait.end.unwrap_or(FOREVER);
     // An `acks=0` send has no wait, and is finished when its request leaves.
     let record = &facts.verdict.records[write.records.start as usize - 1];
-    let request_left = record.last_outcome.map(|(_, since)| since.at);
-    let sent_until = write.ack.as_ref().map(end_of).or(request_left);
+    let request_left = || {
+        let mut later = facts.run.events[record.sent.event.0 as usize..].iter();
+        let result = later.find(|event| matches!(event.kind, EventKind::ProduceAnswered { send, retry: false, .. } if send == write.send));
+        result.map(|event| event.at)
+    };
+    let sent_until = write.ack.as_ref().map(end_of).or_else(request_left);
 
     let hidden_until = dropped_at(write, record).or(write.hidden.as_ref().map(end_of));
     hidden_until.max(sent_until).unwrap_or_default()
