@@ -266,6 +266,10 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
         }) => say!(text, CostLost, records = names(records)),
         ChangeCost::Lost(Data::MarkerLost { .. }) => say!(text, CostMarkerLost),
         ChangeCost::Lost(_) => say!(text, CostLostCommitted),
+        // The Reads tile counts from the send, so say where this figure starts.
+        ChangeCost::Slower(Traffic::Reads, Slowdown::Late(time)) => {
+            say!(text, CostLateReads, time = duration(*time))
+        }
         ChangeCost::Slower(traffic, how) => describe_slowdown(text, *traffic, *how),
         ChangeCost::NewRecordsHidden => say!(text, AnswerNothingNewReadable),
         ChangeCost::MayHaveCopies(1) => say!(text, CostMayHaveOneCopy),

@@ -67,10 +67,11 @@ pub fn main_costs(costs: &[ChangeCost]) -> Vec<&ChangeCost> {
             ChangeCost::Slower(Traffic::Writes | Traffic::Both, Slowdown::Endless)
         )
     });
+    let names_failures = costs.iter().any(|cost| !cost.failed_records().is_empty());
 
     let is_shown = |cost: &&ChangeCost| match cost {
-        // "Writes stay stopped" already says that sends fail.
-        ChangeCost::FailedSends(_) => !stops_writes,
+        // "Writes stay stopped" already says that sends fail, but a list of them reads as complete.
+        ChangeCost::FailedSends(_) => !stops_writes || names_failures,
         _ => delay_weight(cost).is_none() || Some(*cost) == longest,
     };
     costs.iter().filter(is_shown).collect()
@@ -119,6 +120,7 @@ mod tests {
             ChangeCost::UnreadableRecords,
             ChangeCost::FailedSends(1),
         ];
-        assert!(main_costs(&costs).into_iter().eq(&costs[..4]));
+        assert!(main_costs(&costs).into_iter().eq(&costs));
+        assert!(main_costs(&costs[1..]).into_iter().eq(&costs[1..4]));
     }
 }
