@@ -124,7 +124,7 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         ),
         (
             "set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1 / at 20s kill 2,3",
-            "m1 lost … still stopped (the latest of 2 outages … With acks=1 … Writes are still stopped: no replica was eligible to lead",
+            "m1 lost … still stopped (the latest of 2 outages … With acks=1 … Writes are still stopped: every ELR member had crashed … each of brokers 2 and 3",
         ),
         // The consumer's next metadata refresh would end this one.
         (
@@ -275,7 +275,7 @@ fn the_cause_names_what_caused_the_problem() {
         ),
         (
             "set client=java min.insync.replicas=3 / at 2.8s kill 1 / at 12.2s produce / at 13.6s start 1",
-            "stopped for 11.9 s … For 8.5 s … For 2.9 s",
+            "stopped for 11.9 s … The fault of broker 1 left too few … Reads stopped: the election",
         ),
     ] {
         assert_answer(script, "", phrases);

@@ -107,7 +107,7 @@ fn a_change_of_min_isr_clears_the_elr() {
         "then stop 3 / then stop 2 / then config min.insync.replicas=3 / then kill 1 / then await-fenced 1 / then \
          start 2",
         "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); even when it was up, broker 2 could not take over, because a change of \
-         min.insync.replicas had cleared the ELR. Writes need brokers 1 and 3 to recover \
+         min.insync.replicas had cleared the ELR. Writes also need broker 3 to recover \
          (min.insync.replicas=3).",
     );
 }
@@ -117,7 +117,8 @@ fn an_old_release_has_no_elr() {
     assert_cause(
         "set version=3.9 / then stop 3 / then stop 2 / then kill 1 / then await-fenced 1 / then start 2",
         "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); even when it was up, broker 2 could not take over, because it had left \
-         the ISR, and this release has no ELR.",
+         the ISR, and this release has no ELR. \
+         Even with a leader, writes would have lacked the replicas for min.insync.replicas=2.",
     );
 }
 
@@ -127,7 +128,8 @@ fn elr_is_not_blamed_where_it_would_not_have_helped() {
         "set elr=off / then stop 3 / then kill 2 / then await-fenced 2 / then kill 1 / then await-fenced 1 / then \
          start 2",
         "Writes are still stopped: no leader could be elected without broker 1, because broker 2 was not in the ISR \
-         (unclean.leader.election.enable=false).",
+         (unclean.leader.election.enable=false). \
+         Even with a leader, writes would have lacked the replicas for min.insync.replicas=2.",
     );
 }
 
@@ -165,8 +167,8 @@ fn a_replica_that_never_joined_the_isr_is_not_said_to_be_removed() {
         "set rule.leader.epoch.bump.on.isr.shrink=on brokers=1,2,3,4 settle=100ms / after 6.659s kill 1 / after 11ms \
          start 1 / then kill 3 / then produce 3 seq=3 / then pause-fetch 1 / after 1ms produce 2 / after 10.499s \
          reassign 2,1,3,4",
-        "For 9.1 s, broker 3 was down, and held the HW back until it was removed from the ISR. \
-         For 1.6 s, the ISR lacked brokers 1 and 3, which left it below min.insync.replicas=2. \
+        "The faults of brokers 1 and 3 left too few working replicas for min.insync.replicas=2. \
+         A separate delay began at 6.7 s. \
          Reads stopped: the election had to wait until the controller noticed that broker 1 was \
          dead (broker.session.timeout.ms = 9 s). m1–m3 failed with NOT_LEADER_OR_FOLLOWER: the \
          producer's cached metadata still named the old leader after a failover, and no retries \
@@ -324,7 +326,8 @@ const LEADER_RETURNS_LAST: &str = "set client=java min.isr=3 / at 0 traffic ever
 fn an_election_gets_no_share_of_an_outage_that_min_isr_decides() {
     assert_cause(
         &format!("set elr=on / {LEADER_RETURNS_LAST}"),
-        "ELR let broker 2 take over with every committed record. Writes stopped: the ISR was below \
+        "ELR let broker 2 take over with every committed record. Writes stopped: the faults of \
+         brokers 1, 2 and 3 left too few working replicas for \
          min.insync.replicas=3. Reads stopped: the election had to wait until the controller \
          noticed that broker 1 was dead (broker.session.timeout.ms = 9 s).",
     );
@@ -335,7 +338,7 @@ fn elr_is_not_blamed_where_it_would_have_lost_records() {
     assert_cause(
         &format!("set elr=off acks=1 / {LEADER_RETURNS_LAST}"),
         "No leader could be elected without broker 1, because brokers 2 and 3 were not in the ISR \
-         (unclean.leader.election.enable=false). The consumer had to wait, because the HW could \
+         (unclean.leader.election.enable=false). For 5.5 s, the consumer waited because the HW could \
          not advance while the ISR was below min.insync.replicas=3.",
     );
 }
@@ -399,7 +402,7 @@ fn a_leader_is_blamed_only_for_the_time_that_it_was_cut_off() {
 fn every_broker_that_writes_need_is_named() {
     assert_opening(
         include_str!("reports/no-other-replica.hw"),
-        "Writes are still stopped: no leader could be elected without broker 1, 2 or 3. Writes need brokers 1, 2 and 3 to recover \
+        "Writes are still stopped: no leader could be elected without broker 1, 2 or 3. Writes also need brokers 1, 2 and 3 to recover \
          (min.insync.replicas=3).",
     );
 }
@@ -483,5 +486,25 @@ fn a_leader_stays_replaced_while_its_successor_is_down() {
          / at 20s start 2 no-wait",
         "The next leader lacked m1–m10, which were never committed because leader 1 was cut off from its \
          followers. Broker 1 appended m11–m30 after it had been replaced as leader.",
+    );
+}
+
+#[test]
+fn a_restarted_broker_waits_for_its_old_session() {
+    assert_cause(
+        "set replicas=1,2 replica.lag.time.max.ms=2000 / after 1ms kill 2 / after 2.761s start 2",
+        "For 3 s, broker 2 was down, and held the HW back until it was removed from the ISR. For \
+         8.3 s, the ISR lacked broker 2, which left it below min.insync.replicas=2; a restarted \
+         broker could rejoin only after its old session had expired (broker.session.timeout.ms = \
+         9 s from the last heartbeat, checked every 1.1 s).",
+    );
+}
+
+#[test]
+fn a_wait_that_no_tile_shows_gets_no_cause() {
+    assert_cause(
+        "set client=java min.isr=3 / at 0 traffic every 500ms for 40s / at 3s pause-fetch 3 / \
+         at 6s resume-fetch 3 / at 10.2s stop 2 / at 30s start 2",
+        "The ISR lacked broker 2, which left it below min.insync.replicas=3.",
     );
 }

@@ -123,7 +123,7 @@ fn a_stall_that_ends_below_min_isr_is_one_outage() {
         read("scenarios/stalled-follower").replacen("\nset ", "\nset min.insync.replicas=3 ", 1);
     assert_verdict(
         &script,
-        "stopped for 14.1 s … until it was removed. … below min.insync.replicas=3",
+        "stopped for 14.1 s … broker 3 left too few working replicas for min.insync.replicas=3",
     );
 }
 

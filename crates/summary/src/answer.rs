@@ -190,6 +190,7 @@ impl Answer {
         let write_outage = delays.writes.longest_outage();
         let reads = delays.reads.availability;
         let weakest = WeakestAck::of(facts);
+        let longest_send_to_read = read_delay::longest(facts, losses);
 
         Answer {
             new_leader: new_leader(facts),
@@ -199,7 +200,7 @@ impl Answer {
                 .map(|ack| (ack.record, ack.acks)),
             writes: delays.writes.availability,
             reads,
-            longest_send_to_read: read_delay::longest(facts, losses),
+            longest_send_to_read,
             hw_pause: hw_pause::find(facts, &outages.writes, reads.delay()),
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
@@ -213,7 +214,13 @@ impl Answer {
             hit_limit: facts.run.cut_off,
             records_stay_hidden: reads.longest_wait.is_some_and(|wait| wait.end.is_none())
                 && facts.run.outlook().records == Recovery::NeedsRepair,
-            reasons: reason::choose_reasons(facts, record_problems.first(), &delays, weakest),
+            reasons: reason::choose_reasons(
+                facts,
+                record_problems.first(),
+                &delays,
+                weakest,
+                longest_send_to_read,
+            ),
             full: Details::new(facts, &data, &record_problems, &delays),
             data,
         }

@@ -14,6 +14,7 @@ mod eligibility;
 mod followers;
 mod leader;
 mod ranking;
+mod shortage;
 mod transaction;
 
 use std::mem::discriminant;
@@ -25,6 +26,7 @@ use highwater_core::sim::impact::Blocker;
 
 pub use eligibility::{Exclusion, ExclusionReason};
 pub(crate) use ranking::{causes_of, in_time_order, is_major_part};
+pub(crate) use shortage::min_isr_behind_election;
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::Facts;
@@ -56,6 +58,9 @@ pub enum WaitReason {
     /// were up, but unclean election was off or ignored.
     NoCandidate {
         awaited: BrokerSet,
+        /// The ELR, if no single broker is `awaited` because all its members have crashed. The
+        /// controller then waits for every one of them.
+        crashed_elr: BrokerSet,
         out_of_sync: BrokerSet,
         /// One of `out_of_sync` that ELR's rules, or its absence, kept from being elected.
         excluded: Option<Exclusion>,
@@ -75,6 +80,9 @@ pub enum WaitReason {
     /// The ISR was below the minimum, because these replicas had left it. `missing` is empty if
     /// they changed meanwhile.
     SmallIsr { missing: BrokerSet, min: u32 },
+    /// Fewer than `min` replicas were working and in sync, whatever else the client waited for.
+    /// Each of the `faulty` ones had a fault for some of that time.
+    TooFewReplicas { faulty: BrokerSet, min: u32 },
     /// `min.insync.replicas` exceeds the number of replicas.
     ImpossibleMinIsr { replicas: usize, min: u32 },
     /// The HW could not advance, because the ISR was below min ISR. If it still is, `missing` has
@@ -203,6 +211,7 @@ impl WaitReason {
         matches!(
             self,
             WaitReason::HwFrozen { .. }
+                | WaitReason::TooFewReplicas { .. }
                 | WaitReason::Followers { .. }
                 | WaitReason::TooFarBehind(_)
                 | WaitReason::JoiningFollowers(_)
@@ -215,10 +224,27 @@ impl WaitReason {
     pub fn unmet_min_isr(&self) -> Option<u32> {
         match *self {
             WaitReason::SmallIsr { min, .. }
+            | WaitReason::TooFewReplicas { min, .. }
             | WaitReason::ImpossibleMinIsr { min, .. }
             | WaitReason::HwFrozen { min, .. } => Some(min),
             _ => None,
         }
+    }
+
+    pub(crate) fn blames_unclean_setting(&self) -> bool {
+        matches!(
+            self,
+            WaitReason::NoCandidate {
+                is_due_to_setting: true,
+                ..
+            }
+        )
+    }
+
+    /// Whether the client waited for a replica outside the ISR. The only timeout that decides such
+    /// a wait is the old session of a restarted broker.
+    pub fn awaits_joining_replica(&self) -> bool {
+        self.unmet_min_isr().is_some() || matches!(self, WaitReason::JoiningFollowers(_))
     }
 
     /// The former leader or unresponsive broker that a client waited for, if that is the reason.
@@ -251,8 +277,8 @@ impl WaitCause {
             WaitReason::RetryBackoff
             | WaitReason::ProducerQueue
             | WaitReason::Network
-            | WaitReason::NextFetch
-            | WaitReason::JoiningFollowers(_) => true,
+            | WaitReason::NextFetch => true,
+            WaitReason::JoiningFollowers(_) => self.timeout.is_none(),
             // The timeout is the follower's own fetch wait or back-off.
             WaitReason::Followers { removed: false, .. } => self.timeout.is_some(),
             _ => false,
@@ -261,9 +287,14 @@ impl WaitCause {
 
     /// Whether a reader who knows `other` would learn little from this cause.
     pub(crate) fn repeats(&self, other: &WaitCause) -> bool {
-        let is_min_isr = |cause: &WaitReason| cause.unmet_min_isr().is_some();
-        discriminant(&self.cause) == discriminant(&other.cause)
-            || (is_min_isr(&self.cause) && is_min_isr(&other.cause))
+        use WaitReason::Followers;
+        match (&self.cause, &other.cause) {
+            (Followers { brokers, .. }, Followers { brokers: known, .. }) => {
+                brokers.minus(known).is_empty()
+            }
+            (own, known) if own.unmet_min_isr().is_some() => known.unmet_min_isr().is_some(),
+            (own, known) => discriminant(own) == discriminant(known),
+        }
     }
 
     /// How long the client waits before giving up on a former leader or an unresponsive broker.
@@ -464,13 +495,16 @@ pub(crate) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         {
             WaitReason::ControllerElection.with_timeout(Timeout::QUORUM_FETCH_TIMEOUT)
         }
-        WaitReason::NoCandidate { .. } => leader::conclude_no_candidate(facts, period).into(),
+        WaitReason::NoCandidate { .. } => leader::conclude_no_candidate(facts, period),
         WaitReason::UncleanTimer | WaitReason::NewDisk(_) => {
             reason.with_timeout(leader::unclean_election_timer(facts, period))
         }
         WaitReason::HwFrozen { min, .. } if period.end.is_some() => {
             let missing = BrokerSet::new();
-            WaitReason::HwFrozen { missing, min }.into()
+            WaitReason::HwFrozen { missing, min }.with_timeout(leader::old_session(facts, period))
+        }
+        _ if reason.awaits_joining_replica() => {
+            reason.with_timeout(leader::old_session(facts, period))
         }
         WaitReason::Followers { brokers, fault, .. } => {
             followers::conclude_held_hw(facts, period, brokers, fault)

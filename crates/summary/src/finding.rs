@@ -148,7 +148,7 @@ pub enum Finding {
     ForcedOrder,
     /// This broker was elected from the ELR, without loss.
     ElectedFromElr(BrokerId),
-    /// This broker was elected uncleanly, without loss.
+    /// This broker was elected uncleanly, without losing a committed record.
     ElectedUncleanly(BrokerId),
 
     /// The leader treated a retry as a new write. `idempotence_off` is true if idempotence was
@@ -199,6 +199,8 @@ pub enum Finding {
     Unbatched,
     /// A cause of an outage, a record's wait, a failed send's wait or a hanging transaction.
     Because(WaitCause),
+    /// Why the slowest ack took so long.
+    AckDelayCause(WaitCause),
     /// Why the consumer had to wait for a record that was already appended.
     ReadDelayCause(WaitCause),
     /// Why records are still hidden from the consumer when the run ends.
@@ -207,6 +209,8 @@ pub enum Finding {
     OutageCause(Part, WaitCause),
     /// Why writes or reads (the `Part`) are still stopped when the run ends.
     OngoingOutageCause(Part, WaitCause),
+    /// The cause of a delay that began at this time, apart from the delay that was explained before.
+    At(Millis, Box<Finding>),
     /// An outage that outlasts the run ends when the controller's periodic check elects the
     /// preferred leader.
     EndsAtRebalance(Timeout),
@@ -221,12 +225,16 @@ pub enum Finding {
     /// them stopped.
     WritesStayBlocked(Blocker),
     /// A lasting outage of writes ends only when `needed` of these faulty `brokers` are back, because
-    /// the ISR must reach the effective `min.insync.replicas`.
+    /// the ISR must reach the effective `min.insync.replicas`. Brokers without which no leader can be
+    /// elected are left to the outage's cause.
     MustReturn {
         needed: usize,
         brokers: BrokerSet,
         min: u32,
     },
+    /// While writes waited for a leader, fewer replicas worked than this effective
+    /// `min.insync.replicas`.
+    TooFewForAnyLeader(u32),
     /// The time within an outage or record wait that the `Because` findings before this one leave
     /// unexplained.
     OtherWaits(Millis),
@@ -343,10 +351,12 @@ impl Finding {
     pub fn wait_cause(&self) -> Option<&WaitCause> {
         match self {
             Finding::Because(cause)
+            | Finding::AckDelayCause(cause)
             | Finding::ReadDelayCause(cause)
             | Finding::HiddenRecordsCause(cause)
             | Finding::OutageCause(_, cause)
             | Finding::OngoingOutageCause(_, cause) => Some(cause),
+            Finding::At(_, finding) => finding.wait_cause(),
             _ => None,
         }
     }
@@ -366,4 +376,6 @@ pub enum CommitObstacle {
     Followers(BrokerSet),
     /// This leader was isolated or blackholed, so that no follower could fetch.
     LeaderCutOff(BrokerId),
+    /// One obstacle held the first of several records, and another held them all in the end.
+    Successive(Box<[CommitObstacle; 2]>),
 }

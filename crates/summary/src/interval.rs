@@ -16,6 +16,11 @@ pub struct Period {
 }
 
 impl Period {
+    pub(crate) const WHOLE_RUN: Period = Period {
+        start: Millis(0),
+        end: None,
+    };
+
     /// The duration, or `None` if the period outlasts the run.
     pub fn duration(self) -> Option<Millis> {
         self.end.map(|end| end.since(self.start))
@@ -85,6 +90,10 @@ impl<T: Clone> Interval<T> {
 
     pub fn length(&self) -> Millis {
         self.period().length()
+    }
+
+    pub(crate) fn overlaps<U: Clone>(&self, other: &Interval<U>) -> bool {
+        self.period().overlap(other.period()) > Millis(0)
     }
 
     /// The time halfway through the interval. For an interval without an end, this is far beyond

@@ -24,6 +24,7 @@ use crate::Case;
 use elections::Damage;
 pub(crate) use failures::send_error;
 use history::History;
+use window::Window;
 
 /// Checks the short answer and the full verdict of a scenario. Returns the number of statements
 /// checked.
@@ -151,7 +152,7 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
                 .acks_of(record)
                 .any(|ack| ack.acks == Acks::Leader && (!crashed || history.crashed_after(ack)))
                 && hold.as_ref().is_none_or(|hold| {
-                    !history.was_committed(record) && history.was_held_by(record, hold)
+                    !history.was_committed(record) && history.was_held_by(records[0], record, hold)
                 })
         }),
         Finding::KeptAcknowledging { broker, records } => each(records, &|record| {
@@ -213,7 +214,7 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
                 && history.later_leader_lacked(record)
                 && hold
                     .as_ref()
-                    .is_none_or(|hold| history.was_held_by(record, hold))
+                    .is_none_or(|hold| history.was_held_by(records[0], record, hold))
         }),
         Finding::StaleLeaderAppend { broker, records } => each(records, &|record| {
             history.appends_of(record).any(|append| {
@@ -329,10 +330,16 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
 
         // Who kept a client waiting.
         Finding::Because(found)
+        | Finding::AckDelayCause(found)
         | Finding::ReadDelayCause(found)
         | Finding::HiddenRecordsCause(found)
         | Finding::OutageCause(_, found)
         | Finding::OngoingOutageCause(_, found) => waits::is_supported(history, found, delays)?,
+        Finding::At(start, cause) => {
+            let mut delays = delays.to_vec();
+            delays.retain(|delay| delay.start == *start);
+            is_supported(history, cause, &delays)?
+        }
         Finding::CutOffFromFollowers(brokers) => brokers
             .iter()
             .all(|broker| history.was_cut_off_from_replaced_leader(broker)),
@@ -341,6 +348,9 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
             brokers,
             min,
         } => history.must_return(*needed, brokers, *min),
+        Finding::TooFewForAnyLeader(min) => delays
+            .iter()
+            .any(|delay| Window::new(history, *delay).lacked_leader_and_replicas(*min)),
         // `claims` tests the prediction.
         Finding::OutageAtRefresh { broker, .. } => {
             history.partition_at(history.end()).leader != Some(*broker)

@@ -12,11 +12,11 @@ use crate::{Text, kafka_names, say};
 /// Describes a cause without a capital or a full stop, so that the text can be part of a longer
 /// sentence.
 pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
-    with_timeout(
-        text,
-        describe_cause_without_timeout(text, &found.cause),
-        found.timeout,
-    )
+    let mut cause = describe_cause_without_timeout(text, &found.cause);
+    if found.timeout.is_some() && found.cause.awaits_joining_replica() {
+        cause = say!(text, CauseOldSession, cause);
+    }
+    with_timeout(text, cause, found.timeout)
 }
 
 /// Like [`cause_clause`], for a line that has other things to say. It leaves how the timeout is
@@ -27,10 +27,12 @@ pub fn brief_cause_clause(text: &Text, found: &WaitCause) -> String {
         from_heartbeat: false,
         ..timeout
     });
-    with_timeout(
+    cause_clause(
         text,
-        describe_cause_without_timeout(text, &found.cause),
-        timeout,
+        &WaitCause {
+            timeout,
+            ..found.clone()
+        },
     )
 }
 
@@ -43,7 +45,7 @@ pub fn read_delay_clause(text: &Text, found: &WaitCause) -> String {
             fault: FollowerFault::Slow,
             removed: false,
         } => say!(text, CauseSlowHw, brokers = broker_list(brokers)),
-        other => describe_cause_without_timeout(text, other),
+        _ => return cause_clause(text, found),
     };
     with_timeout(text, cause, found.timeout)
 }
@@ -101,10 +103,18 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
         WaitReason::NoController { .. } => say!(text, CauseNoController),
         WaitReason::NoCandidate {
             awaited,
+            crashed_elr,
             out_of_sync,
             excluded,
             is_due_to_setting,
-        } => describe_missing_candidate(text, awaited, out_of_sync, *excluded, *is_due_to_setting),
+        } => describe_missing_candidate(
+            text,
+            awaited,
+            crashed_elr,
+            out_of_sync,
+            *excluded,
+            *is_due_to_setting,
+        ),
         WaitReason::ControllerElection => say!(text, CauseControllerElection),
         WaitReason::Connecting(broker) => say!(text, CauseConnecting, broker),
         WaitReason::ConsumerConnecting(broker) => say!(text, CauseConsumerConnecting, broker),
@@ -118,6 +128,12 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
         WaitReason::SmallIsr { missing, min } => {
             say!(text, CauseSmallIsr, brokers = broker_list(missing), min)
         }
+        WaitReason::TooFewReplicas { faulty, min } => say!(
+            text,
+            CauseTooFewReplicas,
+            brokers = broker_list(faulty),
+            min
+        ),
         WaitReason::ImpossibleMinIsr { replicas, min } => {
             say!(text, CauseImpossibleMin, n = replicas, min)
         }
@@ -242,12 +258,15 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
 fn describe_missing_candidate(
     text: &Text,
     awaited: &BrokerSet,
+    crashed_elr: &BrokerSet,
     out_of_sync: &BrokerSet,
     excluded: Option<Exclusion>,
     is_due_to_setting: bool,
 ) -> String {
     let brokers = either(text, awaited.iter().map(|id| id.to_string()).collect());
-    let mut cause = if awaited.is_empty() {
+    let mut cause = if !crashed_elr.is_empty() {
+        say!(text, CauseCrashedElr, brokers = broker_list(crashed_elr))
+    } else if awaited.is_empty() {
         say!(text, CauseNoCandidate)
     } else if out_of_sync.is_empty() || excluded.is_some() {
         say!(text, CauseControllerWaited, brokers)

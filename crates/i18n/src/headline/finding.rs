@@ -226,6 +226,13 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 None => say!(text, CauseWhole, cause),
             }
         }
+        Finding::AckDelayCause(found) => {
+            let cause = cause_clause(text, found);
+            match found.duration {
+                Some(time) => say!(text, CauseOfAckDelayPart, time = duration(time), cause),
+                None => say!(text, CauseOfAckDelay, cause),
+            }
+        }
         Finding::ReadDelayCause(found) => {
             let cause = read_delay_clause(text, found);
             match found.duration {
@@ -253,6 +260,12 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::OngoingOutageCause(_, found) => {
             say!(text, CauseOfReads, cause = cause_clause(text, found))
         }
+        Finding::At(at, cause) => say!(
+            text,
+            CauseSeparate,
+            at = duration(*at),
+            text = sentence(text, cause)
+        ),
         Finding::EndsAtRebalance(timeout) => {
             say!(
                 text,
@@ -295,6 +308,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 min
             )
         }
+        Finding::TooFewForAnyLeader(min) => say!(text, TooFewForAnyLeader, min),
         Finding::OtherWaits(time) => say!(text, CauseOtherWaits, time = duration(*time)),
 
         Finding::ReassignmentStuck(brokers) if brokers.is_empty() => say!(text, StandingMove),
@@ -414,6 +428,10 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
 /// Says what kept `n` records from being committed.
 fn hold_clause(text: &Text, hold: &CommitObstacle, n: usize) -> String {
     match hold {
+        CommitObstacle::Successive(both) => {
+            let [a, b] = both.each_ref().map(|hold| hold_clause(text, hold, n));
+            say!(text, UncommittedSuccessive, a, b)
+        }
         CommitObstacle::LeaderCutOff(broker) => say!(text, UncommittedLeaderCutOff, broker),
         CommitObstacle::BelowMinIsr(min) => say!(text, UncommittedBelowMinIsr, min),
         CommitObstacle::Followers(brokers) => say!(

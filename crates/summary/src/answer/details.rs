@@ -51,7 +51,7 @@ impl Details {
         title.extend(problems.next());
 
         let rest = problems
-            .chain(lossless_election_finding(facts))
+            .chain(lossless_election_finding(facts, Period::WHOLE_RUN))
             .chain(notes::informational_findings(facts, uneventful));
         let mut details = Vec::new();
         for finding in rest {
@@ -166,10 +166,11 @@ fn is_explained_by(outage: &ServiceOutage, others: &[ServiceOutage]) -> bool {
         .iter()
         .filter(|other| other.period.overlap(outage.period) > Millis(0))
         .flat_map(|other| &other.causes);
-    outage
-        .causes
-        .iter()
-        .all(|own| known.clone().any(|other| other.cause == own.cause))
+    outage.causes.iter().all(|own| {
+        known.clone().any(|other| {
+            other.cause == own.cause && (own.timeout.is_none() || other.timeout == own.timeout)
+        })
+    })
 }
 
 /// Reports the producer's longest wait for an ack and the consumer's longest wait for a record.

@@ -20,6 +20,7 @@ use super::leader_changes::{kept_acknowledging_findings, was_acked_by_stale_lead
 use crate::facts::Facts;
 use crate::finding::{CommitObstacle, Finding, Records};
 use crate::index::ElectionKind;
+use crate::interval::Period;
 use crate::losses::{self, LossCauses, UnnamedLoss};
 use holdings::Holdings;
 use takeover::Takeover;
@@ -44,7 +45,7 @@ enum LossCause {
     },
     /// The record was never committed, and this next leader did not have it.
     Uncommitted(Takeover),
-    /// The new leader lacked a committed record, or won an unclean election without a copied one.
+    /// The new leader lacked a committed record.
     Takeover(Takeover),
     /// No leader has taken over since the record went missing.
     NoElectableCopy,
@@ -82,6 +83,8 @@ pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
     }));
     if let Some((takeover, records)) = first_takeover {
         causes.extend(takeover.passed_over(facts, &losses.holdings, records));
+    } else {
+        causes.extend(groups.iter().find_map(LossGroup::unclean_election));
     }
     causes
 }
@@ -149,6 +152,23 @@ struct LossGroup<'a> {
     records: Records,
 }
 
+impl LossGroup<'_> {
+    /// The unclean election that dropped uncommitted records. It is only their second cause, because
+    /// a clean election may drop them too.
+    fn unclean_election(&self) -> Option<Finding> {
+        let (LossCause::Uncommitted(next)
+        | LossCause::EarlyAck {
+            successor: Some(next),
+            ..
+        }) = self.cause
+        else {
+            return None;
+        };
+        next.is(ElectionKind::Unclean)
+            .then_some(Finding::ElectedUncleanly(next.leader))
+    }
+}
+
 /// The parts of a run that can explain a loss.
 struct Losses<'a> {
     facts: Facts<'a>,
@@ -214,14 +234,8 @@ impl<'a> Losses<'a> {
 
         let mut takeovers = self.takeovers.iter().copied();
         let successor = takeovers.find(|next| next.event > last_held);
-        let was_copied = self
-            .holdings
-            .of(record.record)
-            .any(|held| held.is_replicated);
         match (successor, early_ack) {
-            (Some(next), _) if is_committed || (was_copied && next.is(ElectionKind::Unclean)) => {
-                LossCause::Takeover(next)
-            }
+            (Some(next), _) if is_committed => LossCause::Takeover(next),
             (_, Some(ack)) => {
                 let until_loss =
                     ack.sent.event..successor.map_or(EventId(u32::MAX), |next| next.event);
@@ -268,11 +282,11 @@ impl<'a> Losses<'a> {
             LossCause::EarlyAck { crashed, successor } => Finding::EarlyAck {
                 records,
                 crashed,
-                hold: successor.and_then(|next| self.last_hold(group, next)),
+                hold: successor.and_then(|next| self.obstacle(group, next)),
             },
             LossCause::Uncommitted(next) => Finding::Uncommitted {
                 records,
-                hold: self.last_hold(group, next),
+                hold: self.obstacle(group, next),
             },
             LossCause::NoElectableCopy => Finding::NoElectableCopy {
                 wiped: self.wiped_holder(group.first.record),
@@ -291,10 +305,10 @@ impl<'a> Losses<'a> {
     }
 
     /// What kept the group's records from being committed until `next` took over.
-    fn last_hold(&self, group: &LossGroup<'_>, next: Takeover) -> Option<CommitObstacle> {
+    fn obstacle(&self, group: &LossGroup<'_>, next: Takeover) -> Option<CommitObstacle> {
         let since = self.last_held_by_leader(group.first)?;
         let events = &self.facts.run.events[since.0 as usize..next.event.0 as usize];
-        uncommitted::last_hold(self.facts.index, events, &self.holdings, &group.records)
+        uncommitted::obstacle(self.facts.index, events, &self.holdings, &group.records)
     }
 
     /// The last broker that lost the record with its disk.
@@ -350,15 +364,17 @@ pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {
     !facts.verdict.lost_initial.is_empty() || facts.verdict.lost().any(|r| r.committed.is_some())
 }
 
-/// Reports the first ELR or unclean election of a new leader, provided that the run finished and
-/// lost no committed record.
-pub fn lossless_election_finding(facts: Facts<'_>) -> Option<Finding> {
+/// Reports the first ELR or unclean election of a new leader in `period`, provided that the run
+/// finished and lost no committed record.
+pub fn lossless_election_finding(facts: Facts<'_>, period: Period) -> Option<Finding> {
     if has_lost_committed_records(facts) || facts.run.cut_off {
         return None;
     }
     facts.index.elections().find_map(|election| {
         let broker = election.winner;
+        let at = facts.event(election.event).at;
         match election.kind {
+            _ if !(period.start..=period.end_or_forever()).contains(&at) => None,
             // The previous leader's re-election needs neither ELR nor unclean election.
             _ if election.predecessor == Some(broker) => None,
             ElectionKind::FromElr => Some(Finding::ElectedFromElr(broker)),

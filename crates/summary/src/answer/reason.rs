@@ -1,6 +1,6 @@
 //! Chooses `Answer::reasons`: the few findings that best explain a run's outcome.
 
-use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 
@@ -12,24 +12,26 @@ use super::notes;
 use super::record_problem::RecordProblem;
 use super::service::{Availability, Delays, ServiceDelays, outage_ahead_finding};
 use super::{Part, Period};
-use crate::cause::{WaitCause, WaitReason, in_time_order};
+use crate::cause::{WaitCause, WaitReason, in_time_order, min_isr_behind_election};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
 use crate::index::BrokerFault;
 use crate::outages::ServiceOutage;
 use crate::timeout::Timeout;
+use crate::trial::RelativeOutcome;
 
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 const MAX_CAUSES: usize = 2;
 
 /// Explains each harm that the answer reports: the worst problem with a record, the worst delays of
 /// writes and reads, and the failed sends. An outage that outlasts the run displaces the
-/// delays that have ended.
+/// delays that have ended. `latest_read` is the wait that Reads reports, counted from the send.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
     delays: &Delays<'_>,
     weakest: Option<WeakestAck>,
+    latest_read: Option<Period>,
 ) -> Vec<Finding> {
     let is_stopped = [&delays.writes, &delays.reads]
         .iter()
@@ -40,9 +42,14 @@ pub(super) fn choose_reasons(
         }
         _ if is_stopped => Vec::new(),
         // An ELR or unclean election that lost nothing still shortened the outage.
-        _ => lossless_election_finding(facts).into_iter().collect(),
+        _ => {
+            let outage = delays.writes.availability.longest_outage;
+            lossless_election_finding(facts, outage.unwrap_or(Period::WHOLE_RUN))
+                .into_iter()
+                .collect()
+        }
     };
-    reasons.extend(explain_delays(delays, &reasons, is_stopped));
+    reasons.extend(explain_delays(delays, &reasons, is_stopped, latest_read));
 
     // A failover is easier to judge beside the run's planned leader changes.
     if let [Finding::Because(only)] = &reasons[..]
@@ -60,7 +67,11 @@ pub(super) fn choose_reasons(
         }
     }
     reasons.extend(outlook_finding(facts, delays));
-    reasons.extend(repair_findings(facts, &delays.writes));
+    let repairs = repair_findings(facts, &delays.writes);
+    if repairs.is_empty() {
+        reasons.extend(shortage_finding(facts, &delays.writes, &reasons));
+    }
+    reasons.extend(repairs);
     reasons.extend(failures);
 
     let unwritten = facts
@@ -69,6 +80,19 @@ pub(super) fn choose_reasons(
         .find(|marker| marker.is_pending);
     reasons.extend(unwritten.map(Finding::MarkerRejected));
     reasons
+}
+
+/// A reader takes a setting that was `said` for a fix, but unclean election does not help writes that
+/// the new leader would reject.
+fn shortage_finding(
+    facts: Facts<'_>,
+    writes: &ServiceDelays<'_>,
+    said: &[Finding],
+) -> Option<Finding> {
+    let outage = writes.longest_outage()?;
+    let mut causes = said.iter().filter_map(Finding::wait_cause);
+    causes.find(|found| found.cause.blames_unclean_setting() && outage.causes.contains(found))?;
+    min_isr_behind_election(facts, &outage.periods).map(Finding::TooFewForAnyLeader)
 }
 
 /// Tells what happens after the run, where the cause of an ongoing outage does not say it.
@@ -124,14 +148,20 @@ pub(super) fn repair_findings(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> V
     };
     let is_away = |id: &BrokerId| status.faults_of(*id).into_iter().any(keeps_out_of_isr);
     let replicas = &status.partition.replicas;
-    let brokers: BrokerSet = replicas.iter().copied().filter(is_away).collect();
+    let away: BrokerSet = replicas.iter().copied().filter(is_away).collect();
+
+    // The cause already asks for particular brokers, or for any one of several.
+    let (brokers, awaits_one) = match cause {
+        WaitReason::NoCandidate {
+            awaited,
+            crashed_elr,
+            ..
+        } if awaited.len() <= 1 => (away.minus(awaited).minus(crashed_elr), false),
+        WaitReason::NoCandidate { .. } | WaitReason::NoReplicaUp => (away, true),
+        _ => (away, false),
+    };
     let min = facts.final_cluster().controller.effective_min_isr();
     let needed = (min as usize).saturating_sub(replicas.len() - brokers.len());
-
-    let awaits_one = matches!(
-        cause,
-        WaitReason::NoCandidate { .. } | WaitReason::NoReplicaUp
-    );
     if !facts.uses_acks_all() || needed <= usize::from(awaits_one) {
         return Vec::new();
     }
@@ -186,7 +216,7 @@ impl<'a> Delay<'a> {
         self.period.length() < LONG_WAIT
     }
 
-    /// After a sentence on another subject, a cause names its outage, so that it is not read as
+    /// After a sentence on another subject, a cause names its delay, so that it is not read as
     /// part of that subject.
     fn finding(&self, cause: &WaitCause, changes_subject: bool) -> Finding {
         let part = self.service.part;
@@ -195,6 +225,10 @@ impl<'a> Delay<'a> {
             (true, None) if changes_subject => Finding::OngoingOutageCause(part, cause),
             (true, Some(_)) if changes_subject => Finding::OutageCause(part, cause),
             (false, None) if part == Part::Reads => Finding::HiddenRecordsCause(cause),
+            (false, Some(_)) if changes_subject && part == Part::Writes => {
+                Finding::AckDelayCause(cause)
+            }
+            (false, Some(_)) if changes_subject => Finding::ReadDelayCause(cause),
             _ => Finding::of_delay(part, cause),
         }
     }
@@ -207,6 +241,7 @@ fn explain_delays(
     Delays { writes, reads }: &Delays<'_>,
     said: &[Finding],
     is_stopped: bool,
+    latest_read: Option<Period>,
 ) -> Vec<Finding> {
     // The most serious delay gets a cause that several share.
     let mut delays = Delay::of(writes);
@@ -220,10 +255,9 @@ fn explain_delays(
         )
     });
 
-    let mut named: Vec<WaitCause> = said
+    let mut named: Vec<(Period, WaitCause)> = said
         .iter()
-        .filter_map(Finding::wait_cause)
-        .cloned()
+        .filter_map(|finding| Some((Period::WHOLE_RUN, finding.wait_cause()?.clone())))
         .collect();
     let mut findings = Vec::new();
     for delay in delays {
@@ -231,22 +265,52 @@ fn explain_delays(
             continue;
         }
 
+        // A record that was late only for a delay that has been explained needs no cause of its own.
+        if delay.service.part == Part::Reads
+            && !delay.is_outage
+            && delay.period.end.is_some()
+            && latest_read.is_some_and(|wait| named.iter().any(|(told, _)| covers(*told, wait)))
+        {
+            continue;
+        }
+
+        // A similar cause at another time says nothing about this delay.
+        let is_concurrent = |period: &Period| period.overlap(delay.period) > Millis(0);
+        let is_told = |cause: &WaitCause| {
+            named.iter().any(|(period, other)| {
+                cause == other || (is_concurrent(period) && cause.repeats(other))
+            })
+        };
         let mut causes = Vec::new();
         for (rank, cause) in delay.causes.iter().take(MAX_CAUSES).enumerate() {
             let has_room = said.len() < MAX_CAUSES && named.len() + causes.len() < MAX_CAUSES;
-            if (rank == 0 || has_room) && !named.iter().any(|other| cause.repeats(other)) {
+            if (rank == 0 || has_room) && !is_told(cause) {
                 causes.push(cause.clone());
             }
         }
 
         // As the line's opening, a cause reads as that of the whole outage.
         let opens_line = said.is_empty() && findings.is_empty() && !delay.has_changed_cause();
+        let is_separate = named
+            .last()
+            .is_some_and(|(period, _)| !is_concurrent(period));
         for (index, cause) in in_time_order(&causes).iter().enumerate() {
-            findings.push(delay.finding(cause, index == 0 && !opens_line));
+            let finding = delay.finding(cause, index == 0 && !opens_line);
+            findings.push(if index == 0 && is_separate {
+                Finding::At(delay.period.start, Box::new(finding))
+            } else {
+                finding
+            });
         }
-        named.extend(causes);
+        named.extend(causes.into_iter().map(|cause| (delay.period, cause)));
     }
     findings
+}
+
+/// Whether `period` contains nearly all of `wait`.
+fn covers(period: Period, wait: Period) -> bool {
+    RelativeOutcome::compare_durations(period.overlap(wait), wait.length())
+        != RelativeOutcome::Worse
 }
 
 /// Names no broker as missing from the ISR if other outages lacked other brokers, as in a rolling

@@ -14,6 +14,7 @@ use crate::cause::HangingTransaction;
 use crate::consumer_reset::ConsumerReset;
 use crate::facts::{Facts, is_missing};
 use crate::finding::Finding;
+use crate::interval::Period;
 
 /// One kind of problem with records, such as a loss, duplication or reordering.
 pub struct RecordProblem {
@@ -90,7 +91,7 @@ fn find_lost_marker(facts: Facts<'_>) -> Option<RecordProblem> {
         commit: marker.commit,
     };
     let mut causes = vec![Finding::Because(marker.reason().into())];
-    causes.extend(loss::lossless_election_finding(facts));
+    causes.extend(loss::lossless_election_finding(facts, Period::WHOLE_RUN));
     Some(RecordProblem::new(data, causes))
 }
 

@@ -5,6 +5,7 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::BrokerSet;
 
 use super::ranking::is_minor_part;
+use super::shortage::absorb_outlasted;
 use super::{FollowerFault, WaitReason, conclude};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::Period;
@@ -12,8 +13,6 @@ use crate::waits::WaitPeriod;
 
 /// Leaves only the `periods` that decided the length of their wait, and extends those.
 pub fn deciding_periods(facts: Facts<'_>, mut periods: Vec<WaitPeriod>) -> Vec<WaitPeriod> {
-    extend_min_isr(facts, &mut periods);
-
     let wait_end = periods
         .last()
         .map(WaitPeriod::end_or_forever)
@@ -38,7 +37,7 @@ pub fn deciding_periods(facts: Facts<'_>, mut periods: Vec<WaitPeriod>) -> Vec<W
         deciding.push(next);
     }
     deciding.reverse();
-    deciding
+    absorb_outlasted(facts, deciding)
 }
 
 /// The reason for both periods, if `next` would have ended no sooner without `previous`. `is_last`
@@ -147,46 +146,4 @@ fn would_have_held_hw(facts: Facts<'_>, followers: &BrokerSet, period: Period) -
     let status = facts.index.at(period.start);
     let is_stalled = |id| status.paused.contains(id) || status.cannot_reach_leader(id);
     followers.iter().all(is_stalled) && period.length() <= facts.settings().replica_lag_time_max
-}
-
-/// Gives min ISR the `parts` that interrupt a long wait for it, if too few replicas were running
-/// all that time. A faster election, for example, would not have shortened such a wait.
-fn extend_min_isr(facts: Facts<'_>, parts: &mut [WaitPeriod]) {
-    let waits: Vec<(usize, u32)> = parts
-        .iter()
-        .enumerate()
-        .filter_map(|(index, part)| Some((index, part.by.unmet_min_isr()?)))
-        .collect();
-
-    for (&(before, min), &(after, next_min)) in waits.iter().zip(waits.iter().skip(1)) {
-        let between = Period {
-            start: parts[before].end_or_forever(),
-            end: Some(parts[after].start),
-        };
-        if min == next_min
-            && parts[before].length().min(between.length()) >= LONG_WAIT
-            && lacked_replicas_throughout(facts, between, min as usize)
-        {
-            let reason = parts[before].by.clone();
-            for part in &mut parts[before + 1..after] {
-                part.by = reason.clone();
-            }
-        }
-    }
-}
-
-/// Whether fewer than `min` replicas were running and in sync, except for the moment that a
-/// restarted broker needs to register.
-fn lacked_replicas_throughout(facts: Facts<'_>, period: Period, min: usize) -> bool {
-    let shortages = facts.index.spans(|status| {
-        let replicas = status.partition.replicas.iter();
-        let running = replicas.filter(|id| !status.down.contains(**id)).count();
-        (running < min && status.partition.isr.len() < min).then_some(())
-    });
-    shortages.iter().any(|span| {
-        span.start <= period.start
-            && span
-                .end
-                .is_none_or(|end| end.plus(NOTICEABLE) >= period.end_or_forever())
-    })
 }

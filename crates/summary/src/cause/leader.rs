@@ -67,6 +67,36 @@ fn had_session(facts: Facts<'_>, registration: &Event, id: BrokerId) -> bool {
     latest.unwrap_or_else(|| !facts.index.status_after_events(0).down.contains(id))
 }
 
+/// The session timeout, if `period` ended because a restarted broker caught up after its old
+/// session had kept it from registering.
+pub fn old_session(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
+    let was_locked_out = |id| {
+        let is_refusal = |event: &Event| matches!(event.kind, EventKind::RegistrationRefused { broker, .. } if broker == id);
+        let starts = facts.index.spans(|status| {
+            status
+                .registering
+                .minus(&status.down)
+                .contains(id)
+                .then_some(())
+        });
+        starts.iter().any(|start| {
+            let end = start.end_or_forever();
+            period.second_half_contains(end)
+                && !facts.index.at(end).down.contains(id)
+                && facts.events_during(start).iter().any(is_refusal)
+        })
+    };
+    let end = period.end?;
+    let awaited = match &period.by {
+        WaitReason::JoiningFollowers(brokers) => brokers,
+        _ => &facts.partition_at(end).isr,
+    };
+    awaited
+        .iter()
+        .any(was_locked_out)
+        .then(|| session_timeout(facts, period))
+}
+
 /// Tells the brief election of a new active controller from an outage of the controller or quorum.
 pub fn no_controller_reason(facts: Facts<'_>, at: Millis) -> WaitReason {
     let earlier = facts.events_until(at);
@@ -128,8 +158,15 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
         active.minus(awaited)
     };
     let ineligible = out_of_sync.minus(&partition.isr).minus(&partition.elr);
+    let awaited = sufficient_candidates(earlier, awaited, &partition.elr);
+    let crashed_elr = if awaited.is_empty() {
+        partition.elr.clone()
+    } else {
+        BrokerSet::new()
+    };
     WaitReason::NoCandidate {
-        awaited: sufficient_candidates(earlier, awaited, &partition.elr),
+        awaited,
+        crashed_elr,
         is_due_to_setting: rules.reads_unclean_config() && !out_of_sync.is_empty(),
         out_of_sync,
         excluded: Exclusion::during_outage(facts, earlier, state.cluster(), &ineligible),
@@ -138,7 +175,7 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
 
 /// Blames `unclean.leader.election.enable=false` only for replicas that were up for a good part of
 /// the period.
-pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitReason {
+pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
     let mut reason = period.by.clone();
     if let WaitReason::NoCandidate {
         out_of_sync,
@@ -150,7 +187,17 @@ pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitReaso
         *out_of_sync = out_of_sync.iter().filter(was_up).collect();
         *is_due_to_setting &= !out_of_sync.is_empty();
     }
-    reason
+
+    // The controller may overlook a candidate until an expired session makes it look again.
+    let changes = facts
+        .index
+        .partition_changes_in(facts.events_during(period));
+    let ends_with_session = changes.iter().any(|change| {
+        change.election.is_some()
+            && change.expired_session().is_some()
+            && period.second_half_contains(facts.event(change.event).at)
+    });
+    reason.with_timeout(ends_with_session.then(|| session_timeout(facts, period)))
 }
 
 /// The interval of the controller's periodic unclean election, if that ended the period or will end

@@ -179,13 +179,18 @@ fn rank(mut causes: Vec<WaitCause>, total: Millis) -> Vec<WaitCause> {
         return causes;
     }
     let mut main = causes.remove(0);
-    causes.retain(|found| !found.is_incidental() && is_major_part(duration(found), total));
+    // A session began to run out before the period that it ended, so even a brief one decides much.
+    let names_session = |found: &WaitCause| found.timeout.is_some_and(|it| it.from_heartbeat);
+    let is_major =
+        |found: &WaitCause| !found.is_incidental() && is_major_part(duration(found), total);
+    let is_session_named =
+        names_session(&main) || causes.iter().any(|it| is_major(it) && names_session(it));
+    causes.retain(|found| is_major(found) || (names_session(found) && !is_session_named));
 
-    if !is_major_part(total.since(duration(&main)), total) {
+    if causes.is_empty() && !is_major_part(total.since(duration(&main)), total) {
         // A cause without a duration is worded as the cause of the whole wait.
         main.duration = None;
         main.began = None;
-        causes.clear();
     }
     causes.insert(0, main);
     causes

@@ -108,13 +108,13 @@ fn blocked_producer_intervals(
 ) -> Vec<Interval> {
     let (waits_with_fault, other_waits) = ack_waits(writes).into_iter().partition(names_fault);
     let by_priority = [
-        waits_with_fault,
+        remove_overlaps(waits_with_fault),
         unreachable_leader_intervals(facts),
         stale_leader::sending_to_unresponsive_broker(facts),
         intervals_blocked_by_failed_sends(facts, writes),
         follower_faults_that_block_sends(facts, stalls),
         too_slow.to_vec(),
-        other_waits,
+        remove_overlaps(other_waits),
     ];
 
     let mut blocked = unavailable.to_vec();
@@ -170,8 +170,8 @@ fn is_misdirected(part: &Interval) -> bool {
     )
 }
 
-/// The periods in which sends waited for their results. A misdirected send counts only until a
-/// later send is acknowledged, because the producer has then found the leader.
+/// The overlapping periods in which sends waited for their results. A misdirected send counts only
+/// until a later send is acknowledged, because the producer has then found the leader.
 fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
     let mut waits = Vec::new();
     let mut overtaken_at = FOREVER;
@@ -192,7 +192,7 @@ fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
 
     // Restore the order of the sends, so that the earlier one wins if two waits start together.
     waits.reverse();
-    remove_overlaps(waits)
+    waits
 }
 
 /// The periods in which the producer's link to the leader is cut, or is held in either direction.

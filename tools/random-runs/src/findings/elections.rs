@@ -182,7 +182,14 @@ impl<'a> History<'a> {
 
     /// Whether a leader that had the record reported this reason for its HW, and the named
     /// followers never had the record.
-    pub fn was_held_by(&self, record: u64, hold: &CommitObstacle) -> bool {
+    /// Of two successive obstacles, the earlier need only have held the `first` record of the loss.
+    pub fn was_held_by(&self, first: u64, record: u64, hold: &CommitObstacle) -> bool {
+        if let CommitObstacle::Successive(both) = hold {
+            let [earlier, later] = &**both;
+            return self.was_held_by(first, first, earlier)
+                && self.was_held_by(first, record, later);
+        }
+
         let ever_had = |broker| {
             let mut entries = self.entries.iter();
             entries.any(|entry| entry.broker == broker && entry.record == record)

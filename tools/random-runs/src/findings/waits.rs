@@ -5,7 +5,7 @@
 //! Throughout, `next` identifies a state of the run by the event that follows it.
 
 use highwater_core::kafka::cause::{Rule, Value};
-use highwater_core::kafka::event::{EventKind, Incident};
+use highwater_core::kafka::event::{EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
@@ -59,10 +59,12 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
         }
         WaitReason::NoCandidate {
             ref awaited,
+            ref crashed_elr,
             ref out_of_sync,
             excluded,
             ..
-        } => window.awaited_candidates(awaited, out_of_sync, excluded),
+        } => window.awaited_candidates(awaited, out_of_sync, excluded)
+            && (crashed_elr.is_empty() || window.had_crashed_elr(crashed_elr)),
         WaitReason::NoReplicaUp | WaitReason::UncleanTimer => window.at_some_point(|_, next| {
             history.lacked_leader(next) && history.allowed_unclean_election(next)
         }),
@@ -87,6 +89,7 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
         WaitReason::SmallIsr { ref missing, min } | WaitReason::HwFrozen { ref missing, min } => {
             window.had_isr(|isr| isr.len() < min as usize && missing.minus(isr) == *missing)
         }
+        WaitReason::TooFewReplicas { ref faulty, min } => window.lacked_replicas(faulty, min),
         WaitReason::ImpossibleMinIsr { min, .. } => window.had_isr(|isr| isr.len() < min as usize),
         WaitReason::Followers {
             ref brokers,
@@ -234,6 +237,40 @@ impl Window<'_> {
         })
     }
 
+    /// Whether each of the `faulty` brokers had a fault, and those faults once left fewer than `min`
+    /// replicas.
+    fn lacked_replicas(&self, faulty: &BrokerSet, min: u32) -> bool {
+        let had_fault = |id| self.at_some_point(|_, next| self.history.had_fault(id, next));
+        faulty.iter().all(had_fault)
+            && self.at_some_point(|partition, next| {
+                let works =
+                    |id: &&BrokerId| !(faulty.contains(**id) && self.history.had_fault(**id, next));
+                partition.replicas.iter().filter(works).count() < min as usize
+            })
+    }
+
+    pub fn lacked_leader_and_replicas(&self, min: u32) -> bool {
+        self.at_some_point(|partition, next| {
+            let works = |id: &&BrokerId| !self.history.had_fault(**id, next);
+            self.history.lacked_leader(next)
+                && partition.replicas.iter().filter(works).count() < min as usize
+        })
+    }
+
+    /// Whether the only candidates were this `elr`, each of which had last stopped uncleanly.
+    fn had_crashed_elr(&self, elr: &BrokerSet) -> bool {
+        self.at_some_point(|partition, next| {
+            let has_crashed = |id| {
+                let last_stop = self.history.latest(next, |kind| match *kind {
+                    EventKind::BrokerStopped { broker, how, .. } if broker == id => Some(how),
+                    _ => None,
+                });
+                last_stop.is_some_and(|how| how != Stop::Clean)
+            };
+            partition.isr.is_empty() && partition.elr == *elr && elr.iter().all(has_crashed)
+        })
+    }
+
     fn left_isr(&self, broker: BrokerId) -> bool {
         self.had_isr(|isr| isr.contains(broker))
             && self.at_some_point(|partition, _| !partition.isr.contains(broker))
@@ -279,22 +316,21 @@ impl<'a> History<'a> {
     pub fn must_return(&self, needed: usize, brokers: &BrokerSet, min: u32) -> bool {
         let end = self.end();
         let partition = self.partition_at(end);
-        let has_fault = |id| {
-            let mut peers = partition
-                .leader
-                .map(Node::Broker)
-                .into_iter()
-                .chain([Node::Controller]);
-            self.was_down_at(id, end)
-                || self.was_unresponsive(id, end)
-                || self.was_paused(id, end)
-                || peers.any(|peer| self.was_link_blocked(peer, id, end))
-        };
+        let has_fault = |id| self.had_fault(id, end);
         let others = partition
             .replicas
             .iter()
             .filter(|id| !brokers.contains(**id));
         brokers.iter().all(has_fault) && others.count() + needed == min as usize
+    }
+
+    fn had_fault(&self, id: BrokerId, next: EventId) -> bool {
+        let leader = self.partition_at(next).leader.map(Node::Broker);
+        let mut peers = leader.into_iter().chain([Node::Controller]);
+        self.was_down_at(id, next)
+            || self.was_unresponsive(id, next)
+            || self.was_paused(id, next)
+            || peers.any(|peer| self.was_link_blocked(peer, id, next))
     }
 
     /// Under ZooKeeper, a fenced leader stays listed until it has a successor.

@@ -10,8 +10,6 @@ use highwater_core::kafka::map::Map;
 pub struct Holding {
     pub broker: BrokerId,
     pub offset: Offset,
-    /// Whether the broker fetched the record as a follower.
-    pub is_replicated: bool,
     /// From the append to the event that removed the record, if any did.
     pub during: Range<EventId>,
 }
@@ -25,19 +23,13 @@ impl Holdings {
         let mut holdings = Holdings(Map::new());
         for event in events {
             match event.kind {
-                EventKind::Appended {
-                    broker,
-                    batch,
-                    send,
-                    ..
-                } => {
+                EventKind::Appended { broker, batch, .. } => {
                     let (first, count) = event.kind.records().unwrap_or_default();
                     let later = &records[records.partition_point(|record| *record < first)..];
                     for &record in later.iter().take_while(|record| **record - first < count) {
                         holdings.0.entry(record).or_default().push(Holding {
                             broker,
                             offset: batch.base.plus(record - first),
-                            is_replicated: send.is_none(),
                             during: event.id..EventId(u32::MAX),
                         });
                     }

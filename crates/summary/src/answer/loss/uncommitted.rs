@@ -1,14 +1,37 @@
 //! Finds what kept lost records from being committed.
 
+use std::mem::discriminant;
+
 use highwater_core::kafka::event::{Event, EventKind, HwHold};
 
 use super::holdings::Holdings;
+use crate::facts::NOTICEABLE;
 use crate::finding::CommitObstacle;
 use crate::index::RunIndex;
 
-/// Why a leader's HW stayed below `records` in the end. `events` begin with that leader's append or
-/// takeover, and end with its successor's. `None` if only messages in transit were missing.
-pub fn last_hold(
+/// Why a leader's HW stayed below `records`. `events` begin with that leader's append or takeover,
+/// and end with its successor's. `None` if only messages in transit were missing in the end.
+pub fn obstacle(
+    index: &RunIndex,
+    events: &[Event],
+    holdings: &Holdings,
+    records: &[u64],
+) -> Option<CommitObstacle> {
+    let last = last_hold(index, events, holdings, records)?;
+
+    // Healthy followers have fetched the first record by this time.
+    let settled = events[0].at.plus(NOTICEABLE);
+    let early = &events[..events.partition_point(|event| event.at <= settled)];
+    Some(match last_hold(index, early, holdings, records) {
+        Some(first) if discriminant(&first) != discriminant(&last) => {
+            CommitObstacle::Successive(Box::new([first, last]))
+        }
+        _ => last,
+    })
+}
+
+/// The obstacle at the end of `events`.
+fn last_hold(
     index: &RunIndex,
     events: &[Event],
     holdings: &Holdings,
