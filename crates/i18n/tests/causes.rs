@@ -18,7 +18,7 @@ fn assert_cause(script: &str, expected: &str) {
 fn a_thawed_leader_that_only_appends_has_not_acknowledged() {
     assert_cause(
         "set defaults=kafka / at 1s freeze 1 / at 2s produce / at 41s thaw 1",
-        "Another broker was the leader, but the producer waited for broker 1 until its request timed out \
+        "The producer waited for broker 1, even when another broker led, until its request timed out \
          (request.timeout.ms = 30 s). Reads stopped: the consumer \
          waited for broker 1 until its fetch timed out (the consumer's request.timeout.ms = 30 \
          s).",
@@ -29,7 +29,7 @@ fn a_thawed_leader_that_only_appends_has_not_acknowledged() {
 fn a_record_that_the_new_leader_lacks_waits_for_the_producers_retry() {
     assert_cause(
         "set defaults=kafka / at 1s isolate 1 / at 2s produce / at 41s heal 1",
-        "Another broker was the leader, but the producer waited for broker 1 until its request timed out \
+        "The producer waited for broker 1, even when another broker led, until its request timed out \
          (request.timeout.ms = 30 s). Reads stopped: the consumer kept polling broker 1, which \
          did not know that it had been replaced and had nothing new.",
     );
@@ -106,7 +106,7 @@ fn a_change_of_min_isr_clears_the_elr() {
     assert_cause(
         "then stop 3 / then stop 2 / then config min.insync.replicas=3 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); even when it was up, broker 2 could not take over, because a change of \
+        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because a change of \
          min.insync.replicas had cleared the ELR. Writes also need broker 3 to recover \
          (min.insync.replicas=3).",
     );
@@ -116,7 +116,7 @@ fn a_change_of_min_isr_clears_the_elr() {
 fn an_old_release_has_no_elr() {
     assert_cause(
         "set version=3.9 / then stop 3 / then stop 2 / then kill 1 / then await-fenced 1 / then start 2",
-        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); even when it was up, broker 2 could not take over, because it had left \
+        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it had left \
          the ISR, and this release has no ELR. \
          Even with a leader, writes would have lacked the replicas for min.insync.replicas=2.",
     );
@@ -156,7 +156,8 @@ fn a_dead_follower_delays_only_the_consumer_with_acks_1() {
 fn a_new_disk_is_not_blamed_for_the_time_before_its_broker_returned() {
     assert_cause(
         "set unclean=true / then produce / then stop 3 / then stop 2 / then wipe 1 / then await-fenced 1 / then start 1 / then start 2",
-        "ELR let broker 2 take over with every committed record. For 9.1 s of the write outage, every \
+        "ELR let broker 2 take over with every committed record. Writes stopped: the faults of brokers 1, 2 \
+         and 3 left too few working replicas for min.insync.replicas=2. Reads stopped: every \
          replica was unavailable, so none could be elected.",
     );
 }
@@ -246,8 +247,7 @@ fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
         "set defaults=kafka rf=2 / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 280s config \
          unclean.leader.election.enable=true / at 305s produce",
         "Unclean election let broker 2 take over from outside the ISR. For 275 s of the write outage, \
-         no leader could be elected without broker 1 (unclean.leader.election.enable=false); even when it was up, broker 2 could \
-         not take over, because it was not in the ELR (the ISR had met min.insync.replicas=1 without it). \
+         no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it was not in the ELR (the ISR had met min.insync.replicas=1 without it). \
          For 20 s, the unclean election waited for the controller's periodic check \
          (unclean.leader.election.interval.ms = 300 s).",
     );
@@ -292,7 +292,7 @@ fn a_client_timeout_that_barely_outlasts_the_election_is_named() {
     assert_cause(
         "set client=java request.timeout.ms=9500 consumer.request.timeout.ms=1000 / at 1s freeze \
          1 / at 1.1s produce / at 20s check",
-        "Another broker was the leader, but the producer waited for broker 1 until its request timed out \
+        "The producer waited for broker 1, even when another broker led, until its request timed out \
          (request.timeout.ms = 9.5 s). Reads stopped: the election had to wait until the \
          controller noticed that broker 1 was silent (broker.session.timeout.ms = 9 s).",
     );
@@ -364,7 +364,7 @@ fn a_send_to_a_frozen_follower_implies_no_election() {
     assert_cause(
         "at 1s freeze 2 / at 2s produce to=2 / at 50s produce",
         "For 1 s, broker 2 could not fetch but was still in the ISR, and held the HW back. For 30 s, \
-         another broker was the leader, but the producer waited for broker 2 until its request \
+         the producer waited for broker 2, even when another broker led, until its request \
          timed out (request.timeout.ms = 30 s). m1 failed with REQUEST_TIMED_OUT, and no retries \
          were left (retries=0). The producer cannot tell from the error whether \
          m1 was written.",
@@ -507,4 +507,66 @@ fn a_wait_that_no_tile_shows_gets_no_cause() {
          at 6s resume-fetch 3 / at 10.2s stop 2 / at 30s start 2",
         "The ISR lacked broker 2, which left it below min.insync.replicas=3.",
     );
+}
+
+/// The cause line of `steps` under steady traffic.
+fn cause_under_traffic(settings: &str, steps: &str) -> String {
+    let script = format!("set client=java {settings} / at 0 traffic every 500ms for 60s / {steps}");
+    let scenario = parse(&script.replace(" / ", "\n")).expect("a valid script");
+    explain_cause(&Text::english(), &Answer::of(&sim::run(&scenario)))
+}
+
+#[test]
+fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
+    for (settings, steps, told, untold) in [
+        (
+            "",
+            "at 3.5s freeze 1 / at 23.6s thaw 1",
+            "waiting for broker 1",
+            "election",
+        ),
+        (
+            "acks=0 min.isr=3",
+            "at 7.8s stop 2 / at 15.7s isolate 1 / at 44.3s heal 1",
+            "cut off",
+            "committed because the ISR",
+        ),
+        (
+            "",
+            "at 7.9s kill 2 / at 14.4s kill 3 / at 24.3s start 3 no-wait",
+            "too few working replicas",
+            "Broker 3 was down",
+        ),
+        (
+            "unclean=on elr=off",
+            "at 12.6s freeze 1 / at 25.6s freeze 3 / at 31.7s kill 2 / at 49s thaw 3 / at 55s start 2 no-wait",
+            "waiting for broker 1",
+            "broker.session.timeout.ms",
+        ),
+        (
+            "acks=1 min.isr=3",
+            "at 8.2s stop 2 / at 21.3s pause-fetch 3 / at 27.2s start 2 no-wait / at 27.7s isolate 1 / \
+             at 31.1s heal 1 / at 42.1s resume-fetch 3",
+            "broker 3, the slowest",
+            "min.insync.replicas",
+        ),
+    ] {
+        let line = cause_under_traffic(settings, steps);
+        assert!(line.contains(told) && !line.contains(untold), "{line}");
+    }
+}
+
+#[test]
+fn a_loss_names_the_successor_that_had_not_fetched() {
+    let steps = "at 3.4s isolate 2 / at 7.6s pause-fetch 3 / at 9.8s kill 1";
+    let line = cause_under_traffic("acks=1", steps);
+    assert!(line.contains("brokers 2 and 3 had not fetched"), "{line}");
+}
+
+#[test]
+fn an_ineligible_broker_that_is_elected_in_the_end_is_said_to_be() {
+    let steps = "at 6.6s kill 3 / at 9.2s kill 2 / at 10.3s kill 1 / at 25s start 1 no-wait / \
+                 at 33.4s start 2 no-wait";
+    let line = cause_under_traffic("", steps);
+    assert!(line.contains("broker 1 was elected after all"), "{line}");
 }

@@ -150,6 +150,8 @@ pub enum Finding {
     ElectedFromElr(BrokerId),
     /// This broker was elected uncleanly, without losing a committed record.
     ElectedUncleanly(BrokerId),
+    /// The ELR became empty, so the controller fell back to this broker.
+    ElectedLastKnownLeader(BrokerId),
 
     /// The leader treated a retry as a new write. `idempotence_off` is true if idempotence was
     /// available but disabled. `is_scripted` is true if a step of the script resent the records,

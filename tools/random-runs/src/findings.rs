@@ -263,6 +263,9 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::ElectedUncleanly(broker) => history
             .elections_of(*broker)
             .any(|change| change.election == Election::Unclean),
+        Finding::ElectedLastKnownLeader(broker) => history
+            .elections_of(*broker)
+            .any(|change| change.election == Election::LastKnownLeader),
         Finding::LeaderLostContact { broker, at, .. } => history.changes.iter().any(|change| {
             change.event.at == *at
                 && change.before.leader == Some(*broker)

@@ -129,6 +129,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::ForcedOrder => say!(text, NoteManualSteps),
         Finding::ElectedFromElr(broker) => say!(text, EffectElr, broker),
         Finding::ElectedUncleanly(broker) => say!(text, EffectUnclean, broker),
+        Finding::ElectedLastKnownLeader(broker) => say!(text, EffectLastKnown, broker),
 
         &Finding::UnrecognizedRetry {
             idempotence_off,

@@ -308,7 +308,13 @@ impl<'a> Losses<'a> {
     fn obstacle(&self, group: &LossGroup<'_>, next: Takeover) -> Option<CommitObstacle> {
         let since = self.last_held_by_leader(group.first)?;
         let events = &self.facts.run.events[since.0 as usize..next.event.0 as usize];
-        uncommitted::obstacle(self.facts.index, events, &self.holdings, &group.records)
+        uncommitted::obstacle(
+            self.facts.index,
+            events,
+            &self.holdings,
+            &group.records,
+            next.leader,
+        )
     }
 
     /// The last broker that lost the record with its disk.

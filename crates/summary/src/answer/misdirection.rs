@@ -71,7 +71,8 @@ impl Misdirection {
                     let replacement =
                         changes.rfind(|it| it.event < event.id && it.before.leader == Some(broker));
                     let why = match replacement {
-                        Some(change) if used_cache => {
+                        // Without a leader, fresh metadata would not have helped.
+                        Some(change) if used_cache && leader_at(event).is_some() => {
                             Misdirection::StaleMetadata(change.reason.into())
                         }
                         _ => Misdirection::NotLeader,

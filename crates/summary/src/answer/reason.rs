@@ -15,7 +15,7 @@ use super::{Part, Period};
 use crate::cause::{WaitCause, WaitReason, in_time_order, min_isr_behind_election};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
-use crate::index::BrokerFault;
+use crate::index::{BrokerFault, ElectionKind};
 use crate::outages::ServiceOutage;
 use crate::timeout::Timeout;
 use crate::trial::RelativeOutcome;
@@ -50,6 +50,7 @@ pub(super) fn choose_reasons(
         }
     };
     reasons.extend(explain_delays(delays, &reasons, is_stopped, latest_read));
+    reasons.extend(fallback_election_finding(facts, delays, &reasons));
 
     // A failover is easier to judge beside the run's planned leader changes.
     if let [Finding::Because(only)] = &reasons[..]
@@ -80,6 +81,28 @@ pub(super) fn choose_reasons(
         .find(|marker| marker.is_pending);
     reasons.extend(unwritten.map(Finding::MarkerRejected));
     reasons
+}
+
+/// Tells that a broker which was `said` to be ineligible ended the outage after all.
+fn fallback_election_finding(
+    facts: Facts<'_>,
+    delays: &Delays<'_>,
+    said: &[Finding],
+) -> Option<Finding> {
+    let mut causes = said.iter().filter_map(Finding::wait_cause);
+    let broker = causes.find_map(|found| match found.cause {
+        WaitReason::NoCandidate { excluded, .. } => Some(excluded?.broker),
+        _ => None,
+    })?;
+    let outage = delays.writes.availability.longest_outage?;
+    let during = outage.start..=outage.end?;
+
+    let was_elected = facts.index.elections().any(|election| {
+        election.kind == ElectionKind::LastKnownLeader
+            && election.winner == broker
+            && during.contains(&facts.event(election.event).at)
+    });
+    was_elected.then_some(Finding::ElectedLastKnownLeader(broker))
 }
 
 /// A reader takes a setting that was `said` for a fix, but unclean election does not help writes that
@@ -212,6 +235,26 @@ impl<'a> Delay<'a> {
         last.is_some_and(|it| it.end.is_none() && it.start.since(self.period.start) >= LONG_WAIT)
     }
 
+    /// The two longest causes. If one names a session timeout, but the client then still waited for
+    /// the old leader, that wait comes second: a shorter session alone would not have helped.
+    fn main_causes(&self) -> impl Iterator<Item = &'a WaitCause> {
+        let was_replaced = |broker| {
+            self.causes.iter().take(MAX_CAUSES).any(|it| {
+                it.timeout.is_some() && matches!(&it.cause, WaitReason::LeaderSession { brokers, .. } if brokers.contains(broker))
+            })
+        };
+        let mut others = self.causes.iter().skip(1);
+        let stuck = others.find(|it| {
+            it.cause
+                .broker_awaited_by_client()
+                .is_some_and(was_replaced)
+        });
+        self.causes
+            .first()
+            .into_iter()
+            .chain(stuck.or(self.causes.get(1)))
+    }
+
     fn is_brief(&self) -> bool {
         self.period.length() < LONG_WAIT
     }
@@ -282,7 +325,7 @@ fn explain_delays(
             })
         };
         let mut causes = Vec::new();
-        for (rank, cause) in delay.causes.iter().take(MAX_CAUSES).enumerate() {
+        for (rank, cause) in delay.main_causes().enumerate() {
             let has_room = said.len() < MAX_CAUSES && named.len() + causes.len() < MAX_CAUSES;
             if (rank == 0 || has_room) && !is_told(cause) {
                 causes.push(cause.clone());

@@ -1,6 +1,7 @@
 //! Gives a period's time to a neighbour, where ending the period sooner would not have shortened the
 //! wait.
 
+use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::BrokerSet;
 
@@ -50,7 +51,8 @@ fn joint_reason(
 ) -> Option<WaitReason> {
     use FollowerFault::{Down, Unreachable};
     use WaitReason::{
-        ClientsCutOff, Followers, LeaderAway, LeaderCutOff, NextFetch, NoCandidate, NoReplicaUp,
+        ClientsCutOff, Followers, HwFrozen, LeaderAway, LeaderCutOff, NextFetch, NoCandidate,
+        NoReplicaUp,
     };
 
     let status = facts.index.at(next.start);
@@ -99,6 +101,18 @@ fn joint_reason(
             let mut at_start = events.take_while(|event| event.at == next.start);
             !at_start.any(|event| matches!(event.kind, EventKind::ConfigSet { result: Ok(()), .. }))
         }
+        // These followers had held the same leader's HW all along.
+        (HwFrozen { .. } | LeaderCutOff(_), Followers { brokers, .. }) => {
+            let before = facts.index.at(previous.start);
+            let was_holding = |id| {
+                before.partition.isr.contains(id)
+                    && before.paused.contains(id)
+                    && status.paused.contains(id)
+            };
+            before.partition.leader == status.partition.leader
+                && brokers.iter().all(was_holding)
+                && would_have_held_hw(facts, brokers, both(previous, next))
+        }
         // A faster election does not end a client's wait for the old leader.
         (
             &(LeaderAway {
@@ -111,7 +125,7 @@ fn joint_reason(
         ) => {
             is_last
                 && reason.broker_awaited_by_client() == Some(broker)
-                && timer_covers(facts, previous, next)
+                && (timer_covers(facts, previous, next) || waited_for_repair(facts, previous, next))
         }
         // The consumer's fetch was already waiting.
         (_, NextFetch) => timer_covers(facts, previous, next),
@@ -138,6 +152,29 @@ fn timer_covers(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> b
     let total = both(previous, next).length();
     let timeout = conclude(facts, next).timeout;
     timeout.is_some_and(|timeout| is_minor_part(total.since(timeout.value), total))
+}
+
+/// Whether a client waited for an unresponsive leader throughout both periods, until that broker
+/// responded again.
+fn waited_for_repair(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> bool {
+    let WaitReason::LeaderAway { broker, .. } = previous.by else {
+        return false;
+    };
+    let giving_up = match next.by {
+        WaitReason::WrongLeader { .. } => Rule::ProducerRequestTimeout,
+        WaitReason::ConsumerUnanswered { .. } => Rule::ConsumerRequestTimeout,
+        _ => return false,
+    };
+
+    let mut events = [previous, next]
+        .into_iter()
+        .flat_map(|it| facts.events_during(it));
+    next.length() >= NOTICEABLE
+        && !facts
+            .index
+            .at(next.end_or_forever())
+            .is_unresponsive(broker)
+        && events.all(|event| event.cause.rule != giving_up)
 }
 
 /// Whether `followers` could not fetch when `period` began, and it was too short for the leader to

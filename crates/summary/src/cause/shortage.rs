@@ -5,7 +5,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::message::Node;
 
 use super::WaitReason;
-use crate::facts::{Facts, LONG_WAIT};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::index::ClusterStatus;
 use crate::interval::{merge_preferring_first, remove_overlaps};
 use crate::waits::WaitPeriod;
@@ -25,7 +25,7 @@ pub fn absorb_outlasted(facts: Facts<'_>, periods: Vec<WaitPeriod>) -> Vec<WaitP
             shortage.start <= part.middle()
                 && shortage
                     .period()
-                    .contains(part.end_or_forever().plus(LONG_WAIT))
+                    .contains(part.end_or_forever().plus(NOTICEABLE))
         };
         let covered = periods
             .iter()

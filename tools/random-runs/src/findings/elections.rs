@@ -198,12 +198,23 @@ impl<'a> History<'a> {
             let EventKind::HwHeld { broker, why, .. } = &event.kind else {
                 return false;
             };
+            let partition = self.partition_at(event.id);
+            let is_cut = |id| self.was_link_blocked(Node::Broker(id), *broker, event.id);
             let is_same = || match (hold, why) {
                 (CommitObstacle::Followers(named), HwHold::Replicas(awaited)) => {
-                    named.iter().all(|id| awaited.contains(id) && !ever_had(id))
+                    let is_needed = |id| awaited.contains(id) || partition.isr.contains(id);
+                    named.iter().all(|id| is_needed(id) && !ever_had(id))
                 }
-                (CommitObstacle::LeaderCutOff(leader), HwHold::Replicas(awaited)) => {
-                    let is_cut = |id| self.was_link_blocked(Node::Broker(id), *leader, event.id);
+                (CommitObstacle::LeaderCutOff(leader), _) => {
+                    let awaited = match why {
+                        HwHold::Replicas(awaited) => awaited.clone(),
+                        HwHold::BelowMinIsr { .. } => partition
+                            .replicas
+                            .iter()
+                            .copied()
+                            .filter(|id| id != leader)
+                            .collect(),
+                    };
                     leader == broker
                         && (self.was_unresponsive(*leader, event.id) || awaited.iter().all(is_cut))
                 }

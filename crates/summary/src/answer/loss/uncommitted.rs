@@ -3,6 +3,7 @@
 use std::mem::discriminant;
 
 use highwater_core::kafka::event::{Event, EventKind, HwHold};
+use highwater_core::kafka::ids::BrokerId;
 
 use super::holdings::Holdings;
 use crate::facts::NOTICEABLE;
@@ -16,18 +17,21 @@ pub fn obstacle(
     events: &[Event],
     holdings: &Holdings,
     records: &[u64],
+    successor: BrokerId,
 ) -> Option<CommitObstacle> {
-    let last = last_hold(index, events, holdings, records)?;
+    let last = last_hold(index, events, holdings, records, successor)?;
 
     // Healthy followers have fetched the first record by this time.
     let settled = events[0].at.plus(NOTICEABLE);
     let early = &events[..events.partition_point(|event| event.at <= settled)];
-    Some(match last_hold(index, early, holdings, records) {
-        Some(first) if discriminant(&first) != discriminant(&last) => {
-            CommitObstacle::Successive(Box::new([first, last]))
-        }
-        _ => last,
-    })
+    Some(
+        match last_hold(index, early, holdings, records, successor) {
+            Some(first) if discriminant(&first) != discriminant(&last) => {
+                CommitObstacle::Successive(Box::new([first, last]))
+            }
+            _ => last,
+        },
+    )
 }
 
 /// The obstacle at the end of `events`.
@@ -36,6 +40,7 @@ fn last_hold(
     events: &[Event],
     holdings: &Holdings,
     records: &[u64],
+    successor: BrokerId,
 ) -> Option<CommitObstacle> {
     let (EventKind::Appended { broker: leader, .. }
     | EventKind::BecameLeader { broker: leader, .. }) = events.first()?.kind
@@ -52,13 +57,17 @@ fn last_hold(
     let EventKind::HwHeld { why, .. } = &last_decision.kind else {
         return None;
     };
-    let awaited = match why {
-        HwHold::BelowMinIsr { min, .. } => return Some(CommitObstacle::BelowMinIsr(*min)),
-        HwHold::Replicas(awaited) => awaited,
-    };
     let status = index.status_after_events(last_decision.id.0);
     if status.is_cut_off_from_cluster(leader) {
         return Some(CommitObstacle::LeaderCutOff(leader));
+    }
+    let mut awaited = match why {
+        HwHold::BelowMinIsr { min, .. } => return Some(CommitObstacle::BelowMinIsr(*min)),
+        HwHold::Replicas(awaited) => awaited.clone(),
+    };
+    // The event names only the slowest followers, but the successor's log decides what is lost.
+    if status.partition.isr.contains(successor) && status.fault_of(successor).is_some() {
+        awaited.insert(successor);
     }
 
     // The leader also waits for a follower that has fetched the records but not yet said so.
