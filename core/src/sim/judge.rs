@@ -542,14 +542,18 @@ fn electable(cluster: &Cluster) -> BrokerSet {
         return partition.replicas.iter().copied().collect();
     }
 
-    let clean = partition.isr.union(&partition.elr);
-    if !clean.is_empty() {
-        clean
-    } else if partition.last_known_elr.is_empty() {
+    if !partition.isr.is_empty() {
+        return partition.isr.union(&partition.elr);
+    }
+
+    // The last known leader is elected if every ELR member returns from an unclean shutdown.
+    let last_known = partition.last_known_elr.iter().copied().collect();
+    let candidates = partition.elr.union(&last_known);
+    if candidates.is_empty() {
         // Only a manual unclean election can choose a leader now, and it may pick any replica.
         partition.replicas.iter().copied().collect()
     } else {
-        partition.last_known_elr.iter().copied().collect()
+        candidates
     }
 }
 
