@@ -521,6 +521,18 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
     for (settings, steps, told, untold) in [
         (
             "",
+            "at 3s freeze 1 / at 15.9s stop 2 / at 28s start 2 no-wait",
+            "request.timeout.ms",
+            "min.insync.replicas",
+        ),
+        (
+            "acks=1 min.isr=3",
+            "at 11.2s isolate 2 / at 27.1s kill 1 / at 34.2s start 1 no-wait / at 38.8s heal 2",
+            "min.insync.replicas",
+            "old session",
+        ),
+        (
+            "",
             "at 3.5s freeze 1 / at 23.6s thaw 1",
             "waiting for broker 1",
             "election",
@@ -569,4 +581,27 @@ fn an_ineligible_broker_that_is_elected_in_the_end_is_said_to_be() {
                  at 33.4s start 2 no-wait";
     let line = cause_under_traffic("", steps);
     assert!(line.contains("broker 1 was elected after all"), "{line}");
+}
+
+#[test]
+fn records_of_the_last_known_leader_are_not_lost_while_it_may_be_elected() {
+    let leaderless = "set acks=1 min.isr=3\nat 1s kill 3\nat 2s kill 1\nat 20s produce\n\
+                      at 21s kill 2\nat 40s start 2 no-wait\n";
+    let repairs = "at 50s start 1 no-wait\nat 51s start 3 no-wait";
+    for (rest, expected) in [("", "nothing lost so far"), (repairs, "nothing lost")] {
+        let scenario = parse(&format!("{leaderless}{rest}")).expect("a valid script");
+        let answer = Answer::of(&sim::run(&scenario));
+        assert_eq!(
+            format_part(&Text::english(), &answer, Part::Data).value,
+            expected
+        );
+    }
+}
+
+#[test]
+fn a_remark_on_a_leaderless_period_follows_that_period() {
+    let steps = "at 6.5s stop 3 / at 14.8s isolate 2 / at 16.7s freeze 1 / at 31.5s start 3 no-wait / \
+                 at 40.4s heal 2";
+    let line = cause_under_traffic("", steps);
+    assert!(line.contains("without it). Even with a leader"), "{line}");
 }

@@ -145,18 +145,26 @@ fn a_remedy_states_the_delay_that_it_leaves() {
 
 #[test]
 fn a_timer_that_ran_beside_the_real_obstacle_is_not_named() {
-    for text in [
+    for (text, is_below_min_isr) in [
         // The producer backs off while its first attempt waits for the slow follower.
-        "set enable.idempotence=true retries=9 retry.backoff.max.ms=100 / then produce timeout=271ms / after 0ms slow-fetch 2 1.48s",
+        (
+            "set enable.idempotence=true retries=9 retry.backoff.max.ms=100 / then produce timeout=271ms / after 0ms slow-fetch 2 1.48s",
+            false,
+        ),
         // The HW stays frozen after the follower's removal, until the follower is back.
-        "set client=java acks=0 min.insync.replicas=3 / at 15s pause-fetch 3 / at 195s produce / at 211s resume-fetch 3",
+        (
+            "set client=java acks=0 min.insync.replicas=3 / at 15s pause-fetch 3 / at 195s produce / at 211s resume-fetch 3",
+            true,
+        ),
     ] {
         let reasons = Answer::of(&sim::run(&script(text))).reasons;
         let cause = reasons[0].wait_cause().map(|found| &found.cause);
-        assert!(
-            matches!(cause, Some(WaitReason::Followers { .. })),
-            "{text}: {reasons:?}"
-        );
+        let is_expected = if is_below_min_isr {
+            matches!(cause, Some(WaitReason::TooFewReplicas { .. }))
+        } else {
+            matches!(cause, Some(WaitReason::Followers { .. }))
+        };
+        assert!(is_expected, "{text}: {reasons:?}");
         assert_eq!(settings_named_as_cause(&script(text)), [""; 0], "{text}");
     }
 }

@@ -69,8 +69,10 @@ pub(super) fn choose_reasons(
     }
     reasons.extend(outlook_finding(facts, delays));
     let repairs = repair_findings(facts, &delays.writes);
-    if repairs.is_empty() {
-        reasons.extend(shortage_finding(facts, &delays.writes, &reasons));
+    if repairs.is_empty()
+        && let Some((place, finding)) = shortage_finding(facts, &delays.writes, &reasons)
+    {
+        reasons.insert(place, finding);
     }
     reasons.extend(repairs);
     reasons.extend(failures);
@@ -106,16 +108,20 @@ fn fallback_election_finding(
 }
 
 /// A reader takes a setting that was `said` for a fix, but unclean election does not help writes that
-/// the new leader would reject.
+/// the new leader would reject. Returns the place right after that cause, and the finding.
 fn shortage_finding(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
     said: &[Finding],
-) -> Option<Finding> {
+) -> Option<(usize, Finding)> {
     let outage = writes.longest_outage()?;
-    let mut causes = said.iter().filter_map(Finding::wait_cause);
-    causes.find(|found| found.cause.blames_unclean_setting() && outage.causes.contains(found))?;
-    min_isr_behind_election(facts, &outage.periods).map(Finding::TooFewForAnyLeader)
+    let blames_setting =
+        |found: &WaitCause| found.cause.blames_unclean_setting() && outage.causes.contains(found);
+    let index = said
+        .iter()
+        .position(|it| it.wait_cause().is_some_and(blames_setting))?;
+    let min = min_isr_behind_election(facts, &outage.periods)?;
+    Some((index + 1, Finding::TooFewForAnyLeader(min)))
 }
 
 /// Tells what happens after the run, where the cause of an ongoing outage does not say it.

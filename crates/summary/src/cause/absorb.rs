@@ -52,7 +52,7 @@ fn joint_reason(
     use FollowerFault::{Down, Unreachable};
     use WaitReason::{
         ClientsCutOff, Followers, HwFrozen, LeaderAway, LeaderCutOff, NextFetch, NoCandidate,
-        NoReplicaUp,
+        NoReplicaUp, WrongLeader,
     };
 
     let status = facts.index.at(next.start);
@@ -126,6 +126,10 @@ fn joint_reason(
             is_last
                 && reason.broker_awaited_by_client() == Some(broker)
                 && (timer_covers(facts, previous, next) || waited_for_repair(facts, previous, next))
+        }
+        // The producer's request already lay at the old leader, so it never met the new one's ISR.
+        (reason, WrongLeader { .. }) if reason.unmet_min_isr().is_some() || *reason == next.by => {
+            is_last && timer_covers(facts, previous, next)
         }
         // The consumer's fetch was already waiting.
         (_, NextFetch) => timer_covers(facts, previous, next),

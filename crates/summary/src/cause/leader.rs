@@ -70,6 +70,17 @@ fn had_session(facts: Facts<'_>, registration: &Event, id: BrokerId) -> bool {
 /// The session timeout, if `period` ended because a restarted broker caught up after its old
 /// session had kept it from registering.
 pub fn old_session(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
+    let end = period.end?;
+    let awaited = match &period.by {
+        WaitReason::JoiningFollowers(brokers) => brokers,
+        _ => &facts.partition_at(end).isr,
+    };
+    // The session decided nothing if the wait then went on for another broker's repair.
+    let needs_repair = |id, at| {
+        let has_fault = |at| facts.index.at(at).fault_of(id).is_some();
+        has_fault(at) && !has_fault(end)
+    };
+
     let was_locked_out = |id| {
         let is_refusal = |event: &Event| matches!(event.kind, EventKind::RegistrationRefused { broker, .. } if broker == id);
         let starts = facts.index.spans(|status| {
@@ -83,13 +94,11 @@ pub fn old_session(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
             let end = start.end_or_forever();
             period.second_half_contains(end)
                 && !facts.index.at(end).down.contains(id)
+                && !awaited
+                    .iter()
+                    .any(|other| other != id && needs_repair(other, end))
                 && facts.events_during(start).iter().any(is_refusal)
         })
-    };
-    let end = period.end?;
-    let awaited = match &period.by {
-        WaitReason::JoiningFollowers(brokers) => brokers,
-        _ => &facts.partition_at(end).isr,
     };
     awaited
         .iter()
