@@ -160,8 +160,12 @@ pub fn explain_cause(text: &Text, answer: &Answer) -> String {
 /// Splits [`explain_cause`] into its opening, which explains the worst harm in at most two findings,
 /// and the rest, which a view can fold. The rest begins with the space between them.
 pub fn split_cause(text: &Text, answer: &Answer) -> (String, String) {
-    let is_same_subject =
-        |found: &&Finding| !matches!(found, Finding::OutageCause(..) | Finding::At(..));
+    let is_same_subject = |found: &&Finding| {
+        !matches!(
+            found,
+            Finding::OutageCause(..) | Finding::SeparateCause { .. }
+        )
+    };
     let second = answer.reasons.get(1).filter(is_same_subject);
     let mut sentences = answer.reasons.iter().map(|found| sentence(text, found));
     let opening = text.sentences(sentences.by_ref().take(1 + usize::from(second.is_some())));

@@ -54,10 +54,12 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     let open_wait = remedy
         .shows_open_wait()
         .then(|| say!(text, RemainingHiddenAtEnd));
-    let costs = remedy
-        .side_effects()
-        .into_iter()
-        .map(|each| describe_side_effect(text, &each));
+    let costs = remedy.side_effects().into_iter().map(|each| match each {
+        ChangeCost::Slower(traffic, Slowdown::Unfinished) if remedy.resumes_by_itself(traffic) => {
+            say!(text, CostResumesLater, traffic = traffic_name(traffic))
+        }
+        _ => describe_side_effect(text, &each),
+    });
     let prolonged = remedy.prolonged_to.map(|_| say!(text, PreventionProlonged));
 
     let notes = remaining

@@ -169,8 +169,8 @@ fn a_replica_that_never_joined_the_isr_is_not_said_to_be_removed() {
          start 1 / then kill 3 / then produce 3 seq=3 / then pause-fetch 1 / after 1ms produce 2 / after 10.499s \
          reassign 2,1,3,4",
         "The faults of brokers 1 and 3 left too few working replicas for min.insync.replicas=2. \
-         A separate delay began at 6.7 s. \
-         Reads stopped: the election had to wait until the controller noticed that broker 1 was \
+         The read outage that began at 6.7 s had its own cause: \
+         the election had to wait until the controller noticed that broker 1 was \
          dead (broker.session.timeout.ms = 9 s). m1–m3 failed with NOT_LEADER_OR_FOLLOWER: the \
          producer's cached metadata still named the old leader after a failover, and no retries \
          were left (retries=0). The producer cannot tell from the error whether \
@@ -393,8 +393,7 @@ fn a_leader_is_blamed_only_for_the_time_that_it_was_cut_off() {
     assert_opening(
         include_str!("reports/wrong-culprit.hw"),
         "For 15 s, the leader waited for broker 2, because the slowest in-sync replica sets the \
-         HW. For 8.1 s, the election had to wait until the controller noticed that broker 1 was \
-         silent.",
+         HW. For 11 s, the producer kept waiting for broker 1 to respond",
     );
 }
 
@@ -523,7 +522,37 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
             "",
             "at 3s freeze 1 / at 15.9s stop 2 / at 28s start 2 no-wait",
             "request.timeout.ms",
-            "min.insync.replicas",
+            "the ISR lacked",
+        ),
+        (
+            "",
+            "at 9s freeze 1 / at 18.3s kill 2 / at 39s start 2 no-wait",
+            "producer waited for broker 1",
+            "election",
+        ),
+        (
+            "",
+            "at 13.9s freeze 2 / at 16.6s freeze 1 / at 31.8s thaw 1",
+            "waiting for broker 1",
+            "election",
+        ),
+        (
+            "",
+            "at 13.9s kill 1 / at 16s freeze 2 / at 18.1s kill 3 / at 21.7s start 3 no-wait / at 42.6s thaw 2",
+            "the election had to wait",
+            "broker.session.timeout.ms",
+        ),
+        (
+            "acks=1 min.isr=1",
+            "at 4.1s kill 3 / at 6.1s kill 1 / at 13.4s stop 2 / at 22.9s start 1 no-wait",
+            "For 9.7 s, the election had to wait",
+            "No leader",
+        ),
+        (
+            "",
+            "at 4.7s isolate 1 / at 28s kill 2 / at 29.2s heal 1",
+            "kept polling broker 1",
+            "metadata.max.age.ms",
         ),
         (
             "acks=1 min.isr=3",
@@ -604,4 +633,53 @@ fn a_remark_on_a_leaderless_period_follows_that_period() {
                  at 40.4s heal 2";
     let line = cause_under_traffic("", steps);
     assert!(line.contains("without it). Even with a leader"), "{line}");
+}
+
+#[test]
+fn a_wait_for_the_old_leader_says_if_another_had_too_few_replicas() {
+    for (steps, has_remark) in [
+        ("at 18.3s kill 2 / at 39s start 2 no-wait", true),
+        ("at 39s thaw 1", false),
+    ] {
+        let line = cause_under_traffic("", &format!("at 9s freeze 1 / {steps}"));
+        let remark = "For 20.7 s of that wait, any other leader would have lacked the replicas";
+        assert_eq!(line.contains(remark), has_remark, "{line}");
+        assert_eq!(line.contains("min.insync.replicas"), has_remark, "{line}");
+    }
+}
+
+#[test]
+fn a_dead_broker_that_is_elected_is_not_said_to_take_over() {
+    let steps = "at 7.1s kill 2 / at 10.8s stop 3 / at 23.1s isolate 1 / at 26s start 3 no-wait / \
+                 at 27.6s kill 3 / at 29.1s start 2 no-wait / at 36.9s heal 1 / at 39.4s start 3 no-wait";
+    let line = cause_under_traffic("min.isr=3 unclean=on", steps);
+    assert!(
+        line.contains("too few working replicas") && !line.contains("broker 3 take over"),
+        "{line}"
+    );
+}
+
+#[test]
+fn an_ack_that_waits_through_two_outages_gets_their_causes_in_order() {
+    let line = cause_under_traffic(
+        "",
+        "at 11.3s pause-fetch 3 / at 12.6s pause-fetch 2 / at 15.1s resume-fetch 2 / \
+         at 24.2s kill 2 / at 24.4s resume-fetch 3",
+    );
+    assert!(
+        line.starts_with("The slowest ack waited 12.4 s")
+            && line.contains("For 9.3 s, broker 2 was down"),
+        "{line}"
+    );
+}
+
+#[test]
+fn an_unclean_election_is_told_beside_two_other_causes_of_a_loss() {
+    let steps = "at 12.1s kill 3 / at 14.6s kill 1 / at 27.9s stop 2 / at 35s start 1 no-wait / \
+                 at 36.6s start 3 no-wait / at 38.7s freeze 1 / at 56.9s thaw 1";
+    let line = cause_under_traffic("acks=1 unclean=on", steps);
+    assert!(
+        line.contains("on its own (acks=1). Unclean election"),
+        "{line}"
+    );
 }

@@ -294,7 +294,7 @@ fn a_remedy_may_leave_an_outage_that_ends_at_the_next_metadata_refresh() {
         "{line}"
     );
     assert!(
-        line.contains("reads are still stopped when the run ends"),
+        line.contains("reads resume by themselves only after the run"),
         "{line}"
     );
 }
@@ -406,6 +406,11 @@ fn a_remedy_for_hidden_records_says_when_they_arrive() {
             "set acks=1 min.isr=3 / at 1s pause-fetch 3 / at 2s produce",
             "Hidden records prevented by: replication factor 4 (records arrive up to 43 s late, 1 more broker is needed)",
         ),
+        // The record waits in the producer until the election.
+        (
+            "set client=java acks=1 min.isr=3 / at 1s kill 1 / at 2s produce",
+            "Hidden records prevented by: replication factor 4 (records arrive up to 8.2 s late, 1 more broker is needed)",
+        ),
         (
             "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s hold-metadata 3 / at 1s cut 1 3 / at 2s produce",
             "Hidden records prevented by: Kafka 3.4 (the consumer's wait ends only after the run)",
@@ -417,7 +422,7 @@ fn a_remedy_for_hidden_records_says_when_they_arrive() {
 fn a_remedy_says_one_thing_about_reads_at_the_end() {
     assert_lines(&[(
         "reads-said-twice",
-        "Loss prevented by: acks=all (writes stop for 30 s, reads are still stopped when the run ends)",
+        "Loss prevented by: acks=all (writes stop for 30 s, reads resume by themselves only after the run)",
     )]);
 }
 

@@ -13,6 +13,7 @@ mod clients;
 mod eligibility;
 mod followers;
 mod leader;
+mod old_leader;
 mod ranking;
 mod shortage;
 mod transaction;
@@ -26,12 +27,12 @@ use highwater_core::sim::impact::Blocker;
 
 pub use eligibility::{Exclusion, ExclusionReason};
 pub(crate) use ranking::{causes_of, in_time_order, is_major_part};
-pub(crate) use shortage::min_isr_behind_election;
+pub(crate) use shortage::{ack_shortages, min_isr_behind_election};
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::Facts;
 use crate::interval::{Interval, remove_overlaps};
-use crate::outages::SlowAck;
+use crate::outages::{Service, SlowAck};
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
 
@@ -524,7 +525,7 @@ pub(crate) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
 /// The main cause of one interval in which a send waited.
 pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let periods = refine(facts, vec![interval.clone()], send_reason);
-    let main = causes_of(facts, periods, interval.period(), conclude)
+    let main = causes_of(facts, Service::Writes, periods, interval.period(), conclude)
         .into_iter()
         .next()?;
     Some(main.cause.with_timeout(main.timeout))

@@ -7,7 +7,7 @@ use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
 use crate::cause::{WaitCause, WaitReason, causes_of, conclude, is_major_part};
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period, merge_preferring_first, total_length, within};
-use crate::outages::ServiceOutage;
+use crate::outages::{Service, ServiceOutage};
 use crate::trial::RelativeOutcome;
 use crate::waits::WaitPeriod;
 
@@ -15,6 +15,7 @@ use crate::waits::WaitPeriod;
 #[derive(Clone, Copy)]
 pub struct RecordWait<'a> {
     pub record: u64,
+    service: Service,
     /// The time from the send to the ack, or from the append until the consumer received the
     /// record.
     pub period: Period,
@@ -33,6 +34,7 @@ pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
         let wait = write.ack.as_ref()?;
         Some(RecordWait {
             record: write.records.start,
+            service: Service::Writes,
             period: wait.into(),
             wait,
         })
@@ -69,6 +71,7 @@ pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
         };
         Some(RecordWait {
             record,
+            service: Service::Reads,
             period: Period {
                 start: wait.start,
                 end,
@@ -130,7 +133,7 @@ impl RecordWait<'_> {
         // The periods follow the oldest record, which never queues behind another.
         let queued = self.connection_queue_waits(facts).unwrap_or_default();
         let periods = merge_preferring_first(queued, &within(periods, self.period));
-        causes_of(facts, periods, self.period, conclude)
+        causes_of(facts, self.service, periods, self.period, conclude)
     }
 
     /// The times in which the request lay unread while a broker completed earlier ones, if they are

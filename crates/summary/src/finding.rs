@@ -211,8 +211,13 @@ pub enum Finding {
     OutageCause(Part, WaitCause),
     /// Why writes or reads (the `Part`) are still stopped when the run ends.
     OngoingOutageCause(Part, WaitCause),
-    /// The cause of a delay that began at this time, apart from the delay that was explained before.
-    At(Millis, Box<Finding>),
+    /// The cause of a delay that does not overlap the one that was explained before.
+    SeparateCause {
+        start: Millis,
+        /// What was stopped. `None` if records were only late.
+        outage: Option<Part>,
+        cause: WaitCause,
+    },
     /// An outage that outlasts the run ends when the controller's periodic check elects the
     /// preferred leader.
     EndsAtRebalance(Timeout),
@@ -237,6 +242,8 @@ pub enum Finding {
     /// While writes waited for a leader, fewer replicas worked than this effective
     /// `min.insync.replicas`.
     TooFewForAnyLeader(u32),
+    /// For `time` of the producer's wait for an old leader, fewer than `min` replicas were working.
+    TooFewMeanwhile { min: u32, time: Millis },
     /// The time within an outage or record wait that the `Because` findings before this one leave
     /// unexplained.
     OtherWaits(Millis),
@@ -358,7 +365,7 @@ impl Finding {
             | Finding::HiddenRecordsCause(cause)
             | Finding::OutageCause(_, cause)
             | Finding::OngoingOutageCause(_, cause) => Some(cause),
-            Finding::At(_, finding) => finding.wait_cause(),
+            Finding::SeparateCause { cause, .. } => Some(cause),
             _ => None,
         }
     }

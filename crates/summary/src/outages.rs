@@ -114,10 +114,11 @@ impl ServiceOutage {
             Service::Writes => refine(facts, intervals.to_vec(), send_reason),
             Service::Reads => refine(facts, intervals.to_vec(), read_outage_reason),
         };
-        let mut causes = match service {
-            Service::Writes => causes_of(facts, periods.clone(), period, slow_acks::conclude),
-            Service::Reads => causes_of(facts, periods.clone(), period, conclude),
+        let conclude = match service {
+            Service::Writes => slow_acks::conclude,
+            Service::Reads => conclude,
         };
+        let mut causes = causes_of(facts, service, periods.clone(), period, conclude);
         for cause in &mut causes {
             // The client times out again and again, so its timeout decides nothing.
             if endless && cause.client_timeout().is_some() {

@@ -95,6 +95,12 @@ impl Remedy {
         main_costs(&costs).into_iter().cloned().collect()
     }
 
+    /// Whether `traffic`, which is stopped when the rerun ends, is known to need no repair.
+    pub fn resumes_by_itself(&self, traffic: Traffic) -> bool {
+        (traffic == Traffic::Reads || self.answer.writes.ends_by_itself)
+            && (traffic == Traffic::Writes || self.answer.reads.ends_by_itself)
+    }
+
     /// Whether to show [`Remedy::wait_outlasts_run`], because no side effect accounts for the wait.
     pub fn shows_open_wait(&self) -> bool {
         self.wait_outlasts_run && self.answer.reads_at_end() == Some(ReadsAtEnd::HiddenRecords)

@@ -338,10 +338,10 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         | Finding::HiddenRecordsCause(found)
         | Finding::OutageCause(_, found)
         | Finding::OngoingOutageCause(_, found) => waits::is_supported(history, found, delays)?,
-        Finding::At(start, cause) => {
+        Finding::SeparateCause { start, cause, .. } => {
             let mut delays = delays.to_vec();
             delays.retain(|delay| delay.start == *start);
-            is_supported(history, cause, &delays)?
+            waits::is_supported(history, cause, &delays)?
         }
         Finding::CutOffFromFollowers(brokers) => brokers
             .iter()
@@ -351,6 +351,9 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
             brokers,
             min,
         } => history.must_return(*needed, brokers, *min),
+        Finding::TooFewMeanwhile { min, time } => delays.iter().any(|delay| {
+            *time <= delay.length() && Window::new(history, *delay).lacked_working_replicas(*min)
+        }),
         Finding::TooFewForAnyLeader(min) => delays
             .iter()
             .any(|delay| Window::new(history, *delay).lacked_leader_and_replicas(*min)),

@@ -261,12 +261,22 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::OngoingOutageCause(_, found) => {
             say!(text, CauseOfReads, cause = cause_clause(text, found))
         }
-        Finding::At(at, cause) => say!(
-            text,
-            CauseSeparate,
-            at = duration(*at),
-            text = sentence(text, cause)
-        ),
+        Finding::SeparateCause {
+            start,
+            outage,
+            cause: found,
+        } => {
+            let delay = Arg::Said(match outage {
+                Some(Part::Writes) => Key::DelayWriteOutage,
+                Some(_) => Key::DelayReadOutage,
+                None => Key::DelayOfRecords,
+            });
+            let (at, cause) = (duration(*start), cause::brief_cause_clause(text, found));
+            match found.duration.map(duration) {
+                Some(time) => say!(text, CauseSeparatePart, delay, at, time, cause),
+                None => say!(text, CauseSeparate, delay, at, cause),
+            }
+        }
         Finding::EndsAtRebalance(timeout) => {
             say!(
                 text,
@@ -310,6 +320,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             )
         }
         Finding::TooFewForAnyLeader(min) => say!(text, TooFewForAnyLeader, min),
+        Finding::TooFewMeanwhile { min, time } => {
+            say!(text, TooFewMeanwhile, min, time = duration(*time))
+        }
         Finding::OtherWaits(time) => say!(text, CauseOtherWaits, time = duration(*time)),
 
         Finding::ReassignmentStuck(brokers) if brokers.is_empty() => say!(text, StandingMove),

@@ -383,6 +383,8 @@ pub fn lossless_election_finding(facts: Facts<'_>, period: Period) -> Option<Fin
             _ if !(period.start..=period.end_or_forever()).contains(&at) => None,
             // The previous leader's re-election needs neither ELR nor unclean election.
             _ if election.predecessor == Some(broker) => None,
+            // The controller can elect a broker whose failure it has yet to notice.
+            _ if facts.index.at(at).is_away(broker) => None,
             ElectionKind::FromElr => Some(Finding::ElectedFromElr(broker)),
             ElectionKind::Unclean => Some(Finding::ElectedUncleanly(broker)),
             ElectionKind::Handover | ElectionKind::FromIsr | ElectionKind::LastKnownLeader => None,

@@ -12,10 +12,11 @@ use super::notes;
 use super::record_problem::RecordProblem;
 use super::service::{Availability, Delays, ServiceDelays, outage_ahead_finding};
 use super::{Part, Period};
-use crate::cause::{WaitCause, WaitReason, in_time_order, min_isr_behind_election};
+use crate::cause::{WaitCause, WaitReason, ack_shortages, in_time_order, min_isr_behind_election};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
 use crate::index::{BrokerFault, ElectionKind};
+use crate::interval::{total_length, within};
 use crate::outages::ServiceOutage;
 use crate::timeout::Timeout;
 use crate::trial::RelativeOutcome;
@@ -38,7 +39,11 @@ pub(super) fn choose_reasons(
         .any(|service| service.availability.has_ongoing_outage());
     let mut reasons: Vec<Finding> = match problem {
         Some(problem) if !problem.causes.is_empty() => {
-            problem.causes.iter().take(MAX_CAUSES).cloned().collect()
+            // The fixes may switch unclean election off, so the line must say that there was one.
+            let causes = problem.causes.iter();
+            let mut others = causes.clone().skip(MAX_CAUSES);
+            let unclean = others.find(|it| matches!(it, Finding::ElectedUncleanly(_)));
+            causes.take(MAX_CAUSES).chain(unclean).cloned().collect()
         }
         _ if is_stopped => Vec::new(),
         // An ELR or unclean election that lost nothing still shortened the outage.
@@ -69,10 +74,14 @@ pub(super) fn choose_reasons(
     }
     reasons.extend(outlook_finding(facts, delays));
     let repairs = repair_findings(facts, &delays.writes);
-    if repairs.is_empty()
-        && let Some((place, finding)) = shortage_finding(facts, &delays.writes, &reasons)
-    {
-        reasons.insert(place, finding);
+    if repairs.is_empty() {
+        let mut causes = reasons.iter().map(Finding::wait_cause).enumerate();
+        let remark = causes.find_map(|(index, cause)| {
+            Some((index, shortage_finding(facts, &delays.writes, cause?)?))
+        });
+        if let Some((index, finding)) = remark {
+            reasons.insert(index + 1, finding);
+        }
     }
     reasons.extend(repairs);
     reasons.extend(failures);
@@ -107,21 +116,28 @@ fn fallback_election_finding(
     was_elected.then_some(Finding::ElectedLastKnownLeader(broker))
 }
 
-/// A reader takes a setting that was `said` for a fix, but unclean election does not help writes that
-/// the new leader would reject. Returns the place right after that cause, and the finding.
+/// A reader takes a cause's setting for a fix. But neither unclean election nor a shorter request
+/// timeout helps writes that another leader would reject.
 fn shortage_finding(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
-    said: &[Finding],
-) -> Option<(usize, Finding)> {
+    found: &WaitCause,
+) -> Option<Finding> {
     let outage = writes.longest_outage()?;
-    let blames_setting =
-        |found: &WaitCause| found.cause.blames_unclean_setting() && outage.causes.contains(found);
-    let index = said
-        .iter()
-        .position(|it| it.wait_cause().is_some_and(blames_setting))?;
-    let min = min_isr_behind_election(facts, &outage.periods)?;
-    Some((index + 1, Finding::TooFewForAnyLeader(min)))
+    let mut delays = Delay::of(writes).into_iter();
+    let delay = delays.find(|it| it.causes.contains(found))?.period;
+    if found.cause.blames_unclean_setting() {
+        return min_isr_behind_election(facts, &within(&outage.periods, delay))
+            .map(Finding::TooFewForAnyLeader);
+    }
+
+    found.cause.broker_awaited_by_client()?;
+    let start = found.began.unwrap_or(delay.start);
+    let length = found.duration.or(delay.duration())?;
+    let end = Some(start.plus(length));
+    let shortages = within(&ack_shortages(facts, start), Period { start, end });
+    let (min, time) = (shortages.first()?.by, total_length(&shortages));
+    (time >= LONG_WAIT && time.0 >= length.0 / 4).then_some(Finding::TooFewMeanwhile { min, time })
 }
 
 /// Tells what happens after the run, where the cause of an ongoing outage does not say it.
@@ -205,6 +221,8 @@ pub(super) fn repair_findings(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> V
 struct Delay<'a> {
     service: &'a ServiceDelays<'a>,
     is_outage: bool,
+    /// Whether this wait is told in place of the longest outage.
+    replaces_outage: bool,
     period: Period,
     causes: &'a [WaitCause],
 }
@@ -215,6 +233,7 @@ impl<'a> Delay<'a> {
         let delay = |is_outage, period, causes| Delay {
             service,
             is_outage,
+            replaces_outage: false,
             period,
             causes,
         };
@@ -229,7 +248,19 @@ impl<'a> Delay<'a> {
             delays.push(delay(true, outage.period, &outage.causes[..]));
         }
         if let Some((period, causes)) = &service.longer_wait {
-            delays.push(delay(false, *period, &causes[..]));
+            // One wait for an ack can span several outages, and then tells their causes in order.
+            let is_told =
+                |main: &WaitCause| causes.iter().take(MAX_CAUSES).any(|it| main.repeats(it));
+            let outage = delays.pop_if(|outage| {
+                let is_spanned = period.overlap(outage.period).0 > outage.period.length().0 / 2;
+                service.part == Part::Writes
+                    && is_spanned
+                    && outage.causes.first().is_some_and(is_told)
+            });
+            delays.push(Delay {
+                replaces_outage: outage.is_some(),
+                ..delay(false, *period, &causes[..])
+            });
         }
         delays
     }
@@ -239,26 +270,6 @@ impl<'a> Delay<'a> {
         let outage = self.service.longest_outage().filter(|_| self.is_outage);
         let last = outage.and_then(|outage| outage.periods.last());
         last.is_some_and(|it| it.end.is_none() && it.start.since(self.period.start) >= LONG_WAIT)
-    }
-
-    /// The two longest causes. If one names a session timeout, but the client then still waited for
-    /// the old leader, that wait comes second: a shorter session alone would not have helped.
-    fn main_causes(&self) -> impl Iterator<Item = &'a WaitCause> {
-        let was_replaced = |broker| {
-            self.causes.iter().take(MAX_CAUSES).any(|it| {
-                it.timeout.is_some() && matches!(&it.cause, WaitReason::LeaderSession { brokers, .. } if brokers.contains(broker))
-            })
-        };
-        let mut others = self.causes.iter().skip(1);
-        let stuck = others.find(|it| {
-            it.cause
-                .broker_awaited_by_client()
-                .is_some_and(was_replaced)
-        });
-        self.causes
-            .first()
-            .into_iter()
-            .chain(stuck.or(self.causes.get(1)))
     }
 
     fn is_brief(&self) -> bool {
@@ -300,7 +311,7 @@ fn explain_delays(
         (
             delay.period.end.is_some(),
             delay.is_brief(),
-            !delay.is_outage,
+            !delay.is_outage && !delay.replaces_outage,
         )
     });
 
@@ -331,7 +342,7 @@ fn explain_delays(
             })
         };
         let mut causes = Vec::new();
-        for (rank, cause) in delay.main_causes().enumerate() {
+        for (rank, cause) in delay.causes.iter().take(MAX_CAUSES).enumerate() {
             let has_room = said.len() < MAX_CAUSES && named.len() + causes.len() < MAX_CAUSES;
             if (rank == 0 || has_room) && !is_told(cause) {
                 causes.push(cause.clone());
@@ -339,16 +350,22 @@ fn explain_delays(
         }
 
         // As the line's opening, a cause reads as that of the whole outage.
-        let opens_line = said.is_empty() && findings.is_empty() && !delay.has_changed_cause();
+        let opens_line = said.is_empty()
+            && findings.is_empty()
+            && !delay.has_changed_cause()
+            && !delay.replaces_outage;
         let is_separate = named
             .last()
             .is_some_and(|(period, _)| !is_concurrent(period));
         for (index, cause) in in_time_order(&causes).iter().enumerate() {
-            let finding = delay.finding(cause, index == 0 && !opens_line);
             findings.push(if index == 0 && is_separate {
-                Finding::At(delay.period.start, Box::new(finding))
+                Finding::SeparateCause {
+                    start: delay.period.start,
+                    outage: delay.is_outage.then_some(delay.service.part),
+                    cause: widen_to_all_outages(cause, delay.service),
+                }
             } else {
-                finding
+                delay.finding(cause, index == 0 && !opens_line)
             });
         }
         named.extend(causes.into_iter().map(|cause| (delay.period, cause)));

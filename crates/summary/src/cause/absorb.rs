@@ -1,35 +1,32 @@
 //! Gives a period's time to a neighbour, where ending the period sooner would not have shortened the
 //! wait.
 
-use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::BrokerSet;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 
 use super::ranking::is_minor_part;
-use super::shortage::absorb_outlasted;
-use super::{FollowerFault, WaitReason, conclude};
+use super::{FollowerFault, WaitReason, conclude, old_leader, shortage};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::Period;
+use crate::outages::Service;
 use crate::waits::WaitPeriod;
 
 /// Leaves only the `periods` that decided the length of their wait, and extends those.
-pub fn deciding_periods(facts: Facts<'_>, mut periods: Vec<WaitPeriod>) -> Vec<WaitPeriod> {
-    let wait_end = periods
-        .last()
-        .map(WaitPeriod::end_or_forever)
-        .unwrap_or_default();
+pub fn deciding_periods(
+    facts: Facts<'_>,
+    service: Service,
+    mut periods: Vec<WaitPeriod>,
+) -> Vec<WaitPeriod> {
+    let requests = old_leader::stuck_requests(facts, service, &periods);
     let mut deciding = Vec::new();
     while let Some(mut next) = periods.pop() {
-        let is_last = wait_end.since(next.end_or_forever()) < LONG_WAIT;
         // A moment in between, such as a new leader's wait for its metadata, separates nothing.
         while let Some((index, reason)) = periods
             .iter()
             .enumerate()
             .rev()
             .take_while(|(_, previous)| next.start.since(previous.end_or_forever()) < NOTICEABLE)
-            .find_map(|(index, previous)| {
-                Some((index, joint_reason(facts, previous, &next, is_last)?))
-            })
+            .find_map(|(index, previous)| Some((index, joint_reason(facts, previous, &next)?)))
         {
             next.start = periods[index].start;
             next.by = reason;
@@ -38,21 +35,19 @@ pub fn deciding_periods(facts: Facts<'_>, mut periods: Vec<WaitPeriod>) -> Vec<W
         deciding.push(next);
     }
     deciding.reverse();
-    absorb_outlasted(facts, deciding)
+
+    for request in requests {
+        deciding = request.absorb(facts, deciding);
+    }
+    shortage::absorb_outlasted(facts, deciding)
 }
 
-/// The reason for both periods, if `next` would have ended no sooner without `previous`. `is_last`
-/// tells whether service resumed after `next`.
-fn joint_reason(
-    facts: Facts<'_>,
-    previous: &WaitPeriod,
-    next: &WaitPeriod,
-    is_last: bool,
-) -> Option<WaitReason> {
+/// The reason for both periods, if `next` would have ended no sooner without `previous`.
+fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> Option<WaitReason> {
     use FollowerFault::{Down, Unreachable};
     use WaitReason::{
-        ClientsCutOff, Followers, HwFrozen, LeaderAway, LeaderCutOff, NextFetch, NoCandidate,
-        NoReplicaUp, WrongLeader,
+        ClientsCutOff, ConsumerAtStaleLeader, Followers, HwFrozen, LeaderAway, LeaderCutOff,
+        NextFetch, NoCandidate, NoReplicaUp, ProducerAtUnresponsiveBroker,
     };
 
     let status = facts.index.at(next.start);
@@ -86,14 +81,8 @@ fn joint_reason(
                     .minus(&status.partition.isr)
                     .is_empty()
         }
-        // The failed leader had no successor. If it has restarted, its session kept it out.
         (&LeaderAway { broker, .. }, NoCandidate { .. } | NoReplicaUp) => {
-            next.length() >= NOTICEABLE
-                && (status.down.contains(broker) || status.is_unresponsive(broker))
-                && status
-                    .partition
-                    .leader
-                    .is_none_or(|leader| leader == broker)
+            next.length() >= NOTICEABLE && had_no_successor(facts, previous, broker)
         }
         // A change of the topic's config decides anew who can be elected.
         (NoCandidate { .. }, NoCandidate { .. }) => {
@@ -113,23 +102,15 @@ fn joint_reason(
                 && brokers.iter().all(was_holding)
                 && would_have_held_hw(facts, brokers, both(previous, next))
         }
-        // A faster election does not end a client's wait for the old leader.
-        (
-            &(LeaderAway {
-                broker,
-                dead: false,
-            }
-            | LeaderCutOff(broker)
-            | ClientsCutOff(broker)),
-            reason,
-        ) => {
-            is_last
-                && reason.broker_awaited_by_client() == Some(broker)
-                && (timer_covers(facts, previous, next) || waited_for_repair(facts, previous, next))
-        }
-        // The producer's request already lay at the old leader, so it never met the new one's ISR.
-        (reason, WrongLeader { .. }) if reason.unmet_min_isr().is_some() || *reason == next.by => {
-            is_last && timer_covers(facts, previous, next)
+        // A faster election does not help a client that goes on using the old leader.
+        (&(LeaderAway { broker, .. } | LeaderCutOff(broker) | ClientsCutOff(broker)), reason)
+            if reason.broker_awaited_by_client() == Some(broker) =>
+        {
+            let is_unaware = matches!(
+                reason,
+                ProducerAtUnresponsiveBroker(_) | ConsumerAtStaleLeader(_)
+            );
+            (is_unaware && are_noticeable) || timer_covers(facts, previous, next)
         }
         // The consumer's fetch was already waiting.
         (_, NextFetch) => timer_covers(facts, previous, next),
@@ -158,27 +139,15 @@ fn timer_covers(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> b
     timeout.is_some_and(|timeout| is_minor_part(total.since(timeout.value), total))
 }
 
-/// Whether a client waited for an unresponsive leader throughout both periods, until that broker
-/// responded again.
-fn waited_for_repair(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> bool {
-    let WaitReason::LeaderAway { broker, .. } = previous.by else {
-        return false;
-    };
-    let giving_up = match next.by {
-        WaitReason::WrongLeader { .. } => Rule::ProducerRequestTimeout,
-        WaitReason::ConsumerUnanswered { .. } => Rule::ConsumerRequestTimeout,
-        _ => return false,
-    };
-
-    let mut events = [previous, next]
-        .into_iter()
-        .flat_map(|it| facts.events_during(it));
-    next.length() >= NOTICEABLE
-        && !facts
-            .index
-            .at(next.end_or_forever())
-            .is_unresponsive(broker)
-        && events.all(|event| event.cause.rule != giving_up)
+/// Whether the leader during `absence` stayed away, and no other member of the ISR could have taken
+/// over. If the leader has restarted, its session kept it out.
+fn had_no_successor(facts: Facts<'_>, absence: &WaitPeriod, leader: BrokerId) -> bool {
+    let end = absence.end_or_forever();
+    let [early, last] = [absence.start.plus(LONG_WAIT).min(end), end].map(|at| facts.index.at(at));
+    let others = early.partition.isr.without(leader);
+    last.is_away(leader)
+        && last.partition.leader.is_none_or(|id| id == leader)
+        && others.iter().all(|id| early.misses_heartbeats(id))
 }
 
 /// Whether `followers` could not fetch when `period` began, and it was too short for the leader to

@@ -145,7 +145,8 @@ pub fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         // refresh can end the wait.
         WaitReason::ConsumerAtStaleLeader(broker) => {
             let is_unaware = last_status.replaced.contains(broker);
-            is_unaware.then_some(Timeout::METADATA_MAX_AGE)
+            let has_left = |end| facts.state_at(end).cluster().consumer.asks != Some(broker);
+            (is_unaware && period.end.is_none_or(has_left)).then_some(Timeout::METADATA_MAX_AGE)
         }
         _ => None,
     };

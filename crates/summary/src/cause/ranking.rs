@@ -5,9 +5,11 @@ use std::cmp::Reverse;
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 
 use super::absorb::deciding_periods;
+use super::shortage::outlasts_ack_wait;
 use super::{WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Period, total_length};
+use crate::outages::Service;
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
 
@@ -19,6 +21,7 @@ const MAJOR_PART_DIVISOR: u64 = 4;
 /// most of the wait.
 pub fn causes_of(
     facts: Facts<'_>,
+    service: Service,
     periods: Vec<WaitPeriod>,
     wait: Period,
     conclude: fn(Facts<'_>, &WaitPeriod) -> WaitCause,
@@ -31,11 +34,13 @@ pub fn causes_of(
         return Vec::new();
     }
 
-    let periods = deciding_periods(facts, periods);
+    let periods = deciding_periods(facts, service, periods);
     let conclude_stretch = |stretch: WaitPeriod| {
         let mut found = conclude(facts, &stretch);
         let has_fired = found.timeout.is_some() && found.cause != stretch.by;
-        if needed_repair_anyway(facts, &found, &stretch, &periods) {
+        if needed_repair_anyway(facts, &found, &stretch, &periods)
+            || (service == Service::Writes && outlasts_ack_wait(facts, &stretch, wait))
+        {
             found.timeout = None;
         }
         (found, (has_fired, stretch.length()))

@@ -1,16 +1,17 @@
 //! Finds the times in which too few replicas worked to meet min ISR. Only a repair ends those, so no
 //! timeout or election that falls into one decides how long a commit waits.
 
-use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 
 use super::WaitReason;
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::index::ClusterStatus;
-use crate::interval::{merge_preferring_first, remove_overlaps};
+use crate::interval::{Interval, Period, merge_preferring_first, remove_overlaps};
 use crate::waits::WaitPeriod;
 
 /// Gives each shortage of replicas the `periods` that it outlasted, if their wait ran into min ISR.
+/// A client that waits for another broker would do so with any min ISR, so that period stays.
 pub fn absorb_outlasted(facts: Facts<'_>, periods: Vec<WaitPeriod>) -> Vec<WaitPeriod> {
     let minimums = periods.iter().filter_map(|part| part.by.unmet_min_isr());
     let Some(min) = minimums.min().filter(|min| *min > 1) else {
@@ -20,17 +21,11 @@ pub fn absorb_outlasted(facts: Facts<'_>, periods: Vec<WaitPeriod>) -> Vec<WaitP
 
     let mut parts = Vec::new();
     for shortage in facts.index.spans(|it| is_short(it, min).then_some(())) {
-        // A shorter timeout could have ended a period of which half came before the shortage.
-        let is_outlasted = |part: &WaitPeriod| {
-            shortage.start <= part.middle()
-                && shortage
-                    .period()
-                    .contains(part.end_or_forever().plus(NOTICEABLE))
-        };
         let covered = periods
             .iter()
             .filter(|part| part.start < shortage.end_or_forever())
-            .filter(|part| is_min_isr(part) || is_outlasted(part))
+            .filter(|part| part.by.broker_awaited_by_client().is_none())
+            .filter(|part| is_min_isr(part) || outlasts(shortage.period(), part))
             .filter_map(|part| part.clipped(shortage.start, part.end_or_forever()));
         // The minimum may have been lower during another shortage.
         if covered.clone().any(|part| is_min_isr(&part)) {
@@ -45,14 +40,43 @@ pub fn absorb_outlasted(facts: Facts<'_>, periods: Vec<WaitPeriod>) -> Vec<WaitP
     }
 
     let faults = facts.index.spans(|status| Some(faulty_replicas(status)));
-    let faulty = faults
+    let faulty: BrokerSet = faults
         .iter()
         .filter(|span| parts.iter().any(|part| part.overlaps(span)))
         .flat_map(|span| span.by.iter())
         .collect();
+    // A broker leaves the ISR when its controlled shutdown begins, before it counts as faulty.
+    let lacks_only_faulty = |part: &&WaitPeriod| matches!(&part.by, WaitReason::SmallIsr { missing, .. } if is_min_isr(part) && missing.minus(&faulty).is_empty());
+    parts.extend(periods.iter().filter(lacks_only_faulty).cloned());
     let reason = WaitReason::TooFewReplicas { faulty, min };
     let absorbed = parts.iter().map(|part| part.with(reason.clone()));
     merge_preferring_first(remove_overlaps(absorbed.collect()), &periods)
+}
+
+/// Whether a shortage of replicas kept the `wait` for an ack going when its `part` ended. The ISR
+/// need not have shrunk yet.
+pub fn outlasts_ack_wait(facts: Facts<'_>, part: &WaitPeriod, wait: Period) -> bool {
+    let end = part.end_or_forever();
+    wait.contains(end.plus(LONG_WAIT))
+        && ack_shortages(facts, end)
+            .iter()
+            .any(|it| outlasts(it.period(), part))
+}
+
+/// The times in which too few replicas worked for `acks=all`, with the min ISR of time `at`.
+pub fn ack_shortages(facts: Facts<'_>, at: Millis) -> Vec<Interval<u32>> {
+    if !facts.uses_acks_all() {
+        return Vec::new();
+    }
+    let min = facts.state_at(at).cluster().controller.effective_min_isr();
+    facts
+        .index
+        .spans(|it| (min > 1 && is_short(it, min)).then_some(min))
+}
+
+/// A shorter timeout could have ended a `part` of which half came before the `shortage`.
+fn outlasts(shortage: Period, part: &WaitPeriod) -> bool {
+    shortage.start <= part.middle() && shortage.contains(part.end_or_forever().plus(NOTICEABLE))
 }
 
 /// The min ISR that any leader would have lacked the replicas for, while an outage with these
@@ -63,8 +87,8 @@ pub fn min_isr_behind_election(facts: Facts<'_>, periods: &[WaitPeriod]) -> Opti
         .max_by_key(|it| it.length())?
         .middle()
         .min(facts.run.end);
-    let min = facts.state_at(at).cluster().controller.effective_min_isr();
-    (facts.uses_acks_all() && min > 1 && is_short(facts.index.at(at), min)).then_some(min)
+    let mut shortages = ack_shortages(facts, at).into_iter();
+    Some(shortages.find(|it| it.period().contains(at))?.by)
 }
 
 /// Whether faults leave fewer than `min` replicas, of a partition that has enough.
@@ -75,9 +99,7 @@ fn is_short(status: &ClusterStatus, min: u32) -> bool {
 
 fn faulty_replicas(status: &ClusterStatus) -> BrokerSet {
     let is_away = |id| {
-        status.down.contains(id)
-            || status.is_unresponsive(id)
-            || status.is_cut_off_from_cluster(id)
+        status.is_away(id)
             || (status.fenced.contains(id) && status.is_link_blocked(Node::Controller, id))
     };
     // A paused follower works again if it is elected.

@@ -155,6 +155,13 @@ impl ClusterStatus {
             || self.held.contains(&link)
     }
 
+    /// Whether a broker is down, unresponsive or cut off from the rest of the cluster.
+    pub(crate) fn is_away(&self, broker: BrokerId) -> bool {
+        self.down.contains(broker)
+            || self.is_unresponsive(broker)
+            || self.is_cut_off_from_cluster(broker)
+    }
+
     pub(crate) fn is_cut_off_from_cluster(&self, broker: BrokerId) -> bool {
         self.isolated.contains(broker) || self.blackholed.contains(broker)
     }

@@ -12,7 +12,7 @@ use crate::facts::SHORTEST_STALL;
 pub enum RemainingDelay {
     /// The longest of the outages of this traffic, all of which end during the run.
     Outage(Traffic, Millis),
-    /// The longest time for which a record is hidden, if all arrive during the run.
+    /// The longest time from a send until its record arrives, if all do during the run.
     Hidden(Millis),
 }
 
@@ -24,7 +24,7 @@ pub(super) fn find(problem: &Problem, rerun: &Answer) -> Option<RemainingDelay> 
         return Some(RemainingDelay::Outage(traffic, writes.max(reads)?));
     }
 
-    let wait = rerun.reads.longest_wait?.duration()?;
+    let wait = rerun.reads_since_send().longest_wait?.duration()?;
     (matches!(problem, Problem::Stall { .. }) && wait >= SHORTEST_STALL)
         .then_some(RemainingDelay::Hidden(wait))
 }

@@ -249,11 +249,13 @@ impl Window<'_> {
             })
     }
 
+    pub fn lacked_working_replicas(&self, min: u32) -> bool {
+        self.at_some_point(|_, next| self.history.working_replicas(next) < min as usize)
+    }
+
     pub fn lacked_leader_and_replicas(&self, min: u32) -> bool {
-        self.at_some_point(|partition, next| {
-            let works = |id: &&BrokerId| !self.history.had_fault(**id, next);
-            self.history.lacked_leader(next)
-                && partition.replicas.iter().filter(works).count() < min as usize
+        self.at_some_point(|_, next| {
+            self.history.lacked_leader(next) && self.history.working_replicas(next) < min as usize
         })
     }
 
@@ -322,6 +324,11 @@ impl<'a> History<'a> {
             .iter()
             .filter(|id| !brokers.contains(**id));
         brokers.iter().all(has_fault) && others.count() + needed == min as usize
+    }
+
+    fn working_replicas(&self, next: EventId) -> usize {
+        let replicas = self.partition_at(next).replicas.iter();
+        replicas.filter(|id| !self.had_fault(**id, next)).count()
     }
 
     fn had_fault(&self, id: BrokerId, next: EventId) -> bool {

@@ -79,7 +79,11 @@ pub fn states_remaining_delays(problem: &Problem, rerun: &SummarizedRun, remedy:
     let wait = Service::measure(rerun, Traffic::Reads).longest_wait;
     match remedy.remaining {
         None => !hides_records || remedy.wait_outlasts_run || wait < NOTICEABLE_MS,
-        Some(delay) => delay == RemainingDelay::Hidden(Millis(wait)),
+        // The figure is that of the rerun's Reads tile, which `views` checks against the events.
+        Some(delay) => {
+            let shown = rerun.summary.answer.reads_since_send().longest_wait;
+            Some(delay) == shown.map(|wait| RemainingDelay::Hidden(wait.length()))
+        }
     }
 }
 
