@@ -528,12 +528,12 @@ fn a_lost_record_that_was_never_committed_says_what_kept_it_uncommitted() {
         (
             "uncommitted",
             "",
-            "With acks=1 … The record was never committed, because the ISR was below min.insync.replicas=3.",
+            "With acks=1 … That record was never committed, because the ISR was below min.insync.replicas=3.",
         ),
         (
             "uncommitted",
             "acks=0",
-            "The next leader lacked m1, which was never committed because the ISR was below min.insync.replicas=3.",
+            "The new leader lacked m1, which was never committed because the ISR was below min.insync.replicas=3.",
         ),
         (
             "at 0 pause-fetch 2 / at 1s produce / at 2s kill 1",
@@ -556,7 +556,7 @@ fn the_cause_line_explains_the_two_largest_losses() {
     assert_answer(
         "set client=java acks=0 min.isr=1 / at 0 traffic every 500ms for 90s / at 7.8s stop 1 / at 11.7s isolate 2",
         "",
-        "m16 and m24–m180 lost … The next leader lacked m24–m38 … Broker 2 appended m39–m180",
+        "m16 and m24–m180 lost … The new leader lacked m24–m38 … Broker 2 appended m39–m180",
     );
 }
 

@@ -118,7 +118,7 @@ fn an_old_release_has_no_elr() {
         "set version=3.9 / then stop 3 / then stop 2 / then kill 1 / then await-fenced 1 / then start 2",
         "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it had left \
          the ISR, and this release has no ELR. \
-         Even with a leader, writes would have lacked the replicas for min.insync.replicas=2.",
+         An unclean election, writes would have lacked the replicas for min.insync.replicas=2.",
     );
 }
 
@@ -483,7 +483,7 @@ fn a_leader_stays_replaced_while_its_successor_is_down() {
     assert_cause(
         "set client=java acks=0 / at 0 traffic every 1s for 30s / at 0.5s isolate 1 / at 12s stop 3 / at 14s stop 2 \
          / at 20s start 2 no-wait",
-        "The next leader lacked m1–m10, which were never committed because leader 1 was cut off from its \
+        "The new leader lacked m1–m10, which were never committed because leader 1 was cut off from its \
          followers. Broker 1 appended m11–m30 after it had been replaced as leader.",
     );
 }
@@ -518,6 +518,30 @@ fn cause_under_traffic(settings: &str, steps: &str) -> String {
 #[test]
 fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
     for (settings, steps, told, untold) in [
+        (
+            "min.isr=1",
+            "at 5s pause-fetch 3 / at 6s kill 1 / at 30s resume-fetch 3",
+            "waited for broker 3",
+            "broker.session.timeout.ms",
+        ),
+        (
+            "acks=1",
+            "at 13.9s stop 1 / at 24.8s kill 3 / at 28.3s isolate 2 / at 32s start 1 no-wait / at 37.8s heal 2",
+            "leader 2 was cut off",
+            "election",
+        ),
+        (
+            "acks=1 min.isr=1",
+            "at 8.2s isolate 1 / at 17.3s kill 2 / at 26.2s heal 1",
+            "kept polling broker 1",
+            "election",
+        ),
+        (
+            "",
+            "at 7.4s isolate 2 / at 11s kill 3 / at 17.1s kill 1 / at 19.6s start 1 no-wait / at 34.7s start 3 no-wait",
+            "without broker 3",
+            "election had to wait",
+        ),
         (
             "",
             "at 3s freeze 1 / at 15.9s stop 2 / at 28s start 2 no-wait",
@@ -642,7 +666,7 @@ fn a_wait_for_the_old_leader_says_if_another_had_too_few_replicas() {
         ("at 39s thaw 1", false),
     ] {
         let line = cause_under_traffic("", &format!("at 9s freeze 1 / {steps}"));
-        let remark = "For 20.7 s of that wait, any other leader would have lacked the replicas";
+        let remark = "From 18.3 s to 39 s, there were also too few working replicas";
         assert_eq!(line.contains(remark), has_remark, "{line}");
         assert_eq!(line.contains("min.insync.replicas"), has_remark, "{line}");
     }
@@ -667,7 +691,7 @@ fn an_ack_that_waits_through_two_outages_gets_their_causes_in_order() {
          at 24.2s kill 2 / at 24.4s resume-fetch 3",
     );
     assert!(
-        line.starts_with("The slowest ack waited 12.4 s")
+        line.starts_with("For 12.4 s of the slowest ack's wait")
             && line.contains("For 9.3 s, broker 2 was down"),
         "{line}"
     );
@@ -680,6 +704,16 @@ fn an_unclean_election_is_told_beside_two_other_causes_of_a_loss() {
     let line = cause_under_traffic("acks=1 unclean=on", steps);
     assert!(
         line.contains("on its own (acks=1). Unclean election"),
+        "{line}"
+    );
+}
+
+#[test]
+fn reads_that_resume_by_themselves_do_not_displace_the_cause_of_a_write_outage() {
+    let line = cause_under_traffic("", "at 12.1s isolate 1");
+    assert!(
+        line.starts_with("Reads are still stopped: ")
+            && line.contains("Writes stopped: the producer waited"),
         "{line}"
     );
 }

@@ -143,7 +143,7 @@ fn a_silent_loss_has_its_own_cause() {
     );
     assert_verdict(
         "set acks=0 / then pause-fetch 2 / then pause-fetch 3 / after 1s produce / after 10ms kill 1",
-        "The next leader lacked m1, which was never committed because broker 2 had not fetched it",
+        "The new leader lacked m1, which was never committed because broker 2 had not fetched it",
     );
     assert_verdict(
         "set acks=0 / then pause-fetch 2 / after 1s produce / after 10ms kill 1",

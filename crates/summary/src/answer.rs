@@ -191,6 +191,7 @@ impl Answer {
         let reads = delays.reads.availability;
         let weakest = WeakestAck::of(facts);
         let longest_send_to_read = read_delay::longest(facts, losses);
+        let latest_read = longest_send_to_read.map(Period::length).unwrap_or_default();
 
         Answer {
             new_leader: new_leader(facts),
@@ -201,7 +202,7 @@ impl Answer {
             writes: delays.writes.availability,
             reads,
             longest_send_to_read,
-            hw_pause: hw_pause::find(facts, &outages.writes, reads.delay()),
+            hw_pause: hw_pause::find(facts, outages, reads.delay().max(latest_read)),
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
             failure: common_failure(facts),

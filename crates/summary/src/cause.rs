@@ -483,6 +483,9 @@ pub(crate) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         WaitReason::LeaderAway { broker, dead } => {
             leader::conclude_absence(facts, period, broker, dead)
         }
+        WaitReason::LeaderCutOff(broker) if leader::had_no_successor(facts, period, broker) => {
+            reason.into()
+        }
         WaitReason::LeaderCutOff(broker) => leader::conclude_absence(facts, period, broker, false),
         // An election frees a client whose leader is out of its reach, or of the controller's.
         WaitReason::ClientsCutOff(broker)

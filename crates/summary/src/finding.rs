@@ -242,8 +242,14 @@ pub enum Finding {
     /// While writes waited for a leader, fewer replicas worked than this effective
     /// `min.insync.replicas`.
     TooFewForAnyLeader(u32),
-    /// For `time` of the producer's wait for an old leader, fewer than `min` replicas were working.
-    TooFewMeanwhile { min: u32, time: Millis },
+    /// During an outage, a request reached this timeout while it waited for followers, and was retried.
+    ResentAfterTimeout(Timeout),
+    /// Fewer than `min` replicas were working in this period, during a wait for an old leader.
+    TooFewMeanwhile {
+        min: u32,
+        start: Millis,
+        end: Millis,
+    },
     /// The time within an outage or record wait that the `Because` findings before this one leave
     /// unexplained.
     OtherWaits(Millis),
@@ -372,7 +378,10 @@ impl Finding {
 
     /// The timeout that this finding names as the cause of a wait.
     pub fn timeout(&self) -> Option<Timeout> {
-        self.wait_cause()?.timeout
+        match self {
+            Finding::ResentAfterTimeout(timeout) => Some(*timeout),
+            _ => self.wait_cause()?.timeout,
+        }
     }
 }
 

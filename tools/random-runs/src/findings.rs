@@ -14,6 +14,7 @@ mod sends;
 mod waits;
 mod window;
 
+use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Election, Outcome};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
@@ -351,9 +352,17 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
             brokers,
             min,
         } => history.must_return(*needed, brokers, *min),
-        Finding::TooFewMeanwhile { min, time } => delays.iter().any(|delay| {
-            *time <= delay.length() && Window::new(history, *delay).lacked_working_replicas(*min)
-        }),
+        &Finding::TooFewMeanwhile { min, start, end } => Window::new(
+            history,
+            Period {
+                start,
+                end: Some(end),
+            },
+        )
+        .lacked_working_replicas(min),
+        Finding::ResentAfterTimeout(_) => delays
+            .iter()
+            .any(|delay| Window::new(history, *delay).has_rule(Rule::ProducerRequestTimeout)),
         Finding::TooFewForAnyLeader(min) => delays
             .iter()
             .any(|delay| Window::new(history, *delay).lacked_leader_and_replicas(*min)),

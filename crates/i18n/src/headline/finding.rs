@@ -320,9 +320,18 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             )
         }
         Finding::TooFewForAnyLeader(min) => say!(text, TooFewForAnyLeader, min),
-        Finding::TooFewMeanwhile { min, time } => {
-            say!(text, TooFewMeanwhile, min, time = duration(*time))
-        }
+        Finding::TooFewMeanwhile { min, start, end } => say!(
+            text,
+            TooFewMeanwhile,
+            min,
+            start = duration(*start),
+            end = duration(*end)
+        ),
+        Finding::ResentAfterTimeout(timeout) => say!(
+            text,
+            ResentAfterTimeout,
+            timeout = cause::describe_timeout(text, timeout)
+        ),
         Finding::OtherWaits(time) => say!(text, CauseOtherWaits, time = duration(*time)),
 
         Finding::ReassignmentStuck(brokers) if brokers.is_empty() => say!(text, StandingMove),

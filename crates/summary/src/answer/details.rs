@@ -1,6 +1,8 @@
 //! Builds the [`Details`], which lists each problem of a run with its causes, the most serious
 //! first.
 
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 
 use super::failures::failed_send_findings;
@@ -17,6 +19,7 @@ use crate::delay::{RecordWait, longest_wait_outside_outages};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::finding::Finding;
 use crate::outages::ServiceOutage;
+use crate::timeout::Timeout;
 
 /// The limit applies to writes and to reads separately. The longest outages are listed.
 const MAX_LISTED_OUTAGES: usize = 8;
@@ -156,8 +159,26 @@ fn service_outage_findings(
             only_acks_all: service.part == Part::Writes && facts.has_ack_during(outage.period),
         });
         findings.extend(cause_findings(service.part, &outage.causes, outage.period));
+        findings.extend(resend_finding(facts, outage));
     }
     findings
+}
+
+/// Reports a request timeout that fired while followers held the HW. It ends no period, but decides
+/// when the requests that queued on that connection are sent again.
+fn resend_finding(facts: Facts<'_>, outage: &ServiceOutage) -> Option<Finding> {
+    let timeout = Timeout::request_timeout(facts.settings());
+    let has_resent = outage
+        .periods
+        .iter()
+        .filter(|period| matches!(period.by, WaitReason::Followers { .. }))
+        .flat_map(|period| facts.events_during(period))
+        .filter(|event| event.cause.rule == Rule::ProducerRequestTimeout)
+        .any(|event| {
+            matches!(event.kind, EventKind::ProduceAnswered { send, retry: true, .. }
+                if facts.calls()[send.0 as usize].timeout == timeout.value)
+        });
+    has_resent.then_some(Finding::ResentAfterTimeout(timeout))
 }
 
 /// Whether each cause of `outage` is also a cause of one of the `others` that overlaps it.

@@ -6,11 +6,11 @@ use highwater_core::sim::impact::OutageKind;
 
 use crate::facts::{Facts, LONG_WAIT};
 use crate::interval::Period;
-use crate::outages::ServiceOutage;
+use crate::outages::ServiceOutages;
 use crate::trial::RelativeOutcome;
 
 /// Computes [`Answer::hw_pause`](super::Answer::hw_pause). `reported` is the delay of reads.
-pub(super) fn find(facts: Facts<'_>, writes: &[ServiceOutage], reported: Millis) -> Option<Period> {
+pub(super) fn find(facts: Facts<'_>, clients: &ServiceOutages, reported: Millis) -> Option<Period> {
     let holds_hw = facts.settings().rules.hw_gated_by_min_isr;
     facts
         .impact
@@ -19,7 +19,7 @@ pub(super) fn find(facts: Facts<'_>, writes: &[ServiceOutage], reported: Millis)
         .filter(|outage| {
             outage.kind == OutageKind::BelowMinIsr && (holds_hw || outage.stops_writes)
         })
-        .filter_map(|outage| pause_around(facts, writes, Period::from(&outage.wait)))
+        .filter_map(|outage| pause_around(facts, clients, Period::from(&outage.wait)))
         .filter(|pause| {
             let felt = time_since_first_send(facts, *pause);
             felt >= LONG_WAIT
@@ -29,7 +29,7 @@ pub(super) fn find(facts: Facts<'_>, writes: &[ServiceOutage], reported: Millis)
 }
 
 /// Widens a long period `below` min ISR by the adjacent outages, as far as nothing was read.
-fn pause_around(facts: Facts<'_>, writes: &[ServiceOutage], below: Period) -> Option<Period> {
+fn pause_around(facts: Facts<'_>, clients: &ServiceOutages, below: Period) -> Option<Period> {
     let mut start = below.start;
     let mut end = below.end?;
     let middle = Millis(start.0.midpoint(end.0));
@@ -40,8 +40,9 @@ fn pause_around(facts: Facts<'_>, writes: &[ServiceOutage], below: Period) -> Op
             start = outage.start;
         }
     }
-    // The producer can need longer to recover than the partition.
-    for outage in outages.chain(writes.iter().map(|outage| outage.period)) {
+    // The clients can need longer to recover than the partition.
+    let of_clients = clients.writes.iter().chain(&clients.reads);
+    for outage in outages.chain(of_clients.map(|outage| outage.period)) {
         if outage.contains(end) {
             end = outage.end?;
         }
@@ -49,6 +50,11 @@ fn pause_around(facts: Facts<'_>, writes: &[ServiceOutage], below: Period) -> Op
 
     let reads = &facts.index.read_times;
     let (earlier, later) = reads.split_at(reads.partition_point(|at| *at <= middle));
+    // A record can go unread before any outage begins, as it does on an isolated leader.
+    let mut sends = facts.verdict.records.iter().map(|record| record.sent.at);
+    if let Some(unread) = sends.find(|at| Some(at) > earlier.last()) {
+        start = start.min(unread);
+    }
     let pause = Period {
         start: earlier.last().map_or(start, |at| start.max(*at)),
         end: Some(later.first().map_or(end, |at| end.min(*at))),

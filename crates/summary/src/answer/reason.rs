@@ -16,7 +16,7 @@ use crate::cause::{WaitCause, WaitReason, ack_shortages, in_time_order, min_isr_
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
 use crate::index::{BrokerFault, ElectionKind};
-use crate::interval::{total_length, within};
+use crate::interval::within;
 use crate::outages::ServiceOutage;
 use crate::timeout::Timeout;
 use crate::trial::RelativeOutcome;
@@ -25,7 +25,7 @@ use crate::trial::RelativeOutcome;
 const MAX_CAUSES: usize = 2;
 
 /// Explains each harm that the answer reports: the worst problem with a record, the worst delays of
-/// writes and reads, and the failed sends. An outage that outlasts the run displaces the
+/// writes and reads, and the failed sends. A lasting outage displaces the
 /// delays that have ended. `latest_read` is the wait that Reads reports, counted from the send.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
@@ -34,9 +34,9 @@ pub(super) fn choose_reasons(
     weakest: Option<WeakestAck>,
     latest_read: Option<Period>,
 ) -> Vec<Finding> {
-    let is_stopped = [&delays.writes, &delays.reads]
-        .iter()
-        .any(|service| service.availability.has_ongoing_outage());
+    // Reads that resume by themselves must not pass for the cause of an outage of writes.
+    let is_stopped =
+        delays.writes.availability.has_ongoing_outage() || delays.reads.availability.endless;
     let mut reasons: Vec<Finding> = match problem {
         Some(problem) if !problem.causes.is_empty() => {
             // The fixes may switch unclean election off, so the line must say that there was one.
@@ -57,9 +57,15 @@ pub(super) fn choose_reasons(
     reasons.extend(explain_delays(delays, &reasons, is_stopped, latest_read));
     reasons.extend(fallback_election_finding(facts, delays, &reasons));
 
-    // A failover is easier to judge beside the run's planned leader changes.
+    // A failover is easier to judge beside the run's planned leader changes. A brief outage, which
+    // Writes does not count, may belong to one of them.
     if let [Finding::Because(only)] = &reasons[..]
         && matches!(only.cause, WaitReason::LeaderSession { .. })
+        && delays
+            .writes
+            .outages
+            .iter()
+            .all(|it| it.length() >= LONG_WAIT)
     {
         reasons.extend(handover_finding(facts));
     }
@@ -75,9 +81,11 @@ pub(super) fn choose_reasons(
     reasons.extend(outlook_finding(facts, delays));
     let repairs = repair_findings(facts, &delays.writes);
     if repairs.is_empty() {
-        let mut causes = reasons.iter().map(Finding::wait_cause).enumerate();
-        let remark = causes.find_map(|(index, cause)| {
-            Some((index, shortage_finding(facts, &delays.writes, cause?)?))
+        let remark = (0..reasons.len()).find_map(|index| {
+            Some((
+                index,
+                shortage_finding(facts, &delays.writes, &reasons, index)?,
+            ))
         });
         if let Some((index, finding)) = remark {
             reasons.insert(index + 1, finding);
@@ -116,13 +124,15 @@ fn fallback_election_finding(
     was_elected.then_some(Finding::ElectedLastKnownLeader(broker))
 }
 
-/// A reader takes a cause's setting for a fix. But neither unclean election nor a shorter request
-/// timeout helps writes that another leader would reject.
+/// A reader takes the setting in `said[index]` for a fix. But neither unclean election nor a shorter
+/// request timeout helps writes that another leader would reject.
 fn shortage_finding(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
-    found: &WaitCause,
+    said: &[Finding],
+    index: usize,
 ) -> Option<Finding> {
+    let found = said[index].wait_cause()?;
     let outage = writes.longest_outage()?;
     let mut delays = Delay::of(writes).into_iter();
     let delay = delays.find(|it| it.causes.contains(found))?.period;
@@ -132,12 +142,24 @@ fn shortage_finding(
     }
 
     found.cause.broker_awaited_by_client()?;
+    let mut causes = said.iter().filter_map(Finding::wait_cause);
+    if causes.any(|it| it.cause.unmet_min_isr().is_some()) {
+        return None;
+    }
     let start = found.began.unwrap_or(delay.start);
     let length = found.duration.or(delay.duration())?;
-    let end = Some(start.plus(length));
-    let shortages = within(&ack_shortages(facts, start), Period { start, end });
-    let (min, time) = (shortages.first()?.by, total_length(&shortages));
-    (time >= LONG_WAIT && time.0 >= length.0 / 4).then_some(Finding::TooFewMeanwhile { min, time })
+    let wait = Period {
+        start,
+        end: Some(start.plus(length)),
+    };
+    let shortages = within(&ack_shortages(facts, start), delay).into_iter();
+    let shortage = shortages.max_by_key(|it| it.period().overlap(wait))?;
+    let shared = shortage.period().overlap(wait);
+    (shared >= LONG_WAIT && shared.0 >= length.0 / 4).then_some(Finding::TooFewMeanwhile {
+        min: shortage.by,
+        start: shortage.start,
+        end: shortage.end?,
+    })
 }
 
 /// Tells what happens after the run, where the cause of an ongoing outage does not say it.
@@ -319,6 +341,7 @@ fn explain_delays(
         .iter()
         .filter_map(|finding| Some((Period::WHOLE_RUN, finding.wait_cause()?.clone())))
         .collect();
+    let had_write_outage = writes.availability.count > 0;
     let mut findings = Vec::new();
     for delay in delays {
         if delay.is_brief() && !(said.is_empty() && named.is_empty()) {
@@ -353,7 +376,10 @@ fn explain_delays(
         let opens_line = said.is_empty()
             && findings.is_empty()
             && !delay.has_changed_cause()
-            && !delay.replaces_outage;
+            && !delay.replaces_outage
+            && !(delay.service.part == Part::Reads
+                && delay.period.end.is_none()
+                && had_write_outage);
         let is_separate = named
             .last()
             .is_some_and(|(period, _)| !is_concurrent(period));

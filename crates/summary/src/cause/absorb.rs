@@ -2,8 +2,9 @@
 //! wait.
 
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::ids::BrokerSet;
 
+use super::leader::had_no_successor;
 use super::ranking::is_minor_part;
 use super::{FollowerFault, WaitReason, conclude, old_leader, shortage};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
@@ -82,7 +83,13 @@ fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> O
                     .is_empty()
         }
         (&LeaderAway { broker, .. }, NoCandidate { .. } | NoReplicaUp) => {
-            next.length() >= NOTICEABLE && had_no_successor(facts, previous, broker)
+            // A restarted leader that is soon elected again has waited for its session.
+            let threshold = if status.is_away(broker) {
+                NOTICEABLE
+            } else {
+                LONG_WAIT
+            };
+            next.length() >= threshold && had_no_successor(facts, previous, broker)
         }
         // A change of the topic's config decides anew who can be elected.
         (NoCandidate { .. }, NoCandidate { .. }) => {
@@ -137,17 +144,6 @@ fn timer_covers(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> b
     let total = both(previous, next).length();
     let timeout = conclude(facts, next).timeout;
     timeout.is_some_and(|timeout| is_minor_part(total.since(timeout.value), total))
-}
-
-/// Whether the leader during `absence` stayed away, and no other member of the ISR could have taken
-/// over. If the leader has restarted, its session kept it out.
-fn had_no_successor(facts: Facts<'_>, absence: &WaitPeriod, leader: BrokerId) -> bool {
-    let end = absence.end_or_forever();
-    let [early, last] = [absence.start.plus(LONG_WAIT).min(end), end].map(|at| facts.index.at(at));
-    let others = early.partition.isr.without(leader);
-    last.is_away(leader)
-        && last.partition.leader.is_none_or(|id| id == leader)
-        && others.iter().all(|id| early.misses_heartbeats(id))
 }
 
 /// Whether `followers` could not fetch when `period` began, and it was too short for the leader to

@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::scenario::Action;
 
 use super::{Exclusion, WaitCause, WaitReason};
-use crate::facts::Facts;
+use crate::facts::{Facts, LONG_WAIT};
 use crate::interval::FOREVER;
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
@@ -24,6 +24,15 @@ pub fn conclude_absence(
     }
     let brokers = [broker].into_iter().collect();
     WaitReason::LeaderSession { brokers, dead }.with_timeout(session_timeout(facts, period))
+}
+
+/// Whether no other member of the ISR could have taken over during the `absence` of `leader`.
+pub fn had_no_successor(facts: Facts<'_>, absence: &WaitPeriod, leader: BrokerId) -> bool {
+    let end = absence.end_or_forever();
+    let [early, last] = [absence.start.plus(LONG_WAIT).min(end), end].map(|at| facts.index.at(at));
+    let others = early.partition.isr.without(leader);
+    last.partition.leader.is_none_or(|id| id == leader)
+        && others.iter().all(|id| early.misses_heartbeats(id))
 }
 
 /// The session timeout that ended a period. It counts from the last heartbeat, unless a KRaft

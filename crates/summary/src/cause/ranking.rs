@@ -79,7 +79,7 @@ fn stretches(alike: &[WaitPeriod]) -> impl Iterator<Item = WaitPeriod> {
     })
 }
 
-/// Whether a timeout removed a faulty follower or a silent leader at the end of `stretch`, but the
+/// Whether a timeout removed a faulty follower or leader at the end of `stretch`, but the
 /// wait went on until a repair. Changing that timeout would then change nothing.
 fn needed_repair_anyway(
     facts: Facts<'_>,
@@ -89,19 +89,32 @@ fn needed_repair_anyway(
 ) -> bool {
     // A restarted broker stays away until its old session has expired, whatever the lag limit.
     let is_lag_limit = found.timeout == Some(Timeout::replica_lag_time(facts.settings()));
-    let have_fault = |brokers: &BrokerSet, period: &WaitPeriod| {
+    let away_after = |period: &WaitPeriod| -> BrokerSet {
         let status = facts.index.at(period.end_or_forever());
         let is_locked_out = |id| is_lag_limit && status.registering.contains(id);
-        let is_away = |id| status.fault_of(id).is_some() || is_locked_out(id);
-        brokers.iter().any(is_away)
+        let replicas = status.partition.replicas.iter().copied();
+        replicas
+            .filter(|id| status.fault_of(*id).is_some() || is_locked_out(*id))
+            .collect()
     };
+    let have_fault = |brokers: &BrokerSet, period| brokers.minus(&away_after(period)) != *brokers;
     let mut following = periods
         .iter()
         .filter(|next| follows_within(NOTICEABLE, stretch, next) && next.length() >= NOTICEABLE);
+    let awaits_resumed_follower = |next: &WaitPeriod| {
+        let [before, after] =
+            [stretch.middle(), next.end_or_forever()].map(|at| facts.index.at(at));
+        let resumed = before.paused.minus(&after.paused);
+        matches!(&next.by, WaitReason::Followers { brokers, .. } if brokers.iter().any(|id| resumed.contains(id)))
+    };
     match &found.cause {
         WaitReason::Followers { brokers, .. } => {
-            have_fault(brokers, stretch) && following.any(|next| next.by.unmet_min_isr().is_some())
+            let replicas = &facts.partition_at(stretch.end_or_forever()).replicas;
+            let working = replicas.len() - away_after(stretch).len();
+            let mut minimums = following.filter_map(|next| next.by.unmet_min_isr());
+            have_fault(brokers, stretch) && minimums.any(|min| working < min as usize)
         }
+        WaitReason::LeaderSession { .. } if following.clone().any(awaits_resumed_follower) => true,
         // A dead leader's connections close, so at least the consumer resumes with the election.
         WaitReason::LeaderSession {
             brokers,

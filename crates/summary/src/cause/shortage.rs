@@ -83,12 +83,16 @@ fn outlasts(shortage: Period, part: &WaitPeriod) -> bool {
 /// `periods` waited because unclean election was off.
 pub fn min_isr_behind_election(facts: Facts<'_>, periods: &[WaitPeriod]) -> Option<u32> {
     let waits = periods.iter().filter(|it| it.by.blames_unclean_setting());
-    let at = waits
-        .max_by_key(|it| it.length())?
-        .middle()
-        .min(facts.run.end);
-    let mut shortages = ack_shortages(facts, at).into_iter();
-    Some(shortages.find(|it| it.period().contains(at))?.by)
+    let wait = waits.max_by_key(|it| it.length())?;
+    // The awaited broker returns a moment before the wait ends.
+    let second_half = wait.clipped(wait.middle(), wait.end_or_forever())?;
+    let [middle, late] = [wait, &second_half].map(|it| it.middle().min(facts.run.end));
+    let mut shortages = ack_shortages(facts, middle).into_iter();
+    Some(
+        shortages
+            .find(|it| it.start <= middle && it.period().contains(late))?
+            .by,
+    )
 }
 
 /// Whether faults leave fewer than `min` replicas, of a partition that has enough.

@@ -11,7 +11,8 @@ use super::{Service, ServiceOutage, push_endless, stale_leader};
 use crate::cause::{HangingTransaction, WaitReason};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::interval::{
-    FOREVER, Gap, Interval, intervals_of_waits, remove_overlaps, subtract_intervals,
+    FOREVER, Gap, Interval, intervals_of_waits, merge_preferring_first, remove_overlaps,
+    subtract_intervals, within,
 };
 
 /// How much longer than `fetch.max.wait.ms` a fetch may take before it counts as unanswered.
@@ -22,13 +23,15 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     let leaderless = leaderless.filter(|outage| outage.kind == OutageKind::NoLeader);
     let leaderless = intervals_of_waits(leaderless.map(|outage| &outage.wait));
 
-    let mut waits = subtract_intervals(&blocked_consumer_intervals(facts), &leaderless);
+    let consumer = blocked_consumer_intervals(facts);
+    let mut waits = subtract_intervals(&consumer, &leaderless);
     // After any leader change the consumer backs off once before it finds the new leader, so short
     // waits are ignored.
     waits.retain(|wait| wait.length() > SHORTEST_STALL);
 
     let reads = &facts.index.read_times;
-    let blocked = remove_overlaps([leaderless, waits].concat());
+    let unnoticed = failovers_behind_stale_leader(&consumer, &leaderless);
+    let blocked = merge_preferring_first(unnoticed, &remove_overlaps([leaderless, waits].concat()));
     let blocked = subtract_intervals(&blocked, &stale_leader::serving_reads(facts));
 
     let gaps = Gap::from_intervals(&blocked, reads);
@@ -41,6 +44,23 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
         push_endless(&mut outages, hanging);
     }
     outages
+}
+
+/// The times in which the `consumer` polled a stale leader while the real one had failed. It would
+/// have got nothing from a working one either.
+fn failovers_behind_stale_leader(consumer: &[Interval], leaderless: &[Interval]) -> Vec<Interval> {
+    leaderless
+        .iter()
+        .filter(|it| {
+            matches!(
+                it.by,
+                Blocker::LeaderDown(_) | Blocker::LeaderUnresponsive(_) | Blocker::LeaderChange(_)
+            )
+        })
+        .filter(|it| it.end.is_some())
+        .flat_map(|it| within(consumer, it.period()))
+        .filter(|it| matches!(it.by, Blocker::WrongLeader(_)) && it.length() > SHORTEST_STALL)
+        .collect()
 }
 
 /// The permanent outage of reads that a [`HangingTransaction`] causes. Only a `read_committed`

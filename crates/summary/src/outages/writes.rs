@@ -170,14 +170,14 @@ fn is_misdirected(part: &Interval) -> bool {
     )
 }
 
-/// The overlapping periods in which sends waited for their results. A misdirected send counts only
-/// until a later send is acknowledged, because the producer has then found the leader.
+/// The overlapping periods in which sends waited for their results. A send that is misdirected or
+/// backs off counts only until a later send is acknowledged, because writes then work.
 fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
     let mut waits = Vec::new();
     let mut overtaken_at = FOREVER;
     for write in writes.iter().rev() {
         for part in intervals_of_waits(write.ack.iter()) {
-            if is_misdirected(&part) {
+            if is_misdirected(&part) || part.by == Blocker::ProducerQueue {
                 waits.extend(part.clipped(part.start, overtaken_at));
             } else {
                 waits.push(part);

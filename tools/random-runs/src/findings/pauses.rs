@@ -76,8 +76,16 @@ mod tests {
 
     #[test]
     fn reads_give_the_longest_time_without_a_record_under_traffic() {
-        for (acks, min_isr) in [("all", 1), ("all", 2), ("all", 3), ("1", 2), ("0", 3)] {
-            let run = run(acks, min_isr);
+        let isolated = "set client=java acks=1 min.isr=3\nat 0 traffic every 500ms for 40s\n\
+                        at 8.2s isolate 1\nat 17.3s kill 2\nat 26.2s heal 1\nat 31s start 2";
+        let toggles = [("all", 1), ("all", 2), ("all", 3), ("1", 2), ("0", 3)];
+        let runs = toggles
+            .into_iter()
+            .map(|(acks, min_isr)| run(acks, min_isr));
+        for (index, run) in runs
+            .chain([sim::run(&parse(isolated).unwrap())])
+            .enumerate()
+        {
             let receipts: Vec<u64> = run
                 .events
                 .iter()
@@ -92,10 +100,12 @@ mod tests {
 
             // The gap begins up to one send interval before the fault.
             let answer = Answer::of(&run);
-            let stated = answer.hw_pause.map_or(answer.reads.delay(), Period::length);
+            let stated = answer
+                .hw_pause
+                .map_or(answer.reads_since_send().delay(), Period::length);
             assert!(
                 stated.0.abs_diff(gap) <= 500,
-                "{acks}, {min_isr}: {stated} for {gap}"
+                "run {index}: {stated} for {gap}"
             );
         }
     }
