@@ -353,8 +353,13 @@ fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
     }
 
     let (value, mut notes) = describe_availability(text, answer, reads, &READ_WAIT);
-    if let Some(pause) = answer.hw_pause {
-        notes.push(say!(text, AnswerHwPause, time = duration(pause.length())));
+    if let Some(pause) = answer.read_pause {
+        let time = duration(pause.period.length());
+        notes.push(if pause.is_below_min_isr {
+            say!(text, AnswerHwPause, time)
+        } else {
+            say!(text, AnswerReadPause, time)
+        });
     }
     (value, notes)
 }

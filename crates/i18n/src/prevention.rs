@@ -51,6 +51,9 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
         .remaining
         .iter()
         .map(|delay| describe_remaining_delay(text, *delay));
+    let writes = remedy
+        .omits_longer_write_outages()
+        .then(|| say!(text, CostTotal, traffic = traffic_name(Traffic::Writes)));
     let open_wait = remedy
         .shows_open_wait()
         .then(|| say!(text, RemainingHiddenAtEnd));
@@ -63,6 +66,7 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     let prolonged = remedy.prolonged_to.map(|_| say!(text, PreventionProlonged));
 
     let notes = remaining
+        .chain(writes)
         .chain(open_wait)
         .chain(costs)
         .chain(prolonged)

@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::map::Map;
+use highwater_core::scenario::value::StepOutcome;
 use highwater_core::sim::Run;
 use highwater_summary::{Analysis, Prominence};
 
@@ -47,13 +48,18 @@ pub fn transcript(text: &Text, run: &Run, detail: Detail) -> String {
     // Collapse repeated retries only between cluster changes, so that the effect of each change
     // stays visible.
     for phase in events.split_inclusive(|event| changes_cluster(&event.kind)) {
-        write_with_folded_retries(&mut out, &narrator, phase);
+        write_with_folded_retries(&mut out, run, &narrator, phase);
     }
     out
 }
 
 /// Writes a line per event, except that a frequent retry gets one line with a count.
-fn write_with_folded_retries(out: &mut String, narrator: &Narrator<'_>, events: &[&Event]) {
+fn write_with_folded_retries(
+    out: &mut String,
+    run: &Run,
+    narrator: &Narrator<'_>,
+    events: &[&Event],
+) {
     let keys: Vec<Option<String>> = events
         .iter()
         .map(|event| retry_key(narrator, event))
@@ -77,11 +83,20 @@ fn write_with_folded_retries(out: &mut String, narrator: &Narrator<'_>, events: 
                     .last()
                     .map(|last| say!(text, TranscriptRepeats, n = repeats.len(), at = last.at))
             }
-            _ => None,
+            _ => step_outcome(text, run, event),
         };
         out.push_str(&text.sentences([line(narrator, event)].into_iter().chain(note)));
         out.push('\n');
     }
+}
+
+/// Says why the step that `event` begins was skipped, if it was.
+fn step_outcome(text: &Text, run: &Run, event: &Event) -> Option<String> {
+    let EventKind::Step { step } = event.kind else {
+        return None;
+    };
+    let outcome = &run.steps[step as usize].outcome;
+    matches!(outcome, StepOutcome::Impossible(_)).then(|| super::step::outcome(text, outcome))?
 }
 
 fn changes_cluster(kind: &EventKind) -> bool {

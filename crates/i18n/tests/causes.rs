@@ -118,7 +118,8 @@ fn an_old_release_has_no_elr() {
         "set version=3.9 / then stop 3 / then stop 2 / then kill 1 / then await-fenced 1 / then start 2",
         "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it had left \
          the ISR, and this release has no ELR. \
-         An unclean election, writes would have lacked the replicas for min.insync.replicas=2.",
+         The working brokers alone \
+         could not have met min.insync.replicas=2 anyway.",
     );
 }
 
@@ -129,7 +130,8 @@ fn elr_is_not_blamed_where_it_would_not_have_helped() {
          start 2",
         "Writes are still stopped: no leader could be elected without broker 1, because broker 2 was not in the ISR \
          (unclean.leader.election.enable=false). \
-         Even with a leader, writes would have lacked the replicas for min.insync.replicas=2.",
+         The working brokers alone \
+         could not have met min.insync.replicas=2 anyway.",
     );
 }
 
@@ -656,7 +658,7 @@ fn a_remark_on_a_leaderless_period_follows_that_period() {
     let steps = "at 6.5s stop 3 / at 14.8s isolate 2 / at 16.7s freeze 1 / at 31.5s start 3 no-wait / \
                  at 40.4s heal 2";
     let line = cause_under_traffic("", steps);
-    assert!(line.contains("without it). Even with a leader"), "{line}");
+    assert!(line.contains("without it). The working brokers"), "{line}");
 }
 
 #[test]
@@ -714,6 +716,15 @@ fn reads_that_resume_by_themselves_do_not_displace_the_cause_of_a_write_outage()
     assert!(
         line.starts_with("Reads are still stopped: ")
             && line.contains("Writes stopped: the producer waited"),
+        "{line}"
+    );
+}
+
+#[test]
+fn records_that_went_to_a_frozen_broker_say_so() {
+    let line = cause_under_traffic("acks=0", "at 13.7s freeze 1");
+    assert!(
+        line.starts_with("m28–m120 went to silent broker 1"),
         "{line}"
     );
 }

@@ -465,3 +465,16 @@ fn a_remedy_for_an_outage_says_that_the_consumer_still_waits() {
     let note = prevention::side_effects_note(&Text::english(), &found.remedies[0]);
     assert!(note.contains("wait ends only after the run"), "{note}");
 }
+
+#[test]
+fn a_remedy_for_hidden_records_says_if_it_stops_writes() {
+    let script = "set client=java acks=1 min.isr=3 / at 0 traffic every 500ms for 60s / at 11.4s kill 3 / \
+                  at 23.8s isolate 2 / at 25.6s start 3 no-wait / at 32.9s isolate 3 / at 46.4s freeze 1 / \
+                  at 55.5s thaw 1 / at 57.3s heal 3";
+    let found = search(&format!("set elr=off / {script}")).unwrap();
+    let line = prevention::format_remedy_lines(&Text::english(), &found).concat();
+    assert!(
+        line.contains("late, writes are stopped for more of the run"),
+        "{line}"
+    );
+}

@@ -356,3 +356,13 @@ fn a_timeout_of_zero_does_not_make_a_healthy_follower_too_slow() {
         "round trip to the leader needed 2 ms … delivery.timeout.ms = 0",
     );
 }
+
+#[test]
+fn a_transcript_says_that_a_step_was_skipped() {
+    let run = run("at 4.1s stop 1\nat 4.6s start 1");
+    let told = transcript(&Text::english(), &run, Detail::Plain);
+    assert!(
+        told.contains("Restart broker 1. The step was skipped"),
+        "{told}"
+    );
+}

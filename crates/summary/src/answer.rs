@@ -6,12 +6,12 @@ mod copies;
 mod data;
 mod details;
 mod failures;
-mod hw_pause;
 mod json;
 mod leader_changes;
 mod loss;
 mod misdirection;
 mod notes;
+mod read_pause;
 mod reason;
 mod record_problem;
 mod service;
@@ -30,6 +30,7 @@ pub use details::Details;
 pub use json::AnswerJson;
 pub(crate) use loss::explain_each_loss;
 pub use misdirection::{LeaderMove, Misdirection};
+pub use read_pause::ReadPause;
 pub use service::{Availability, FrozenHw};
 
 use copies::WeakestAck;
@@ -65,9 +66,9 @@ pub struct Answer {
     /// The longest wait from a send until its record became readable, or until the consumer got it
     /// if that was noticeably later. See [`Answer::reads_since_send`].
     pub longest_send_to_read: Option<Period>,
-    /// The longest time without a new record that was partly spent below min ISR, if it ended and
+    /// The longest time without a new record that min ISR or a stale leader caused, if it ended and
     /// is longer than `reads` shows.
-    pub hw_pause: Option<Period>,
+    pub read_pause: Option<ReadPause>,
     /// The number of records whose send ended in an error.
     pub failed: u64,
     /// The number of those records that a broker may have appended nevertheless.
@@ -202,7 +203,7 @@ impl Answer {
             writes: delays.writes.availability,
             reads,
             longest_send_to_read,
-            hw_pause: hw_pause::find(facts, outages, reads.delay().max(latest_read)),
+            read_pause: read_pause::find(facts, outages, reads.delay().max(latest_read)),
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
             failure: common_failure(facts),

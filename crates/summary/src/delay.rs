@@ -66,6 +66,8 @@ pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
         let wait = write.hidden.as_ref()?;
         let end = if unread.binary_search(&record).is_ok() {
             None
+        } else if was_read_from_leader(facts, record, wait) {
+            wait.end
         } else {
             wait.end.map(next_read)
         };
@@ -83,6 +85,19 @@ pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     waits
         .filter(|wait| !facts.is_too_young_to_judge(wait.period))
         .collect()
+}
+
+/// Whether the consumer fell back to the leader for `record`, before its follower could serve it.
+fn was_read_from_leader(facts: Facts<'_>, record: u64, wait: &Wait) -> bool {
+    // Records are numbered from 1, without gaps.
+    let Some(append) = facts.verdict.records[record as usize - 1].appended.last() else {
+        return false;
+    };
+    wait.holds
+        .iter()
+        .filter(|hold| matches!(hold.by, Blocker::FollowerHw(_)))
+        .flat_map(|hold| facts.events_during(&Interval::from(hold)))
+        .any(|event| matches!(event.kind, EventKind::Consumed { from, to, .. } if (from..to).contains(&append.offset)))
 }
 
 /// The records that the consumer never received, and that still lie ahead of it in the log.

@@ -84,6 +84,8 @@ pub enum Finding {
     UnconfirmedMissing(Records),
     /// These `acks=0` records, the first of them sent at this time, were never appended.
     UnconfirmedNotAppended { records: Records, at: Millis },
+    /// These `acks=0` records went to a frozen or blackholed broker, and were never appended.
+    SentToSilentBroker { broker: BrokerId, records: Records },
     /// These `acks=0` records were rejected by a broker that was not the leader.
     UnconfirmedRejected(Records, Misdirection),
     /// Acknowledged records were lost.

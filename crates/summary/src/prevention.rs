@@ -95,6 +95,20 @@ impl Remedy {
         main_costs(&costs).into_iter().cloned().collect()
     }
 
+    /// Whether outages of writes grow, but the one duration that is shown is the consumer's.
+    pub fn omits_longer_write_outages(&self) -> bool {
+        matches!(self.remaining, Some(RemainingDelay::Hidden(_)))
+            && self.costs.iter().any(|cost| {
+                matches!(
+                    cost,
+                    ChangeCost::Slower(
+                        Traffic::Writes | Traffic::Both,
+                        Slowdown::Outage { .. } | Slowdown::MoreOutages { .. } | Slowdown::Total(_)
+                    )
+                )
+            })
+    }
+
     /// Whether `traffic`, which is stopped when the rerun ends, is known to need no repair.
     pub fn resumes_by_itself(&self, traffic: Traffic) -> bool {
         (traffic == Traffic::Reads || self.answer.writes.ends_by_itself)

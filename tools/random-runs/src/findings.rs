@@ -51,7 +51,7 @@ pub fn check_findings(case: &Case) -> Result<u64, String> {
     failures::check_told(&history, answer)?;
 
     let mut checked = u64::from(counted.is_some());
-    if let Some(pause) = answer.hw_pause {
+    if let Some(pause) = answer.read_pause {
         if !pauses::is_supported(&history, pause) {
             return Err(format!("no events support a pause of reads in {pause:?}"));
         }
@@ -206,6 +206,11 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         }),
         Finding::UnconfirmedNotAppended { records, .. } => each(records, &|record| {
             is_unconfirmed(record) && !is_appended(record)
+        }),
+        Finding::SentToSilentBroker { broker, records } => each(records, &|record| {
+            is_unconfirmed(record)
+                && !is_appended(record)
+                && history.went_to_silent_broker(record, *broker)
         }),
         Finding::UnconfirmedRejected(records, why) => each(records, &|record| {
             is_unconfirmed(record) && !is_appended(record) && history.was_misdirected(record, *why)

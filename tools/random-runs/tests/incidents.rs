@@ -228,6 +228,8 @@ fn seeds_that_once_refuted_a_claim_pass() {
     let mut tally = Tally::default();
     for seed in [
         927_659,
+        1_800_105_444,
+        1_800_105_791,
         1_799_003_648,
         1_800_101_661,
         1_800_102_057,

@@ -33,6 +33,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             records = names(records),
             at = duration(*at)
         ),
+        Finding::SentToSilentBroker { broker, records } => {
+            say!(text, SentToSilentBroker, broker, records = names(records))
+        }
         Finding::UnconfirmedRejected(records, misdirection) => {
             let why = failure::misdirection_clause(text, *misdirection);
             say!(text, NoPromiseRejected, records = names(records), why)

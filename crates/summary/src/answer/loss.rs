@@ -32,6 +32,8 @@ enum LossCause {
     MistakenForRetry,
     /// The record was sent with `acks=0`, and never appended.
     NotAppended(Option<Misdirection>),
+    /// The record was sent with `acks=0` to this unresponsive broker, which never appended it.
+    SentToSilentBroker(BrokerId),
     /// Only this replaced leader appended the record, and acknowledged it without a commit.
     StaleAck(BrokerId),
     /// Only this replaced leader appended the record, and acknowledged it as usual.
@@ -175,6 +177,7 @@ struct Losses<'a> {
     holdings: Holdings,
     takeovers: Vec<Takeover>,
     misdirections: Map<SendId, Misdirection>,
+    silent_receivers: Map<SendId, BrokerId>,
     crashes: Vec<(BrokerId, EventId)>,
 }
 
@@ -185,6 +188,7 @@ impl<'a> Losses<'a> {
             holdings: Holdings::trace(&facts.run.events, lost),
             takeovers: Takeover::all(facts),
             misdirections: Misdirection::of_sends(facts),
+            silent_receivers: silent_receivers(facts),
             crashes: facts.run.events.iter().filter_map(crash).collect(),
         }
     }
@@ -212,6 +216,9 @@ impl<'a> Losses<'a> {
         let Some(append) = record.appended.last() else {
             return match record.acknowledged {
                 Some(_) => LossCause::MistakenForRetry,
+                None if let Some(broker) = self.silent_receivers.get(&record.send) => {
+                    LossCause::SentToSilentBroker(*broker)
+                }
                 None => LossCause::NotAppended(self.misdirections.get(&record.send).copied()),
             };
         };
@@ -276,6 +283,9 @@ impl<'a> Losses<'a> {
                 records,
                 at: group.first.sent.at,
             },
+            LossCause::SentToSilentBroker(broker) => {
+                Finding::SentToSilentBroker { broker, records }
+            }
             LossCause::StaleAck(broker) => Finding::StaleLeaderAck { broker, records },
             LossCause::StaleCommit(broker) => Finding::KeptAcknowledging { broker, records },
             LossCause::StaleAppend(broker) => Finding::StaleLeaderAppend { broker, records },
@@ -347,6 +357,18 @@ impl<'a> Losses<'a> {
             None => vec![Finding::NoElectableCopy { wiped: None }],
         }
     }
+}
+
+/// The sends whose request went to a frozen or blackholed broker.
+fn silent_receivers(facts: Facts<'_>) -> Map<SendId, BrokerId> {
+    let receiver = |event: &Event| match event.kind {
+        EventKind::ProduceSent { send, to, .. } => {
+            let status = facts.index.status_after_events(event.id.0);
+            status.is_unresponsive(to).then_some((send, to))
+        }
+        _ => None,
+    };
+    facts.run.events.iter().filter_map(receiver).collect()
 }
 
 fn crash(event: &Event) -> Option<(BrokerId, EventId)> {

@@ -45,6 +45,7 @@ fn explained_by<'a>(finding: &'a Finding, lost: &'a [u64]) -> Option<&'a [u64]> 
         | Finding::Uncommitted { records, .. }
         | Finding::MistakenForRetry(records)
         | Finding::UnconfirmedNotAppended { records, .. }
+        | Finding::SentToSilentBroker { records, .. }
         | Finding::UnconfirmedRejected(records, _) => Some(records),
         Finding::PowerLoss(_)
         | Finding::DiskWiped(_)

@@ -2,13 +2,15 @@
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::scenario::{Action, ConfigChange};
-use highwater_summary::answer::Period;
+use highwater_summary::answer::{Period, ReadPause};
 
 use super::history::History;
 use super::window::Window;
 
-/// Whether records were sent during `pause`, none was received, and the ISR was too small.
-pub fn is_supported(history: &History<'_>, pause: Period) -> bool {
+/// Whether records were sent during the pause, none was received, and the ISR was too small if that
+/// is claimed.
+pub fn is_supported(history: &History<'_>, claim: ReadPause) -> bool {
+    let pause = claim.period;
     let window = Window::new(history, pause);
     let has_receipt = window.events.iter().any(|event| {
         matches!(event.kind, EventKind::Consumed { .. })
@@ -19,7 +21,7 @@ pub fn is_supported(history: &History<'_>, pause: Period) -> bool {
 
     !has_receipt
         && window.has(|kind| matches!(kind, EventKind::ProduceCalled { .. }))
-        && window.had_isr(|isr| isr.len() < min)
+        && (!claim.is_below_min_isr || window.had_isr(|isr| isr.len() < min))
 }
 
 /// A leader with old metadata can apply any value that was set before the pause ended.
@@ -61,9 +63,13 @@ mod tests {
             (3, 4_200, 4_400, false),
             (1, 15_000, 20_000, false),
         ] {
-            let pause = Period {
+            let period = Period {
                 start: Millis(start),
                 end: Some(Millis(end)),
+            };
+            let pause = ReadPause {
+                period,
+                is_below_min_isr: true,
             };
             let run = run("all", min_isr);
             assert_eq!(
@@ -78,12 +84,16 @@ mod tests {
     fn reads_give_the_longest_time_without_a_record_under_traffic() {
         let isolated = "set client=java acks=1 min.isr=3\nat 0 traffic every 500ms for 40s\n\
                         at 8.2s isolate 1\nat 17.3s kill 2\nat 26.2s heal 1\nat 31s start 2";
+        let scripts = [
+            isolated.to_owned(),
+            isolated.replace("min.isr=3", "min.isr=1"),
+        ];
         let toggles = [("all", 1), ("all", 2), ("all", 3), ("1", 2), ("0", 3)];
         let runs = toggles
             .into_iter()
             .map(|(acks, min_isr)| run(acks, min_isr));
         for (index, run) in runs
-            .chain([sim::run(&parse(isolated).unwrap())])
+            .chain(scripts.map(|text| sim::run(&parse(&text).unwrap())))
             .enumerate()
         {
             let receipts: Vec<u64> = run
@@ -101,8 +111,10 @@ mod tests {
             // The gap begins up to one send interval before the fault.
             let answer = Answer::of(&run);
             let stated = answer
-                .hw_pause
-                .map_or(answer.reads_since_send().delay(), Period::length);
+                .read_pause
+                .map_or(answer.reads_since_send().delay(), |pause| {
+                    pause.period.length()
+                });
             assert!(
                 stated.0.abs_diff(gap) <= 500,
                 "run {index}: {stated} for {gap}"

@@ -3,7 +3,7 @@
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{EventKind, Incident, Outcome, Stop};
-use highwater_core::kafka::ids::{BrokerSet, SendId};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, SendId};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::Delivery;
 use highwater_summary::answer::{LeaderMove, Misdirection};
@@ -144,6 +144,14 @@ impl History<'_> {
                 |event| matches!(event.kind, EventKind::ProduceSent { send, .. } if send == own),
             )
             .count()
+    }
+
+    pub fn went_to_silent_broker(&self, record: u64, broker: BrokerId) -> bool {
+        let own = self.first_send(record);
+        self.run.events.iter().any(|event| {
+            matches!(event.kind, EventKind::ProduceSent { send, to, .. } if send == own && to == broker)
+                && self.was_unresponsive(broker, event.id)
+        })
     }
 
     pub fn ended_with(&self, record: u64, result: Outcome) -> bool {

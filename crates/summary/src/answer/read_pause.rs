@@ -1,37 +1,66 @@
-//! Measures how long min ISR kept new records from the consumer. The records' own waits understate
-//! that if the oldest ones were rejected or lost.
+//! Measures how long min ISR or a stale leader kept new records from the consumer. The records' own
+//! waits understate that if the oldest ones were rejected or lost.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::OutageKind;
 
+use crate::cause::WaitReason;
 use crate::facts::{Facts, LONG_WAIT};
 use crate::interval::Period;
 use crate::outages::ServiceOutages;
 use crate::trial::RelativeOutcome;
 
-/// Computes [`Answer::hw_pause`](super::Answer::hw_pause). `reported` is the delay of reads.
-pub(super) fn find(facts: Facts<'_>, clients: &ServiceOutages, reported: Millis) -> Option<Period> {
+/// A period in which records were sent, but the consumer received none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReadPause {
+    pub period: Period,
+    /// Whether part of it was spent below min ISR. Otherwise the consumer polled a stale leader.
+    pub is_below_min_isr: bool,
+}
+
+/// Computes [`Answer::read_pause`](super::Answer::read_pause). `reported` is the delay of reads.
+pub(super) fn find(
+    facts: Facts<'_>,
+    clients: &ServiceOutages,
+    reported: Millis,
+) -> Option<ReadPause> {
     let holds_hw = facts.settings().rules.hw_gated_by_min_isr;
-    facts
+    let below_min_isr = facts
         .impact
         .outages
         .iter()
         .filter(|outage| {
             outage.kind == OutageKind::BelowMinIsr && (holds_hw || outage.stops_writes)
         })
-        .filter_map(|outage| pause_around(facts, clients, Period::from(&outage.wait)))
+        .map(|outage| (Period::from(&outage.wait), true));
+    let at_stale_leader = clients
+        .reads
+        .iter()
+        .flat_map(|outage| &outage.periods)
+        .filter(|part| matches!(part.by, WaitReason::ConsumerAtStaleLeader(_)))
+        .map(|part| (part.period(), false));
+
+    below_min_isr
+        .chain(at_stale_leader)
+        .filter_map(|(part, is_below_min_isr)| {
+            let period = pause_around(facts, clients, part)?;
+            Some(ReadPause {
+                period,
+                is_below_min_isr,
+            })
+        })
         .filter(|pause| {
-            let felt = time_since_first_send(facts, *pause);
+            let felt = time_since_first_send(facts, pause.period);
             felt >= LONG_WAIT
                 && RelativeOutcome::compare_durations(reported, felt) == RelativeOutcome::Worse
         })
-        .max_by_key(|pause| pause.length())
+        .max_by_key(|pause| pause.period.length())
 }
 
-/// Widens a long period `below` min ISR by the adjacent outages, as far as nothing was read.
-fn pause_around(facts: Facts<'_>, clients: &ServiceOutages, below: Period) -> Option<Period> {
-    let mut start = below.start;
-    let mut end = below.end?;
+/// Widens a long `part` of a pause by the adjacent outages, as far as nothing was read.
+fn pause_around(facts: Facts<'_>, clients: &ServiceOutages, part: Period) -> Option<Period> {
+    let mut start = part.start;
+    let mut end = part.end?;
     let middle = Millis(start.0.midpoint(end.0));
 
     let outages = facts.impact.outages.iter().map(|it| Period::from(&it.wait));
@@ -59,7 +88,7 @@ fn pause_around(facts: Facts<'_>, clients: &ServiceOutages, below: Period) -> Op
         start: earlier.last().map_or(start, |at| start.max(*at)),
         end: Some(later.first().map_or(end, |at| end.min(*at))),
     };
-    (pause.overlap(below) >= LONG_WAIT).then_some(pause)
+    (pause.overlap(part) >= LONG_WAIT).then_some(pause)
 }
 
 /// The consumer misses nothing until a record is sent.
