@@ -160,7 +160,7 @@ fn a_new_disk_is_not_blamed_for_the_time_before_its_broker_returned() {
         "set unclean=true / then produce / then stop 3 / then stop 2 / then wipe 1 / then await-fenced 1 / then start 1 / then start 2",
         "ELR let broker 2 take over with every committed record. Writes stopped: the faults of brokers 1, 2 \
          and 3 left too few working replicas for min.insync.replicas=2. Reads stopped: every \
-         replica was unavailable, so none could be elected.",
+         replica was unavailable, so none could lead.",
     );
 }
 
@@ -249,7 +249,7 @@ fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
         "set defaults=kafka rf=2 / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 280s config \
          unclean.leader.election.enable=true / at 305s produce",
         "Unclean election let broker 2 take over from outside the ISR. For 275 s of the write outage, \
-         no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it was not in the ELR (the ISR had met min.insync.replicas=1 without it). \
+         no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it was not in the ELR (it had left an ISR that still met min.insync.replicas=1). \
          For 20 s, the unclean election waited for the controller's periodic check \
          (unclean.leader.election.interval.ms = 300 s).",
     );
@@ -395,7 +395,7 @@ fn a_leader_is_blamed_only_for_the_time_that_it_was_cut_off() {
     assert_opening(
         include_str!("reports/wrong-culprit.hw"),
         "For 15 s, the leader waited for broker 2, because the slowest in-sync replica sets the \
-         HW. For 11 s, the producer kept waiting for broker 1 to respond",
+         HW. For 11 s, leader 1 was cut off from the cluster",
     );
 }
 
@@ -486,7 +486,9 @@ fn a_leader_stays_replaced_while_its_successor_is_down() {
         "set client=java acks=0 / at 0 traffic every 1s for 30s / at 0.5s isolate 1 / at 12s stop 3 / at 14s stop 2 \
          / at 20s start 2 no-wait",
         "The new leader lacked m1–m10, which were never committed because leader 1 was cut off from its \
-         followers. Broker 1 appended m11–m30 after it had been replaced as leader.",
+         followers. With acks=0, the producer does not wait for a commit. Broker 1 appended m11–m30 after \
+         it had been replaced as leader. Reads are still stopped: the consumer kept polling broker 1, which \
+         did not know that it had been replaced and had nothing new (metadata.max.age.ms, by default 300 s).",
     );
 }
 
@@ -520,6 +522,18 @@ fn cause_under_traffic(settings: &str, steps: &str) -> String {
 #[test]
 fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
     for (settings, steps, told, untold) in [
+        (
+            "acks=0 min.isr=1",
+            "at 5s freeze 1 / at 12s kill 2 / at 30s thaw 1",
+            "kept using silent broker 1",
+            "election",
+        ),
+        (
+            "min.isr=3",
+            "at 5s freeze 1 / at 45s thaw 1",
+            "until its request timed out. For 10",
+            "(request.timeout.ms",
+        ),
         (
             "min.isr=1",
             "at 5s pause-fetch 3 / at 6s kill 1 / at 30s resume-fetch 3",
@@ -559,7 +573,7 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "",
             "at 13.9s freeze 2 / at 16.6s freeze 1 / at 31.8s thaw 1",
-            "waiting for broker 1",
+            "1 was silent, and the producer kept waiting",
             "election",
         ),
         (
@@ -589,7 +603,7 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "",
             "at 3.5s freeze 1 / at 23.6s thaw 1",
-            "waiting for broker 1",
+            "1 was silent, and the producer kept waiting",
             "election",
         ),
         (
@@ -607,7 +621,7 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "unclean=on elr=off",
             "at 12.6s freeze 1 / at 25.6s freeze 3 / at 31.7s kill 2 / at 49s thaw 3 / at 55s start 2 no-wait",
-            "waiting for broker 1",
+            "1 was silent, and the producer kept waiting",
             "broker.session.timeout.ms",
         ),
         (
@@ -725,6 +739,40 @@ fn records_that_went_to_a_frozen_broker_say_so() {
     let line = cause_under_traffic("acks=0", "at 13.7s freeze 1");
     assert!(
         line.starts_with("m28–m120 went to silent broker 1"),
+        "{line}"
+    );
+}
+
+#[test]
+fn min_isr_does_not_hide_a_successor_that_had_not_fetched() {
+    let line = cause_under_traffic(
+        "acks=1 min.isr=3",
+        "at 15.5s kill 1 / at 17.5s pause-fetch 3 / at 27.4s kill 2",
+    );
+    assert!(
+        line.contains("=3, and broker 3 had not fetched them either"),
+        "{line}"
+    );
+}
+
+#[test]
+fn reads_stop_when_the_leader_does_and_not_with_the_last_fetch() {
+    let script =
+        "set client=java acks=1\nat 0 traffic every 500ms for 30s\nat 7.5s kill 2\nat 12.4s stop 1";
+    let answer = Answer::of(&sim::run(&parse(script).unwrap()));
+    let start = answer.reads.longest_outage.unwrap().start.0;
+    assert!((12_400..12_410).contains(&start), "{start}");
+}
+
+#[test]
+fn records_that_only_a_stale_leader_has_are_lost_when_another_leads() {
+    let steps = "at 5s kill 2 / at 6.2s isolate 1 / at 8s freeze 3";
+    let line = cause_under_traffic("acks=1 unclean=on", steps);
+    assert!(line.contains("Only former leader 1 has m13–m120"), "{line}");
+
+    let line = cause_under_traffic("acks=1 unclean=on", &format!("{steps} / at 70s thaw 3"));
+    assert!(
+        line.contains("acknowledged m13–") && !line.contains("Only former"),
         "{line}"
     );
 }

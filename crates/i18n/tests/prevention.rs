@@ -478,3 +478,11 @@ fn a_remedy_for_hidden_records_says_if_it_stops_writes() {
         "{line}"
     );
 }
+
+#[test]
+fn a_rejected_send_needs_no_acks_all_that_would_stop_writes() {
+    let script =
+        "set client=java acks=0 min.isr=3 / at 0 traffic every 500ms for 10s / at 4.1s stop 1";
+    let line = prevention::format_remedy_lines(&Text::english(), &search(script).unwrap()).concat();
+    assert!(line.starts_with("Loss prevented by: acks=1"), "{line}");
+}

@@ -136,6 +136,9 @@ pub enum WaitReason {
     ConsumerAtStalledFollower(BrokerId),
     /// The producer waited for a broker that was not the leader.
     WrongLeader { broker: BrokerId, timed_out: bool },
+    /// This leader was unresponsive (if `is_silent`) or isolated, and the producer waited for it
+    /// beyond the election of another.
+    FailedLeader { broker: BrokerId, is_silent: bool },
     /// An `acks=0` producer kept using this former leader, because it could not notice that the
     /// broker was unresponsive.
     ProducerAtUnresponsiveBroker(BrokerId),
@@ -252,6 +255,7 @@ impl WaitReason {
     pub fn broker_awaited_by_client(&self) -> Option<BrokerId> {
         match *self {
             WaitReason::WrongLeader { broker, .. }
+            | WaitReason::FailedLeader { broker, .. }
             | WaitReason::ProducerAtUnresponsiveBroker(broker)
             | WaitReason::Connecting(broker)
             | WaitReason::ConsumerUnanswered { broker, .. }

@@ -104,6 +104,8 @@ pub enum Finding {
         crashed: bool,
         hold: Option<CommitObstacle>,
     },
+    /// The run ends without a leader, and only this former one has these records.
+    OnlyOnStaleLeader { broker: BrokerId, records: Records },
     /// A fenced or replaced leader went on acknowledging these records.
     KeptAcknowledging { broker: BrokerId, records: Records },
     /// With `acks=1`, a leader that had already been replaced acknowledged these records, which
@@ -122,6 +124,8 @@ pub enum Finding {
     /// replicas in it never fetched them.
     Uncommitted {
         records: Records,
+        /// Whether they were all sent with `acks=0`.
+        is_unconfirmed: bool,
         hold: Option<CommitObstacle>,
     },
     /// A broker had these records at the election that lost them, but could not win.
@@ -394,6 +398,8 @@ pub enum CommitObstacle {
     BelowMinIsr(u32),
     /// These members of the ISR never fetched the record.
     Followers(BrokerSet),
+    /// The ISR was below this minimum, and this member of it never fetched the record either.
+    MinIsrAndFollower(u32, BrokerId),
     /// This leader was isolated or blackholed, so that no follower could fetch.
     LeaderCutOff(BrokerId),
     /// One obstacle held the first of several records, and another held them all in the end.

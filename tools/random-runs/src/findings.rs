@@ -212,11 +212,21 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
                 && !is_appended(record)
                 && history.went_to_silent_broker(record, *broker)
         }),
+        Finding::OnlyOnStaleLeader { broker, records } => each(records, &|record| {
+            let mut replicas = history.run.scenario.all_replicas().into_iter();
+            history.final_leader().is_none()
+                && replicas.all(|id| history.holds(id, record, history.end()) == (id == *broker))
+        }),
         Finding::UnconfirmedRejected(records, why) => each(records, &|record| {
             is_unconfirmed(record) && !is_appended(record) && history.was_misdirected(record, *why)
         }),
-        Finding::Uncommitted { records, hold } => each(records, &|record| {
-            !history.was_committed(record)
+        Finding::Uncommitted {
+            records,
+            is_unconfirmed: uses_acks_zero,
+            hold,
+        } => each(records, &|record| {
+            (!uses_acks_zero || is_unconfirmed(record))
+                && !history.was_committed(record)
                 && history.later_leader_lacked(record)
                 && hold
                     .as_ref()

@@ -224,6 +224,11 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
             broker,
             timed_out: true,
         } => say!(text, CauseRequestTimeout, broker),
+        &WaitReason::FailedLeader {
+            broker,
+            is_silent: true,
+        } => say!(text, CauseSilentOldLeader, broker),
+        &WaitReason::FailedLeader { broker, .. } => say!(text, CauseCutOffOldLeader, broker),
         &WaitReason::WrongLeader { broker, .. } => say!(text, CauseWrongLeader, broker),
         WaitReason::Unreachable(broker) => say!(text, CauseUnreachable, broker),
         WaitReason::ProducerAtUnresponsiveBroker(broker) => {

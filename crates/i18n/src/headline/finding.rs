@@ -36,6 +36,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::SentToSilentBroker { broker, records } => {
             say!(text, SentToSilentBroker, broker, records = names(records))
         }
+        Finding::OnlyOnStaleLeader { broker, records } => {
+            say!(text, OnlyOnStaleLeader, broker, records = names(records))
+        }
         Finding::UnconfirmedRejected(records, misdirection) => {
             let why = failure::misdirection_clause(text, *misdirection);
             say!(text, NoPromiseRejected, records = names(records), why)
@@ -102,13 +105,18 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         },
         Finding::Uncommitted {
             records,
-            hold: Some(hold),
+            is_unconfirmed,
+            hold,
         } => {
-            let why = hold_clause(text, hold, records.len());
-            say!(text, LossUncommitted, records = names(records), why)
-        }
-        Finding::Uncommitted { records, .. } => {
-            say!(text, LossNotYetCommitted, records = names(records))
+            let loss = match hold {
+                Some(hold) => {
+                    let why = hold_clause(text, hold, records.len());
+                    say!(text, LossUncommitted, records = names(records), why)
+                }
+                None => say!(text, LossNotYetCommitted, records = names(records)),
+            };
+            let acks = is_unconfirmed.then(|| say!(text, LossAcksZero));
+            text.sentences([loss].into_iter().chain(acks))
         }
         Finding::PassedOver { records, exclusion } => say!(
             text,
@@ -454,6 +462,14 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
 /// Says what kept `n` records from being committed.
 fn hold_clause(text: &Text, hold: &CommitObstacle, n: usize) -> String {
     match hold {
+        &CommitObstacle::MinIsrAndFollower(min, broker) => {
+            let both = [
+                CommitObstacle::BelowMinIsr(min),
+                CommitObstacle::Followers([broker].into_iter().collect()),
+            ];
+            let [a, b] = both.map(|hold| hold_clause(text, &hold, n));
+            say!(text, UncommittedBoth, a, b)
+        }
         CommitObstacle::Successive(both) => {
             let [a, b] = both.each_ref().map(|hold| hold_clause(text, hold, n));
             say!(text, UncommittedSuccessive, a, b)

@@ -9,7 +9,7 @@ use super::failures::failed_send_findings;
 use super::leader_changes::{
     is_handover, kept_acknowledging_findings, leader_lost_contact_findings,
 };
-use super::loss::lossless_election_finding;
+use super::loss::{endangered_records_finding, lossless_election_finding};
 use super::reason::{outlook_finding, repair_findings};
 use super::record_problem::RecordProblem;
 use super::service::{Delays, ServiceDelays};
@@ -98,6 +98,7 @@ fn problem_findings(
     findings.extend(kept_acknowledging_findings(facts, &|record| {
         record.lost.is_none()
     }));
+    findings.extend(endangered_records_finding(facts));
     findings.extend(notes::unenforced_min_isr_finding(facts));
     findings
 }

@@ -7,7 +7,7 @@ use highwater_core::kafka::settings::Acks;
 use super::copies::WeakestAck;
 use super::failures::main_failure_findings;
 use super::leader_changes::{handover_finding, kept_acknowledging_findings};
-use super::loss::lossless_election_finding;
+use super::loss::{endangered_records_finding, lossless_election_finding};
 use super::notes;
 use super::record_problem::RecordProblem;
 use super::service::{Availability, Delays, ServiceDelays, outage_ahead_finding};
@@ -17,7 +17,6 @@ use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
 use crate::index::{BrokerFault, ElectionKind};
 use crate::interval::within;
-use crate::outages::ServiceOutage;
 use crate::timeout::Timeout;
 use crate::trial::RelativeOutcome;
 
@@ -45,7 +44,7 @@ pub(super) fn choose_reasons(
             let unclean = others.find(|it| matches!(it, Finding::ElectedUncleanly(_)));
             causes.take(MAX_CAUSES).chain(unclean).cloned().collect()
         }
-        _ if is_stopped => Vec::new(),
+        _ if is_stopped || delays.reads.availability.has_ongoing_outage() => Vec::new(),
         // An ELR or unclean election that lost nothing still shortened the outage.
         _ => {
             let outage = delays.writes.availability.longest_outage;
@@ -92,6 +91,7 @@ pub(super) fn choose_reasons(
         }
     }
     reasons.extend(repairs);
+    reasons.extend(endangered_records_finding(facts));
     reasons.extend(failures);
 
     let unwritten = facts
@@ -260,13 +260,7 @@ impl<'a> Delay<'a> {
             causes,
         };
         let mut delays = Vec::new();
-        // A held HW outlasts an ongoing outage that a timer will end, so Reads states only that.
-        let is_outlasted = |outage: &&ServiceOutage| {
-            service.availability.frozen_hw.is_some()
-                && outage.period.end.is_none()
-                && !outage.endless
-        };
-        if let Some(outage) = service.longest_outage().filter(|it| !is_outlasted(it)) {
+        if let Some(outage) = service.longest_outage() {
             delays.push(delay(true, outage.period, &outage.causes[..]));
         }
         if let Some((period, causes)) = &service.longer_wait {
@@ -361,7 +355,9 @@ fn explain_delays(
         let is_concurrent = |period: &Period| period.overlap(delay.period) > Millis(0);
         let is_told = |cause: &WaitCause| {
             named.iter().any(|(period, other)| {
-                cause == other || (is_concurrent(period) && cause.repeats(other))
+                let shares_most =
+                    period.overlap(delay.period).0 > cause.duration.unwrap_or_default().0 / 2;
+                cause == other || (shares_most && cause.repeats(other))
             })
         };
         let mut causes = Vec::new();

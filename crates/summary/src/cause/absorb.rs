@@ -48,7 +48,7 @@ fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> O
     use FollowerFault::{Down, Unreachable};
     use WaitReason::{
         ClientsCutOff, ConsumerAtStaleLeader, Followers, HwFrozen, LeaderAway, LeaderCutOff,
-        NextFetch, NoCandidate, NoReplicaUp, ProducerAtUnresponsiveBroker,
+        NextFetch, NoCandidate, NoReplicaUp,
     };
 
     let status = facts.index.at(next.start);
@@ -113,10 +113,7 @@ fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> O
         (&(LeaderAway { broker, .. } | LeaderCutOff(broker) | ClientsCutOff(broker)), reason)
             if reason.broker_awaited_by_client() == Some(broker) =>
         {
-            let is_unaware = matches!(
-                reason,
-                ProducerAtUnresponsiveBroker(_) | ConsumerAtStaleLeader(_)
-            );
+            let is_unaware = matches!(reason, ConsumerAtStaleLeader(_));
             (is_unaware && are_noticeable) || timer_covers(facts, previous, next)
         }
         // The consumer's fetch was already waiting.

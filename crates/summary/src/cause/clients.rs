@@ -168,6 +168,15 @@ fn conclude_wrong_leader(facts: Facts<'_>, period: &WaitPeriod, broker: BrokerId
         .filter(uses_setting)
         .map(|_| Timeout::request_timeout(facts.settings()));
     let timed_out = timeout_event.is_some();
+
+    let status = facts.index.at(period.start);
+    let is_silent = status.is_unresponsive(broker);
+    if !timed_out
+        && status.partition.leader == Some(broker)
+        && (is_silent || status.is_cut_off_from_cluster(broker))
+    {
+        return WaitReason::FailedLeader { broker, is_silent }.into();
+    }
     WaitReason::WrongLeader { broker, timed_out }.with_timeout(timeout)
 }
 

@@ -8,7 +8,7 @@ use highwater_core::kafka::message::Node;
 use super::WaitReason;
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Interval, merge_preferring_first, within};
-use crate::outages::Service;
+use crate::outages::{Service, sending_to_unresponsive_broker};
 use crate::waits::WaitPeriod;
 
 /// A request that outlasted the term of the leader that it was sent to.
@@ -38,8 +38,11 @@ impl StuckRequest {
         let Some(last) = periods.iter().find(|it| end <= it.end_or_forever()) else {
             return periods;
         };
-        // Something else held the new leader from its election until well after the request.
-        if last.start.since(*term_end) < NOTICEABLE && last.period().contains(end.plus(LONG_WAIT)) {
+        // Followers held the new leader's HW from its election until well after the request.
+        if matches!(last.by, WaitReason::Followers { .. })
+            && last.start.since(*term_end) < NOTICEABLE
+            && last.period().contains(end.plus(LONG_WAIT))
+        {
             return periods;
         }
 
@@ -71,6 +74,17 @@ fn request_outlasting(
     let term_end = absence.end?;
     if facts.partition_at(term_end).leader == Some(broker) {
         return None;
+    }
+
+    // An `acks=0` producer has no request that could time out.
+    if service == Service::Writes && facts.expects_no_acks() {
+        let mut periods = sending_to_unresponsive_broker(facts).into_iter();
+        let period = periods.find(|it| it.start == term_end && it.length() >= NOTICEABLE)?;
+        let wait = WaitPeriod {
+            start: absence.start,
+            ..period.with(WaitReason::ProducerAtUnresponsiveBroker(broker))
+        };
+        return Some(StuckRequest { wait, term_end });
     }
 
     let timed_out = false;

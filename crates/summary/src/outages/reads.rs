@@ -169,6 +169,10 @@ fn unanswered_part(facts: Facts<'_>, request: &Interval, broker: BrokerId) -> Op
     // No fault began during this request. If the link is too fast to explain the delay, an earlier
     // fault, such as a held link, blocked the request from its start.
     if is_late && settings.link_latency < FETCH_RESPONSE_MARGIN {
+        // A fetch that was answered in time was a normal long poll until then.
+        let answered = first_response_time(facts, request)
+            .filter(|at| at.since(request.start) <= longest_normal_fetch);
+        wait.start = answered.unwrap_or(wait.start);
         return Some(wait);
     }
     if !is_last {
@@ -181,6 +185,12 @@ fn unanswered_part(facts: Facts<'_>, request: &Interval, broker: BrokerId) -> Op
         wait.by = Blocker::Unreachable(unresponsive_read_replica(facts)?);
     }
     Some(wait)
+}
+
+fn first_response_time(facts: Facts<'_>, request: &Interval) -> Option<Millis> {
+    let messages = &facts.run.messages;
+    let mut later = messages[messages.partition_point(|it| it.sent_at <= request.start)..].iter();
+    later.find(|it| it.message.to == Node::Consumer)?.arrived_at
 }
 
 /// The parts of a request in which its `broker` was one of the `replaced` leaders.

@@ -194,6 +194,10 @@ impl<'a> History<'a> {
             let mut entries = self.entries.iter();
             entries.any(|entry| entry.broker == broker && entry.record == record)
         };
+        if let CommitObstacle::MinIsrAndFollower(min, broker) = *hold {
+            return !ever_had(broker)
+                && self.was_held_by(first, record, &CommitObstacle::BelowMinIsr(min));
+        }
         self.run.events.iter().any(|event| {
             let EventKind::HwHeld { broker, why, .. } = &event.kind else {
                 return false;

@@ -137,6 +137,13 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             window.was_not_leader(broker)
                 && (!timed_out || window.has_rule(Rule::ProducerRequestTimeout))
         }
+        WaitReason::FailedLeader { broker, is_silent } => {
+            let has_failed = |next| {
+                history.was_unresponsive(broker, next)
+                    || (!is_silent && history.was_link_blocked(Node::Controller, broker, next))
+            };
+            window.led_while(broker, has_failed) && window.was_not_leader(broker)
+        }
         WaitReason::ConsumerAtStaleLeader(broker) => window.at_some_point(|partition, next| {
             partition.leader != Some(broker) && history.had_led(broker, next)
         }),

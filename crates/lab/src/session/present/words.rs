@@ -120,6 +120,7 @@ impl Wording<'_> {
             | WaitReason::ReadReplicaUnreachable(_)
             | WaitReason::ConsumerAtStalledFollower(_)
             | WaitReason::WrongLeader { .. }
+            | WaitReason::FailedLeader { .. }
             | WaitReason::ProducerAtUnresponsiveBroker(_)
             | WaitReason::Connecting(_)
             | WaitReason::ConsumerConnecting(_)

@@ -29,9 +29,32 @@ pub fn obstacle(
             Some(first) if discriminant(&first) != discriminant(&last) => {
                 CommitObstacle::Successive(Box::new([first, last]))
             }
-            _ => last,
+            _ => with_stalled_successor(last, index, &events[0], holdings, records, successor),
         },
     )
+}
+
+/// A lower min ISR would not have helped if the `successor` was in the ISR at the `first` event,
+/// but fetched none of the records.
+fn with_stalled_successor(
+    obstacle: CommitObstacle,
+    index: &RunIndex,
+    first: &Event,
+    holdings: &Holdings,
+    records: &[u64],
+    successor: BrokerId,
+) -> CommitObstacle {
+    let status = index.status_after_events(first.id.0);
+    let mut copies = records.iter().flat_map(|record| holdings.of(*record));
+    let is_stalled = status.partition.isr.contains(successor)
+        && status.fault_of(successor).is_some()
+        && copies.all(|copy| copy.broker != successor);
+    match obstacle {
+        CommitObstacle::BelowMinIsr(min) if is_stalled => {
+            CommitObstacle::MinIsrAndFollower(min, successor)
+        }
+        _ => obstacle,
+    }
 }
 
 /// The obstacle at the end of `events`.
