@@ -2,6 +2,7 @@
 //! effects of each change.
 
 use highwater_core::kafka::ids::Millis;
+use highwater_summary::Finding;
 use highwater_summary::answer::Data;
 use highwater_summary::prevention::{
     ChangeCost, Prevention, Problem, RemainingDelay, Remedy, Slowdown, Traffic, main_costs,
@@ -50,10 +51,18 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     let remaining = remedy
         .remaining
         .iter()
-        .map(|delay| describe_remaining_delay(text, *delay));
-    let writes = remedy
-        .omits_longer_write_outages()
-        .then(|| say!(text, CostTotal, traffic = traffic_name(Traffic::Writes)));
+        .map(|delay| match remedy.longer_write_outages() {
+            Some(cost) => describe_side_effect(text, cost),
+            None => describe_remaining_delay(text, *delay),
+        });
+    let endangered = remedy.answer.reasons.iter().find_map(|found| match found {
+        Finding::OnlyOnStaleLeader { records, .. } => Some(say!(
+            text,
+            CostEndangered,
+            records = Arg::RecordList(records)
+        )),
+        _ => None,
+    });
     let open_wait = remedy
         .shows_open_wait()
         .then(|| say!(text, RemainingHiddenAtEnd));
@@ -66,7 +75,7 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
     let prolonged = remedy.prolonged_to.map(|_| say!(text, PreventionProlonged));
 
     let notes = remaining
-        .chain(writes)
+        .chain(endangered)
         .chain(open_wait)
         .chain(costs)
         .chain(prolonged)

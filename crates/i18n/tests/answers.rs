@@ -544,7 +544,7 @@ fn a_lost_record_that_was_never_committed_says_what_kept_it_uncommitted() {
         (
             "reads-said-twice",
             "",
-            "never committed, because leader 1 was cut off from its followers. Broker 1 did not know",
+            "never committed, because leader 1 was cut off from its followers. Broker 2 took over without them.",
         ),
     ] {
         assert_answer(script, settings, phrases);

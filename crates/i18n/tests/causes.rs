@@ -119,7 +119,7 @@ fn an_old_release_has_no_elr() {
         "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it had left \
          the ISR, and this release has no ELR. \
          The working brokers alone \
-         could not have met min.insync.replicas=2 anyway.",
+         are also too few for min.insync.replicas=2.",
     );
 }
 
@@ -131,7 +131,7 @@ fn elr_is_not_blamed_where_it_would_not_have_helped() {
         "Writes are still stopped: no leader could be elected without broker 1, because broker 2 was not in the ISR \
          (unclean.leader.election.enable=false). \
          The working brokers alone \
-         could not have met min.insync.replicas=2 anyway.",
+         are also too few for min.insync.replicas=2.",
     );
 }
 
@@ -158,7 +158,7 @@ fn a_dead_follower_delays_only_the_consumer_with_acks_1() {
 fn a_new_disk_is_not_blamed_for_the_time_before_its_broker_returned() {
     assert_cause(
         "set unclean=true / then produce / then stop 3 / then stop 2 / then wipe 1 / then await-fenced 1 / then start 1 / then start 2",
-        "ELR let broker 2 take over with every committed record. Writes stopped: the faults of brokers 1, 2 \
+        "ELR let broker 2 take over with every committed record. Writes stopped: the faults of brokers 2 \
          and 3 left too few working replicas for min.insync.replicas=2. Reads stopped: every \
          replica was unavailable, so none could lead.",
     );
@@ -249,7 +249,7 @@ fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
         "set defaults=kafka rf=2 / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 280s config \
          unclean.leader.election.enable=true / at 305s produce",
         "Unclean election let broker 2 take over from outside the ISR. For 275 s of the write outage, \
-         no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it was not in the ELR (it had left an ISR that still met min.insync.replicas=1). \
+         no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it was not in the ELR (the ISR had met min.insync.replicas=1 without it). \
          For 20 s, the unclean election waited for the controller's periodic check \
          (unclean.leader.election.interval.ms = 300 s).",
     );
@@ -488,7 +488,8 @@ fn a_leader_stays_replaced_while_its_successor_is_down() {
         "The new leader lacked m1–m10, which were never committed because leader 1 was cut off from its \
          followers. With acks=0, the producer does not wait for a commit. Broker 1 appended m11–m30 after \
          it had been replaced as leader. Reads are still stopped: the consumer kept polling broker 1, which \
-         did not know that it had been replaced and had nothing new (metadata.max.age.ms, by default 300 s).",
+         did not know that it had been replaced and had nothing new (metadata.max.age.ms, by default 300 s). \
+         The current leader's HW cannot advance either, until its ISR meets min.insync.replicas=2.",
     );
 }
 
@@ -523,6 +524,12 @@ fn cause_under_traffic(settings: &str, steps: &str) -> String {
 fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
     for (settings, steps, told, untold) in [
         (
+            "",
+            "at 9.3s freeze 3 / at 12.8s stop 1 / at 20.1s thaw 3",
+            "too few working replicas",
+            "broker.session.timeout.ms",
+        ),
+        (
             "acks=0 min.isr=1",
             "at 5s freeze 1 / at 12s kill 2 / at 30s thaw 1",
             "kept using silent broker 1",
@@ -531,7 +538,7 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "min.isr=3",
             "at 5s freeze 1 / at 45s thaw 1",
-            "until its request timed out. For 10",
+            "until its request timed out. From 5 s to 45 s",
             "(request.timeout.ms",
         ),
         (
@@ -672,7 +679,7 @@ fn a_remark_on_a_leaderless_period_follows_that_period() {
     let steps = "at 6.5s stop 3 / at 14.8s isolate 2 / at 16.7s freeze 1 / at 31.5s start 3 no-wait / \
                  at 40.4s heal 2";
     let line = cause_under_traffic("", steps);
-    assert!(line.contains("without it). The working brokers"), "{line}");
+    assert!(line.contains("without it). From 14.8 s"), "{line}");
 }
 
 #[test]
@@ -775,4 +782,28 @@ fn records_that_only_a_stale_leader_has_are_lost_when_another_leads() {
         line.contains("acknowledged m13–") && !line.contains("Only former"),
         "{line}"
     );
+}
+
+#[test]
+fn records_that_are_later_than_the_outage_is_long_get_a_cause_for_the_rest() {
+    let line = cause_under_traffic(
+        "acks=1 min.isr=1",
+        "at 12.1s freeze 1 / at 14.5s isolate 3 / at 19.4s thaw 1",
+    );
+    assert!(line.contains("broker 3 could not fetch"), "{line}");
+}
+
+#[test]
+fn a_loss_without_a_crash_names_the_broker_that_took_over() {
+    let line = cause_under_traffic("acks=1", "at 14.1s pause-fetch 2 / at 16.3s stop 1");
+    assert!(line.contains("Broker 2 took over without them."), "{line}");
+}
+
+#[test]
+fn a_shortage_names_only_the_faults_that_it_needed() {
+    let line = cause_under_traffic(
+        "min.isr=3",
+        "at 5s kill 3 / at 18s pause-fetch 2 / at 21s resume-fetch 2 / at 32s start 3 no-wait",
+    );
+    assert!(line.starts_with("The fault of broker 3 left"), "{line}");
 }

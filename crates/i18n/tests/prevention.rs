@@ -473,10 +473,7 @@ fn a_remedy_for_hidden_records_says_if_it_stops_writes() {
                   at 55.5s thaw 1 / at 57.3s heal 3";
     let found = search(&format!("set elr=off / {script}")).unwrap();
     let line = prevention::format_remedy_lines(&Text::english(), &found).concat();
-    assert!(
-        line.contains("late, writes are stopped for more of the run"),
-        "{line}"
-    );
+    assert!(line.contains("factor 4 (writes stop"), "{line}");
 }
 
 #[test]

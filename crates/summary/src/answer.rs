@@ -184,15 +184,21 @@ impl Answer {
             None => Data::without_record_problems(facts),
         };
 
+        let longest_send_to_read = read_delay::longest(facts, losses);
+        let latest_read = longest_send_to_read.map(Period::length).unwrap_or_default();
+        let reads = ServiceDelays::new(facts, Service::Reads, &outages.reads, waits);
+        let read_pause =
+            read_pause::find(facts, outages, reads.availability.delay().max(latest_read));
+        let longest_shown = read_pause
+            .map(|pause| pause.period)
+            .or(longest_send_to_read);
         let delays = Delays {
             writes: ServiceDelays::new(facts, Service::Writes, &outages.writes, waits),
-            reads: ServiceDelays::new(facts, Service::Reads, &outages.reads, waits),
+            reads: reads.explaining(facts, longest_shown),
         };
         let write_outage = delays.writes.longest_outage();
         let reads = delays.reads.availability;
         let weakest = WeakestAck::of(facts);
-        let longest_send_to_read = read_delay::longest(facts, losses);
-        let latest_read = longest_send_to_read.map(Period::length).unwrap_or_default();
 
         Answer {
             new_leader: new_leader(facts),
@@ -203,7 +209,7 @@ impl Answer {
             writes: delays.writes.availability,
             reads,
             longest_send_to_read,
-            read_pause: read_pause::find(facts, outages, reads.delay().max(latest_read)),
+            read_pause,
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
             failure: common_failure(facts),
@@ -216,13 +222,7 @@ impl Answer {
             hit_limit: facts.run.cut_off,
             records_stay_hidden: reads.longest_wait.is_some_and(|wait| wait.end.is_none())
                 && facts.run.outlook().records == Recovery::NeedsRepair,
-            reasons: reason::choose_reasons(
-                facts,
-                record_problems.first(),
-                &delays,
-                weakest,
-                longest_send_to_read,
-            ),
+            reasons: reason::choose_reasons(facts, record_problems.first(), &delays, weakest),
             full: Details::new(facts, &data, &record_problems, &delays),
             data,
         }

@@ -27,7 +27,7 @@ use highwater_core::sim::impact::Blocker;
 
 pub use eligibility::{Exclusion, ExclusionReason};
 pub(crate) use ranking::{causes_of, in_time_order, is_major_part};
-pub(crate) use shortage::{ack_shortages, min_isr_behind_election};
+pub(crate) use shortage::ack_shortages;
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::Facts;

@@ -102,10 +102,14 @@ pub enum Finding {
     EarlyAck {
         records: Records,
         crashed: bool,
+        /// The broker that took over without them, unless a crash or an unclean election says so.
+        successor: Option<BrokerId>,
         hold: Option<CommitObstacle>,
     },
     /// The run ends without a leader, and only this former one has these records.
     OnlyOnStaleLeader { broker: BrokerId, records: Records },
+    /// After an ongoing outage of reads, this min ISR will still hold the HW.
+    HwStaysHeld(u32),
     /// A fenced or replaced leader went on acknowledging these records.
     KeptAcknowledging { broker: BrokerId, records: Records },
     /// With `acks=1`, a leader that had already been replaced acknowledged these records, which
@@ -250,7 +254,7 @@ pub enum Finding {
     TooFewForAnyLeader(u32),
     /// During an outage, a request reached this timeout while it waited for followers, and was retried.
     ResentAfterTimeout(Timeout),
-    /// Fewer than `min` replicas were working in this period, during a wait for an old leader.
+    /// Fewer than `min` replicas were working in this period, during a wait with another cause.
     TooFewMeanwhile {
         min: u32,
         start: Millis,

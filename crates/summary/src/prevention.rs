@@ -95,18 +95,20 @@ impl Remedy {
         main_costs(&costs).into_iter().cloned().collect()
     }
 
-    /// Whether outages of writes grow, but the one duration that is shown is the consumer's.
-    pub fn omits_longer_write_outages(&self) -> bool {
-        matches!(self.remaining, Some(RemainingDelay::Hidden(_)))
-            && self.costs.iter().any(|cost| {
-                matches!(
+    /// The longer outages of writes that a remedy for hidden records causes. They are shown in place of
+    /// the remaining delay, which would pass for a cost to the consumer alone.
+    pub fn longer_write_outages(&self) -> Option<&ChangeCost> {
+        let is_for_hidden = matches!(self.remaining, Some(RemainingDelay::Hidden(_)));
+        self.costs.iter().find(|cost| {
+            is_for_hidden
+                && matches!(
                     cost,
                     ChangeCost::Slower(
                         Traffic::Writes | Traffic::Both,
-                        Slowdown::Outage { .. } | Slowdown::MoreOutages { .. } | Slowdown::Total(_)
+                        Slowdown::Outage { .. } | Slowdown::MoreOutages { .. }
                     )
                 )
-            })
+        })
     }
 
     /// Whether `traffic`, which is stopped when the rerun ends, is known to need no repair.

@@ -91,11 +91,26 @@ fn write_periods(facts: Facts<'_>, outages: Vec<WaitPeriod>) -> Vec<WaitPeriod> 
     merge_preferring_first(outages, &refine(facts, others, send_reason))
 }
 
+/// When a write began to wait. Nobody waits for an `acks=0` request that got lost, so one that the
+/// script sends again counts from then.
 fn sent_at(facts: Facts<'_>, write: &Write) -> Millis {
     // Records are numbered from 1, without gaps.
-    facts.verdict.records[write.records.start as usize - 1]
-        .sent
-        .at
+    let record = &facts.verdict.records[write.records.start as usize - 1];
+    let append = record
+        .appended
+        .first()
+        .map(|it| facts.event(it.since.event));
+    match append.map(|event| &event.kind) {
+        Some(&EventKind::Appended {
+            send: Some(send), ..
+        }) if write.ack.is_none()
+            && send != write.send
+            && !facts.calls()[send.0 as usize].is_traffic() =>
+        {
+            facts.calls()[send.0 as usize].called_at
+        }
+        _ => record.sent.at,
+    }
 }
 
 /// Where an `acks=0` send was during `period`, before its append. The core has no wait for it.
@@ -146,7 +161,7 @@ fn read_periods(
     writes: &[WaitPeriod],
 ) -> Vec<WaitPeriod> {
     let mut kept = read_waits(facts).into_iter().peekable();
-    let mut oldest = OldestWaits::default();
+    let mut waits = Vec::new();
     for write in &facts.impact.writes {
         let record = write.records.start;
         let end = match kept.next_if(|wait| wait.record == record) {
@@ -154,7 +169,13 @@ fn read_periods(
             None => Some(abandoned_at(facts, write)).filter(|at| *at != FOREVER),
         };
         let start = sent_at(facts, write);
-        if let Some(turn) = oldest.turn_of(Period { start, end }) {
+        waits.push((Period { start, end }, write));
+    }
+    waits.sort_by_key(|(wait, _)| wait.start);
+
+    let mut oldest = OldestWaits::default();
+    for (wait, write) in waits {
+        if let Some(turn) = oldest.turn_of(wait) {
             oldest.intervals.extend(read_intervals(write, turn));
         }
     }

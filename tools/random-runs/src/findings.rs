@@ -81,7 +81,10 @@ fn delays_of_short_answer(summary: &Summary) -> Vec<Period> {
     [
         answer.writes.longest_outage,
         answer.writes.longest_wait,
-        answer.reads.longest_wait,
+        answer
+            .read_pause
+            .map(|pause| pause.period)
+            .or(answer.reads_since_send().longest_wait),
     ]
     .into_iter()
     .flatten()
@@ -147,11 +150,13 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::EarlyAck {
             records,
             crashed,
+            successor,
             hold,
         } => each(records, &|record| {
             history
                 .acks_of(record)
                 .any(|ack| ack.acks == Acks::Leader && (!crashed || history.crashed_after(ack)))
+                && successor.is_none_or(|broker| history.took_over_without(broker, record))
                 && hold.as_ref().is_none_or(|hold| {
                     !history.was_committed(record) && history.was_held_by(records[0], record, hold)
                 })
@@ -378,6 +383,13 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::ResentAfterTimeout(_) => delays
             .iter()
             .any(|delay| Window::new(history, *delay).has_rule(Rule::ProducerRequestTimeout)),
+        Finding::HwStaysHeld(min) => {
+            let end = Period {
+                start: history.run.end,
+                end: None,
+            };
+            Window::new(history, end).had_isr(|isr| isr.len() < *min as usize)
+        }
         Finding::TooFewForAnyLeader(min) => delays
             .iter()
             .any(|delay| Window::new(history, *delay).lacked_leader_and_replicas(*min)),

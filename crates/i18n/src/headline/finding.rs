@@ -61,6 +61,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::EarlyAck {
             records,
             crashed,
+            successor,
             hold,
         } => {
             let n = records.len();
@@ -71,7 +72,8 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             };
             let why = hold.iter().map(|hold| hold_clause(text, hold, n));
             let uncommitted = why.map(|why| say!(text, LossNeverCommitted, n, why));
-            text.sentences(std::iter::once(ack).chain(uncommitted))
+            let takeover = successor.map(|broker| say!(text, LossTookOver, broker, n));
+            text.sentences(std::iter::once(ack).chain(uncommitted).chain(takeover))
         }
         Finding::KeptAcknowledging { broker, records } => {
             say!(text, KeptAcknowledging, broker, records = names(records))
@@ -247,8 +249,14 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         }
         Finding::ReadDelayCause(found) => {
             let cause = read_delay_clause(text, found);
-            match found.duration {
-                Some(time) => say!(text, CauseOfReadDelayPart, time = duration(time), cause),
+            match found.duration.zip(found.began) {
+                Some((time, at)) => say!(
+                    text,
+                    CauseOfReadDelayPart,
+                    at = duration(at),
+                    time = duration(time),
+                    cause
+                ),
                 None => say!(text, CauseOfReadDelay, cause),
             }
         }
@@ -343,6 +351,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             ResentAfterTimeout,
             timeout = cause::describe_timeout(text, timeout)
         ),
+        Finding::HwStaysHeld(min) => say!(text, HwStaysHeld, min),
         Finding::OtherWaits(time) => say!(text, CauseOtherWaits, time = duration(*time)),
 
         Finding::ReassignmentStuck(brokers) if brokers.is_empty() => say!(text, StandingMove),

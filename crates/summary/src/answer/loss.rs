@@ -244,12 +244,17 @@ impl<'a> Losses<'a> {
         match (successor, early_ack) {
             (Some(next), _) if is_committed => LossCause::Takeover(next),
             (_, Some(ack)) => {
-                let until_loss =
-                    ack.sent.event..successor.map_or(EventId(u32::MAX), |next| next.event);
-                let crashed = self
-                    .crashes
+                // A crash lost nothing if another broker had taken over, or then did with the record.
+                let next = self
+                    .takeovers
                     .iter()
-                    .any(|(broker, crash)| *broker == ack.broker && until_loss.contains(crash));
+                    .find(|next| next.event > ack.sent.event);
+                let until_loss = ack.sent.event..next.map_or(EventId(u32::MAX), |next| next.event);
+                let crashed = next.copied() == successor
+                    && self
+                        .crashes
+                        .iter()
+                        .any(|(broker, crash)| *broker == ack.broker && until_loss.contains(crash));
                 LossCause::EarlyAck { crashed, successor }
             }
             (Some(next), None) => LossCause::Uncommitted(next),
@@ -292,6 +297,9 @@ impl<'a> Losses<'a> {
             LossCause::EarlyAck { crashed, successor } => Finding::EarlyAck {
                 records,
                 crashed,
+                successor: successor
+                    .filter(|next| !crashed && !next.is(ElectionKind::Unclean))
+                    .map(|next| next.leader),
                 hold: successor.and_then(|next| self.obstacle(group, next)),
             },
             LossCause::Uncommitted(next) => Finding::Uncommitted {

@@ -84,9 +84,13 @@ fn pause_around(facts: Facts<'_>, clients: &ServiceOutages, part: Period) -> Opt
     if let Some(unread) = sends.find(|at| Some(at) > earlier.last()) {
         start = start.min(unread);
     }
+    // Long after the recovery, the consumer may only be waiting for the next send.
+    let next_read = later
+        .first()
+        .filter(|at| at.since(end) <= LONG_WAIT.plus(LONG_WAIT));
     let pause = Period {
         start: earlier.last().map_or(start, |at| start.max(*at)),
-        end: Some(later.first().map_or(end, |at| end.min(*at))),
+        end: Some(next_read.copied().unwrap_or(end)),
     };
     (pause.overlap(part) >= LONG_WAIT).then_some(pause)
 }

@@ -12,7 +12,7 @@ use super::notes;
 use super::record_problem::RecordProblem;
 use super::service::{Availability, Delays, ServiceDelays, outage_ahead_finding};
 use super::{Part, Period};
-use crate::cause::{WaitCause, WaitReason, ack_shortages, in_time_order, min_isr_behind_election};
+use crate::cause::{WaitCause, WaitReason, ack_shortages, in_time_order};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
 use crate::index::{BrokerFault, ElectionKind};
@@ -25,13 +25,12 @@ const MAX_CAUSES: usize = 2;
 
 /// Explains each harm that the answer reports: the worst problem with a record, the worst delays of
 /// writes and reads, and the failed sends. A lasting outage displaces the
-/// delays that have ended. `latest_read` is the wait that Reads reports, counted from the send.
+/// delays that have ended.
 pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
     delays: &Delays<'_>,
     weakest: Option<WeakestAck>,
-    latest_read: Option<Period>,
 ) -> Vec<Finding> {
     // Reads that resume by themselves must not pass for the cause of an outage of writes.
     let is_stopped =
@@ -53,7 +52,7 @@ pub(super) fn choose_reasons(
                 .collect()
         }
     };
-    reasons.extend(explain_delays(delays, &reasons, is_stopped, latest_read));
+    reasons.extend(explain_delays(delays, &reasons, is_stopped));
     reasons.extend(fallback_election_finding(facts, delays, &reasons));
 
     // A failover is easier to judge beside the run's planned leader changes. A brief outage, which
@@ -83,7 +82,7 @@ pub(super) fn choose_reasons(
         let remark = (0..reasons.len()).find_map(|index| {
             Some((
                 index,
-                shortage_finding(facts, &delays.writes, &reasons, index)?,
+                shortage_finding(facts, &delays.writes, reasons[index].wait_cause()?)?,
             ))
         });
         if let Some((index, finding)) = remark {
@@ -124,28 +123,25 @@ fn fallback_election_finding(
     was_elected.then_some(Finding::ElectedLastKnownLeader(broker))
 }
 
-/// A reader takes the setting in `said[index]` for a fix. But neither unclean election nor a shorter
-/// request timeout helps writes that another leader would reject.
+/// A reader takes a cause's setting for a fix. But neither unclean election nor a shorter
+/// timeout helps writes that any leader would reject.
 fn shortage_finding(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
-    said: &[Finding],
-    index: usize,
+    found: &WaitCause,
 ) -> Option<Finding> {
-    let found = said[index].wait_cause()?;
-    let outage = writes.longest_outage()?;
     let mut delays = Delay::of(writes).into_iter();
     let delay = delays.find(|it| it.causes.contains(found))?.period;
-    if found.cause.blames_unclean_setting() {
-        return min_isr_behind_election(facts, &within(&outage.periods, delay))
-            .map(Finding::TooFewForAnyLeader);
-    }
-
-    found.cause.broker_awaited_by_client()?;
-    let mut causes = said.iter().filter_map(Finding::wait_cause);
-    if causes.any(|it| it.cause.unmet_min_isr().is_some()) {
+    let blames_unclean = found.cause.blames_unclean_setting();
+    let blames_timer = found.timeout.is_some() || found.cause.broker_awaited_by_client().is_some();
+    if !(blames_unclean || blames_timer) || found.cause.unmet_min_isr().is_some() {
         return None;
     }
+    if blames_unclean && delay.end.is_none() {
+        let lasting = ack_shortages(facts, facts.run.end).pop_if(|it| it.end.is_none())?;
+        return Some(Finding::TooFewForAnyLeader(lasting.by));
+    }
+
     let start = found.began.unwrap_or(delay.start);
     let length = found.duration.or(delay.duration())?;
     let wait = Period {
@@ -155,7 +151,7 @@ fn shortage_finding(
     let shortages = within(&ack_shortages(facts, start), delay).into_iter();
     let shortage = shortages.max_by_key(|it| it.period().overlap(wait))?;
     let shared = shortage.period().overlap(wait);
-    (shared >= LONG_WAIT && shared.0 >= length.0 / 4).then_some(Finding::TooFewMeanwhile {
+    (shared >= LONG_WAIT && shared.0 >= length.0 / 3).then_some(Finding::TooFewMeanwhile {
         min: shortage.by,
         start: shortage.start,
         end: shortage.end?,
@@ -173,6 +169,11 @@ pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<F
     if writes.endless && writes.timeout.is_some() {
         let blocker = facts.run.outlook().writes_blocked_by.clone();
         return blocker.map(Finding::WritesStayBlocked);
+    }
+    if let Some(held) = reads.frozen_hw
+        && reads.has_ongoing_outage()
+    {
+        return Some(Finding::HwStaysHeld(held.min));
     }
 
     let lacks_timer =
@@ -317,7 +318,6 @@ fn explain_delays(
     Delays { writes, reads }: &Delays<'_>,
     said: &[Finding],
     is_stopped: bool,
-    latest_read: Option<Period>,
 ) -> Vec<Finding> {
     // The most serious delay gets a cause that several share.
     let mut delays = Delay::of(writes);
@@ -346,7 +346,7 @@ fn explain_delays(
         if delay.service.part == Part::Reads
             && !delay.is_outage
             && delay.period.end.is_some()
-            && latest_read.is_some_and(|wait| named.iter().any(|(told, _)| covers(*told, wait)))
+            && named.iter().any(|(told, _)| covers(*told, delay.period))
         {
             continue;
         }
@@ -363,7 +363,9 @@ fn explain_delays(
         let mut causes = Vec::new();
         for (rank, cause) in delay.causes.iter().take(MAX_CAUSES).enumerate() {
             let has_room = said.len() < MAX_CAUSES && named.len() + causes.len() < MAX_CAUSES;
-            if (rank == 0 || has_room) && !is_told(cause) {
+            // Records that were later than the outage was long need a cause for the rest.
+            let is_needed = rank == 0 || (causes.is_empty() && !delay.is_outage);
+            if (is_needed || has_room) && !is_told(cause) {
                 causes.push(cause.clone());
             }
         }
@@ -452,6 +454,7 @@ fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Option<Finding> {
         _ => Finding::EarlyAck {
             records: vec![record],
             crashed: false,
+            successor: None,
             hold: None,
         },
     })

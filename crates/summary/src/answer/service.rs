@@ -5,11 +5,11 @@ use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
 
 use super::Part;
-use crate::cause::WaitCause;
+use crate::cause::{WaitCause, causes_of, conclude};
 use crate::delay::{self, RecordWait};
 use crate::facts::{Facts, LONG_WAIT, SHORTEST_STALL};
 use crate::finding::Finding;
-use crate::interval::Period;
+use crate::interval::{Period, within};
 use crate::outages::{self, Service, ServiceOutage};
 use crate::prevention::Traffic;
 use crate::timeout::Timeout;
@@ -203,6 +203,28 @@ impl<'a> ServiceDelays<'a> {
             periods,
             longer_wait,
         }
+    }
+
+    /// Explains the longest `wait` that Reads shows, in place of the longest one from an append.
+    pub fn explaining(mut self, facts: Facts<'_>, wait: Option<Period>) -> Self {
+        let is_ongoing = self
+            .availability
+            .longest_wait
+            .is_some_and(|it| it.end.is_none());
+        if wait.is_some() && !is_ongoing {
+            let shown = Availability {
+                longest_wait: wait,
+                ..self.availability
+            };
+            self.longer_wait = shown.wait_longer_than_outage().map(|wait| {
+                let periods = within(self.periods, wait);
+                (
+                    wait,
+                    causes_of(facts, Service::Reads, periods, wait, conclude),
+                )
+            });
+        }
+        self
     }
 
     /// The longest service outage, or the first one in a tie.

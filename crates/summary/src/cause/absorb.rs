@@ -110,9 +110,15 @@ fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> O
                 && would_have_held_hw(facts, brokers, both(previous, next))
         }
         // A faster election does not help a client that goes on using the old leader.
-        (&(LeaderAway { broker, .. } | LeaderCutOff(broker) | ClientsCutOff(broker)), reason)
-            if reason.broker_awaited_by_client() == Some(broker) =>
-        {
+        (
+            &(LeaderAway {
+                broker,
+                dead: false,
+            }
+            | LeaderCutOff(broker)
+            | ClientsCutOff(broker)),
+            reason,
+        ) if reason.broker_awaited_by_client() == Some(broker) => {
             let is_unaware = matches!(reason, ConsumerAtStaleLeader(_));
             (is_unaware && are_noticeable) || timer_covers(facts, previous, next)
         }

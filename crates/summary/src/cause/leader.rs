@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::scenario::Action;
 
 use super::{Exclusion, WaitCause, WaitReason};
-use crate::facts::{Facts, LONG_WAIT};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::FOREVER;
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
@@ -197,6 +197,7 @@ pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause
     let mut reason = period.by.clone();
     if let WaitReason::NoCandidate {
         out_of_sync,
+        excluded,
         is_due_to_setting,
         ..
     } = &mut reason
@@ -204,6 +205,7 @@ pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause
         let was_up = |id: &BrokerId| was_up_for_long(facts, period, *id);
         *out_of_sync = out_of_sync.iter().filter(was_up).collect();
         *is_due_to_setting &= !out_of_sync.is_empty();
+        excluded.take_if(|it| !out_of_sync.is_empty() && !out_of_sync.contains(it.broker));
     }
 
     // The controller may overlook a candidate until an expired session makes it look again.
@@ -211,9 +213,17 @@ pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause
         .index
         .partition_changes_in(facts.events_during(period));
     let ends_with_session = changes.iter().any(|change| {
+        let at = facts.event(change.event).at;
+        let moment = WaitPeriod {
+            start: at.since(NOTICEABLE),
+            end: Some(at),
+            ..period.clone()
+        };
+        let mut replicas = change.before.replicas.iter();
         change.election.is_some()
-            && change.expired_session().is_some()
-            && period.second_half_contains(facts.event(change.event).at)
+            && period.second_half_contains(at)
+            && (change.expired_session().is_some()
+                || replicas.any(|id| waited_for_session(facts, &moment, *id)))
     });
     reason.with_timeout(ends_with_session.then(|| session_timeout(facts, period)))
 }

@@ -39,15 +39,7 @@ pub fn absorb_outlasted(facts: Facts<'_>, periods: Vec<WaitPeriod>) -> Vec<WaitP
         return periods;
     }
 
-    let faults = facts.index.spans(|status| Some(faulty_replicas(status)));
-    let faulty: BrokerSet = faults
-        .iter()
-        .filter(|span| parts.iter().any(|part| part.overlaps(span)))
-        .flat_map(|span| span.by.iter())
-        .collect();
-    // A broker leaves the ISR when its controlled shutdown begins, before it counts as faulty.
-    let lacks_only_faulty = |part: &&WaitPeriod| matches!(&part.by, WaitReason::SmallIsr { missing, .. } if is_min_isr(part) && missing.minus(&faulty).is_empty());
-    parts.extend(periods.iter().filter(lacks_only_faulty).cloned());
+    let faulty = culprits(facts, &parts, min);
     let reason = WaitReason::TooFewReplicas { faulty, min };
     let absorbed = parts.iter().map(|part| part.with(reason.clone()));
     merge_preferring_first(remove_overlaps(absorbed.collect()), &periods)
@@ -79,20 +71,25 @@ fn outlasts(shortage: Period, part: &WaitPeriod) -> bool {
     shortage.start <= part.middle() && shortage.contains(part.end_or_forever().plus(NOTICEABLE))
 }
 
-/// The min ISR that any leader would have lacked the replicas for, while an outage with these
-/// `periods` waited because unclean election was off.
-pub fn min_isr_behind_election(facts: Facts<'_>, periods: &[WaitPeriod]) -> Option<u32> {
-    let waits = periods.iter().filter(|it| it.by.blames_unclean_setting());
-    let wait = waits.max_by_key(|it| it.length())?;
-    // The awaited broker returns a moment before the wait ends.
-    let second_half = wait.clipped(wait.middle(), wait.end_or_forever())?;
-    let [middle, late] = [wait, &second_half].map(|it| it.middle().min(facts.run.end));
-    let mut shortages = ack_shortages(facts, middle).into_iter();
-    Some(
-        shortages
-            .find(|it| it.start <= middle && it.period().contains(late))?
-            .by,
-    )
+/// The replicas that had a fault during the `parts` of a shortage. If those that had one throughout
+/// explain it alone, the others are left out.
+fn culprits(facts: Facts<'_>, parts: &[WaitPeriod], min: u32) -> BrokerSet {
+    let mut faults = facts
+        .index
+        .spans(|status| is_short(status, min).then(|| faulty_replicas(status)));
+    faults.retain(|span| parts.iter().any(|part| part.overlaps(span)));
+    let all: BrokerSet = faults.iter().flat_map(|span| span.by.iter()).collect();
+    let lasting: BrokerSet = all
+        .iter()
+        .filter(|id| faults.iter().all(|span| span.by.contains(*id)))
+        .collect();
+
+    let is_enough = |at| facts.partition_at(at).replicas.len() < lasting.len() + min as usize;
+    if faults.iter().all(|span| is_enough(span.start)) {
+        lasting
+    } else {
+        all
+    }
 }
 
 /// Whether faults leave fewer than `min` replicas, of a partition that has enough.
@@ -104,6 +101,7 @@ fn is_short(status: &ClusterStatus, min: u32) -> bool {
 fn faulty_replicas(status: &ClusterStatus) -> BrokerSet {
     let is_away = |id| {
         status.is_away(id)
+            || (status.stopping.contains(id) && !status.partition.isr.contains(id))
             || (status.fenced.contains(id) && status.is_link_blocked(Node::Controller, id))
     };
     // A paused follower works again if it is elected.

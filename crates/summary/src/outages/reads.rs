@@ -101,7 +101,14 @@ fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
             _ => None,
         })
         .collect();
-    let replaced = facts.index.spans(|status| Some(status.replaced.clone()));
+    let replaced = facts.index.spans(|status| {
+        Some(
+            status
+                .replaced
+                .minus(&status.down)
+                .minus(&status.registering),
+        )
+    });
 
     let mut waits = Vec::new();
     for (index, &(start, broker)) in requests.iter().enumerate() {

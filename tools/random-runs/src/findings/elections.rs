@@ -119,6 +119,11 @@ impl<'a> History<'a> {
             .any(|(leader, event, _)| self.lacked(leader, record, event))
     }
 
+    pub fn took_over_without(&self, broker: BrokerId, record: u64) -> bool {
+        self.takeovers_since(EventId(0))
+            .any(|(leader, event, _)| leader == broker && self.lacked(leader, record, event))
+    }
+
     /// Whether `broker` won an election of this `kind` while it lacked all of `records`, and the
     /// `initial` offsets, which predate the script.
     pub fn elected_without(

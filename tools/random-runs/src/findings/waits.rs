@@ -341,7 +341,13 @@ impl<'a> History<'a> {
     fn had_fault(&self, id: BrokerId, next: EventId) -> bool {
         let leader = self.partition_at(next).leader.map(Node::Broker);
         let mut peers = leader.into_iter().chain([Node::Controller]);
+        let is_shutting_down = self.latest(next, |kind| match *kind {
+            EventKind::ControlledShutdownBegan { broker } if broker == id => Some(true),
+            EventKind::BrokerStopped { broker, .. } if broker == id => Some(false),
+            _ => None,
+        });
         self.was_down_at(id, next)
+            || is_shutting_down == Some(true)
             || self.was_unresponsive(id, next)
             || self.was_paused(id, next)
             || peers.any(|peer| self.was_link_blocked(peer, id, next))
