@@ -31,7 +31,9 @@ fn a_record_that_the_new_leader_lacks_waits_for_the_producers_retry() {
         "set defaults=kafka / at 1s isolate 1 / at 2s produce / at 41s heal 1",
         "The producer waited for broker 1, even when another broker led, until its request timed out \
          (request.timeout.ms = 30 s). Reads stopped: the consumer kept polling broker 1, which \
-         did not know that it had been replaced and had nothing new.",
+         did not know that it had been replaced and had nothing new. \
+         Starting at 2 s, the consumer waited 8.1 s because leader 1 was cut off from the controller and \
+         from a follower that its HW waited for.",
     );
 }
 
@@ -282,7 +284,7 @@ fn a_read_replica_that_was_cut_off_explains_the_wait_after_its_removal() {
     assert_cause(
         "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s cut 1 3 / at 2s \
          produce / at 100s heal-link 1 3",
-        "For 43 s, the consumer waited because broker 3 could not fetch, and held the HW back \
+        "Starting at 2 s, the consumer waited 43 s because broker 3 could not fetch, and held the HW back \
          until it was removed from the ISR (replica.lag.time.max.ms = 30 s, checked every 15 s). \
          For 55 s, the consumer was reading from follower 3, which had stopped fetching from \
          the leader.",
@@ -340,7 +342,7 @@ fn elr_is_not_blamed_where_it_would_have_lost_records() {
     assert_cause(
         &format!("set elr=off acks=1 / {LEADER_RETURNS_LAST}"),
         "No leader could be elected without broker 1, because brokers 2 and 3 were not in the ISR \
-         (unclean.leader.election.enable=false). For 5.5 s, the consumer waited because the HW could \
+         (unclean.leader.election.enable=false). Starting at 3 s, the consumer waited 5.5 s because the HW could \
          not advance while the ISR was below min.insync.replicas=3.",
     );
 }

@@ -15,6 +15,7 @@ mod read_pause;
 mod reason;
 mod record_problem;
 mod service;
+mod shortage;
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
@@ -66,7 +67,7 @@ pub struct Answer {
     /// The longest wait from a send until its record became readable, or until the consumer got it
     /// if that was noticeably later. See [`Answer::reads_since_send`].
     pub longest_send_to_read: Option<Period>,
-    /// The longest time without a new record that min ISR or a stale leader caused, if it ended and
+    /// The longest time without a new record around an outage or below min ISR, if it ended and
     /// is longer than `reads` shows.
     pub read_pause: Option<ReadPause>,
     /// The number of records whose send ended in an error.

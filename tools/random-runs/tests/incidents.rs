@@ -228,6 +228,9 @@ fn seeds_that_once_refuted_a_claim_pass() {
     let mut tally = Tally::default();
     for seed in [
         927_659,
+        936,
+        1_800_306_893,
+        1_800_311_123,
         1_800_212_804,
         1_800_208_295,
         1_800_203_782,

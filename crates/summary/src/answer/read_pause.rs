@@ -1,10 +1,9 @@
-//! Measures how long min ISR or a stale leader kept new records from the consumer. The records' own
+//! Measures how long the consumer got nothing new, around an outage or below min ISR. The records' own
 //! waits understate that if the oldest ones were rejected or lost.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::OutageKind;
 
-use crate::cause::WaitReason;
 use crate::facts::{Facts, LONG_WAIT};
 use crate::interval::Period;
 use crate::outages::ServiceOutages;
@@ -14,7 +13,7 @@ use crate::trial::RelativeOutcome;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReadPause {
     pub period: Period,
-    /// Whether part of it was spent below min ISR. Otherwise the consumer polled a stale leader.
+    /// Whether part of it was spent below min ISR.
     pub is_below_min_isr: bool,
 }
 
@@ -33,15 +32,14 @@ pub(super) fn find(
             outage.kind == OutageKind::BelowMinIsr && (holds_hw || outage.stops_writes)
         })
         .map(|outage| (Period::from(&outage.wait), true));
-    let at_stale_leader = clients
-        .reads
-        .iter()
-        .flat_map(|outage| &outage.periods)
-        .filter(|part| matches!(part.by, WaitReason::ConsumerAtStaleLeader(_)))
-        .map(|part| (part.period(), false));
+    // Between a script's single sends, the consumer misses nothing.
+    let has_traffic = facts.calls().iter().any(|call| call.is_traffic());
+    let outages = clients.reads.iter().filter(|_| has_traffic);
 
-    below_min_isr
-        .chain(at_stale_leader)
+    // The last of equal pauses wins, and min ISR says more.
+    outages
+        .map(|outage| (outage.period, false))
+        .chain(below_min_isr)
         .filter_map(|(part, is_below_min_isr)| {
             let period = pause_around(facts, clients, part)?;
             Some(ReadPause {

@@ -11,12 +11,12 @@ use super::loss::{endangered_records_finding, lossless_election_finding};
 use super::notes;
 use super::record_problem::RecordProblem;
 use super::service::{Availability, Delays, ServiceDelays, outage_ahead_finding};
+use super::shortage::remark_on_shortage;
 use super::{Part, Period};
-use crate::cause::{WaitCause, WaitReason, ack_shortages, in_time_order};
+use crate::cause::{WaitCause, WaitReason, in_time_order};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
 use crate::index::{BrokerFault, ElectionKind};
-use crate::interval::within;
 use crate::timeout::Timeout;
 use crate::trial::RelativeOutcome;
 
@@ -79,15 +79,7 @@ pub(super) fn choose_reasons(
     reasons.extend(outlook_finding(facts, delays));
     let repairs = repair_findings(facts, &delays.writes);
     if repairs.is_empty() {
-        let remark = (0..reasons.len()).find_map(|index| {
-            Some((
-                index,
-                shortage_finding(facts, &delays.writes, reasons[index].wait_cause()?)?,
-            ))
-        });
-        if let Some((index, finding)) = remark {
-            reasons.insert(index + 1, finding);
-        }
+        remark_on_shortage(facts, &delays.writes, &mut reasons);
     }
     reasons.extend(repairs);
     reasons.extend(endangered_records_finding(facts));
@@ -121,41 +113,6 @@ fn fallback_election_finding(
             && during.contains(&facts.event(election.event).at)
     });
     was_elected.then_some(Finding::ElectedLastKnownLeader(broker))
-}
-
-/// A reader takes a cause's setting for a fix. But neither unclean election nor a shorter
-/// timeout helps writes that any leader would reject.
-fn shortage_finding(
-    facts: Facts<'_>,
-    writes: &ServiceDelays<'_>,
-    found: &WaitCause,
-) -> Option<Finding> {
-    let mut delays = Delay::of(writes).into_iter();
-    let delay = delays.find(|it| it.causes.contains(found))?.period;
-    let blames_unclean = found.cause.blames_unclean_setting();
-    let blames_timer = found.timeout.is_some() || found.cause.broker_awaited_by_client().is_some();
-    if !(blames_unclean || blames_timer) || found.cause.unmet_min_isr().is_some() {
-        return None;
-    }
-    if blames_unclean && delay.end.is_none() {
-        let lasting = ack_shortages(facts, facts.run.end).pop_if(|it| it.end.is_none())?;
-        return Some(Finding::TooFewForAnyLeader(lasting.by));
-    }
-
-    let start = found.began.unwrap_or(delay.start);
-    let length = found.duration.or(delay.duration())?;
-    let wait = Period {
-        start,
-        end: Some(start.plus(length)),
-    };
-    let shortages = within(&ack_shortages(facts, start), delay).into_iter();
-    let shortage = shortages.max_by_key(|it| it.period().overlap(wait))?;
-    let shared = shortage.period().overlap(wait);
-    (shared >= LONG_WAIT && shared.0 >= length.0 / 3).then_some(Finding::TooFewMeanwhile {
-        min: shortage.by,
-        start: shortage.start,
-        end: shortage.end?,
-    })
 }
 
 /// Tells what happens after the run, where the cause of an ongoing outage does not say it.

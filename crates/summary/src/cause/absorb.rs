@@ -1,6 +1,7 @@
 //! Gives a period's time to a neighbour, where ending the period sooner would not have shortened the
 //! wait.
 
+use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::BrokerSet;
 
@@ -47,8 +48,8 @@ pub fn deciding_periods(
 fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> Option<WaitReason> {
     use FollowerFault::{Down, Unreachable};
     use WaitReason::{
-        ClientsCutOff, ConsumerAtStaleLeader, Followers, HwFrozen, LeaderAway, LeaderCutOff,
-        NextFetch, NoCandidate, NoReplicaUp,
+        ClientsCutOff, Followers, HwFrozen, LeaderAway, LeaderCutOff, NextFetch, NoCandidate,
+        NoReplicaUp,
     };
 
     let status = facts.index.at(next.start);
@@ -84,12 +85,11 @@ fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> O
         }
         (&LeaderAway { broker, .. }, NoCandidate { .. } | NoReplicaUp) => {
             // A restarted leader that is soon elected again has waited for its session.
-            let threshold = if status.is_away(broker) {
-                NOTICEABLE
-            } else {
-                LONG_WAIT
-            };
-            next.length() >= threshold && had_no_successor(facts, previous, broker)
+            let late = facts.index.at(next.end_or_forever().since(LONG_WAIT));
+            let awaited_other = next.length() >= LONG_WAIT && !late.registering.contains(broker);
+            next.length() >= NOTICEABLE
+                && (status.is_away(broker) || awaited_other)
+                && had_no_successor(facts, previous, broker)
         }
         // A change of the topic's config decides anew who can be elected.
         (NoCandidate { .. }, NoCandidate { .. }) => {
@@ -119,8 +119,11 @@ fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> O
             | ClientsCutOff(broker)),
             reason,
         ) if reason.broker_awaited_by_client() == Some(broker) => {
-            let is_unaware = matches!(reason, ConsumerAtStaleLeader(_));
-            (is_unaware && are_noticeable) || timer_covers(facts, previous, next)
+            // A producer that gave up meanwhile would have found an earlier successor.
+            let mut events = facts.events_during(previous).iter();
+            let looked_again = matches!(reason, WaitReason::Connecting(_))
+                && events.any(|it| it.cause.rule == Rule::ProducerRequestTimeout);
+            !looked_again && timer_covers(facts, previous, next)
         }
         // The consumer's fetch was already waiting.
         (_, NextFetch) => timer_covers(facts, previous, next),

@@ -154,15 +154,21 @@ pub fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
 }
 
 fn conclude_wrong_leader(facts: Facts<'_>, period: &WaitPeriod, broker: BrokerId) -> WaitCause {
-    let mut events = facts.events_during(period).iter();
-    let timeout_event = events.rfind(|event| event.cause.rule == Rule::ProducerRequestTimeout);
+    let events = facts.events_during(period).iter();
+    let timeouts = events.filter(|event| event.cause.rule == Rule::ProducerRequestTimeout);
+    let timeout_event = timeouts.clone().next_back();
 
     // Blame `request.timeout.ms` only if the request used that value, because a script's produce
-    // step can override it.
+    // step can override it. One timeout fails every request on its connection.
     let setting = facts.settings().request_timeout;
-    let uses_setting = |event: &&Event| {
-        matches!(event.kind, EventKind::ProduceAnswered { send, .. }
-            if facts.calls()[send.0 as usize].timeout == setting && !has_expired(facts, send))
+    let send_of = |event: &Event| match event.kind {
+        EventKind::ProduceAnswered { send, .. } => Some(send),
+        _ => None,
+    };
+    let uses_setting = |last: &&Event| {
+        let mut failed = timeouts.filter(|it| it.at == last.at).filter_map(send_of);
+        send_of(last).is_some_and(|send| !has_expired(facts, send))
+            && failed.all(|send| facts.calls()[send.0 as usize].timeout == setting)
     };
     let timeout = timeout_event
         .filter(uses_setting)

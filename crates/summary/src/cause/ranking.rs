@@ -36,7 +36,11 @@ pub fn causes_of(
 
     let periods = deciding_periods(facts, service, periods);
     let conclude_stretch = |stretch: WaitPeriod| {
-        let mut found = conclude(facts, &stretch);
+        let mut found = if ends_unnoticed(&stretch, &periods) {
+            stretch.by.clone().into()
+        } else {
+            conclude(facts, &stretch)
+        };
         let has_fired = found.timeout.is_some() && found.cause != stretch.by;
         if needed_repair_anyway(facts, &found, &stretch, &periods)
             || (service == Service::Writes && outlasts_ack_wait(facts, &stretch, wait))
@@ -122,6 +126,17 @@ fn needed_repair_anyway(
         } => have_fault(brokers, stretch) && following.any(|next| !have_fault(brokers, next)),
         _ => false,
     }
+}
+
+/// Whether the consumer went on polling a cut-off leader after the election that ended `stretch`.
+fn ends_unnoticed(stretch: &WaitPeriod, periods: &[WaitPeriod]) -> bool {
+    let WaitReason::LeaderCutOff(broker) = stretch.by else {
+        return false;
+    };
+    periods.iter().any(|next| {
+        next.by == WaitReason::ConsumerAtStaleLeader(broker)
+            && follows_within(NOTICEABLE, stretch, next)
+    })
 }
 
 fn follows_within(gap: Millis, first: &WaitPeriod, second: &WaitPeriod) -> bool {
