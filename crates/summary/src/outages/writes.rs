@@ -269,6 +269,8 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, stalls: &[Interval]) -> Ve
     for stall in stalls {
         if stall.length() <= max_isr_shrink_delay {
             blocking.push(stall.clone());
+        } else {
+            blocking.extend(part_before_prompt_send(facts, stall));
         }
         for outage in &controller_outages {
             blocking.extend(part_without_controller(
@@ -279,6 +281,16 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, stalls: &[Interval]) -> Ve
         }
     }
     remove_overlaps(blocking)
+}
+
+/// The start of a `stall`, if a send follows within a second. The partition is not idle then, and the
+/// stall can still be long, because an election restarts the lag limit.
+fn part_before_prompt_send(facts: Facts<'_>, stall: &Interval) -> Option<Interval> {
+    let mut sends = facts.verdict.records.iter().map(|record| record.sent.at);
+    let first = sends.find(|at| *at >= stall.start)?;
+    stall
+        .clipped(stall.start, first)
+        .filter(|part| part.length() <= LONG_WAIT)
 }
 
 /// The part of a stall during an `outage` of the controller. It includes the rest of the stall if

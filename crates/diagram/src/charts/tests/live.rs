@@ -195,3 +195,10 @@ fn labels_do_not_move_from_frame_to_frame() {
         }
     }
 }
+
+#[test]
+fn a_later_election_does_not_move_the_start_of_an_outage() {
+    let past = "set client=java\nat 0ms traffic every 500ms for 10s\nat 267ms pause-fetch 3\n";
+    let [a, b] = [4_112, 6_002].map(|at| Finished::of(&format!("{past}at {at}ms kill 1")));
+    assert_eq!(frame(&[&a, &b], 4_111), frame(&[&b, &a], 4_111));
+}
