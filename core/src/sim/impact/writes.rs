@@ -1,6 +1,7 @@
 //! Measures how long each record waits for its send to complete, and how long it stays unreadable
 //! after its append.
 
+use crate::kafka::cause::Rule;
 use crate::kafka::event::{Event, EventKind, Outcome};
 use crate::kafka::ids::{BrokerId, Millis, SendId};
 use crate::kafka::settings::{Acks, Isolation};
@@ -92,6 +93,8 @@ struct SendProgress {
     identity: Option<usize>,
     stage: Stage,
     attempts: u32,
+    /// The brokers that still hold an attempt that timed out at the producer.
+    abandoned_at: Vec<BrokerId>,
     delivery: Delivery,
     wait: Wait,
 }
@@ -138,22 +141,33 @@ impl SendProgress {
         }
     }
 
-    fn apply(&mut self, kind: &EventKind) {
-        match *kind {
+    fn apply(&mut self, event: &Event) {
+        match event.kind {
             EventKind::ProduceSent { to, .. } => {
                 self.attempts += 1;
                 self.stage = Stage::InTransit(to);
             }
-            // The match guards ignore broker events for an attempt that the producer has abandoned.
+            // A broker's events for an attempt that the producer has abandoned change no stage.
             EventKind::ProduceQueued { broker, .. } | EventKind::ProduceParked { broker, .. }
                 if self.stage == Stage::InTransit(broker) =>
             {
                 self.stage = Stage::AtBroker(broker)
             }
-            EventKind::ProduceCompleted { broker, .. } if self.stage == Stage::AtBroker(broker) => {
-                self.stage = Stage::InTransit(broker);
+            EventKind::ProduceCompleted { broker, .. } => {
+                if let Some(index) = self.abandoned_at.iter().position(|id| *id == broker) {
+                    self.abandoned_at.remove(index);
+                } else if self.stage == Stage::AtBroker(broker) {
+                    self.stage = Stage::InTransit(broker);
+                }
             }
-            EventKind::ProduceAnswered { retry: true, .. } => self.stage = Stage::InProducer,
+            EventKind::ProduceAnswered { retry: true, .. } => {
+                if let Stage::AtBroker(broker) = self.stage
+                    && event.cause.rule == Rule::ProducerRequestTimeout
+                {
+                    self.abandoned_at.push(broker);
+                }
+                self.stage = Stage::InProducer;
+            }
             EventKind::ProduceAnswered { outcome, .. } => {
                 self.delivery = match outcome {
                     Outcome::Ok(_) => Delivery::Acknowledged,
@@ -190,6 +204,7 @@ fn sends(run: &Run) -> Vec<SendProgress> {
                 identity: calls.get(send.0 as usize).and_then(|call| call.identity),
                 stage: Stage::InProducer,
                 attempts: 0,
+                abandoned_at: Vec::new(),
                 delivery: Delivery::Pending,
                 wait: Wait::starting(event.at),
             }),
@@ -201,7 +216,7 @@ fn sends(run: &Run) -> Vec<SendProgress> {
             | EventKind::DeliveryTimedOut { send } => {
                 if let Some(send) = sends.get_mut(send.0 as usize).filter(pending) {
                     send.advance(&run.conditions, event.at);
-                    send.apply(&event.kind);
+                    send.apply(event);
                 }
             }
             _ => {}
