@@ -187,10 +187,8 @@ fn states_of(status: &ClusterStatus, broker: BrokerId) -> Vec<State> {
         _ if status.stopping.contains(broker) => Some(State::ShuttingDown),
         slowdown => slowdown.map(State::Fault),
     };
-    let elr = status
-        .partition
-        .elr
-        .contains(broker)
-        .then_some(State::InElr);
+    // A release without ELR never clears the ELR of a script's initial state.
+    let is_in_elr = status.partition.elr.contains(broker) && !status.partition.isr.contains(broker);
+    let elr = is_in_elr.then_some(State::InElr);
     [role, fault, elr].into_iter().flatten().collect()
 }

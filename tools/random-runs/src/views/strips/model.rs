@@ -108,7 +108,13 @@ fn broker_words(
             None => "down",
         });
     }
-    words.extend(partition.elr.contains(id).then_some("in ELR"));
+    words.extend(
+        partition
+            .elr
+            .minus(&partition.isr)
+            .contains(id)
+            .then_some("in ELR"),
+    );
     words
 }
 
