@@ -66,8 +66,9 @@ pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
         let wait = write.hidden.as_ref()?;
         let end = if unread.binary_search(&record).is_ok() {
             None
-        } else if was_read_from_leader(facts, record, wait) {
-            wait.end
+        } else if let Some(read) = read_from_leader_at(facts, record, wait) {
+            // The follower may never learn that the record is committed.
+            wait.end.or(Some(read))
         } else {
             wait.end.map(next_read)
         };
@@ -87,17 +88,16 @@ pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
         .collect()
 }
 
-/// Whether the consumer fell back to the leader for `record`, before its follower could serve it.
-fn was_read_from_leader(facts: Facts<'_>, record: u64, wait: &Wait) -> bool {
+/// When the consumer fell back to the leader for `record`, before its follower could serve it.
+fn read_from_leader_at(facts: Facts<'_>, record: u64, wait: &Wait) -> Option<Millis> {
     // Records are numbered from 1, without gaps.
-    let Some(append) = facts.verdict.records[record as usize - 1].appended.last() else {
-        return false;
-    };
+    let append = facts.verdict.records[record as usize - 1].appended.last()?;
     wait.holds
         .iter()
         .filter(|hold| matches!(hold.by, Blocker::FollowerHw(_)))
         .flat_map(|hold| facts.events_during(&Interval::from(hold)))
-        .any(|event| matches!(event.kind, EventKind::Consumed { from, to, .. } if (from..to).contains(&append.offset)))
+        .find(|event| matches!(event.kind, EventKind::Consumed { from, to, .. } if (from..to).contains(&append.offset)))
+        .map(|event| event.at)
 }
 
 /// The records that the consumer never received, and that still lie ahead of it in the log.
