@@ -112,8 +112,8 @@ fn blocked_producer_intervals(
         unreachable_leader_intervals(facts),
         stale_leader::sending_to_unresponsive_broker(facts),
         intervals_blocked_by_failed_sends(facts, writes),
-        follower_faults_that_block_sends(facts, stalls),
         too_slow.to_vec(),
+        follower_faults_that_block_sends(facts, stalls),
         remove_overlaps(other_waits),
     ];
 
