@@ -170,6 +170,7 @@ fn unanswered_part(facts: Facts<'_>, request: &Interval, broker: BrokerId) -> Op
         if !before.is_link_blocked(Node::Consumer, broker) && !before.is_unresponsive(broker) {
             wait.start = fault_at;
         }
+        wait.end = long_poll_start(facts, &wait).or(wait.end);
         return (is_late || is_consumer_stuck(facts, broker)).then_some(wait);
     }
 
@@ -192,6 +193,17 @@ fn unanswered_part(facts: Facts<'_>, request: &Interval, broker: BrokerId) -> Op
         wait.by = Blocker::Unreachable(unresponsive_read_replica(facts)?);
     }
     Some(wait)
+}
+
+/// When the leader read an overdue fetch, if only a normal long poll remained of its `wait`.
+fn long_poll_start(facts: Facts<'_>, wait: &Interval) -> Option<Millis> {
+    let end = wait.end?;
+    let is_poll = |event: &&Event| {
+        matches!(event.kind, EventKind::FetchParked { broker, by: Node::Consumer, until, .. }
+            if end.since(until) < NOTICEABLE && facts.partition_at(end).leader == Some(broker))
+    };
+    let poll = facts.events_during(wait).iter().rfind(is_poll)?;
+    (poll.at > wait.start).then_some(poll.at)
 }
 
 fn first_response_time(facts: Facts<'_>, request: &Interval) -> Option<Millis> {

@@ -42,8 +42,15 @@ pub fn serving_reads(facts: Facts<'_>) -> Vec<Interval> {
     let reads = &facts.index.read_times;
     serving(facts, Service::Reads, &|record, term| {
         // A send that no broker took says nothing about the consumer.
-        record.appended.first()?;
-        if received.binary_search(&record.record).is_err() {
+        let first = record.appended.first()?;
+        // A record that only a retry to another leader made readable was not served by this one.
+        let has_moved = record.appended.iter().any(|append| {
+            append.broker != first.broker
+                && record
+                    .visible
+                    .is_some_and(|since| append.since.at <= since.at)
+        });
+        if has_moved || received.binary_search(&record.record).is_err() {
             return Some(false);
         }
 
