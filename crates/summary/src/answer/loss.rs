@@ -244,12 +244,19 @@ impl<'a> Losses<'a> {
         match (successor, early_ack) {
             (Some(next), _) if is_committed => LossCause::Takeover(next),
             (_, Some(ack)) => {
-                // A crash lost nothing if another broker had taken over, or then did with the record.
+                // A crash lost nothing if another broker had been elected, or took over with the record.
                 let next = self
                     .takeovers
                     .iter()
                     .find(|next| next.event > ack.sent.event);
-                let until_loss = ack.sent.event..next.map_or(EventId(u32::MAX), |next| next.event);
+                let replaced = self.facts.index.elections().find(|election| {
+                    election.event > ack.sent.event && election.winner != ack.broker
+                });
+                let ends = next
+                    .map(|it| it.event)
+                    .into_iter()
+                    .chain(replaced.map(|it| it.event));
+                let until_loss = ack.sent.event..ends.min().unwrap_or(EventId(u32::MAX));
                 let crashed = next.copied() == successor
                     && self
                         .crashes
