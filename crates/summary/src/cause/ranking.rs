@@ -42,8 +42,9 @@ pub fn causes_of(
             conclude(facts, &stretch)
         };
         let has_fired = found.timeout.is_some() && found.cause != stretch.by;
-        if needed_repair_anyway(facts, &found, &stretch, &periods)
-            || (service == Service::Writes && outlasts_ack_wait(facts, &stretch, wait))
+        if found.timeout.is_some()
+            && (needed_repair_anyway(facts, &found, &stretch, &periods)
+                || (service == Service::Writes && outlasts_ack_wait(facts, &stretch, wait)))
         {
             found.timeout = None;
         }
