@@ -232,14 +232,18 @@ fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
         ),
         Data::Reordered(records) => (say!(text, AnswerReordered, records = names(records)), None),
         Data::Skipped(records) => (say!(text, AnswerSkipped, records = names(records)), None),
-        Data::Unknown(records, survived) => (
-            say!(text, AnswerUnknown, records = names(records)),
-            Some(match *survived {
+        Data::Unknown(records, survived) => {
+            let mut notes = vec![match *survived {
                 0 => say!(text, AnswerUnknownAbsent, n = records.len()),
                 n if n == records.len() => say!(text, AnswerUnknownPresent, n),
                 _ => say!(text, AnswerUnknownMixed),
-            }),
-        ),
+            }];
+            let mut reasons = answer.reasons.iter();
+            if !reasons.any(|it| matches!(it, Finding::OnlyOnStaleLeader { .. })) {
+                notes.push(say!(text, AnswerNoAckedLoss));
+            }
+            return (say!(text, AnswerUnknown, records = names(records)), notes);
+        }
         Data::NothingLostYet => (say!(text, AnswerNothingLostYet), None),
         Data::Unconfirmed => (
             say!(text, AnswerNothingLost),

@@ -96,7 +96,7 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         // expires.
         (
             "at 1s kill 3 / at 2s start 3",
-            "Writes: unavailable for 9 s … was down … until it was removed … broker.session.timeout.ms",
+            "Writes: unavailable for 9 s … had gone down … until it was removed … broker.session.timeout.ms",
         ),
         (
             "endless-stop",

@@ -32,7 +32,7 @@ fn a_record_that_the_new_leader_lacks_waits_for_the_producers_retry() {
         "The producer waited for broker 1, even when another broker led, until its request timed out \
          (request.timeout.ms = 30 s). Reads stopped: the consumer kept polling broker 1, which \
          did not know that it had been replaced and had nothing new. \
-         Starting at 2 s, the consumer waited 8.1 s because leader 1 was cut off from the controller and \
+         For 8.1 s of the consumer's longest wait, leader 1 was cut off from the controller and \
          from a follower that its HW waited for.",
     );
 }
@@ -284,7 +284,7 @@ fn a_read_replica_that_was_cut_off_explains_the_wait_after_its_removal() {
     assert_cause(
         "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s cut 1 3 / at 2s \
          produce / at 100s heal-link 1 3",
-        "Starting at 2 s, the consumer waited 43 s because broker 3 could not fetch, and held the HW back \
+        "For 43 s of the consumer's longest wait, broker 3 could not fetch, and held the HW back \
          until it was removed from the ISR (replica.lag.time.max.ms = 30 s, checked every 15 s). \
          For 55 s, the consumer was reading from follower 3, which had stopped fetching from \
          the leader.",
@@ -342,7 +342,7 @@ fn elr_is_not_blamed_where_it_would_have_lost_records() {
     assert_cause(
         &format!("set elr=off acks=1 / {LEADER_RETURNS_LAST}"),
         "No leader could be elected without broker 1, because brokers 2 and 3 were not in the ISR \
-         (unclean.leader.election.enable=false). Starting at 3 s, the consumer waited 5.5 s because the HW could \
+         (unclean.leader.election.enable=false). For 5.5 s of the consumer's longest wait, the HW could \
          not advance while the ISR was below min.insync.replicas=3.",
     );
 }
@@ -499,7 +499,8 @@ fn a_leader_stays_replaced_while_its_successor_is_down() {
 fn a_restarted_broker_waits_for_its_old_session() {
     assert_cause(
         "set replicas=1,2 replica.lag.time.max.ms=2000 / after 1ms kill 2 / after 2.761s start 2",
-        "For 3 s, broker 2 was down, and held the HW back until it was removed from the ISR. For \
+        "For 3 s, broker 2 had gone down, and held the HW back even after a restart, until it was \
+         removed from the ISR. For \
          8.3 s, the ISR lacked broker 2, which left it below min.insync.replicas=2; a restarted \
          broker could rejoin only after its old session had expired (broker.session.timeout.ms = \
          9 s from the last heartbeat, checked every 1.1 s).",
@@ -808,4 +809,74 @@ fn a_shortage_names_only_the_faults_that_it_needed() {
         "at 5s kill 3 / at 18s pause-fetch 2 / at 21s resume-fetch 2 / at 32s start 3 no-wait",
     );
     assert!(line.starts_with("The fault of broker 3 left"), "{line}");
+}
+
+#[test]
+fn a_follower_that_waits_for_its_old_session_is_not_called_down() {
+    let line = cause_under_traffic("acks=all", "at 5s kill 3 / at 7s start 3 no-wait");
+    assert!(
+        line.contains("held the HW back even after a restart"),
+        "{line}"
+    );
+
+    let line = cause_under_traffic("acks=all", "at 5s kill 3 / at 20s start 3 no-wait");
+    assert!(line.starts_with("Broker 3 was down, and held"), "{line}");
+}
+
+#[test]
+fn a_crash_after_the_election_is_not_blamed_for_a_loss() {
+    let line = cause_under_traffic(
+        "acks=1 min.isr=1",
+        "at 9.5s isolate 1 / at 16.3s isolate 2 / at 20.2s heal 1 / at 22.9s kill 1",
+    );
+    assert!(
+        line.contains("acknowledged m19–") && !line.contains("then crashed"),
+        "{line}"
+    );
+}
+
+#[test]
+fn a_long_poll_after_a_thaw_is_no_part_of_the_read_outage() {
+    let scenario = parse("at 17.9s freeze 1\nat 22.4s thaw 1").expect("a valid script");
+    let outage = Answer::of(&sim::run(&scenario))
+        .reads
+        .longest_outage
+        .unwrap();
+    assert_eq!((outage.start.0, outage.end.unwrap().0), (17_900, 22_400));
+}
+
+#[test]
+fn a_silent_winner_without_a_successor_names_no_session() {
+    let line = cause_under_traffic(
+        "acks=all",
+        "at 10.4s isolate 2 / at 19.8s isolate 3 / at 22.9s stop 1 / at 23s heal 2 / at 44.1s start 1 no-wait",
+    );
+    assert!(
+        line.contains("o leader could be elected") && !line.contains("had not learned"),
+        "{line}"
+    );
+}
+
+#[test]
+fn data_does_not_vouch_for_records_that_only_a_stale_leader_has() {
+    let script = "set client=java min.isr=1 unclean=on elr=off / at 0 traffic every 500ms for 60s / \
+                  at 10.4s isolate 3 / at 19.3s freeze 2 / at 28.5s freeze 1 / at 33s thaw 2 / at 38.4s kill 2";
+    let scenario = parse(&script.replace(" / ", "\n")).expect("a valid script");
+    let data = format_part(
+        &Text::english(),
+        &Answer::of(&sim::run(&scenario)),
+        Part::Data,
+    );
+    assert!(data.note.ends_with("in the log"), "{}", data.note);
+}
+
+#[test]
+fn a_record_that_was_read_from_the_new_leader_does_not_excuse_the_stale_one() {
+    let script = "set client=java / at 1s isolate 1 / at 181s produce / at 6m check";
+    let scenario = parse(&script.replace(" / ", "\n")).expect("a valid script");
+    let outage = Answer::of(&sim::run(&scenario))
+        .reads
+        .longest_outage
+        .unwrap();
+    assert_eq!(outage.start.0, 10_125);
 }

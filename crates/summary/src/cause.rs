@@ -190,6 +190,8 @@ pub enum FollowerFault {
     Slow,
     /// None of the followers was running.
     Down,
+    /// The followers had been down, and still could not fetch after one of them restarted.
+    Restarted,
     /// None of these followers could reach the leader (down, frozen, blackholed, unregistered or
     /// cut off), and not all were down.
     Unreachable,

@@ -254,6 +254,12 @@ pub enum Finding {
     TooFewForAnyLeader(u32),
     /// During an outage, a request reached this timeout while it waited for followers, and was retried.
     ResentAfterTimeout(Timeout),
+    /// A follower held the HW early in an outage, and its session expired under a later cause.
+    FollowerSessionExpired {
+        broker: BrokerId,
+        at: Millis,
+        timeout: Timeout,
+    },
     /// Fewer than `min` replicas were working in this period, during a wait with another cause.
     TooFewMeanwhile {
         min: u32,
@@ -389,7 +395,8 @@ impl Finding {
     /// The timeout that this finding names as the cause of a wait.
     pub fn timeout(&self) -> Option<Timeout> {
         match self {
-            Finding::ResentAfterTimeout(timeout) => Some(*timeout),
+            Finding::ResentAfterTimeout(timeout)
+            | Finding::FollowerSessionExpired { timeout, .. } => Some(*timeout),
             _ => self.wait_cause()?.timeout,
         }
     }

@@ -15,7 +15,7 @@ mod waits;
 mod window;
 
 use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::{ChangeReason, Election, Outcome};
+use highwater_core::kafka::event::{ChangeReason, Election, EventKind, Outcome};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 use highwater_summary::answer::{Data, Period};
@@ -383,6 +383,14 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::ResentAfterTimeout(_) => delays
             .iter()
             .any(|delay| Window::new(history, *delay).has_rule(Rule::ProducerRequestTimeout)),
+        &Finding::FollowerSessionExpired { broker, at, .. } => {
+            let expiry = EventKind::BrokerFenced {
+                broker,
+                session_expired: true,
+            };
+            let mut events = history.run.events.iter();
+            events.any(|event| event.at == at && event.kind == expiry)
+        }
         Finding::HwStaysHeld(min) => {
             let end = Period {
                 start: history.run.end,

@@ -171,6 +171,10 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
                 (FollowerFault::Slow, true) => say!(text, CauseRemoved, brokers),
                 (FollowerFault::Down, false) => say!(text, CauseFollowersDown, brokers),
                 (FollowerFault::Down, true) => say!(text, CauseFollowersDownRemoved, brokers),
+                (FollowerFault::Restarted, false) => say!(text, CauseFollowersRestarted, brokers),
+                (FollowerFault::Restarted, true) => {
+                    say!(text, CauseFollowersRestartedRemoved, brokers)
+                }
                 (FollowerFault::Unreachable, false) => {
                     say!(text, CauseFollowersUnreachable, brokers)
                 }

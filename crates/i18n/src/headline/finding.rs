@@ -249,14 +249,8 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         }
         Finding::ReadDelayCause(found) => {
             let cause = read_delay_clause(text, found);
-            match found.duration.zip(found.began) {
-                Some((time, at)) => say!(
-                    text,
-                    CauseOfReadDelayPart,
-                    at = duration(at),
-                    time = duration(time),
-                    cause
-                ),
+            match found.duration {
+                Some(time) => say!(text, CauseOfReadDelayPart, time = duration(time), cause),
                 None => say!(text, CauseOfReadDelay, cause),
             }
         }
@@ -349,6 +343,17 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::ResentAfterTimeout(timeout) => say!(
             text,
             ResentAfterTimeout,
+            timeout = cause::describe_timeout(text, timeout)
+        ),
+        Finding::FollowerSessionExpired {
+            broker,
+            at,
+            timeout,
+        } => say!(
+            text,
+            FollowerSessionExpired,
+            broker,
+            at = duration(*at),
             timeout = cause::describe_timeout(text, timeout)
         ),
         Finding::HwStaysHeld(min) => say!(text, HwStaysHeld, min),

@@ -161,6 +161,7 @@ fn service_outage_findings(
         });
         findings.extend(cause_findings(service.part, &outage.causes, outage.period));
         findings.extend(resend_finding(facts, outage));
+        findings.extend(follower_session_finding(facts, outage));
     }
     findings
 }
@@ -180,6 +181,36 @@ fn resend_finding(facts: Facts<'_>, outage: &ServiceOutage) -> Option<Finding> {
                 if facts.calls()[send.0 as usize].timeout == timeout.value)
         });
     has_resent.then_some(Finding::ResentAfterTimeout(timeout))
+}
+
+/// Reports the session of a follower that held the HW until another fault took over. A shorter
+/// session could have ended the outage before that fault.
+fn follower_session_finding(facts: Facts<'_>, outage: &ServiceOutage) -> Option<Finding> {
+    let timeout = Timeout::session_timeout(facts.settings());
+    let mut named = outage.causes.iter().filter_map(|found| found.timeout);
+    if named.any(|it| it.setting == timeout.setting) {
+        return None;
+    }
+
+    let first = outage.periods.first()?;
+    let WaitReason::Followers { brokers, .. } = &first.by else {
+        return None;
+    };
+    let earlier = facts.events_until(first.end?).len();
+    let mut later = facts.events_until(outage.period.end?).iter().skip(earlier);
+    later.find_map(|event| match event.kind {
+        EventKind::BrokerFenced {
+            broker,
+            session_expired: true,
+        } if brokers.contains(broker) && event.cause.rule != Rule::Script => {
+            Some(Finding::FollowerSessionExpired {
+                broker,
+                at: event.at,
+                timeout,
+            })
+        }
+        _ => None,
+    })
 }
 
 /// Whether each cause of `outage` is also a cause of one of the `others` that overlaps it.

@@ -46,10 +46,10 @@ pub fn deciding_periods(
 
 /// The reason for both periods, if `next` would have ended no sooner without `previous`.
 fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> Option<WaitReason> {
-    use FollowerFault::{Down, Unreachable};
+    use FollowerFault::{Down, Restarted, Unreachable};
     use WaitReason::{
-        ClientsCutOff, Followers, HwFrozen, LeaderAway, LeaderCutOff, NextFetch, NoCandidate,
-        NoReplicaUp,
+        ClientsCutOff, Followers, HwFrozen, LateMetadata, LeaderAway, LeaderCutOff, NextFetch,
+        NoCandidate, NoReplicaUp,
     };
 
     let status = facts.index.at(next.start);
@@ -67,7 +67,17 @@ fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> O
                 fault: Unreachable,
                 ..
             },
-        ) if before == brokers => return Some(previous.by.clone()),
+        ) if before == brokers => {
+            return Some(Followers {
+                brokers: brokers.clone(),
+                fault: if next.length() >= NOTICEABLE {
+                    Restarted
+                } else {
+                    Down
+                },
+                removed: false,
+            });
+        }
         // Some followers caught up before the others. Healthy ones never fetch at quite the same time.
         (
             Followers {
@@ -83,7 +93,7 @@ fn joint_reason(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> O
                     .minus(&status.partition.isr)
                     .is_empty()
         }
-        (&LeaderAway { broker, .. }, NoCandidate { .. } | NoReplicaUp) => {
+        (&(LeaderAway { broker, .. } | LateMetadata(broker)), NoCandidate { .. } | NoReplicaUp) => {
             // A restarted leader that is soon elected again has waited for its session.
             let late = facts.index.at(next.end_or_forever().since(LONG_WAIT));
             let awaited_other = next.length() >= LONG_WAIT && !late.registering.contains(broker);

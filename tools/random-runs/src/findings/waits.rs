@@ -97,8 +97,20 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             removed,
         } => brokers.iter().all(|broker| {
             let was_down = || window.at_some_point(|_, next| history.was_down_at(broker, next));
+            let has_restarted = |id| {
+                window.at_some_point(|_, next| {
+                    history.before(next).iter().any(|event| {
+                        matches!(event.kind, EventKind::BrokerStarted { broker, .. } if broker == id)
+                    })
+                })
+            };
+            let has_fault = match fault {
+                FollowerFault::Down => was_down(),
+                FollowerFault::Restarted => was_down() && brokers.iter().any(has_restarted),
+                FollowerFault::Slow | FollowerFault::Unreachable => true,
+            };
             window.was_follower(broker)
-                && (fault != FollowerFault::Down || was_down())
+                && has_fault
                 && (!removed || window.left_isr(broker))
         }),
         WaitReason::SlowAck(ref slow) => {
