@@ -41,12 +41,12 @@ pub(super) fn add_hw_stalls(timeline: &mut Timeline, visible_run: &VisibleRun<'_
                             .is_some_and(|next| is_leader_failure(&next[0].by)),
                         ..Span::open(Lane::Broker(broker), start, SpanKind::HoldsHw)
                     };
-                    push_or_merge(&mut stalls, stall);
+                    stalls.push(stall);
                 }
             }
         }
 
-        let own = stalls
+        let own = merge_overlaps(stalls)
             .into_iter()
             .flat_map(|stall| without_cut_off_leader(stall, visible_run));
         let now = timeline.end;
@@ -91,18 +91,20 @@ fn is_leader_failure(by: &Blocker) -> bool {
     )
 }
 
-/// Joins a stall with the previous one if they overlap, because several records can wait for the
-/// same follower at once.
-fn push_or_merge(stalls: &mut Vec<Span>, mut stall: Span) {
-    if let Some(earlier) = stalls.pop_if(|last| last.end.is_none_or(|end| stall.start <= end)) {
-        let start = earlier.start.min(stall.start);
-        let earlier_ends_last = earlier
-            .end
-            .is_none_or(|end| stall.end.is_some_and(|own| own < end));
-        if earlier_ends_last {
-            stall = earlier;
+/// Joins the stalls that overlap, because several records can wait for the same follower at once.
+fn merge_overlaps(mut stalls: Vec<Span>) -> Vec<Span> {
+    // A record can wait again under the next leader, after later records have begun to wait.
+    stalls.sort_by_key(|stall| stall.start);
+    let end = |stall: &Span| stall.end.unwrap_or(Millis(u64::MAX));
+    stalls.dedup_by(|next, kept| {
+        let overlaps = next.start <= end(kept);
+        if overlaps && end(kept) <= end(next) {
+            *kept = Span {
+                start: kept.start,
+                ..*next
+            };
         }
-        stall.start = start;
-    }
-    stalls.push(stall);
+        overlaps
+    });
+    stalls
 }

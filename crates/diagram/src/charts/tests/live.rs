@@ -139,6 +139,20 @@ fn a_frame_has_exactly_the_acks_and_losses_up_to_its_time() {
 }
 
 #[test]
+fn a_follower_does_not_hold_the_hw_during_a_failover() {
+    let finished = Finished::of(
+        "set client=java acks=1\nat 0 traffic every 500ms for 40s\nat 1ms pause-fetch 3\nat 2200ms kill 1",
+    );
+    let spans = finished.timeline.spans.iter();
+    let holds: Vec<_> = spans
+        .filter(|span| span.kind == crate::timeline::SpanKind::HoldsHw)
+        .collect();
+    assert_eq!(holds.len(), 2);
+    assert_eq!(holds[0].end, Some(Millis(2_200)));
+    assert!(holds[1].start > Millis(9_000));
+}
+
+#[test]
 fn a_waiting_sends_stem_grows() {
     let finished = Finished::of(FRONT_PAGE);
     let tallest = |ms| frame(&[&finished], ms).sides[0].charts[0].maximum();
