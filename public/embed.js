@@ -65,8 +65,9 @@
         root.append(document.createElement("slot"));
       }
       const reserve = new CSSStyleSheet();
-      reserve.replaceSync(`@media screen{:host{height:${this.reserved}px;overflow:auto}}`);
+      // The element has its column's width only once `sheet` makes it a block.
       this.shadowRoot.adoptedStyleSheets = [sheet, reserve];
+      reserve.replaceSync(`@media screen{:host{height:${this.reserved}px;overflow:auto}}`);
       near.observe(this);
     }
 
