@@ -26,6 +26,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::Blocker;
 
 pub use eligibility::{Exclusion, ExclusionReason};
+pub(crate) use leader::{expired_session, session_timeout};
 pub(crate) use ranking::{causes_of, in_time_order, is_major_part};
 pub(crate) use shortage::ack_shortages;
 pub(crate) use transaction::HangingTransaction;
@@ -206,7 +207,7 @@ pub struct WaitCause {
     /// How long this cause blocked the client. `None` if it is reported as the cause of the whole
     /// wait.
     pub duration: Option<Millis>,
-    /// When this cause first blocked the client. Set only together with `duration`.
+    /// When the longest stretch of this cause began. Set only together with `duration`.
     pub began: Option<Millis>,
 }
 
@@ -294,9 +295,10 @@ impl WaitCause {
 
     /// Whether a reader who knows `other` would learn little from this cause.
     pub(crate) fn repeats(&self, other: &WaitCause) -> bool {
-        use WaitReason::Followers;
+        use WaitReason::{Followers, LeaderSession};
         match (&self.cause, &other.cause) {
-            (Followers { brokers, .. }, Followers { brokers: known, .. }) => {
+            (Followers { brokers, .. }, Followers { brokers: known, .. })
+            | (LeaderSession { brokers, .. }, LeaderSession { brokers: known, .. }) => {
                 brokers.minus(known).is_empty()
             }
             (own, known) if own.unmet_min_isr().is_some() => known.unmet_min_isr().is_some(),

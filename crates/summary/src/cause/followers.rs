@@ -82,6 +82,19 @@ pub fn conclude_held_hw(
     } else {
         brokers
     };
+    // The follower that restarted may not be among those.
+    let stayed_down = brokers
+        .minus(
+            &facts
+                .index
+                .at(period.end_or_forever().since(Millis(1)))
+                .down,
+        )
+        .is_empty();
+    let fault = match fault {
+        FollowerFault::Restarted if stayed_down => FollowerFault::Down,
+        _ => fault,
+    };
     let have_left = period.end.is_some() && left == brokers;
     let removal_timeout = match proposed_isr_shrink_rule(facts.events_during(period), &brokers) {
         _ if !have_left => None,

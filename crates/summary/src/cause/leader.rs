@@ -51,14 +51,21 @@ pub fn session_timeout(facts: Facts<'_>, period: &WaitPeriod) -> Timeout {
 /// at its periodic check, or when the restarted broker registers.
 pub fn waited_for_session(facts: Facts<'_>, period: &WaitPeriod, id: BrokerId) -> bool {
     let ends_session = |event: &Event| match event.kind {
+        EventKind::BrokerRegistered { broker, .. } => broker == id && had_session(facts, event, id),
+        _ => expired_session(event) == Some(id),
+    };
+    period.end.is_some() && facts.events_during(period).iter().any(ends_session)
+}
+
+/// The broker that `event` fences because its session ran out, rather than because a step said so.
+pub fn expired_session(event: &Event) -> Option<BrokerId> {
+    match event.kind {
         EventKind::BrokerFenced {
             broker,
             session_expired: true,
-        } => broker == id && event.cause.rule != Rule::Script,
-        EventKind::BrokerRegistered { broker, .. } => broker == id && had_session(facts, event, id),
-        _ => false,
-    };
-    period.end.is_some() && facts.events_during(period).iter().any(ends_session)
+        } if event.cause.rule != Rule::Script => Some(broker),
+        _ => None,
+    }
 }
 
 /// Whether broker `id` had a session that had to run out before its `registration`. A broker that

@@ -30,8 +30,8 @@ pub fn stuck_requests(
 }
 
 impl StuckRequest {
-    /// Takes over the `periods` in which another broker led, and the wait for its election. A time
-    /// without any leader keeps its reason, because no client could have been served then.
+    /// Takes over the `periods` up to the last time that another broker led during the request. An
+    /// earlier election would not have freed the client.
     pub fn absorb(&self, facts: Facts<'_>, periods: Vec<WaitPeriod>) -> Vec<WaitPeriod> {
         let StuckRequest { wait, term_end } = self;
         let end = wait.end_or_forever();
@@ -50,11 +50,11 @@ impl StuckRequest {
             let leader = status.partition.leader?;
             (Some(leader) != wait.by.broker_awaited_by_client()).then(|| wait.by.clone())
         });
-        let mut parts = within(&successors, wait.period());
-        if let Some(first) = parts.first_mut().filter(|it| it.start == *term_end) {
-            first.start = wait.start;
-        }
-        merge_preferring_first(parts, &periods)
+        let Some(mut stuck) = within(&successors, wait.period()).pop() else {
+            return periods;
+        };
+        stuck.start = wait.start;
+        merge_preferring_first(vec![stuck], &periods)
     }
 }
 

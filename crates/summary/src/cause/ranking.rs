@@ -60,14 +60,15 @@ pub fn causes_of(
         let endings = stretches(&alike).map(conclude_stretch);
         if let Some((mut found, _)) = endings.max_by_key(|(_, rank)| *rank) {
             found.duration = Some(total_length(&alike));
-            found.began = alike.first().map(|part| part.start);
+            let longest = stretches(&alike).max_by_key(|part| part.length());
+            found.began = longest.map(|part| part.start);
             add_or_merge(&mut causes, found);
         }
     }
     rank(causes, total)
 }
 
-/// The causes of one wait, in the order in which they began.
+/// The causes of one wait, in the order of their longest stretches.
 pub fn in_time_order(causes: &[WaitCause]) -> Vec<WaitCause> {
     let mut causes = causes.to_vec();
     causes.sort_by_key(|cause| cause.began);
@@ -113,13 +114,17 @@ fn needed_repair_anyway(
         matches!(&next.by, WaitReason::Followers { brokers, .. } if brokers.iter().any(|id| resumed.contains(id)))
     };
     match &found.cause {
+        WaitReason::LeaderSession { .. } | WaitReason::Followers { .. }
+            if following.clone().any(awaits_resumed_follower) =>
+        {
+            true
+        }
         WaitReason::Followers { brokers, .. } => {
             let replicas = &facts.partition_at(stretch.end_or_forever()).replicas;
             let working = replicas.len() - away_after(stretch).len();
             let mut minimums = following.filter_map(|next| next.by.unmet_min_isr());
             have_fault(brokers, stretch) && minimums.any(|min| working < min as usize)
         }
-        WaitReason::LeaderSession { .. } if following.clone().any(awaits_resumed_follower) => true,
         // A dead leader's connections close, so at least the consumer resumes with the election.
         WaitReason::LeaderSession {
             brokers,
@@ -219,7 +224,11 @@ fn rank(mut causes: Vec<WaitCause>, total: Millis) -> Vec<WaitCause> {
         |found: &WaitCause| !found.is_incidental() && is_major_part(duration(found), total);
     let is_session_named =
         names_session(&main) || causes.iter().any(|it| is_major(it) && names_session(it));
-    causes.retain(|found| is_major(found) || (names_session(found) && !is_session_named));
+    // A skipped election is brief only if another event happens to trigger one.
+    let skips_election = |found: &WaitCause| matches!(found.cause, WaitReason::NewDisk(_));
+    causes.retain(|it| {
+        is_major(it) || skips_election(it) || (names_session(it) && !is_session_named)
+    });
 
     if causes.is_empty() && !is_major_part(total.since(duration(&main)), total) {
         // A cause without a duration is worded as the cause of the whole wait.

@@ -66,9 +66,14 @@ pub fn ack_shortages(facts: Facts<'_>, at: Millis) -> Vec<Interval<u32>> {
         .spans(|it| (min > 1 && is_short(it, min)).then_some(min))
 }
 
-/// A shorter timeout could have ended a `part` of which half came before the `shortage`.
+/// A shorter timeout could have ended a `part` of which half came before the `shortage`. A wait for
+/// an eligible replica ends with a repair, which may be the one that ends the shortage.
 fn outlasts(shortage: Period, part: &WaitPeriod) -> bool {
-    shortage.start <= part.middle() && shortage.contains(part.end_or_forever().plus(NOTICEABLE))
+    let end = part.end_or_forever();
+    if part.by.blames_unclean_setting() && shortage.start <= part.start {
+        return shortage.contains(end.since(NOTICEABLE));
+    }
+    shortage.start <= part.middle() && shortage.contains(end.plus(NOTICEABLE))
 }
 
 /// The replicas that had a fault during the `parts` of a shortage. If those that had one throughout
