@@ -39,6 +39,8 @@ impl PresentCause {
     /// The causes at time `now`: one for each service that has waited a second, or one for both.
     pub fn all(result: &RunResult, now: Millis) -> Vec<PresentCause> {
         let settings = &result.run.scenario.settings;
+        let mut writes = result.impact.writes.iter();
+        let has_unconfirmed_send = settings.acks == Acks::None || writes.any(|it| it.ack.is_none());
         let reason = |service| {
             let history = result.history();
             let has_waited = history.longest_wait(service, now).is_some()
@@ -46,7 +48,7 @@ impl PresentCause {
             let period = result.summary.waits.at(service, now);
 
             // An `acks=0` send has no wait of its own, but its record can still be on its way.
-            let undelivered = (settings.acks == Acks::None).then_some(&WaitReason::ProducerQueue);
+            let undelivered = has_unconfirmed_send.then_some(&WaitReason::ProducerQueue);
             let reason = period.map(|period| &period.by).or(undelivered);
             reason.filter(|_| has_waited)
         };
