@@ -238,8 +238,7 @@ fn describe_data(text: &Text, answer: &Answer) -> ValueAndNotes {
                 n if n == records.len() => say!(text, AnswerUnknownPresent, n),
                 _ => say!(text, AnswerUnknownMixed),
             }];
-            let mut reasons = answer.reasons.iter();
-            if !reasons.any(|it| matches!(it, Finding::OnlyOnStaleLeader { .. })) {
+            if !answer.has_endangered_records() {
                 notes.push(say!(text, AnswerNoAckedLoss));
             }
             return (say!(text, AnswerUnknown, records = names(records)), notes);

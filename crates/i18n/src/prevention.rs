@@ -2,7 +2,6 @@
 //! effects of each change.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_summary::Finding;
 use highwater_summary::answer::Data;
 use highwater_summary::prevention::{
     ChangeCost, Prevention, Problem, RemainingDelay, Remedy, Slowdown, Traffic, main_costs,
@@ -55,27 +54,31 @@ pub fn side_effects_note(text: &Text, remedy: &Remedy) -> String {
             Some(cost) => describe_side_effect(text, cost),
             None => describe_remaining_delay(text, *delay),
         });
-    let endangered = remedy.answer.reasons.iter().find_map(|found| match found {
-        Finding::OnlyOnStaleLeader { records, .. } => Some(say!(
-            text,
-            CostEndangered,
-            records = Arg::RecordList(records)
-        )),
-        _ => None,
-    });
     let open_wait = remedy
         .shows_open_wait()
         .then(|| say!(text, RemainingHiddenAtEnd));
+    let read_outage = remedy.answer.reads.longest_outage;
+    let read_outage = read_outage.and_then(|it| it.duration()).unwrap_or_default();
     let costs = remedy.side_effects().into_iter().map(|each| match each {
         ChangeCost::Slower(traffic, Slowdown::Unfinished) if remedy.resumes_by_itself(traffic) => {
             say!(text, CostResumesLater, traffic = traffic_name(traffic))
+        }
+        // A wait of "up to" less than the outage would read as if the outage were gone.
+        ChangeCost::Slower(Traffic::Reads, Slowdown::Late(time)) if time < read_outage => {
+            describe_remaining_delay(text, RemainingDelay::Outage(Traffic::Reads, read_outage))
+        }
+        // The one duration must not pass for a cost to the producer alone.
+        ChangeCost::Slower(Traffic::Writes, Slowdown::Outage { .. })
+            if remedy.prolongs_read_outage() =>
+        {
+            let a = describe_side_effect(text, &each);
+            say!(text, AnswerNotes, a, b = say!(text, CostReadsStopLonger))
         }
         _ => describe_side_effect(text, &each),
     });
     let prolonged = remedy.prolonged_to.map(|_| say!(text, PreventionProlonged));
 
     let notes = remaining
-        .chain(endangered)
         .chain(open_wait)
         .chain(costs)
         .chain(prolonged)

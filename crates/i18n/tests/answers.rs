@@ -440,7 +440,8 @@ fn failed_sends_are_grouped_by_the_error_that_the_application_gets() {
         "producer unsure of m10–m14 … 171 sends failed, 5 with an unknown result … \
          m10–m180 failed with TimeoutException after up to 120 s (delivery.timeout.ms). \
          The leader had rejected attempts to write them: 2 replicas in sync, min.insync.replicas=3 (NOT_ENOUGH_REPLICAS). \
-         The producer cannot tell from the error whether m10–m14 were written.",
+         An attempt to send m10–m14 ended without showing \
+         the producer whether they were written.",
     );
     assert_answer(
         "failed-sends-first-only",

@@ -6,11 +6,15 @@ use highwater_core::sim;
 use highwater_i18n::Text;
 use highwater_i18n::answer::{Answer, Part, explain_cause, format_part};
 
-/// Checks the cause line of a script with " / " between its lines.
+/// Runs a script with " / " between its lines.
+fn answer_of(script: &str) -> Answer {
+    let scenario = parse(&script.replace(" / ", "\n")).expect("a valid script");
+    Answer::of(&sim::run(&scenario))
+}
+
 #[track_caller]
 fn assert_cause(script: &str, expected: &str) {
-    let scenario = parse(&script.replace(" / ", "\n")).expect("a valid script");
-    let answer = Answer::of(&sim::run(&scenario));
+    let answer = answer_of(script);
     assert_eq!(explain_cause(&Text::english(), &answer), expected);
 }
 
@@ -160,9 +164,10 @@ fn a_dead_follower_delays_only_the_consumer_with_acks_1() {
 fn a_new_disk_is_not_blamed_for_the_time_before_its_broker_returned() {
     assert_cause(
         "set unclean=true / then produce / then stop 3 / then stop 2 / then wipe 1 / then await-fenced 1 / then start 1 / then start 2",
-        "ELR let broker 2 take over with every committed record. Writes stopped: the faults of brokers 2 \
-         and 3 left too few working replicas for min.insync.replicas=2. Reads stopped: every \
-         replica was unavailable, so none could lead.",
+        "ELR let broker 2 take over with every committed record. For 9.9 s of the write outage, the \
+         faults of brokers 2 and 3 left too few working replicas for min.insync.replicas=2. For 803 ms, \
+         there was no leader, and broker 1's return with a new disk did not trigger an election \
+         (KIP-858). For 9.1 s of the read outage, the controller had no available replica to elect.",
     );
 }
 
@@ -177,8 +182,8 @@ fn a_replica_that_never_joined_the_isr_is_not_said_to_be_removed() {
          the election had to wait until the controller noticed that broker 1 was \
          dead (broker.session.timeout.ms = 9 s). m1–m3 failed with NOT_LEADER_OR_FOLLOWER: the \
          producer's cached metadata still named the old leader after a failover, and no retries \
-         were left (retries=0). The producer cannot tell from the error whether \
-         m1–m3 were written.",
+         were left (retries=0). An attempt to send m1–m3 ended without showing \
+         the producer whether they were written.",
     );
 }
 
@@ -210,8 +215,8 @@ fn the_back_off_setting_does_not_decide_when_a_send_expires() {
     assert_cause(
         "set version=2.1 enable.idempotence=true retries=2147483647 / at 1s produce timeout=0ms",
         "The producer backed off before its next retry. m1 failed with TimeoutException after \
-         120 s (delivery.timeout.ms). The producer cannot tell from the error whether \
-         m1 was written.",
+         120 s (delivery.timeout.ms). An attempt to send m1 ended without showing \
+         the producer whether it was written.",
     );
 }
 
@@ -231,8 +236,8 @@ fn a_send_to_the_old_leader_names_the_rebalance() {
         "set defaults=kafka retries=0 / at 0 restart 1 / at 20s produce / at 310s produce",
         "m2 failed with NOT_LEADER_OR_FOLLOWER: the producer's cached metadata still named the \
          old leader after the periodic rebalance (auto.leader.rebalance.enable), and no retries \
-         were left (retries=0). The producer cannot tell from the error whether \
-         m2 was written.",
+         were left (retries=0). An attempt to send m2 ended without showing \
+         the producer whether it was written.",
     );
 }
 
@@ -342,8 +347,8 @@ fn elr_is_not_blamed_where_it_would_have_lost_records() {
     assert_cause(
         &format!("set elr=off acks=1 / {LEADER_RETURNS_LAST}"),
         "No leader could be elected without broker 1, because brokers 2 and 3 were not in the ISR \
-         (unclean.leader.election.enable=false). For 5.5 s of the consumer's longest wait, the HW could \
-         not advance while the ISR was below min.insync.replicas=3.",
+         (unclean.leader.election.enable=false). The consumer had to wait, because the faults of \
+         brokers 1, 2 and 3 left too few working replicas for min.insync.replicas=3.",
     );
 }
 
@@ -370,8 +375,8 @@ fn a_send_to_a_frozen_follower_implies_no_election() {
         "For 1 s, broker 2 could not fetch but was still in the ISR, and held the HW back. For 30 s, \
          the producer waited for broker 2, even when another broker led, until its request \
          timed out (request.timeout.ms = 30 s). m1 failed with REQUEST_TIMED_OUT, and no retries \
-         were left (retries=0). The producer cannot tell from the error whether \
-         m1 was written.",
+         were left (retries=0). An attempt to send m1 ended without showing \
+         the producer whether it was written.",
     );
 }
 
@@ -397,7 +402,7 @@ fn a_leader_is_blamed_only_for_the_time_that_it_was_cut_off() {
     assert_opening(
         include_str!("reports/wrong-culprit.hw"),
         "For 15 s, the leader waited for broker 2, because the slowest in-sync replica sets the \
-         HW. For 11 s, leader 1 was cut off from the cluster",
+         HW. For 11 s, the producer's request waited at isolated broker 1",
     );
 }
 
@@ -414,8 +419,8 @@ fn every_broker_that_writes_need_is_named() {
 fn a_request_timeout_is_no_cause_if_a_follower_outlasts_it() {
     assert_opening(
         include_str!("reports/timeout-not-deciding.hw"),
-        "For 27.5 s, the leader waited for broker 3, because the slowest in-sync replica sets the \
-         HW. For 7.5 s, the election had to wait",
+        "For 7.5 s, the election had to wait until the controller noticed that broker 1 was silent. \
+         For 27.5 s, the leader waited for broker 3, because the slowest in-sync replica sets the HW.",
     );
 }
 
@@ -519,8 +524,7 @@ fn a_wait_that_no_tile_shows_gets_no_cause() {
 /// The cause line of `steps` under steady traffic.
 fn cause_under_traffic(settings: &str, steps: &str) -> String {
     let script = format!("set client=java {settings} / at 0 traffic every 500ms for 60s / {steps}");
-    let scenario = parse(&script.replace(" / ", "\n")).expect("a valid script");
-    explain_cause(&Text::english(), &Answer::of(&sim::run(&scenario)))
+    explain_cause(&Text::english(), &answer_of(&script))
 }
 
 #[test]
@@ -541,7 +545,7 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "min.isr=3",
             "at 5s freeze 1 / at 45s thaw 1",
-            "until its request timed out. From 5 s to 45 s",
+            "until its request timed out. Even without that, writes could not have resumed from 5 s to 45 s",
             "(request.timeout.ms",
         ),
         (
@@ -583,7 +587,7 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "",
             "at 13.9s freeze 2 / at 16.6s freeze 1 / at 31.8s thaw 1",
-            "1 was silent, and the producer kept waiting",
+            "request waited at silent broker 1",
             "election",
         ),
         (
@@ -613,7 +617,7 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "",
             "at 3.5s freeze 1 / at 23.6s thaw 1",
-            "1 was silent, and the producer kept waiting",
+            "request waited at silent broker 1",
             "election",
         ),
         (
@@ -631,7 +635,7 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "unclean=on elr=off",
             "at 12.6s freeze 1 / at 25.6s freeze 3 / at 31.7s kill 2 / at 49s thaw 3 / at 55s start 2 no-wait",
-            "1 was silent, and the producer kept waiting",
+            "request waited at silent broker 1",
             "broker.session.timeout.ms",
         ),
         (
@@ -678,11 +682,14 @@ fn records_of_the_last_known_leader_are_not_lost_while_it_may_be_elected() {
 }
 
 #[test]
-fn a_remark_on_a_leaderless_period_follows_that_period() {
+fn a_remark_on_a_shortage_follows_the_cause_that_it_qualifies() {
     let steps = "at 6.5s stop 3 / at 14.8s isolate 2 / at 16.7s freeze 1 / at 31.5s start 3 no-wait / \
                  at 40.4s heal 2";
     let line = cause_under_traffic("", steps);
-    assert!(line.contains("without it). From 14.8 s"), "{line}");
+    assert!(
+        line.contains("= 30 s). Even without that, writes could not have resumed from 14.8 s"),
+        "{line}"
+    );
 }
 
 #[test]
@@ -692,7 +699,7 @@ fn a_wait_for_the_old_leader_says_if_another_had_too_few_replicas() {
         ("at 39s thaw 1", false),
     ] {
         let line = cause_under_traffic("", &format!("at 9s freeze 1 / {steps}"));
-        let remark = "From 18.3 s to 39 s, there were also too few working replicas";
+        let remark = "from 18.3 s to 39 s: there were too few working replicas";
         assert_eq!(line.contains(remark), has_remark, "{line}");
         assert_eq!(line.contains("min.insync.replicas"), has_remark, "{line}");
     }
@@ -861,22 +868,79 @@ fn a_silent_winner_without_a_successor_names_no_session() {
 fn data_does_not_vouch_for_records_that_only_a_stale_leader_has() {
     let script = "set client=java min.isr=1 unclean=on elr=off / at 0 traffic every 500ms for 60s / \
                   at 10.4s isolate 3 / at 19.3s freeze 2 / at 28.5s freeze 1 / at 33s thaw 2 / at 38.4s kill 2";
-    let scenario = parse(&script.replace(" / ", "\n")).expect("a valid script");
-    let data = format_part(
-        &Text::english(),
-        &Answer::of(&sim::run(&scenario)),
-        Part::Data,
-    );
+    let data = format_part(&Text::english(), &answer_of(script), Part::Data);
     assert!(data.note.ends_with("in the log"), "{}", data.note);
 }
 
 #[test]
 fn a_record_that_was_read_from_the_new_leader_does_not_excuse_the_stale_one() {
     let script = "set client=java / at 1s isolate 1 / at 181s produce / at 6m check";
-    let scenario = parse(&script.replace(" / ", "\n")).expect("a valid script");
-    let outage = Answer::of(&sim::run(&scenario))
-        .reads
-        .longest_outage
-        .unwrap();
+    let outage = answer_of(script).reads.longest_outage.unwrap();
     assert_eq!(outage.start.0, 10_125);
+}
+
+#[test]
+fn a_second_election_is_told_although_writes_also_lacked_replicas() {
+    let line = cause_under_traffic(
+        "",
+        "at 2.1s kill 1 / at 10.4s kill 2 / at 22.8s start 2 no-wait",
+    );
+    assert!(line.contains("that brokers 1 and 2 were dead"), "{line}");
+}
+
+#[test]
+fn a_run_that_ends_without_a_leader_tells_what_either_repair_loses() {
+    let settings = "min.isr=1 unclean=on elr=off";
+    let steps = "at 2s kill 2 / at 15.1s stop 3 / at 20.2s stop 1 / at 30.5s start 3 no-wait / at 34.7s isolate 3";
+    let line = cause_under_traffic(settings, steps);
+    assert!(line.contains("Only former leader 3 has m41–m120"), "{line}");
+    assert!(
+        line.contains("election without m31–m40, which will be lost"),
+        "{line}"
+    );
+
+    let repaired = cause_under_traffic(settings, &format!("{steps} / at 65s heal 3"));
+    assert!(repaired.contains("did not have m31–m40"), "{repaired}");
+}
+
+#[test]
+fn a_request_that_outlasts_a_leaderless_period_is_the_cause() {
+    let steps = "at 2s stop 3 / at 10s freeze 1 / at 11s kill 2 / at 32s start 3 no-wait";
+    let line = cause_under_traffic("min.isr=1 unclean=on", steps);
+    assert!(
+        line.contains("(request.timeout.ms = 30 s). There was also no leader"),
+        "{line}"
+    );
+    assert!(!line.contains("no available replica"), "{line}");
+}
+
+#[test]
+fn a_shortage_is_told_with_each_of_its_periods() {
+    let steps =
+        "at 9s freeze 1 / at 20s freeze 3 / at 26s thaw 3 / at 30s freeze 3 / at 36s thaw 3";
+    let line = cause_under_traffic("", steps);
+    assert!(
+        line.contains("from 20 s to 26 s and from 30 s to 36 s"),
+        "{line}"
+    );
+}
+
+#[test]
+fn a_start_during_a_shutdown_is_reported_if_the_broker_stays_down() {
+    for (start, is_ignored) in [("19s", true), ("21s", false)] {
+        let steps = format!("at 2s stop 3 / at 17s stop 1 / at {start} start 1 no-wait");
+        let line = cause_under_traffic("", &steps);
+        assert_eq!(
+            line.contains("restart at 19 s did nothing"),
+            is_ignored,
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn a_cause_of_a_third_of_an_outage_is_told_on_a_full_line() {
+    let steps = "at 4.8s stop 3 / at 10.3s freeze 1 / at 30.6s freeze 2 / at 57.2s thaw 2";
+    let line = cause_under_traffic("acks=1 min.isr=3 elr=off", steps);
+    assert!(line.contains("could be elected without broker 2"), "{line}");
 }

@@ -483,3 +483,25 @@ fn a_rejected_send_needs_no_acks_all_that_would_stop_writes() {
     let line = prevention::format_remedy_lines(&Text::english(), &search(script).unwrap()).concat();
     assert!(line.starts_with("Loss prevented by: acks=1"), "{line}");
 }
+
+#[test]
+fn a_remedy_promises_no_more_than_its_run_shows() {
+    let traffic = "set client=java acks=0 elr=off / at 0 traffic every 500ms for 90s";
+    assert_lines(&[
+        (
+            &format!(
+                "set unclean=on / {traffic} / at 3.4s kill 1 / at 12s freeze 2 / at 24.3s pause-fetch 3 / at 39s thaw 2"
+            ),
+            "Loss prevented by: acks=all (reads still stop for up to 27.1 s)",
+        ),
+        // With ELR, the records stay on the isolated broker, and the next election decides.
+        (
+            &format!(
+                "set min.isr=3 / {traffic} / at 13s isolate 1 / at 23.6s stop 2 / at 35.5s isolate 3 / \
+                 at 36.3s start 2 no-wait / at 37.9s kill 2 / at 67.4s start 2 no-wait"
+            ),
+            "Loss prevented by: acks=all (m31–m180 are refused instead, m26–m30 fail with an error \
+             instead, writes and reads stay stopped)",
+        ),
+    ]);
+}

@@ -43,7 +43,7 @@ fn with_unclean_election_no_particular_replica_is_awaited() {
     let script = read("crates/i18n/tests/reports/first-back-leads");
     assert_verdict(
         &script,
-        "unavailable for 20 s … Every replica was unavailable",
+        "unavailable for 20 s … The controller had no available replica",
     );
 }
 

@@ -16,6 +16,7 @@ mod reason;
 mod record_problem;
 mod service;
 mod shortage;
+mod timeouts;
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
@@ -168,6 +169,16 @@ fn common_failure(facts: Facts<'_>) -> Option<SendFailure> {
 }
 
 impl Answer {
+    /// Whether the next election decides if some records are lost.
+    pub fn has_endangered_records(&self) -> bool {
+        self.reasons.iter().any(|it| {
+            matches!(
+                it,
+                Finding::OnlyOnStaleLeader { .. } | Finding::MissingOnLastLeader { .. }
+            )
+        })
+    }
+
     /// Computes a whole [`Analysis`] of `run` and keeps only the answer.
     pub fn of(run: &Run) -> Answer {
         Analysis::of(run).summary.answer

@@ -108,6 +108,9 @@ pub enum Finding {
     },
     /// The run ends without a leader, and only this former one has these records.
     OnlyOnStaleLeader { broker: BrokerId, records: Records },
+    /// The run ends without a leader, and the last one, which won an unclean election, lacks these
+    /// records.
+    MissingOnLastLeader { broker: BrokerId, records: Records },
     /// After an ongoing outage of reads, this min ISR will still hold the HW.
     HwStaysHeld(u32),
     /// A fenced or replaced leader went on acknowledging these records.
@@ -252,20 +255,16 @@ pub enum Finding {
     /// While writes waited for a leader, fewer replicas worked than this effective
     /// `min.insync.replicas`.
     TooFewForAnyLeader(u32),
-    /// During an outage, a request reached this timeout while it waited for followers, and was retried.
-    ResentAfterTimeout(Timeout),
-    /// A follower held the HW early in an outage, and its session expired under a later cause.
-    FollowerSessionExpired {
-        broker: BrokerId,
-        at: Millis,
-        timeout: Timeout,
-    },
-    /// Fewer than `min` replicas were working in this period, during a wait with another cause.
-    TooFewMeanwhile {
-        min: u32,
-        start: Millis,
-        end: Millis,
-    },
+    /// Fewer than `min` replicas were working in these periods, during a wait with another cause.
+    TooFewMeanwhile { min: u32, periods: Vec<Period> },
+    /// The partition had no leader in these periods, while the producer waited for a former one.
+    LeaderlessMeanwhile(Vec<Period>),
+    /// A lasting outage began with a `period` in which the ISR lacked these brokers.
+    BeganWithout { brokers: BrokerSet, period: Period },
+    /// A `start` step did nothing, because its broker was still shutting down.
+    StartIgnored { broker: BrokerId, at: Millis },
+    /// This timeout ran out during an outage of writes whose causes do not name it.
+    TimeoutInOutage { at: Millis, timeout: Timeout },
     /// The time within an outage or record wait that the `Because` findings before this one leave
     /// unexplained.
     OtherWaits(Millis),
@@ -395,8 +394,7 @@ impl Finding {
     /// The timeout that this finding names as the cause of a wait.
     pub fn timeout(&self) -> Option<Timeout> {
         match self {
-            Finding::ResentAfterTimeout(timeout)
-            | Finding::FollowerSessionExpired { timeout, .. } => Some(*timeout),
+            Finding::TimeoutInOutage { timeout, .. } => Some(*timeout),
             _ => self.wait_cause()?.timeout,
         }
     }

@@ -111,6 +111,16 @@ impl Remedy {
         })
     }
 
+    pub fn prolongs_read_outage(&self) -> bool {
+        let mut costs = self.costs.iter();
+        costs.any(|it| {
+            matches!(
+                it,
+                ChangeCost::Slower(Traffic::Reads, Slowdown::Outage { .. })
+            )
+        })
+    }
+
     /// Whether `traffic`, which is stopped when the rerun ends, is known to need no repair.
     pub fn resumes_by_itself(&self, traffic: Traffic) -> bool {
         (traffic == Traffic::Reads || self.answer.writes.ends_by_itself)

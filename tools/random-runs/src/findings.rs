@@ -222,6 +222,11 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
             history.final_leader().is_none()
                 && replicas.all(|id| history.holds(id, record, history.end()) == (id == *broker))
         }),
+        Finding::MissingOnLastLeader { broker, records } => each(records, &|record| {
+            let holds = |id| history.holds(id, record, history.end());
+            let mut replicas = history.run.scenario.all_replicas().into_iter();
+            history.final_leader().is_none() && !holds(*broker) && replicas.any(holds)
+        }),
         Finding::UnconfirmedRejected(records, why) => each(records, &|record| {
             is_unconfirmed(record) && !is_appended(record) && history.was_misdirected(record, *why)
         }),
@@ -372,24 +377,38 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
             brokers,
             min,
         } => history.must_return(*needed, brokers, *min),
-        &Finding::TooFewMeanwhile { min, start, end } => Window::new(
-            history,
-            Period {
-                start,
-                end: Some(end),
-            },
-        )
-        .lacked_working_replicas(min),
-        Finding::ResentAfterTimeout(_) => delays
+        Finding::TooFewMeanwhile { min, periods } => periods
             .iter()
-            .any(|delay| Window::new(history, *delay).has_rule(Rule::ProducerRequestTimeout)),
-        &Finding::FollowerSessionExpired { broker, at, .. } => {
-            let expiry = EventKind::BrokerFenced {
-                broker,
-                session_expired: true,
-            };
-            let mut events = history.run.events.iter();
-            events.any(|event| event.at == at && event.kind == expiry)
+            .all(|period| Window::new(history, *period).lacked_working_replicas(*min)),
+        Finding::LeaderlessMeanwhile(periods) => periods.iter().all(|period| {
+            Window::new(history, *period).at_some_point(|partition, _| partition.leader.is_none())
+        }),
+        Finding::BeganWithout { brokers, period } => {
+            Window::new(history, *period).had_isr(|isr| brokers.minus(isr) == *brokers)
+        }
+        &Finding::StartIgnored { broker, at } => {
+            let mut later = history.run.events.iter().filter(|event| event.at >= at);
+            let mut has =
+                |matches: &dyn Fn(&EventKind) -> bool| later.any(|event| matches(&event.kind));
+            has(
+                &|kind| matches!(*kind, EventKind::BrokerStopped { broker: id, .. } if id == broker),
+            ) && !has(
+                &|kind| matches!(*kind, EventKind::BrokerStarted { broker: id, .. } if id == broker),
+            )
+        }
+        &Finding::TimeoutInOutage { at, timeout } => {
+            let mut events = history.run.events.iter().filter(|event| event.at == at);
+            events.any(|event| match timeout.setting {
+                "request.timeout.ms" => event.cause.rule == Rule::ProducerRequestTimeout,
+                "replica.lag.time.max.ms" => event.cause.rule == Rule::IsrShrink,
+                _ => matches!(
+                    event.kind,
+                    EventKind::BrokerFenced {
+                        session_expired: true,
+                        ..
+                    }
+                ),
+            })
         }
         Finding::HwStaysHeld(min) => {
             let end = Period {

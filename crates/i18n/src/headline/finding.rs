@@ -36,6 +36,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::SentToSilentBroker { broker, records } => {
             say!(text, SentToSilentBroker, broker, records = names(records))
         }
+        Finding::MissingOnLastLeader { broker, records } => {
+            say!(text, MissingOnLastLeader, broker, records = names(records))
+        }
         Finding::OnlyOnStaleLeader { broker, records } => {
             say!(text, OnlyOnStaleLeader, broker, records = names(records))
         }
@@ -333,26 +336,29 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             )
         }
         Finding::TooFewForAnyLeader(min) => say!(text, TooFewForAnyLeader, min),
-        Finding::TooFewMeanwhile { min, start, end } => say!(
+        Finding::TooFewMeanwhile { min, periods } => say!(
             text,
             TooFewMeanwhile,
             min,
-            start = duration(*start),
-            end = duration(*end)
+            periods = list_periods(text, periods)
         ),
-        Finding::ResentAfterTimeout(timeout) => say!(
+        Finding::LeaderlessMeanwhile(periods) => say!(
             text,
-            ResentAfterTimeout,
-            timeout = cause::describe_timeout(text, timeout)
+            LeaderlessMeanwhile,
+            periods = list_periods(text, periods)
         ),
-        Finding::FollowerSessionExpired {
-            broker,
-            at,
-            timeout,
-        } => say!(
+        Finding::BeganWithout { brokers, period } => say!(
             text,
-            FollowerSessionExpired,
-            broker,
+            OutageBeganWithout,
+            at = duration(period.start),
+            brokers = broker_list(brokers)
+        ),
+        Finding::StartIgnored { broker, at } => {
+            say!(text, StartIgnored, broker, at = duration(*at))
+        }
+        Finding::TimeoutInOutage { at, timeout } => say!(
+            text,
+            TimeoutInOutage,
             at = duration(*at),
             timeout = cause::describe_timeout(text, timeout)
         ),
@@ -497,6 +503,15 @@ fn hold_clause(text: &Text, hold: &CommitObstacle, n: usize) -> String {
             n
         ),
     }
+}
+
+/// Lists the `periods` that have ended, such as "from 2 s to 5 s and from 8 s to 9 s".
+fn list_periods(text: &Text, periods: &[Period]) -> String {
+    let describe = |period: &Period| {
+        let (start, end) = (duration(period.start), duration(period.end?));
+        Some(say!(text, MeanwhilePeriod, start, end))
+    };
+    list(text, periods.iter().filter_map(describe).collect())
 }
 
 fn describe_data_outcome(text: &Text, data: &Data) -> String {

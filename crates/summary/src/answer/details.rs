@@ -1,25 +1,23 @@
 //! Builds the [`Details`], which lists each problem of a run with its causes, the most serious
 //! first.
 
-use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 
 use super::failures::failed_send_findings;
 use super::leader_changes::{
     is_handover, kept_acknowledging_findings, leader_lost_contact_findings,
 };
-use super::loss::{endangered_records_finding, lossless_election_finding};
+use super::loss::{endangered_records_findings, lossless_election_finding};
 use super::reason::{outlook_finding, repair_findings};
 use super::record_problem::RecordProblem;
 use super::service::{Delays, ServiceDelays};
+use super::timeouts::unnamed_timeout_findings;
 use super::{Data, Part, Period, notes};
 use crate::cause::{WaitCause, WaitReason, in_time_order};
 use crate::delay::{RecordWait, longest_wait_outside_outages};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::finding::Finding;
 use crate::outages::ServiceOutage;
-use crate::timeout::Timeout;
 
 /// The limit applies to writes and to reads separately. The longest outages are listed.
 const MAX_LISTED_OUTAGES: usize = 8;
@@ -85,8 +83,10 @@ fn problem_findings(
 
     findings.extend(service_outage_findings(facts, writes, &[]));
     findings.extend(service_outage_findings(facts, reads, writes.outages));
+    findings.extend(unnamed_timeout_findings(facts, writes, &findings));
     findings.extend(outlook_finding(facts, delays));
     findings.extend(repair_findings(facts, writes));
+    findings.extend(notes::ignored_start_findings(facts));
 
     findings.extend(facts.run.rejected_markers().map(Finding::MarkerRejected));
     findings.extend(failed_send_findings(facts, writes.outages));
@@ -98,7 +98,7 @@ fn problem_findings(
     findings.extend(kept_acknowledging_findings(facts, &|record| {
         record.lost.is_none()
     }));
-    findings.extend(endangered_records_finding(facts));
+    findings.extend(endangered_records_findings(facts));
     findings.extend(notes::unenforced_min_isr_finding(facts));
     findings
 }
@@ -160,57 +160,8 @@ fn service_outage_findings(
             only_acks_all: service.part == Part::Writes && facts.has_ack_during(outage.period),
         });
         findings.extend(cause_findings(service.part, &outage.causes, outage.period));
-        findings.extend(resend_finding(facts, outage));
-        findings.extend(follower_session_finding(facts, outage));
     }
     findings
-}
-
-/// Reports a request timeout that fired while followers held the HW. It ends no period, but decides
-/// when the requests that queued on that connection are sent again.
-fn resend_finding(facts: Facts<'_>, outage: &ServiceOutage) -> Option<Finding> {
-    let timeout = Timeout::request_timeout(facts.settings());
-    let has_resent = outage
-        .periods
-        .iter()
-        .filter(|period| matches!(period.by, WaitReason::Followers { .. }))
-        .flat_map(|period| facts.events_during(period))
-        .filter(|event| event.cause.rule == Rule::ProducerRequestTimeout)
-        .any(|event| {
-            matches!(event.kind, EventKind::ProduceAnswered { send, retry: true, .. }
-                if facts.calls()[send.0 as usize].timeout == timeout.value)
-        });
-    has_resent.then_some(Finding::ResentAfterTimeout(timeout))
-}
-
-/// Reports the session of a follower that held the HW until another fault took over. A shorter
-/// session could have ended the outage before that fault.
-fn follower_session_finding(facts: Facts<'_>, outage: &ServiceOutage) -> Option<Finding> {
-    let timeout = Timeout::session_timeout(facts.settings());
-    let mut named = outage.causes.iter().filter_map(|found| found.timeout);
-    if named.any(|it| it.setting == timeout.setting) {
-        return None;
-    }
-
-    let first = outage.periods.first()?;
-    let WaitReason::Followers { brokers, .. } = &first.by else {
-        return None;
-    };
-    let earlier = facts.events_until(first.end?).len();
-    let mut later = facts.events_until(outage.period.end?).iter().skip(earlier);
-    later.find_map(|event| match event.kind {
-        EventKind::BrokerFenced {
-            broker,
-            session_expired: true,
-        } if brokers.contains(broker) && event.cause.rule != Rule::Script => {
-            Some(Finding::FollowerSessionExpired {
-                broker,
-                at: event.at,
-                timeout,
-            })
-        }
-        _ => None,
-    })
 }
 
 /// Whether each cause of `outage` is also a cause of one of the `others` that overlaps it.

@@ -2,6 +2,7 @@
 //!
 //! Initial records are those that the log had before the script's first step.
 
+mod endangered;
 mod holdings;
 mod takeover;
 mod uncommitted;
@@ -17,11 +18,12 @@ use highwater_core::sim::RecordVerdict;
 use super::Misdirection;
 use super::ack::Ack;
 use super::leader_changes::{kept_acknowledging_findings, was_acked_by_stale_leader};
-use crate::facts::{Facts, is_missing};
+use crate::facts::Facts;
 use crate::finding::{CommitObstacle, Finding, Records};
-use crate::index::{ElectionKind, ReplicaRole};
+use crate::index::ElectionKind;
 use crate::interval::Period;
 use crate::losses::{self, LossCauses, UnnamedLoss};
+pub use endangered::endangered_records_findings;
 use holdings::Holdings;
 use takeover::Takeover;
 
@@ -405,29 +407,6 @@ fn was_replaced(facts: Facts<'_>, broker: BrokerId, event: EventId) -> bool {
     let leader = facts.index.status_after_events(event.0).partition.leader;
     let last_elected = || Some(facts.index.elections().rfind(|it| it.event < event)?.winner);
     leader.or_else(last_elected).is_some_and(|it| it != broker)
-}
-
-/// Reports the records that the producer takes for written, but that only a stale leader has when the
-/// run ends. They do not count as lost while no other broker leads.
-pub fn endangered_records_finding(facts: Facts<'_>) -> Option<Finding> {
-    let status = facts.index.last();
-    if facts.final_cluster().acting_leader().is_some() {
-        return None;
-    }
-    let broker = status
-        .leaders
-        .iter()
-        .find(|id| status.role_of(*id) == ReplicaRole::StaleLeader)?;
-    let mut records = facts.records(&|it| {
-        it.lost.is_none()
-            && !is_missing(it)
-            && (it.acknowledged.is_some() || facts.is_unconfirmed(it))
-    })?;
-
-    let holdings = Holdings::trace(&facts.run.events, &records);
-    let end = EventId(facts.run.events.len() as u32);
-    records.retain(|record| holdings.holders(*record, end).iter().eq([broker]));
-    (!records.is_empty()).then_some(Finding::OnlyOnStaleLeader { broker, records })
 }
 
 pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {

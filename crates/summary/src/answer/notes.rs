@@ -179,3 +179,27 @@ pub fn stuck_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
         .is_reassigning()
         .then(|| Finding::ReassignmentStuck(awaited.collect()))
 }
+
+/// Reports the brokers that are down at the end although the script started them, because that
+/// step came during their shutdown.
+pub fn ignored_start_findings(facts: Facts<'_>) -> Vec<Finding> {
+    let last_start = |id| {
+        facts.run.events.iter().rfind(|event| match event.kind {
+            EventKind::Step { step } => matches!(facts.run.scenario.steps[step as usize].action, Action::Start { broker, .. } if broker == id),
+            EventKind::BrokerStarted { broker, .. } => broker == id,
+            _ => false,
+        })
+    };
+    let ignored = |broker| {
+        let start = last_start(broker).filter(|it| matches!(it.kind, EventKind::Step { .. }))?;
+        let status = facts.index.status_after_events(start.id.0);
+        status
+            .stopping
+            .contains(broker)
+            .then_some(Finding::StartIgnored {
+                broker,
+                at: start.at,
+            })
+    };
+    facts.index.last().down.iter().filter_map(ignored).collect()
+}

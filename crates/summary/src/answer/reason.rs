@@ -7,11 +7,11 @@ use highwater_core::kafka::settings::Acks;
 use super::copies::WeakestAck;
 use super::failures::main_failure_findings;
 use super::leader_changes::{handover_finding, kept_acknowledging_findings};
-use super::loss::{endangered_records_finding, lossless_election_finding};
+use super::loss::{endangered_records_findings, lossless_election_finding};
 use super::notes;
 use super::record_problem::RecordProblem;
 use super::service::{Availability, Delays, ServiceDelays, outage_ahead_finding};
-use super::shortage::remark_on_shortage;
+use super::shortage::{earlier_shortage_finding, remark_on_shortage};
 use super::{Part, Period};
 use crate::cause::{WaitCause, WaitReason, in_time_order};
 use crate::facts::{Facts, LONG_WAIT};
@@ -82,7 +82,11 @@ pub(super) fn choose_reasons(
         remark_on_shortage(facts, &delays.writes, &mut reasons);
     }
     reasons.extend(repairs);
-    reasons.extend(endangered_records_finding(facts));
+    reasons.extend(notes::ignored_start_findings(facts));
+    reasons.extend(endangered_records_findings(facts));
+    if !failures.is_empty() {
+        reasons.extend(earlier_shortage_finding(&delays.writes));
+    }
     reasons.extend(failures);
 
     let unwritten = facts
@@ -246,6 +250,14 @@ impl<'a> Delay<'a> {
         last.is_some_and(|it| it.end.is_none() && it.start.since(self.period.start) >= LONG_WAIT)
     }
 
+    /// Without such a cause, the longest would pass for that of the whole outage.
+    fn owes_a_third_to(&self, cause: &WaitCause) -> bool {
+        self.is_outage
+            && cause
+                .duration
+                .is_some_and(|time| time.0 > self.period.length().0 / 3)
+    }
+
     fn is_brief(&self) -> bool {
         self.period.length() < LONG_WAIT
     }
@@ -321,7 +333,9 @@ fn explain_delays(
         for (rank, cause) in delay.causes.iter().take(MAX_CAUSES).enumerate() {
             let has_room = said.len() < MAX_CAUSES && named.len() + causes.len() < MAX_CAUSES;
             // Records that were later than the outage was long need a cause for the rest.
-            let is_needed = rank == 0 || (causes.is_empty() && !delay.is_outage);
+            let is_needed = rank == 0
+                || delay.owes_a_third_to(cause)
+                || (causes.is_empty() && !delay.is_outage);
             if (is_needed || has_room) && !is_told(cause) {
                 causes.push(cause.clone());
             }

@@ -1,11 +1,11 @@
-//! Says that writes also lacked replicas. A reader takes a cause's setting for a fix, but neither
-//! unclean election nor a shorter timeout helps writes that any leader would reject.
+//! Says that writes also lacked replicas or a leader. A reader takes a cause's setting for a fix,
+//! but no election or shorter timeout helps writes that no broker could accept.
 
 use super::service::ServiceDelays;
 use crate::cause::{WaitCause, WaitReason, ack_shortages};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
-use crate::interval::{Period, within};
+use crate::interval::{Interval, Period, within};
 
 /// Inserts the remark after the first of the `reasons` that it qualifies, unless one already says it.
 pub(super) fn remark_on_shortage(
@@ -25,7 +25,7 @@ pub(super) fn remark_on_shortage(
     }
 }
 
-/// The shortage that took at least a third of the time of `found`, if that delayed `writes`.
+/// The lack of replicas or of a leader during much of `found`, if that delayed `writes`.
 fn shortage_during(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
@@ -54,14 +54,28 @@ fn shortage_during(
         start,
         end: Some(start.plus(length)),
     };
-    let shortages = within(&ack_shortages(facts, start), delay).into_iter();
-    let shortage = shortages.max_by_key(|it| it.period().overlap(share))?;
-    let overlap = shortage.period().overlap(share);
-    (overlap >= LONG_WAIT && overlap.0 >= length.0 / 3).then_some(Finding::TooFewMeanwhile {
-        min: shortage.by,
-        start: shortage.start,
-        end: shortage.end?,
-    })
+    let shortages = within(&ack_shortages(facts, start), delay);
+    if let Some(periods) = periods_sharing(&shortages, share) {
+        let min = shortages[0].by;
+        return Some(Finding::TooFewMeanwhile { min, periods });
+    }
+
+    found.cause.broker_awaited_by_client()?;
+    let leaderless = facts
+        .index
+        .spans(|it| it.partition.leader.is_none().then_some(()));
+    periods_sharing(&within(&leaderless, delay), share).map(Finding::LeaderlessMeanwhile)
+}
+
+/// The `spans` that overlap `share`, if together they take a third of it.
+fn periods_sharing<T: Clone>(spans: &[Interval<T>], share: Period) -> Option<Vec<Period>> {
+    let periods: Vec<Period> = spans
+        .iter()
+        .map(Interval::period)
+        .filter(|period| period.overlap(share) >= LONG_WAIT)
+        .collect();
+    let overlap: u64 = periods.iter().map(|period| period.overlap(share).0).sum();
+    (overlap > share.length().0 / 3).then_some(periods)
 }
 
 /// Whether `found`, one of the `causes` of a delay, points to another setting than min ISR. A broker's
@@ -71,4 +85,23 @@ fn suggests_fix(found: &WaitCause, causes: &[WaitCause]) -> bool {
     found.cause.blames_unclean_setting()
         || found.cause.broker_awaited_by_client().is_some()
         || (found.timeout.is_some() && !is_min_isr(found) && causes.iter().any(is_min_isr))
+}
+
+/// Tells how a lasting outage began, if the ISR lacked other brokers then than at the end. The
+/// rejected sends would otherwise be blamed on the last ones.
+pub(super) fn earlier_shortage_finding(writes: &ServiceDelays<'_>) -> Option<Finding> {
+    let outage = writes.longest_outage().filter(|it| it.endless)?;
+    let (first, last) = (outage.periods.first()?, outage.periods.last()?);
+    match (&first.by, &last.by) {
+        (
+            WaitReason::SmallIsr { missing, .. },
+            WaitReason::SmallIsr {
+                missing: at_end, ..
+            },
+        ) if !missing.minus(at_end).is_empty() => Some(Finding::BeganWithout {
+            brokers: missing.clone(),
+            period: first.period(),
+        }),
+        _ => None,
+    }
 }

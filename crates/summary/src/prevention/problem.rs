@@ -128,7 +128,8 @@ impl Problem {
     /// reports only the worst problem, so a rerun that loses records, for example, does not prove
     /// that duplicates are gone.
     pub(super) fn is_absent_from(&self, other: &Answer, verdict: &Verdict) -> bool {
-        if other.hit_limit || self.persists_in_partition(verdict) {
+        if other.hit_limit || other.has_endangered_records() || self.persists_in_partition(verdict)
+        {
             return false;
         }
 

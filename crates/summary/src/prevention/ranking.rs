@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::{ChangeCost, Slowdown, Traffic};
+use super::{ChangeCost, Slowdown};
 
 /// The kinds of side effect, from the mildest to the most serious.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,19 +61,7 @@ pub(super) fn sort_key(costs: &[ChangeCost]) -> impl Ord + use<> {
 /// The side effects to show, in their original order. Of the delays that end, only the worst is.
 pub fn main_costs(costs: &[ChangeCost]) -> Vec<&ChangeCost> {
     let longest = costs.iter().rev().max_by_key(|cost| delay_weight(cost));
-    let stops_writes = costs.iter().any(|cost| {
-        matches!(
-            cost,
-            ChangeCost::Slower(Traffic::Writes | Traffic::Both, Slowdown::Endless)
-        )
-    });
-    let names_failures = costs.iter().any(|cost| !cost.failed_records().is_empty());
-
-    let is_shown = |cost: &&ChangeCost| match cost {
-        // "Writes stay stopped" already says that sends fail, but a list of them reads as complete.
-        ChangeCost::FailedSends(_) => !stops_writes || names_failures,
-        _ => delay_weight(cost).is_none() || Some(*cost) == longest,
-    };
+    let is_shown = |cost: &&ChangeCost| delay_weight(cost).is_none() || Some(*cost) == longest;
     costs.iter().filter(is_shown).collect()
 }
 
@@ -100,6 +88,7 @@ mod tests {
     use highwater_core::kafka::ids::Millis;
 
     use super::*;
+    use crate::prevention::Traffic;
 
     #[test]
     fn only_the_longest_delay_is_shown() {
@@ -121,6 +110,6 @@ mod tests {
             ChangeCost::FailedSends(1),
         ];
         assert!(main_costs(&costs).into_iter().eq(&costs));
-        assert!(main_costs(&costs[1..]).into_iter().eq(&costs[1..4]));
+        assert!(main_costs(&costs[1..]).into_iter().eq(&costs[1..]));
     }
 }

@@ -134,10 +134,8 @@ pub fn shows_what_matters(rerun: &SummarizedRun, remedy: &Remedy) -> bool {
         return false;
     }
 
-    let names_failures = shown.iter().any(|cost| !cost.failed_records().is_empty());
     let shows_harm = remedy.costs.iter().all(|cost| match cost {
         ChangeCost::Slower(_, how) if !matches!(how, UnbatchedExpiry(_)) => true,
-        ChangeCost::FailedSends(_) if shows(Traffic::Writes, Endless) && !names_failures => true,
         _ => shown.contains(cost),
     });
 

@@ -1,0 +1,57 @@
+//! Finds the timeouts that ran out during an outage without ending one of its causes. A lower value
+//! can still change the outage, for example by ending it before the next fault.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{Event, EventKind};
+
+use super::service::ServiceDelays;
+use crate::cause::{expired_session, session_timeout};
+use crate::facts::{Facts, LONG_WAIT};
+use crate::finding::Finding;
+use crate::timeout::Timeout;
+use crate::waits::WaitPeriod;
+
+/// Reports when each timeout first ran out during the longest outage of writes, if that has ended,
+/// unless a finding that was `said` names it.
+pub(super) fn unnamed_timeout_findings(
+    facts: Facts<'_>,
+    writes: &ServiceDelays<'_>,
+    said: &[Finding],
+) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    if let Some(outage) = writes.longest_outage()
+        && outage.period.duration() >= Some(LONG_WAIT)
+        && let Some(first) = outage.periods.first()
+    {
+        let whole = WaitPeriod {
+            end: outage.period.end,
+            ..first.clone()
+        };
+        for event in facts.events_during(&whole) {
+            let mut named = said.iter().chain(&findings).filter_map(Finding::timeout);
+            if let Some(timeout) = timeout_behind(facts, event, &whole)
+                && named.all(|it| it.setting != timeout.setting)
+            {
+                let at = event.at;
+                findings.push(Finding::TimeoutInOutage { at, timeout });
+            }
+        }
+    }
+    findings
+}
+
+fn timeout_behind(facts: Facts<'_>, event: &Event, outage: &WaitPeriod) -> Option<Timeout> {
+    match (&event.kind, event.cause.rule) {
+        // A replaced leader's proposal removes nobody.
+        (EventKind::IsrProposed { leader, .. }, Rule::IsrShrink) => {
+            let leads = facts.partition_at(event.at).leader == Some(*leader);
+            leads.then(|| Timeout::replica_lag_time(facts.settings()))
+        }
+        // A `produce` step can override the setting.
+        (EventKind::ProduceAnswered { send, .. }, Rule::ProducerRequestTimeout) => {
+            let timeout = Timeout::request_timeout(facts.settings());
+            (facts.calls()[send.0 as usize].timeout == timeout.value).then_some(timeout)
+        }
+        _ => expired_session(event).map(|_| session_timeout(facts, outage)),
+    }
+}
