@@ -127,6 +127,7 @@ pub fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         WaitReason::NextFetch
             if period.length() > settings.link_latency
                 && fetch_wait.can_explain(period)
+                && !has_consumer_moved(facts, period)
                 && has_fetch_wait_expired(facts, period, Node::Consumer) =>
         {
             return WaitReason::ConsumerFetchWait.with_timeout(fetch_wait);
@@ -151,6 +152,12 @@ pub fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         _ => None,
     };
     period.by.clone().with_timeout(timeout)
+}
+
+/// A consumer that had to move to a record would not have got it from a shorter fetch.
+fn has_consumer_moved(facts: Facts<'_>, period: &WaitPeriod) -> bool {
+    let mut events = facts.events_during(period).iter();
+    events.any(|event| matches!(event.kind, EventKind::ConsumerMoved { .. }))
 }
 
 fn conclude_wrong_leader(facts: Facts<'_>, period: &WaitPeriod, broker: BrokerId) -> WaitCause {
