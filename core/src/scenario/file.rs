@@ -5,6 +5,7 @@ use super::error::ScriptError;
 use super::json::from_json;
 use super::json_repair::repair;
 use super::parser::{self, too_long};
+use super::printer::print_start_without_isr;
 use super::setup::ScriptSetup;
 use super::trace::{self, Trace};
 use super::value::Scenario;
@@ -57,14 +58,24 @@ pub fn read_script(bytes: &[u8]) -> Result<Script, Vec<ScriptError>> {
         File::Scenario(scenario) => *scenario,
         File::Trace(trace) => trace.scenario(),
     });
+    let root: serde_json::Value = serde_json::from_str(&repair(&text)).unwrap_or_default();
+
     // A `Scenario` keeps only the values that `client` sets, so read the name separately.
-    let client = client_library_from_json(&repair(&text));
-    script.setup = ScriptSetup::new(script.settings().clone(), client);
+    script.setup = ScriptSetup::new(script.settings().clone(), client_library_from_json(&root));
+
+    // Nor does it record that its ISR is the default, which has to follow a change of replicas.
+    if let Some(start) = &script.scenario().start
+        && root
+            .get("start")
+            .is_some_and(|start| start.get("isr").is_none())
+    {
+        script.unexpanded_start = Some(print_start_without_isr(start).into());
+        script.source = script.to_string().into();
+    }
     Ok(script)
 }
 
-fn client_library_from_json(text: &str) -> Option<Client> {
-    let root: serde_json::Value = serde_json::from_str(text).ok()?;
+fn client_library_from_json(root: &serde_json::Value) -> Option<Client> {
     let settings = root.get("settings")?.as_object()?;
     let (_, id) = settings
         .iter()

@@ -224,6 +224,7 @@ struct Parser {
     has_title: bool,
     /// Whether the `start` line has no `isr=`.
     has_default_isr: bool,
+    unexpanded_start: Option<Arc<str>>,
     /// Whether the parser has seen a line with a script step, even an invalid one.
     has_steps: bool,
     hit_step_limit: bool,
@@ -361,15 +362,22 @@ impl Parser {
         // The placeholder keeps an invalid `start` line from causing errors in the `broker` lines.
         self.parsed.scenario.start = Some(Start::default());
         self.marks.push((Place::Start(""), first.mark));
-        self.mentions_zones |= rest.iter().any(|token| token.value.contains(ZONE_PREFIX));
-        let rest = shorthand::expand_zones_in_lists(&START, rest, &self.setup.placement)?;
-        let (form, marks) = arguments(&START, &rest, end)?;
+        let has_zones = rest.iter().any(|token| token.value.contains(ZONE_PREFIX));
+        self.mentions_zones |= has_zones;
+        let expanded = shorthand::expand_zones_in_lists(&START, rest, &self.setup.placement)?;
+        let (form, marks) = arguments(&START, &expanded, end)?;
         for (name, mark) in marks {
             self.marks.push((Place::Start(name), mark));
         }
         self.parsed.scenario.start = Some(start_of(&form));
         self.has_default_isr = form.get("isr").is_none();
         self.update_default_isr();
+
+        if has_zones || self.has_default_isr {
+            let mut words = vec![first.text];
+            words.extend(rest.iter().map(|token| token.text));
+            self.unexpanded_start = Some(words.join(" ").into());
+        }
         Ok(())
     }
 
@@ -546,6 +554,7 @@ impl Parser {
                 parsed: self.parsed,
                 statements: self.statements,
                 mentions_zones: self.mentions_zones,
+                unexpanded_start: self.unexpanded_start,
             });
         }
 

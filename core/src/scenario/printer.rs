@@ -5,7 +5,7 @@ use super::convert::{form_of, form_of_replica, form_of_start};
 use super::form::{Form, Kind, Syntax};
 use super::names::entries;
 use super::time;
-use super::value::{Action, Scenario, Step, When};
+use super::value::{Action, Scenario, Start, Step, When};
 use super::verbs::{self, BROKER_LINE, START, Verb};
 
 fn print_form(out: &mut String, verb: &Verb, form: &Form) {
@@ -57,7 +57,7 @@ pub fn print(scenario: &Scenario) -> String {
 
 /// Formats a whole script with the given settings.
 pub(super) fn print_with_settings(scenario: &Scenario, settings: &[(&str, String)]) -> String {
-    let mut out = print_header(scenario, settings);
+    let mut out = print_header(scenario, settings) + &print_start(scenario, None);
     for step in &scenario.steps {
         out.push_str(&print_step(step));
         out.push('\n');
@@ -65,7 +65,7 @@ pub(super) fn print_with_settings(scenario: &Scenario, settings: &[(&str, String
     out
 }
 
-/// Formats the title, the given settings and the start section.
+/// Formats the title and the given settings.
 pub(super) fn print_header(scenario: &Scenario, settings: &[(&str, String)]) -> String {
     let mut out = String::new();
     if !scenario.title.is_empty() {
@@ -81,15 +81,34 @@ pub(super) fn print_header(scenario: &Scenario, settings: &[(&str, String)]) -> 
         out.push_str(value);
         out.push('\n');
     }
+    out
+}
 
-    if let Some(start) = &scenario.start {
-        print_form(&mut out, &START, &form_of_start(start));
-        out.push('\n');
-        for replica in &start.replicas {
-            out.push_str("  ");
-            print_form(&mut out, &BROKER_LINE, &form_of_replica(replica));
-            out.push('\n');
-        }
+/// Formats the start section, if there is one. `start_line` replaces its first line.
+pub(super) fn print_start(scenario: &Scenario, start_line: Option<&str>) -> String {
+    let mut out = String::new();
+    let Some(start) = &scenario.start else {
+        return out;
+    };
+
+    match start_line {
+        Some(line) => out.push_str(line),
+        None => print_form(&mut out, &START, &form_of_start(start)),
     }
+    out.push('\n');
+    for replica in &start.replicas {
+        out.push_str("  ");
+        print_form(&mut out, &BROKER_LINE, &form_of_replica(replica));
+        out.push('\n');
+    }
+    out
+}
+
+/// Formats a `start` line that leaves the ISR to its default.
+pub(super) fn print_start_without_isr(start: &Start) -> String {
+    let mut form = form_of_start(start);
+    form.0.retain(|(name, _)| *name != "isr");
+    let mut out = String::new();
+    print_form(&mut out, &START, &form);
     out
 }

@@ -9,7 +9,7 @@ use super::error::{ScriptError, SettingError};
 use super::names;
 use super::parser::{self, Parsed};
 use super::placement::Placement;
-use super::printer::{print, print_header, print_when, print_with_settings};
+use super::printer::{print, print_header, print_start, print_when, print_with_settings};
 use super::setup::{ScriptSetup, blamed_pair_index};
 use super::value::{Action, Scenario, When};
 use crate::clients::Client;
@@ -37,6 +37,8 @@ pub struct Script {
     pub(super) parsed: Parsed,
     pub(super) statements: Vec<Statement>,
     pub(super) mentions_zones: bool,
+    /// The `start` line, if its meaning depends on the settings: it names a zone, or has no `isr=`.
+    pub(super) unexpanded_start: Option<Arc<str>>,
 }
 
 /// One script step as it was written, before expansion. A `repeat` line has one statement for each
@@ -250,6 +252,12 @@ impl Script {
         print_with_settings(self.scenario(), &entries)
     }
 
+    /// Formats the start section, or returns an empty string if there is none. Zones and a default
+    /// ISR stay unexpanded, so that the text follows a later change of settings.
+    pub fn print_start(&self) -> String {
+        print_start(self.scenario(), self.unexpanded_start.as_deref())
+    }
+
     /// Changes one setting. See [`Script::set_all`].
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), SettingError> {
         self.set_all(&[(name, value)])
@@ -273,14 +281,16 @@ impl Script {
         Ok(())
     }
 
-    /// Expands the steps again under `setup`, which is the result of applying `pairs`.
+    /// Expands the script again under `setup`, which is the result of applying `pairs`.
     fn with_setup(
         &self,
         setup: ScriptSetup,
         pairs: &[(&str, &str)],
     ) -> Result<Script, Vec<(usize, SettingError)>> {
-        // Without zones or voters, the steps are the same under any settings.
-        if !self.depends_on_placement() && setup.placement.voters().is_empty() {
+        let depends_on_settings = self.depends_on_placement()
+            || !setup.placement.voters().is_empty()
+            || self.unexpanded_start.is_some();
+        if !depends_on_settings {
             let mut script = self.clone();
             script.parsed.scenario.settings = setup.settings.clone();
             script.setup = setup;
@@ -337,6 +347,7 @@ impl From<Scenario> for Script {
             },
             statements,
             mentions_zones: false,
+            unexpanded_start: None,
         }
     }
 }
@@ -351,6 +362,7 @@ impl From<Script> for Scenario {
 impl fmt::Display for Script {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&print_header(self.scenario(), &self.setup.entries()))?;
+        f.write_str(&self.print_start())?;
         self.statements
             .iter()
             .try_for_each(|statement| writeln!(f, "{statement}"))

@@ -135,6 +135,7 @@ impl RunResult {
             && (!(own.depends_on_placement() || script.depends_on_placement())
                 || actions(own) == actions(script))
             && own.named_settings() == script.named_settings()
+            && own.print_start() == script.print_start()
     }
 
     /// Translates the run's summary into a title and detail sentences.

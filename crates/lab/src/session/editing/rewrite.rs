@@ -59,11 +59,11 @@ fn rewrite_header(header: &str, script: &Script, wanted: &[(&'static str, String
 
 /// Formats the title and the start section of `script`, with a `set` line for each of `named`.
 fn print_header(script: &Script, named: &[(&str, String)]) -> String {
-    let header = print(&Scenario {
+    let title = print(&Scenario {
         title: script.scenario().title.clone(),
-        start: script.scenario().start.clone(),
         ..Scenario::default()
     });
+    let header = title + &script.print_start();
     named.iter().fold(header, |header, (name, value)| {
         lines::with_setting(&header, name, value)
     })
