@@ -6,6 +6,7 @@
 use super::convert::form_of;
 use super::names;
 use super::value::{Action, ConfigChange, ElectionKind, Scenario, Step};
+use crate::clients::Client;
 use crate::kafka::ids::Millis;
 use crate::kafka::release::Feature;
 use crate::kafka::settings::{Acks, Defaults, Isolation, ProducerMetadata, Settings};
@@ -45,6 +46,16 @@ pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
         found.append(&mut invalid_producer_configs(scenario));
     }
     found
+}
+
+/// Like [`invalid_configs`], for the producer of `client`. Only Java's checks of a producer are
+/// modelled, so another library gets those of the brokers alone.
+pub fn invalid_configs_for(scenario: &Scenario, client: Client) -> Vec<InvalidConfig> {
+    if client == Client::Java {
+        invalid_configs(scenario)
+    } else {
+        invalid_broker_configs(&scenario.settings)
+    }
 }
 
 fn invalid_broker_configs(settings: &Settings) -> Vec<InvalidConfig> {

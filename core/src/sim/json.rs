@@ -13,6 +13,7 @@ use super::judge;
 use super::replay::StepComparison;
 use super::run::Run;
 use super::verdict::Verdict;
+use crate::clients::Client;
 use crate::kafka::cause::Cause;
 use crate::kafka::event::{Event, EventKind};
 use crate::kafka::ids::{EventId, MessageId, Millis};
@@ -104,8 +105,10 @@ pub fn script_run_to_json(script: &Script, run: &Run) -> String {
 /// The object that [`script_run_to_json`] serializes. Writing it to a stream avoids holding a long
 /// run's text in memory.
 pub fn script_run_document(script: &Script, run: &Run) -> impl Serialize {
+    let client = script.client().unwrap_or(Client::Java);
     RunJson {
         script: script.print_expanded(),
+        invalid_configs: notices::invalid_configs_for(&run.scenario, client),
         ..document(run)
     }
 }

@@ -7,7 +7,9 @@ use highwater_core::kafka::event::{ChangeReason, EventKind};
 use highwater_core::kafka::release::{Feature, Version};
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{ProducerMetadata, Settings};
-use highwater_core::scenario::notices::{differing_defaults, invalid_configs, missing_features};
+use highwater_core::scenario::notices::{
+    differing_defaults, invalid_configs_for, missing_features,
+};
 use highwater_core::scenario::{Scenario, Script, Start, Statement};
 use highwater_core::sim::{Limit, Run};
 
@@ -55,7 +57,7 @@ fn warnings_for_client(text: &Text, run: &Run, client: Client) -> Vec<Warning> {
     let mut severe = Vec::new();
     severe.extend(limit_warning(text, run));
     severe.extend(release_warnings(text, run));
-    severe.extend(invalid_config_warnings(text, scenario));
+    severe.extend(invalid_config_warnings(text, scenario, client));
     severe.extend(missing_feature_warnings(text, scenario, client));
     if scenario.start.as_ref().is_some_and(has_no_candidate) {
         severe.push(say!(text, WarningEmptyIsr));
@@ -93,25 +95,27 @@ fn has_no_candidate(start: &Start) -> bool {
     start.isr.is_empty() && start.elr.is_empty() && start.last_known_elr.is_empty()
 }
 
-fn invalid_config_warnings(text: &Text, scenario: &Scenario) -> Vec<String> {
-    let messages = invalid_configs(scenario).into_iter().map(|config| {
-        let exception = config.exception;
-        let setting = config.setting;
-        let requires = config.requires;
+fn invalid_config_warnings(text: &Text, scenario: &Scenario, client: Client) -> Vec<String> {
+    let messages = invalid_configs_for(scenario, client)
+        .into_iter()
+        .map(|config| {
+            let exception = config.exception;
+            let setting = config.setting;
+            let requires = config.requires;
 
-        // Other client libraries may accept what the Java producer rejects.
-        if exception == "ConfigException" {
-            say!(
-                text,
-                WarningInvalidClientConfig,
-                exception,
-                setting,
-                requires
-            )
-        } else {
-            say!(text, WarningInvalidConfig, exception, setting, requires)
-        }
-    });
+            // Other client libraries may accept what the Java producer rejects.
+            if exception == "ConfigException" {
+                say!(
+                    text,
+                    WarningInvalidClientConfig,
+                    exception,
+                    setting,
+                    requires
+                )
+            } else {
+                say!(text, WarningInvalidConfig, exception, setting, requires)
+            }
+        });
     messages.collect()
 }
 
