@@ -10,12 +10,13 @@ use super::verbs::{self, Verb};
 use super::{lists, names, normalize, time};
 
 /// `(synonym, keyword)` pairs, which let a script use the verbs on the web app's buttons.
-const SYNONYMS: [(&str, &str); 7] = [
+const SYNONYMS: [(&str, &str); 8] = [
     ("send", "produce"),
     ("crash", "kill"),
     ("fail", "kill"),
     ("shut-down", "stop"),
     ("pause", "pause-fetch"),
+    ("stall", "pause-fetch"),
     ("resume", "resume-fetch"),
     ("reconnect", "heal"),
 ];
