@@ -31,7 +31,7 @@ use clap::{Args, Parser, Subcommand};
 use xshell::Shell;
 
 /// The baseline of the API check and of the benchmark.
-const LAST_RELEASE_COMMIT: &str = "a9b5a6ae";
+const LAST_RELEASE_COMMIT: &str = "57cec148";
 
 /// Builds, serves, tests and measures Highwater.
 ///

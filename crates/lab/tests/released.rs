@@ -2,6 +2,7 @@
 //! each release.
 #![allow(clippy::unwrap_used)]
 
+use std::ops::RangeInclusive;
 use std::path::Path;
 
 use highwater_core::kafka::event::EventKind;
@@ -24,6 +25,7 @@ const R653CA528: &str = include_str!("released/653ca528/links.txt");
 const R13D9045A: &str = include_str!("released/13d9045a/links.txt");
 const C8D69F6C: &str = include_str!("released/c8d69f6c/links.txt");
 const A9B5A6AE: &str = include_str!("released/a9b5a6ae/links.txt");
+const R57CEC148: &str = include_str!("released/57cec148/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as
 /// the application experiences it, and the full verdict gives the answer's figure. The other
@@ -456,11 +458,11 @@ fn assert_stops_without_loss(session: &Session, tenths: u64) {
     assert_eq!((answer.writes.delay().0 + 50) / 100, tenths);
 }
 
-fn assert_only_run_a_loses(pair: &Session) {
-    let lost: Vec<u64> = (9..=18).collect();
+fn assert_only_run_a_loses(pair: &Session, lost: RangeInclusive<u64>) {
+    let lost: Vec<u64> = lost.collect();
     assert_eq!(pair.result().answer().data.lost_records(), lost);
-    let with_elr = pair.compared().unwrap().result.answer();
-    assert_eq!(with_elr.data.lost_records(), [0; 0]);
+    let run_b = pair.compared().unwrap().result.answer();
+    assert_eq!(run_b.data.lost_records(), [0; 0]);
 }
 
 #[test]
@@ -493,7 +495,7 @@ fn links_of_a9b5a6ae_keep_their_outcome() {
     assert_eq!(widget.scenario(), saved.scenario());
     assert_eq!(views::timeline_view(&widget), TimelineView::Charts);
 
-    assert_only_run_a_loses(&open("a comparison under traffic"));
+    assert_only_run_a_loses(&open("a comparison under traffic"), 9..=18);
 }
 
 #[test]
@@ -504,5 +506,54 @@ fn files_of_a9b5a6ae_open() {
         open_saved_file("a9b5a6ae/charts.png").scenario(),
         saved.scenario()
     );
-    assert_only_run_a_loses(&open_saved_file("a9b5a6ae/comparison.svg"));
+    assert_only_run_a_loses(&open_saved_file("a9b5a6ae/comparison.svg"), 9..=18);
+}
+
+#[test]
+fn links_of_57cec148_keep_their_outcome() {
+    let open = |name| Session::from_link(link(R57CEC148, name));
+
+    let incident =
+        open("a reader's incident: Pause on broker 2, Crash on the leader, then acks flipped to 1");
+    assert_eq!(
+        incident.scenario(),
+        open_saved_file("57cec148/saved.hw").scenario()
+    );
+    assert_eq!(views::timeline_view(&incident), TimelineView::Charts);
+    let answer = incident.result().answer();
+    assert_eq!(answer.data.lost_records(), [7, 8, 9, 10, 11, 12]);
+    assert_eq!((answer.writes.delay().0 + 50) / 100, 96);
+
+    assert_only_run_a_loses(&open("the incident as a comparison"), 7..=12);
+}
+
+#[test]
+fn widgets_of_57cec148_keep_their_buttons() {
+    for (name, buttons) in [
+        (
+            "a widget with buttons, three timelines and four toggles",
+            "crash,pause",
+        ),
+        (
+            "a widget with Shut down, on a host that dropped the query",
+            "crash,stop",
+        ),
+    ] {
+        let (_, query) = link(R57CEC148, name).split_once(['?', '#']).unwrap();
+        let (widget, options) = Session::of_widget(query);
+        assert_eq!(options.mistakes, []);
+        assert_eq!(options.figure.buttons.attribute(), buttons);
+        assert_eq!(widget.playhead().at.0, 0);
+        assert_eq!(outcome(&widget.result().verdict), "120 survived");
+    }
+}
+
+#[test]
+fn files_of_57cec148_open() {
+    let saved = open_saved_file("57cec148/saved.hw");
+    assert_eq!(
+        open_saved_file("57cec148/charts.png").scenario(),
+        saved.scenario()
+    );
+    assert_only_run_a_loses(&open_saved_file("57cec148/comparison.svg"), 7..=12);
 }

@@ -159,6 +159,10 @@ fn the_answer_keeps_its_released_keys_and_types() {
             "crates/lab/tests/released/a9b5a6ae/saved.hw",
             include_str!("answer-a9b5a6ae.json"),
         ),
+        (
+            "crates/lab/tests/released/57cec148/saved.hw",
+            include_str!("answer-57cec148.json"),
+        ),
     ] {
         let script = crate::support::repository().join(scenario);
         let run: serde_json::Value =

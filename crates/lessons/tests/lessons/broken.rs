@@ -299,6 +299,24 @@ fn a_folder_of_a9b5a6ae_keeps_its_claims_about_repeated_sends() {
 }
 
 #[test]
+fn a_folder_of_57cec148_keeps_its_experiment() {
+    let recordings = [
+        "unclean-takes-first-in-order.noelr",
+        "all-isr-gone-unclean-on.noelr",
+        "unclean-config-turned-on.noelr",
+    ];
+    let course = load_released("57cec148", "unclean-election", &recordings);
+    let pages = course.pages(&Text::english());
+    let lesson = lessons(&pages).next().unwrap();
+    assert_eq!(lesson.steps.len(), 6);
+
+    let setup = &lesson.experiment.as_ref().unwrap().setup;
+    assert_eq!(setup.buttons.attribute(), "crash,stop");
+    let solved = setup.solved_session();
+    assert_eq!(solved.result().answer().data.lost_records().len(), 17);
+}
+
+#[test]
 fn a_folder_of_653ca528_loads_without_warnings() {
     let recordings = [
         "retry-with-idempotence",

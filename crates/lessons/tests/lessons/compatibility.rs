@@ -170,6 +170,25 @@ fn progress_of_a9b5a6ae_opens_whole() {
 }
 
 #[test]
+fn progress_of_57cec148_opens_whole() {
+    let storage = include_str!("released/storage-57cec148.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert_eq!(resume(&progress).0, "unclean-election");
+    assert_answers(&progress, [("unclean-election", 1, "lost", true)]);
+}
+
+#[test]
+fn the_lesson_link_of_57cec148_leads_to_its_experiment() {
+    let lesson = lesson("unclean-election");
+    let address = Address::read("?step=6", "", &lesson.steps, &Text::english());
+    assert_eq!((address.step, address.error), (lesson.steps.len(), None));
+
+    let solved = lesson.experiment.as_ref().unwrap().setup.solved_session();
+    assert_eq!(solved.result().answer().data.lost_records().len(), 17);
+}
+
+#[test]
 fn released_lesson_links_show_one_step() {
     for (slug, search, step) in [
         ("leader-epochs", "?only=step-3", 3),
