@@ -1,6 +1,7 @@
 //! The integration tests. They are one program, so that shared code is compiled and linked once.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
+mod changed_settings;
 mod checker_golden;
 mod checker_switches;
 mod clients;

@@ -175,6 +175,21 @@ fn choosing_a_client_or_defaults_replaces_values() {
 }
 
 #[test]
+fn a_default_isr_follows_the_replicas() {
+    let text = "start leader=2\nat 0ms produce\n";
+    let isr_size = |script: &Script| script.scenario().start.as_ref().unwrap().isr.iter().count();
+    let five = [("replication.factor", "5")];
+    assert_eq!(isr_size(&open_link(text, &five, &[]).result().script), 5);
+
+    let mut session = open_link(text, &[], &five);
+    assert_eq!(isr_size(&session.compared().unwrap().result.script), 5);
+    for size in [4, 2, 5] {
+        session.apply(set("replication.factor", &size.to_string()));
+        assert_eq!(isr_size(&session.result().script), size);
+    }
+}
+
+#[test]
 fn other_replicas_replace_their_synonyms_and_widen_the_brokers() {
     let script = Script::parse("set rf=2 brokers=1,2,5 broker.rack=1:a,2:b,5:c").unwrap();
     let wider = changed(&script, &[("replicas", "1,2,3")]);
