@@ -11,7 +11,7 @@ use xshell::{Shell, cmd};
 use crate::phases::Phases;
 use crate::tools::{self, Trunk, WASM_TARGET};
 
-/// A Trunk warning that is hidden from the build output. Trunk's minifier cannot parse
+/// A Trunk warning that is hidden from the build output. Trunk 0.21's minifier cannot parse
 /// `export { … as default }` in wasm-bindgen's scripts, so it warns and copies them unchanged.
 /// Trunk has no option to skip those scripts.
 const IGNORED_MINIFIER_WARNING: &str =

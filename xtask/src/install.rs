@@ -5,6 +5,7 @@ use std::env;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
+use semver::Version;
 use xshell::{Cmd, Shell, cmd};
 
 /// A program from crates.io at a pinned version.
@@ -13,21 +14,26 @@ pub struct Tool<'a> {
     pub package: &'a str,
     pub program: &'a str,
     pub version: &'a str,
-    /// Whether a build from source needs the package's default features.
-    pub default_features: bool,
+    /// A later version to build from source instead. With one, `version` is only a minimum.
+    pub source_version: Option<&'a str>,
+    /// Further options for `cargo install`.
+    pub source_options: &'a [&'a str],
+    /// The page on which the program's makers publish binaries.
+    pub releases: &'a str,
     /// Whether a build from source is optimized. An optimized Trunk takes 15 minutes to build on
     /// two cores.
     pub optimized: bool,
 }
 
 impl Tool<'_> {
-    /// Returns the path of this version of the program, from PATH or [`tools_folder`]. Installs it
-    /// if neither has it.
+    /// Returns the path of a usable version of the program, from PATH or [`tools_folder`]. Installs
+    /// one if neither has it.
     pub fn find_or_install(&self, sh: &Shell) -> Result<PathBuf> {
         let Tool {
             package,
             program,
             version,
+            releases,
             ..
         } = *self;
         if let Some(found) = find_on_path(sh, program).find(|path| self.is_installed_at(sh, path)) {
@@ -74,13 +80,31 @@ impl Tool<'_> {
             println!("{manager} has no usable {package} {version}");
         }
 
-        self.cargo_install_command(sh, &cargo_root).run()?;
+        self.cargo_install_command(sh, &cargo_root).run().with_context(|| {
+            format!(
+                "cannot install {package}. Download a prebuilt {program} {version} from {releases} \
+                 and put it on PATH, or install cargo-binstall, and run this command again.\n\
+                 The build from source failed"
+            )
+        })?;
         Ok(cargo_program)
     }
 
     fn is_installed_at(&self, sh: &Shell, path: &Path) -> bool {
         let output = cmd!(sh, "{path} --version").ignore_stderr().read();
-        output.is_ok_and(|output| output.split_whitespace().any(|word| word == self.version))
+        output.is_ok_and(|output| self.accepts(&output))
+    }
+
+    /// Whether the output of `--version` names this program and a usable version. Unrelated
+    /// programs are called `trunk` too.
+    fn accepts(&self, output: &str) -> bool {
+        let mut words = output.split_whitespace();
+        let is_program = words.next() == Some(self.program);
+        let found = words.next().unwrap_or_default();
+        let (Ok(found), Ok(wanted)) = (Version::parse(found), Version::parse(self.version)) else {
+            return false;
+        };
+        is_program && (found == wanted || (self.source_version.is_some() && found > wanted))
     }
 
     fn micromamba_command<'s>(&self, sh: &'s Shell, root: &Path, prefix: &Path) -> Option<Cmd<'s>> {
@@ -110,13 +134,13 @@ impl Tool<'_> {
     }
 
     fn cargo_install_command<'s>(&self, sh: &'s Shell, root: &Path) -> Cmd<'s> {
-        let (package, program, version) = (self.package, self.program, self.version);
-        let features = (!self.default_features).then_some("--no-default-features");
+        let (package, program, options) = (self.package, self.program, self.source_options);
+        let version = self.source_version.unwrap_or(self.version);
         // `--force` overwrites a prebuilt binary that was downloaded but does not run on this
         // system.
         let command = cmd!(
             sh,
-            "cargo install {package}@{version} --locked --force {features...} --bin {program} --root {root}"
+            "cargo install {package}@{version} --locked --force {options...} --bin {program} --root {root}"
         );
         command
             .env(
@@ -158,8 +182,14 @@ mod tests {
         package: "demo-cli",
         program: "demo",
         version: "1.2.3",
-        default_features: false,
+        source_version: None,
+        source_options: &[],
+        releases: "https://example.org/releases",
         optimized: false,
+    };
+    const WITH_MINIMUM: Tool = Tool {
+        source_version: Some("1.3.0"),
+        ..TOOL
     };
     const CARGO_ROOT: &str = "tools/demo-cli-1.2.3";
     const CONDA_PREFIX: &str = "tools/conda/envs/demo-cli-1.2.3";
@@ -173,7 +203,7 @@ mod tests {
 
     /// Asks for the tool twice, with only these scripts on PATH. Returns the scripts that ran and
     /// the tool's folder.
-    fn install_with(scripts: &[(&str, &str)]) -> (String, PathBuf) {
+    fn install_with(tool: &Tool, scripts: &[(&str, &str)]) -> Result<(String, PathBuf)> {
         let sh = Shell::new().unwrap();
         let temporary = sh.create_temp_dir().unwrap();
         let folder = temporary.path();
@@ -185,11 +215,11 @@ mod tests {
             fs::write(&path, format!("#!/bin/sh\necho {name} >> log\n{script}\n")).unwrap();
             fs::set_permissions(path, Permissions::from_mode(0o755)).unwrap();
         }
-        let program = TOOL.find_or_install(&sh).unwrap();
-        assert_eq!(TOOL.find_or_install(&sh).unwrap(), program);
+        let program = tool.find_or_install(&sh)?;
+        assert_eq!(tool.find_or_install(&sh)?, program);
         let root = program.strip_prefix(folder).unwrap().ancestors().nth(2);
         let log = sh.read_file("log").unwrap();
-        (log.trim().replace('\n', " "), root.unwrap().to_owned())
+        Ok((log.trim().replace('\n', " "), root.unwrap().to_owned()))
     }
 
     #[test]
@@ -213,7 +243,34 @@ mod tests {
             let mut scripts = vec![("cargo", &**good)];
             scripts.extend(micromamba.map(|script| ("micromamba", script)));
             scripts.extend(binstall.map(|script| ("cargo-binstall", script)));
-            assert_eq!(install_with(&scripts), (expected.to_owned(), root.into()));
+            assert_eq!(
+                install_with(&TOOL, &scripts).unwrap(),
+                (expected.to_owned(), root.into())
+            );
+        }
+
+        // These share one test, because a script cannot run while another thread is writing one.
+        let cargo = format!("echo $2 >> log; {}", installs(CARGO_ROOT, "1.3.0"));
+        let (log, _) = install_with(&WITH_MINIMUM, &[("cargo", &cargo)]).unwrap();
+        assert_eq!(log, "cargo demo-cli@1.3.0");
+
+        let error = install_with(&TOOL, &[("cargo", "exit 1")]).unwrap_err();
+        let advice = "prebuilt demo 1.2.3 from https://example.org/releases";
+        assert!(error.to_string().contains(advice), "{error}");
+    }
+
+    #[test]
+    fn a_later_version_is_accepted_only_above_a_minimum() {
+        for (output, if_pinned, if_minimum) in [
+            ("demo 1.2.3", true, true),
+            ("demo 1.2.3 (abc123)", true, true),
+            ("demo 1.10.0", false, true),
+            ("demo 1.2.2", false, false),
+            ("other 1.2.3", false, false),
+            ("1.25.0", false, false),
+        ] {
+            assert_eq!(TOOL.accepts(output), if_pinned, "{output}");
+            assert_eq!(WITH_MINIMUM.accepts(output), if_minimum, "{output}");
         }
     }
 }

@@ -22,7 +22,7 @@ pub fn ensure_last_release(sh: &Shell) -> Result<()> {
 /// release could stop compiling.
 pub fn test_api(sh: &Shell) -> Result<Counts> {
     ensure_last_release(sh)?;
-    let tool = tools::find_or_install_semver_checks(sh)?;
+    let tool = tools::SEMVER_CHECKS.find_or_install(sh)?;
     let command = cmd!(
         sh,
         "{tool} semver-checks --color never --package highwater-core --baseline-rev {LAST_RELEASE_COMMIT} --release-type minor"

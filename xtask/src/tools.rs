@@ -11,8 +11,33 @@ use crate::install::Tool;
 use crate::wrapper;
 
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
-const TRUNK_VERSION: &str = "0.21.14";
-const SEMVER_CHECKS_VERSION: &str = "0.51.0";
+
+const TRUNK: Tool = Tool {
+    package: "trunk",
+    program: "trunk",
+    // The minimum in Trunk.toml, which conda-forge has prebuilt.
+    version: "0.21.14",
+    // GCC 16 rejects the libdeflate that 0.21.14 locks.
+    source_version: Some("0.22.1"),
+    // This version declares Rust 1.96.1, but compiles on 1.95. It needs one of its TLS features.
+    source_options: &[
+        "--ignore-rust-version",
+        "--no-default-features",
+        "--features=rustls",
+    ],
+    releases: "https://github.com/trunk-rs/trunk/releases",
+    optimized: false,
+};
+
+pub const SEMVER_CHECKS: Tool = Tool {
+    package: "cargo-semver-checks",
+    program: "cargo-semver-checks",
+    version: "0.51.0",
+    source_version: None,
+    source_options: &[],
+    releases: "https://github.com/obi1kenobi/cargo-semver-checks/releases",
+    optimized: false,
+};
 
 /// The Trunk program, and the wasm-bindgen that matches `Cargo.lock`.
 pub struct Trunk {
@@ -56,24 +81,18 @@ impl Trunk {
             .rsplit_once('@')
             .context("Cargo.lock has no wasm-bindgen version")?;
 
-        // Neither Trunk nor wasm-bindgen needs its default features, which are TLS and an update
-        // check.
-        let tool = |package, program, version, optimized| Tool {
-            package,
-            program,
+        let bindgen = Tool {
+            package: "wasm-bindgen-cli",
+            program: "wasm-bindgen",
             version,
-            default_features: false,
-            optimized,
-        };
-        let bindgen = tool(
-            "wasm-bindgen-cli",
-            "wasm-bindgen",
-            version,
-            optimize_bindgen,
-        )
+            source_version: None,
+            source_options: &["--no-default-features"],
+            releases: "https://github.com/wasm-bindgen/wasm-bindgen/releases",
+            optimized: optimize_bindgen,
+        }
         .find_or_install(sh)?;
         let path = prepend_to_path(sh.var("PATH")?.as_ref(), bindgen.with_file_name(""))?;
-        let program = tool("trunk", "trunk", TRUNK_VERSION, false).find_or_install(sh)?;
+        let program = TRUNK.find_or_install(sh)?;
         Ok(Trunk {
             program,
             bindgen,
@@ -91,7 +110,7 @@ impl Trunk {
                     .iter()
                     .map(|tool| (wrapper::REAL_TOOL_VARIABLE, tool)),
             )
-            // Trunk rejects the usual NO_COLOR=1.
+            // Trunk 0.21 rejects the usual NO_COLOR=1.
             .env_remove("NO_COLOR")
     }
 }
@@ -100,17 +119,6 @@ fn prepend_to_path(path: &OsStr, first: PathBuf) -> Result<OsString> {
     Ok(env::join_paths(
         [first].into_iter().chain(env::split_paths(path)),
     )?)
-}
-
-pub fn find_or_install_semver_checks(sh: &Shell) -> Result<PathBuf> {
-    let tool = Tool {
-        package: "cargo-semver-checks",
-        program: "cargo-semver-checks",
-        version: SEMVER_CHECKS_VERSION,
-        default_features: true,
-        optimized: false,
-    };
-    tool.find_or_install(sh)
 }
 
 /// Adds the wasm target unless the toolchain has it.
