@@ -328,8 +328,7 @@ pub(crate) fn assess_one_failure(
     assessment.add_incomplete_input_reasons(report);
     assessment.add_unknown_settings(deciding_settings);
     let unread = report.unread_settings.iter().map(String::as_str);
-    let matters =
-        |name: &&str| report.has_partitions() || ![CONTROLLED_SHUTDOWN, VOTERS].contains(name);
+    let matters = |name: &&str| report.has_partitions() || *name != CONTROLLED_SHUTDOWN;
     assessment.add_unknown_settings(unread.filter(matters));
     if let Some(finding) = findings().find(|finding| finding.status == Status::NotSimulated) {
         assessment.add_not_simulated_reason(finding, &[]);

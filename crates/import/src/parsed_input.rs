@@ -110,6 +110,7 @@ pub struct PooledCluster {
     pub at: Location,
     pub namespace: String,
     pub name: String,
+    pub has_zookeeper: bool,
 }
 
 /// The parts of a service that one Compose file defines.
@@ -552,13 +553,13 @@ impl ParsedInput {
 }
 
 /// Whether a value is a template's placeholder or a name in a program.
-fn is_expression(value: &str) -> bool {
+pub fn is_expression(value: &str) -> bool {
     value.contains(['$', '{', '%', '<', '@', '('])
         || (value.starts_with(char::is_alphabetic) && value.contains(['.', '_', '[']))
 }
 
 /// The default in Spring's `${NAME:default}` or a shell's `${NAME:-default}`.
-fn resolve_placeholder<'a>(name: &str, value: &'a str) -> &'a str {
+pub fn resolve_placeholder<'a>(name: &str, value: &'a str) -> &'a str {
     let inner = value
         .strip_prefix("${")
         .and_then(|rest| rest.strip_suffix('}'));

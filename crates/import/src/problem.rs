@@ -32,6 +32,12 @@ pub enum UncertainConfig {
     OptionalService,
     /// A Strimzi cluster takes its brokers from node pools that are not in the input.
     MissingNodePool,
+    /// A Strimzi cluster without ZooKeeper has no pool of controllers in the input.
+    MissingControllerPool,
+    /// A variable or an unreadable value decides the nodes' number, ids, roles or storage.
+    UnresolvedNodes,
+    /// A Compose service shares its node id with another node, or the voters list it under another.
+    ConflictingNodeId,
     /// Compose files with one broker each show fewer brokers than a topic needs.
     MissingHosts,
 }

@@ -401,3 +401,13 @@ fn an_old_metadata_version_loses_a_record_to_a_power_loss() {
         "{output}"
     );
 }
+
+#[test]
+fn the_worst_case_can_be_the_new_topics() {
+    let file = "crates/import/tests/cases/blank-worst-case.yaml";
+    let output = success(highwater("import", &[file], ""));
+    assert!(
+        output.contains("The worst case is new topics ("),
+        "{output}"
+    );
+}

@@ -6,6 +6,16 @@ use std::path::Path;
 use super::container;
 use super::image::Image;
 use super::tree::Node;
+use crate::parsed_input::{is_expression, resolve_placeholder};
+
+const ID_VARIABLES: [&str; 2] = ["NODE_ID", "BROKER_ID"];
+
+/// The variables whose value all nodes of a cluster share.
+const CLUSTER_ADDRESSES: [&str; 3] = [
+    "CONTROLLER_QUORUM_VOTERS",
+    "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS",
+    "ZOOKEEPER_CONNECT",
+];
 
 /// The number of brokers that a service runs, if it runs any.
 pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
@@ -15,8 +25,12 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
         return None;
     }
 
+    Some(container_count(service))
+}
+
+fn container_count(service: &Node) -> usize {
     let count = replicas(service).and_then(Node::scalar);
-    Some(count.and_then(|count| count.parse().ok()).unwrap_or(1))
+    count.and_then(|count| count.parse().ok()).unwrap_or(1)
 }
 
 fn replicas(service: &Node) -> Option<&Node> {
@@ -25,17 +39,28 @@ fn replicas(service: &Node) -> Option<&Node> {
 
 /// The part of a service that leaves open whether Compose starts it: a profile, or a variable as
 /// its number of replicas.
+///
+/// The output of `docker compose config` keeps the profiles, but lists only the services that start.
 pub fn start_condition<'a>(file: &Node, service: &'a Node) -> Option<&'a Node> {
     let profile = service.items("profiles").first();
     let is_variable = |count: &&Node| count.scalar().is_some_and(|text| text.contains('$'));
     profile
-        .filter(|_| !is_rendered(file))
+        .filter(|_| !(names_networks(file) && is_normalized(service)))
         .or(replicas(service).filter(is_variable))
 }
 
-/// Whether a file is the output of `docker compose config`, which lists only the services that
-/// start, but keeps their `profiles`. It spells out network names such as `PROJECT_default`.
-fn is_rendered(file: &Node) -> bool {
+/// Whether a service has the form that `docker compose config` prints: its networks and variables
+/// are maps, and its keys are in alphabetical order.
+fn is_normalized(service: &Node) -> bool {
+    let is_map = |key| service.get(key).is_some_and(|it| !it.entries().is_empty());
+    let keys = service.entries().iter().map(|(key, _)| &**key);
+    // Some other keys, such as `profiles`, are printed out of order.
+    let sorted = keys.filter(|key| ["environment", "image", "networks"].contains(key));
+    is_map("networks") && is_map("environment") && sorted.is_sorted()
+}
+
+/// Whether a file spells out network names such as `PROJECT_default`, as `docker compose config` does.
+fn names_networks(file: &Node) -> bool {
     let Some((project, networks)) = file.text("name").zip(file.get("networks")) else {
         return false;
     };
@@ -44,9 +69,63 @@ fn is_rendered(file: &Node) -> bool {
 }
 
 pub fn node_id(service: &Node) -> Option<&str> {
-    ["NODE_ID", "BROKER_ID"]
+    ID_VARIABLES
         .iter()
         .find_map(|name| kafka_env_value(service, name))
+}
+
+/// The voters or the ZooKeeper servers, which identify a service's cluster.
+pub fn cluster_address(service: &Node) -> Option<&str> {
+    CLUSTER_ADDRESSES
+        .iter()
+        .find_map(|name| kafka_env_value(service, name))
+}
+
+/// Finds a service's id or roles, if they come from a variable without a default.
+pub fn unresolved_identity(service: &Node) -> Option<&Node> {
+    ID_VARIABLES
+        .iter()
+        .chain(&["PROCESS_ROLES"])
+        .find_map(|name| {
+            let (node, value) = kafka_env(service, name)?;
+            is_expression(resolve_placeholder(name, value)).then_some(node)
+        })
+}
+
+/// Finds the first node id that two containers of a cluster share, or that differs from the one
+/// under which the voters list its service.
+pub fn conflicting_node_id(services: &Node) -> Option<&Node> {
+    let mut taken = BTreeSet::new();
+    services.entries().iter().find_map(|(name, service)| {
+        // This skips -1, with which ZooKeeper assigns an id.
+        let (node, id) = ID_VARIABLES.iter().find_map(|variable| {
+            let (node, value) = kafka_env(service, variable)?;
+            Some((
+                node,
+                resolve_placeholder(variable, value).parse::<u32>().ok()?,
+            ))
+        })?;
+        let address = cluster_address(service).unwrap_or_default();
+        let servers: BTreeSet<_> = address.split(',').map(str::trim).collect();
+
+        let hosts = [
+            Some(&**name),
+            service.text("hostname"),
+            service.text("container_name"),
+        ];
+        let mut voters = servers.iter().filter_map(|voter| voter.split_once('@'));
+        let is_mislisted = voters.any(|(voter, endpoint)| {
+            hosts.contains(&endpoint.split(':').next())
+                && voter.parse().is_ok_and(|it: u32| it != id)
+        });
+
+        let conflicts = match container_count(service) {
+            0 => false,
+            1 => is_mislisted || !taken.insert((servers, id)),
+            _ => true,
+        };
+        conflicts.then_some(node)
+    })
 }
 
 /// Finds a Compose service's tmpfs mount that may hold the broker's log directories. A path with a
@@ -117,16 +196,21 @@ pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
 
 /// The value of a Compose service's environment variable `KAFKA_{name}` or `KAFKA_CFG_{name}`.
 pub fn kafka_env_value<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
+    kafka_env(service, name).map(|(_, value)| value)
+}
+
+/// Like [`kafka_env_value`], with the node that holds the value.
+fn kafka_env<'a>(service: &'a Node, name: &str) -> Option<(&'a Node, &'a str)> {
     let entries = service
         .get("environment")?
         .entries()
         .iter()
-        .filter_map(|(key, value)| Some((&**key, value.scalar()?)));
+        .filter_map(|(key, node)| Some((node, (&**key, node.scalar()?))));
     let items = service
         .items("environment")
         .iter()
-        .filter_map(|item| item.scalar()?.split_once('='));
-    entries.chain(items).find_map(|(key, value)| {
-        (key.strip_prefix("KAFKA_")?.trim_start_matches("CFG_") == name).then_some(value)
+        .filter_map(|item| Some((item, item.scalar()?.split_once('=')?)));
+    entries.chain(items).find_map(|(node, (key, value))| {
+        (key.strip_prefix("KAFKA_")?.trim_start_matches("CFG_") == name).then_some((node, value))
     })
 }

@@ -8,7 +8,7 @@ mod chart;
 mod msk;
 
 use super::context::Context;
-use super::identify::is_kafka_helm_values;
+use super::identify::{is_kafka_helm_values, is_set};
 use super::release::{self, leading_version};
 use super::tree::Node;
 use super::{compose, container, overrides, strimzi, uncertain_config};
@@ -16,7 +16,7 @@ use crate::entry::{Layer, Scope};
 use crate::keys::{MIN_ISR, NEW_TOPIC_DEFAULT_KEYS, VERSION};
 use crate::location::Location;
 use crate::parsed_input::{
-    DeploymentId, NodeRoles, ParsedInput, Pool, PooledCluster, ReplaceableFields,
+    DeploymentId, NodeRoles, ParsedInput, Pool, PooledCluster, ReplaceableFields, is_expression,
 };
 use crate::problem::{Problem, UncertainConfig};
 use crate::software::{
@@ -192,6 +192,7 @@ impl Deployment<'_> {
                 at: (self.locate)(node),
                 namespace: namespace(node),
                 name: node.text("metadata/name").unwrap_or_default().to_owned(),
+                has_zookeeper: strimzi::uses_zookeeper(node),
             };
             self.parsed.pooled_clusters.push(cluster);
         }
@@ -206,6 +207,7 @@ impl Deployment<'_> {
         let ephemeral = ephemeral_volume(node.get("spec/kafka/storage"));
         self.add_pool(id.clone(), "", count, BROKER_ONLY_ROLES);
         self.warn_ephemeral_storage_at(ephemeral);
+        self.warn_unresolved(storage_types(node.get("spec/kafka/storage")));
 
         if strimzi::may_use_node_pools(node) {
             let fields = ReplaceableFields {
@@ -273,6 +275,12 @@ impl Deployment<'_> {
         let id = DeploymentId::NodePools(namespace(node), cluster.to_owned());
         self.add_pool(id, &self.name(node), node.get("spec/replicas"), roles);
         self.warn_ephemeral_storage_at(ephemeral_volume(node.get("spec/storage")));
+        self.warn_unresolved(storage_types(node.get("spec/storage")));
+        self.warn_unresolved(
+            node.items("spec/roles")
+                .iter()
+                .chain(node.get("spec/roles")),
+        );
     }
 
     fn read_kubernetes_workload(&mut self, node: &Node) {
@@ -293,14 +301,15 @@ impl Deployment<'_> {
         }
 
         if let Some(status) = uncertain_config::unready_status(node) {
-            self.parsed
-                .add_uncertain_config((self.locate)(status), UncertainConfig::NotReady);
+            self.warn_uncertain(status, UncertainConfig::NotReady);
         }
 
+        self.warn_unresolved(node.get("spec/volumeClaimTemplates"));
         let volumes = || pod.items("volumes").iter();
         let persists = node.get("spec/volumeClaimTemplates").is_some()
             || volumes().any(|volume| volume.has_any(&["persistentVolumeClaim", "hostPath"]));
         if !persists {
+            self.warn_unresolved(volumes().chain(pod.get("volumes")));
             self.warn_ephemeral_storage_at(volumes().find_map(|volume| volume.get("emptyDir")));
         }
 
@@ -324,18 +333,29 @@ impl Deployment<'_> {
         for (name, service) in services.entries() {
             let image = container::broker_image(service).map(|(image, ..)| image);
             if let Some(image) = image {
+                if let Some(variable) = compose::unresolved_identity(service) {
+                    self.warn_uncertain(variable, UncertainConfig::UnresolvedNodes);
+                }
+                self.warn_unresolved(
+                    service
+                        .items("volumes")
+                        .iter()
+                        .filter_map(|it| it.get("type")),
+                );
                 self.warn_ephemeral_storage_at(compose::data_on_tmpfs(file, service, image));
             }
             if (image.is_some() || compose::node_id(service).is_some())
                 && let Some(condition) = compose::start_condition(file, service)
             {
-                let at = (self.locate)(condition);
-                self.parsed
-                    .add_uncertain_config(at, UncertainConfig::OptionalService);
+                self.warn_uncertain(condition, UncertainConfig::OptionalService);
             }
             if let Some(count) = compose::broker_count(service, image.is_some()) {
                 self.add_pool_of_size(id.clone(), service, name, count, BROKER_ONLY_ROLES);
             }
+        }
+
+        if let Some(id) = compose::conflicting_node_id(services) {
+            self.warn_uncertain(id, UncertainConfig::ConflictingNodeId);
         }
     }
 
@@ -354,6 +374,20 @@ impl Deployment<'_> {
         self.parsed.warn((self.locate)(node), problem);
     }
 
+    fn warn_uncertain(&mut self, node: &Node, kind: UncertainConfig) {
+        self.parsed.add_uncertain_config((self.locate)(node), kind);
+    }
+
+    /// Warns about the first variable among `values`, which decide the nodes or their storage.
+    fn warn_unresolved<'n>(&mut self, values: impl IntoIterator<Item = &'n Node>) {
+        if let Some(variable) = values
+            .into_iter()
+            .find(|it| it.scalar().is_some_and(is_expression))
+        {
+            self.warn_uncertain(variable, UncertainConfig::UnresolvedNodes);
+        }
+    }
+
     fn standalone_deployment_id(&self, node: &Node) -> DeploymentId {
         DeploymentId::Single((self.locate)(node))
     }
@@ -365,13 +399,14 @@ impl Deployment<'_> {
             .map_or_else(|| self.context.layer.section.to_string(), str::to_owned)
     }
 
-    /// Adds a pool if `count` is a literal number. `name` may be empty for a deployment's only
-    /// pool.
+    /// Adds a pool if `count` is a literal number, and warns about any other value. `name` may be
+    /// empty for a deployment's only pool.
     fn add_pool(&mut self, id: DeploymentId, name: &str, count: Option<&Node>, roles: NodeRoles) {
-        if let Some(node) = count
-            && let Some(count) = node.scalar().and_then(|text| text.parse().ok())
-        {
+        let Some(node) = count else { return };
+        if let Some(count) = node.scalar().and_then(|text| text.parse().ok()) {
             self.add_pool_of_size(id, node, name, count, roles);
+        } else if self.context.software.is_some() && node.scalar().is_none_or(is_set) {
+            self.warn_uncertain(node, UncertainConfig::UnresolvedNodes);
         }
     }
 
@@ -403,9 +438,19 @@ fn namespace(resource: &Node) -> String {
 
 /// The `type` of the first ephemeral volume in Strimzi's `storage`.
 fn ephemeral_volume(storage: Option<&Node>) -> Option<&Node> {
-    let storage = storage?;
-    let volumes = storage.items("volumes").iter().chain([storage]);
-    volumes
-        .filter_map(|volume| volume.get("type"))
-        .find(|kind| kind.scalar() == Some("ephemeral"))
+    storage_types(storage).find(|kind| kind.scalar() == Some("ephemeral"))
+}
+
+/// The `type` of Strimzi's `storage` and of each of its volumes. A part without one, such as a
+/// variable in place of a whole volume, is returned itself.
+fn storage_types(storage: Option<&Node>) -> impl Iterator<Item = &Node> {
+    storage
+        .into_iter()
+        .flat_map(|it| {
+            it.items("volumes")
+                .iter()
+                .chain(it.get("volumes"))
+                .chain([it])
+        })
+        .map(|part| part.get("type").unwrap_or(part))
 }

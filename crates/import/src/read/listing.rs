@@ -2,13 +2,22 @@
 //!
 //! Tools keep adding states, so a row must show one that is known to be healthy.
 
+mod cells;
+mod job;
+
 use super::line::Line;
 use super::session::kind_shown;
 use crate::parsed_input::ParsedInput;
 use crate::transcript::OutputKind;
+use cells::Cell;
 
 const NAME_HEADINGS: [&str; 5] = ["NAME", "NAMES", "Name", "CONTAINER ID", "SERVICE"];
 const STATE_HEADINGS: [&str; 3] = ["STATUS", "STATE", "State"];
+const READY_HEADINGS: [&str; 2] = ["READY", "READY PODS"];
+/// The columns with the number that a plain count of ready pods has to reach.
+const DESIRED_HEADINGS: [&str; 3] = ["DESIRED", "PODS", "REPLICAS"];
+/// A longer line is no header. This bounds the work for each row.
+const MAX_HEADINGS: usize = 32;
 
 /// The states of a container or pod that serves.
 const RUNNING_STATES: [&str; 3] = ["Up", "running", "Running"];
@@ -22,18 +31,6 @@ const FINISHED_STATES: [&str; 6] = [
     "Completed",
     "Complete",
     "Succeeded",
-];
-/// Parts of the names of containers that are meant to end, such as `kafka-init`.
-const JOB_NAME_PARTS: [&str; 9] = [
-    "init",
-    "setup",
-    "set-up",
-    "create",
-    "topic",
-    "job",
-    "provision",
-    "migrat",
-    "seed",
 ];
 /// Docker's and Podman's states, besides `Up`. They identify a row whose header is missing, as after
 /// `grep`.
@@ -56,107 +53,221 @@ pub fn read(lines: &[Line], parsed: &mut ParsedInput) -> bool {
     let last_description = lines.iter().rposition(shows_partitions);
 
     let mut has_listing = false;
-    let mut header: Option<&Line> = None;
+    let mut header: Option<Header> = None;
     for (index, line) in lines.iter().enumerate() {
-        if has_heading(line.text, &NAME_HEADINGS) {
+        if let Some(found) = Header::parse(line) {
             // `kubectl get all` goes on with tables that have no states.
-            header = has_heading(line.text, &STATE_HEADINGS).then_some(line);
+            header = found.shows_health().then_some(found);
             has_listing |= header.is_some();
             continue;
         }
-        let Some(row) = Row::parse(line) else {
-            header = header.filter(|header| is_decoration(line, header));
+
+        let row = Row::parse(line, header.as_ref()).or_else(|| Row::parse_unaligned_exit(line));
+        let Some(row) = row else {
+            header = header.filter(|header| header.is_decorated_by(line));
             continue;
         };
 
         // A broker that shuts down cleanly leaves its ISRs first, so a later description shows it.
-        let may_have_finished = row.is_job() || last_description > Some(index);
+        let may_have_finished = row.is_job || last_description > Some(index);
         let is_healthy = row.is_serving() || (row.has_finished() && may_have_finished);
-        if !is_healthy && (header.is_some() || row.has_state_column()) {
+        if !is_healthy {
             parsed.transcript.unnamed_outage.get_or_insert(line.at);
         }
     }
     has_listing
 }
 
-fn columns(text: &str) -> impl Iterator<Item = &str> + Clone {
-    let parts = text.split('\t').flat_map(|part| part.split("  "));
-    parts.map(str::trim).filter(|column| !column.is_empty())
+struct Header<'a> {
+    cells: Vec<Cell<'a>>,
+    indent: usize,
 }
 
-fn has_heading(text: &str, headings: &[&str]) -> bool {
-    // The first test rejects most lines cheaply.
-    headings.iter().any(|heading| text.contains(heading))
-        && columns(text).any(|column| headings.contains(&column))
+impl<'a> Header<'a> {
+    fn parse(line: &Line<'a>) -> Option<Header<'a>> {
+        // This rejects most lines cheaply.
+        if !NAME_HEADINGS.iter().any(|name| line.text.contains(name)) {
+            return None;
+        }
+
+        let header = Header {
+            cells: cells::split(line.text),
+            indent: line.indent(),
+        };
+        (header.has(&NAME_HEADINGS) && header.cells.len() <= MAX_HEADINGS).then_some(header)
+    }
+
+    fn has(&self, headings: &[&str]) -> bool {
+        self.cells.iter().any(|cell| headings.contains(&cell.text))
+    }
+
+    fn shows_health(&self) -> bool {
+        self.has(&STATE_HEADINGS) || self.has(&READY_HEADINGS)
+    }
+
+    /// Whether a line is the rule under the header, or the wrapped end of a cell. Compose 1 prints
+    /// both.
+    fn is_decorated_by(&self, line: &Line) -> bool {
+        line.text.trim_start().starts_with("----")
+            || (line.indent() > self.indent && kind_shown(line).is_none())
+    }
 }
 
-/// Whether a line is the rule under a header, or the wrapped end of a cell. Compose 1 prints both.
-fn is_decoration(line: &Line, header: &Line) -> bool {
-    line.text.trim_start().starts_with("----")
-        || (line.indent() > header.indent() && kind_shown(line).is_none())
-}
-
-/// A line with a name or an id in its first column.
+/// The health of one container, pod or other resource.
 struct Row<'a> {
-    name: &'a str,
-    /// The other columns.
-    rest: &'a str,
+    states: Vec<&'a str>,
+    /// Whether the row has a READY column that does not say that everything is ready.
+    is_unready: bool,
+    is_job: bool,
 }
 
 impl<'a> Row<'a> {
-    fn parse(line: &Line<'a>) -> Option<Row<'a>> {
-        let (name, rest) = line.text.trim().split_once([' ', '\t'])?;
-        let is_name = name.starts_with(|c: char| c.is_ascii_alphanumeric())
-            && name
-                .chars()
-                .all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c));
-        let is_row = is_name && columns(line.text).next() == Some(name);
-        (is_row && kind_shown(line).is_none()).then_some(Row { name, rest })
+    fn parse(line: &Line<'a>, header: Option<&Header>) -> Option<Row<'a>> {
+        let is_name_character = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
+        let (first, _) = line.text.trim().split_once([' ', '\t'])?;
+        let is_name = first.starts_with(|c: char| c.is_ascii_alphanumeric())
+            && first.chars().all(is_name_character);
+        if !is_name && header.is_none() {
+            return None;
+        }
+
+        let cells = cells::split(line.text);
+        let starts_with_name =
+            is_name && cells.first()?.text == first && kind_shown(line).is_none();
+        let by_content = Row::without_header(&cells);
+        match header {
+            // A known state also identifies a row whose name the user has masked.
+            Some(header) if starts_with_name || by_content.is_some() => {
+                Some(Row::under(header, &cells))
+            }
+            None if starts_with_name => by_content,
+            _ => None,
+        }
     }
 
-    /// The rest of the first column that starts with one of `states`.
-    fn after_state(&self, states: &[&str]) -> Option<&'a str> {
-        columns(self.rest).find_map(|column| {
-            let mut ends = states.iter().filter_map(|state| column.strip_prefix(state));
-            ends.find(|end| end.is_empty() || end.starts_with(' '))
+    fn under(header: &Header, cells: &[Cell<'a>]) -> Row<'a> {
+        let texts = cells::under_headings(&header.cells, cells);
+        let under = |headings: &'static [&str]| {
+            let columns = header.cells.iter().zip(&texts);
+            columns
+                .filter(move |(heading, _)| headings.contains(&heading.text))
+                .map(|(_, text)| *text)
+        };
+
+        let desired = under(&DESIRED_HEADINGS).find(|count| !count.is_empty());
+        let is_ready = |cell| is_full_count(cell) || cell == "True" || Some(cell) == desired;
+
+        let is_job = if let Some(service) = under(&["SERVICE"]).next() {
+            job::is_service(service)
+        } else {
+            let name = under(&["NAME", "NAMES", "Name"]).find(|name| !name.is_empty());
+            let name = name.unwrap_or_else(|| name_without_header(cells));
+            // Only `kubectl get jobs` has this column.
+            header.has(&["COMPLETIONS"]) || is_job_name(name, header.has(&READY_HEADINGS))
+        };
+
+        Row {
+            states: under(&STATE_HEADINGS).collect(),
+            is_unready: !under(&READY_HEADINGS).all(is_ready),
+            is_job,
+        }
+    }
+
+    /// Recognizes a row by a container's state, or by a READY column, which a pod's state follows.
+    fn without_header(cells: &[Cell<'a>]) -> Option<Row<'a>> {
+        let texts = cells.iter().skip(1).map(|cell| cell.text);
+        let mut from_ready = texts
+            .clone()
+            .skip_while(|text| ready_counts(text).is_none());
+        let ready = from_ready.next();
+        let pod_state = from_ready
+            .next()
+            .filter(|state| state.starts_with(char::is_uppercase));
+
+        let states: Vec<_> = texts
+            .filter(|text| is_container_state(text))
+            .chain(pod_state)
+            .collect();
+        (ready.is_some() || !states.is_empty()).then(|| Row {
+            states,
+            is_unready: ready.is_some_and(|ready| !is_full_count(ready)),
+            is_job: is_job_name(name_without_header(cells), ready.is_some()),
+        })
+    }
+
+    /// Reads a clean exit in a line without columns, as from `--format '{{.Names}} {{.Status}}'`.
+    /// [`super::outage`] finds the other exit codes.
+    fn parse_unaligned_exit(line: &Line<'a>) -> Option<Row<'a>> {
+        let start = line
+            .text
+            .find("Exited (0)")
+            .or_else(|| line.text.find("exited (0)"))?;
+        let name = line.text.split_whitespace().next()?.trim_end_matches(':');
+        (!line.is_comment()).then(|| Row {
+            states: vec![&line.text[start..]],
+            is_unready: false,
+            is_job: job::is_container(name),
         })
     }
 
     /// Docker puts the result of a health check, or `Paused`, in parentheses after the state.
     fn is_serving(&self) -> bool {
         let is_unqualified = |end: &str| !end.contains('(') || end.contains("(healthy)");
-        self.after_state(&RUNNING_STATES)
-            .is_some_and(is_unqualified)
-            || self.after_state(&RESOURCE_STATES).is_some()
+        let is_healthy = |cell: &&str| {
+            after_state(cell, &RUNNING_STATES).is_some_and(is_unqualified)
+                || after_state(cell, &RESOURCE_STATES).is_some()
+        };
+        !self.is_unready && self.states.iter().all(is_healthy)
     }
 
     fn has_finished(&self) -> bool {
-        self.after_state(&FINISHED_STATES).is_some()
+        self.states
+            .iter()
+            .any(|cell| after_state(cell, &FINISHED_STATES).is_some())
     }
+}
 
-    /// `docker ps` has the name in its last column.
-    fn is_job(&self) -> bool {
-        let name = columns(self.rest).last().unwrap_or_default();
-        let is_named = |part: &&str| self.name.contains(part) || name.contains(part);
-        JOB_NAME_PARTS.iter().any(is_named)
+/// The rest of a cell that starts with one of `states`.
+fn after_state<'a>(cell: &'a str, states: &[&str]) -> Option<&'a str> {
+    let mut ends = states.iter().filter_map(|state| cell.strip_prefix(state));
+    ends.find(|end| end.is_empty() || end.starts_with(' '))
+}
+
+fn is_container_state(cell: &str) -> bool {
+    let state = cell.split(" (").next().unwrap_or_default();
+    let is_state = |known: &&str| state.eq_ignore_ascii_case(known);
+    // Capitals mark a header, which has a `CREATED` column.
+    state.starts_with("Up ")
+        || state == "Exit 0"
+        || (state.ends_with(char::is_lowercase) && CONTAINER_STATES.iter().any(is_state))
+}
+
+/// A pod's name precedes its READY column, and may follow a namespace. `docker ps` starts with an id
+/// and ends with the name.
+fn name_without_header<'a>(cells: &[Cell<'a>]) -> &'a str {
+    let is_id =
+        |cell: &Cell| cell.text.len() >= 12 && cell.text.chars().all(|c| c.is_ascii_hexdigit());
+    let before_ready = cells
+        .windows(2)
+        .find(|pair| ready_counts(pair[1].text).is_some());
+    match before_ready.unwrap_or(cells) {
+        [first, .., last] if is_id(first) => last.text,
+        [first, ..] => first.text,
+        [] => "",
     }
+}
 
-    /// Whether a column is a container's state, or is the READY column before a pod's state.
-    fn has_state_column(&self) -> bool {
-        let is_container_state = |column: &str| {
-            let state = column.split(" (").next().unwrap_or_default();
-            let is_state = |known: &&str| state.eq_ignore_ascii_case(known);
-            // Capitals mark a header, which has a `CREATED` column.
-            state.starts_with("Up ")
-                || (state.ends_with(char::is_lowercase) && CONTAINER_STATES.iter().any(is_state))
-        };
-        let is_pod_state = |(ready, state): (&str, &str)| {
-            ready_counts(ready).is_some() && state.starts_with(char::is_uppercase)
-        };
-
-        let cells = columns(self.rest);
-        cells.clone().any(is_container_state) || cells.clone().zip(cells.skip(1)).any(is_pod_state)
+fn is_job_name(name: &str, is_pod: bool) -> bool {
+    if is_pod {
+        job::is_pod(name)
+    } else {
+        job::is_container(name)
     }
+}
+
+/// `0/0` is a workload that was scaled down.
+fn is_full_count(cell: &str) -> bool {
+    ready_counts(cell).is_some_and(|(ready, all)| all > 0 && ready >= all)
 }
 
 /// Parses the READY column of a pod, such as `1/2`.

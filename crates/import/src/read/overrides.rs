@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 
-use super::compose::{broker_count, kafka_env_value, node_id};
+use super::compose::{broker_count, cluster_address, kafka_env_value, node_id};
 use super::container;
 use super::tree::Node;
 use crate::entry::Scope;
@@ -28,13 +28,6 @@ const RELEVANT_KEYS: [&str; 10] = [
     "scale",
 ];
 
-/// The variables whose value all brokers of a cluster share.
-const CLUSTER_ADDRESSES: [&str; 3] = [
-    "CONTROLLER_QUORUM_VOTERS",
-    "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS",
-    "ZOOKEEPER_CONNECT",
-];
-
 /// Notes the first Kafka service of a file that needs a merge.
 pub fn read(services: &Node, locate: &dyn Fn(&Node) -> Location, parsed: &mut ParsedInput) {
     find_split_service(services, locate, parsed);
@@ -50,10 +43,7 @@ fn find_added_brokers(
 ) {
     let mut clusters: BTreeMap<String, ComposeBrokers> = BTreeMap::new();
     for (_, node) in services.entries() {
-        let address = CLUSTER_ADDRESSES
-            .iter()
-            .find_map(|name| kafka_env_value(node, name));
-        if let Some((address, id)) = address.zip(node_id(node))
+        if let Some((address, id)) = cluster_address(node).zip(node_id(node))
             && broker_count(node, false).is_some()
         {
             let brokers = clusters

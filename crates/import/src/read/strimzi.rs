@@ -7,7 +7,7 @@ use highwater_core::kafka::release::Version;
 
 use super::release::leading_version;
 use super::tree::Node;
-use crate::parsed_input::{DeploymentId, ParsedInput};
+use crate::parsed_input::{DeploymentId, ParsedInput, PooledCluster};
 use crate::problem::{Problem, UncertainConfig};
 use crate::software::KeyUsage;
 
@@ -62,12 +62,20 @@ fn annotation<'a>(kafka: &'a Node, name: &str) -> Option<&'a str> {
 /// Whether a `Kafka` resource shows by itself that it uses node pools. Kafka 4 needs KRaft, which
 /// Strimzi runs only with node pools.
 pub fn uses_node_pools(kafka: &Node) -> bool {
-    let is_enabled =
-        |name| annotation(kafka, name).is_some_and(|value| value.eq_ignore_ascii_case("enabled"));
-    is_enabled("strimzi.io/node-pools")
-        || is_enabled("strimzi.io/kraft")
-        || runs_kafka_4(kafka)
-        || has_v1_api(kafka)
+    is_enabled(kafka, "strimzi.io/node-pools") || uses_kraft(kafka)
+}
+
+fn uses_kraft(kafka: &Node) -> bool {
+    is_enabled(kafka, "strimzi.io/kraft") || runs_kafka_4(kafka) || has_v1_api(kafka)
+}
+
+fn is_enabled(kafka: &Node, name: &str) -> bool {
+    annotation(kafka, name).is_some_and(|value| value.eq_ignore_ascii_case("enabled"))
+}
+
+/// Whether a `Kafka` resource has a `zookeeper` section that is not just left over from a migration.
+pub fn uses_zookeeper(kafka: &Node) -> bool {
+    kafka.get("spec/zookeeper").is_some() && !uses_kraft(kafka)
 }
 
 /// Whether nothing in a `Kafka` resource ties it to an operator that needs the annotation.
@@ -89,23 +97,39 @@ pub fn drop_replaced_fields(parsed: &mut ParsedInput) {
     }
 }
 
-/// Warns about each cluster that takes its brokers from node pools, if the input has none of them.
+/// Warns about each cluster with node pools, if the input lacks its brokers or its controllers.
 pub fn warn_missing_node_pools(parsed: &mut ParsedInput) {
+    // A pool of unknown size or roles may be the missing one, and has its own warning.
+    let unresolved = Problem::UncertainConfig(UncertainConfig::UnresolvedNodes);
+    if parsed.problems.iter().any(|(_, it)| *it == unresolved) {
+        return;
+    }
+
     for cluster in take(&mut parsed.pooled_clusters) {
-        let has_brokers = parsed.deployments.iter().any(|(id, pools)| {
-            let DeploymentId::NodePools(namespace, name) = id else {
-                return false;
-            };
-            // A resource without a namespace gets the one that it is applied in.
-            let shares_namespace = namespace.is_empty()
-                || cluster.namespace.is_empty()
-                || *namespace == cluster.namespace;
-            *name == cluster.name
-                && shares_namespace
-                && pools.values().any(|pool| pool.roles.is_broker)
-        });
+        let own = parsed
+            .deployments
+            .iter()
+            .filter(|(id, _)| are_pools_of(id, &cluster));
+        let pools: Vec<_> = own.flat_map(|(_, pools)| pools.values()).collect();
+        let has_brokers = pools.iter().any(|pool| pool.roles.is_broker);
+        let has_controllers = pools
+            .iter()
+            .any(|pool| pool.roles.is_controller && pool.count > 0);
+
         if !has_brokers {
             parsed.add_uncertain_config(cluster.at, UncertainConfig::MissingNodePool);
+        } else if !has_controllers && !cluster.has_zookeeper {
+            parsed.add_uncertain_config(cluster.at, UncertainConfig::MissingControllerPool);
         }
     }
+}
+
+fn are_pools_of(id: &DeploymentId, cluster: &PooledCluster) -> bool {
+    let DeploymentId::NodePools(namespace, name) = id else {
+        return false;
+    };
+    // A resource without a namespace gets the one that it is applied in.
+    let shares_namespace =
+        namespace.is_empty() || cluster.namespace.is_empty() || *namespace == cluster.namespace;
+    *name == cluster.name && shares_namespace
 }

@@ -112,7 +112,16 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         Reason::UncertainConfig(_, UncertainConfig::OptionalService) => {
             say!(text, ImportNextProfiles)
         }
-        Reason::UncertainConfig(_, UncertainConfig::MissingNodePool) => {
+        Reason::UncertainConfig(_, UncertainConfig::UnresolvedNodes) => {
+            say!(text, ImportNextResolve)
+        }
+        Reason::UncertainConfig(_, UncertainConfig::ConflictingNodeId) => {
+            say!(text, ImportNextNodeId)
+        }
+        Reason::UncertainConfig(
+            _,
+            UncertainConfig::MissingNodePool | UncertainConfig::MissingControllerPool,
+        ) => {
             say!(text, ImportNextNodePools)
         }
         Reason::UncertainConfig(_, UncertainConfig::MissingHosts) => say!(text, ImportNextHosts),

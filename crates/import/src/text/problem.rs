@@ -114,5 +114,8 @@ fn uncertain_config_message(text: &Text, kind: UncertainConfig) -> String {
         UncertainConfig::OptionalService => say!(text, ImportFormOptional),
         UncertainConfig::MissingHosts => say!(text, ImportFormMissingHosts),
         UncertainConfig::MissingNodePool => say!(text, ImportFormNoNodePool),
+        UncertainConfig::MissingControllerPool => say!(text, ImportFormNoControllerPool),
+        UncertainConfig::UnresolvedNodes => say!(text, ImportFormUnresolvedNodes),
+        UncertainConfig::ConflictingNodeId => say!(text, ImportFormNodeId),
     }
 }

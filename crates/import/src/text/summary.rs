@@ -254,6 +254,11 @@ pub fn format_truncated_ids(text: &Text, ids: &[u32]) -> String {
 
 /// The first few topics. An empty name stands for topics that are yet to be created.
 pub fn format_topics(text: &Text, names: &[String]) -> String {
+    // The settings that only new topics get have no named topic.
+    if names.is_empty() {
+        return say!(text, ImportNewTopics);
+    }
+
     let name = |name: &String| match name.as_str() {
         "" => say!(text, ImportNewTopics),
         _ => name.clone(),

@@ -124,8 +124,107 @@ fn compose_must_show_which_kafka_nodes_start() {
         PASSES,
         &format!("{always}  ui:\n    image: example/ui\n    profiles: [tools]\n"),
     );
-    let rendered = format!("name: shop\n{file}networks:\n  default:\n    name: shop_default\n");
+
+    let named = format!("name: shop\n{file}networks:\n  default:\n    name: shop_default\n");
+    let (image, networks) = (
+        "    image: apache/kafka:4.1.0\n",
+        "    networks:\n      default: null\n",
+    );
+    check(OPTIONAL, &named);
+    check(
+        OPTIONAL,
+        &named.replace(image, &format!("{image}{networks}")),
+    );
+    let rendered = named
+        .replace(image, "")
+        .replace("FACTOR: 3\n", &format!("FACTOR: 3\n{image}{networks}"));
     check(PASSES, &rendered);
+}
+
+#[test]
+fn strimzi_needs_controllers_unless_it_runs_zookeeper() {
+    let missing = "| Unknown | UncertainConfig(MissingControllerPool)";
+    let brokers = pool("name: x", "a", "broker");
+    let cluster = |version, rest| strimzi("v1beta2", "namespace: shop", version) + rest + &brokers;
+    let zookeeper = "  zookeeper: {replicas: 3}\n";
+    check(PASSES, &cluster("version: 3.9.0", zookeeper));
+    check(missing, &cluster("version: 4.1.0", zookeeper));
+
+    let kraft = cluster("version: 3.9.0", "");
+    check(missing, &kraft);
+    check(
+        missing,
+        &(kraft.clone() + &pool("name: y", "other", "controller")),
+    );
+    check(PASSES, &(kraft + &pool("name: y", "a", "controller")));
+}
+
+fn three_nodes() -> String {
+    read("profiles.yml").replace("    profiles: [cluster]\n", "")
+}
+
+#[test]
+fn each_node_of_a_compose_cluster_needs_its_own_id() {
+    let conflict = "| Unknown | UncertainConfig(ConflictingNodeId)";
+    let file = three_nodes();
+    check(conflict, &file.replace("ID: 3", "ID: 4"));
+    check(
+        conflict,
+        &file
+            .replace("ID: 3", "ID: ${ID:-2}")
+            .replace("@kafka", "@host"),
+    );
+    check(conflict, &format!("{file}    scale: 2\n"));
+
+    let second_cluster = file.replace("services:\n", "").replace("kafka-", "mirror-");
+    check(PASSES, &(file + &second_cluster));
+
+    let report = import(&read("duplicate-node-id.yml"));
+    assert_eq!(report.problems[0].0.line, 21);
+}
+
+#[test]
+fn a_variable_that_decides_the_nodes_or_their_storage_is_unknown() {
+    let pools = read("strimzi-storage-variable.yaml").replace(
+        "\"${STORAGE}\"",
+        "jbod, volumes: [{id: 0, type: persistent-claim}]",
+    );
+    let single = strimzi(
+        "v1beta2",
+        "namespace: shop",
+        "version: 3.8.0, replicas: 3, storage: {type: persistent-claim}",
+    );
+    let chart = "extraConfig: |\n  min.insync.replicas=2\n  default.replication.factor=3\n\
+        controller:\n  replicaCount: 3\n  controllerOnly: false\n  persistence: {enabled: true}\n";
+    let compose = three_nodes();
+
+    for (file, key, value) in [
+        (&*pools, "replicas", "3"),
+        (&pools, "roles", "[controller]"),
+        (&pools, "storage", "{type: persistent-claim, size: 10Gi}"),
+        (&pools, "0, type", "persistent-claim"),
+        (&single, " replicas", "3"),
+        (&single, "type", "persistent-claim"),
+        (chart, "replicaCount", "3"),
+        (chart, "controllerOnly", "false"),
+        (chart, "enabled", "true"),
+        (&compose, "NODE_ID", "3"),
+        (&compose, "ROLES", "broker,controller"),
+        (
+            &compose,
+            "VOTERS",
+            "1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093",
+        ),
+    ] {
+        check(PASSES, file);
+        for variable in ["${VALUE}", "$VALUE", "{{ .Values.value }}"] {
+            let text = file.replace(
+                &format!("{key}: {value}"),
+                &format!("{key}: \"{variable}\""),
+            );
+            assert_eq!(import(&text).assessment.answer(), Unknown, "{text}");
+        }
+    }
 }
 
 const CREATES: &str = "orders-topic.tf | Risk | :OneFailureAway";

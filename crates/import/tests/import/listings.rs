@@ -109,6 +109,77 @@ fn a_broker_that_ended_cleanly_needs_a_later_description() {
 }
 
 #[test]
+fn a_ready_column_must_say_that_everything_is_ready() {
+    for (listing, ready, unready) in [
+        (
+            "NAME    READY   AGE\nkafka   {}   12d\n",
+            "3/3",
+            &["2/3", "0/0", "?"][..],
+        ),
+        (
+            "NAMESPACE   NAME   READY   AGE\nshop   kafka   {}   12d\n",
+            "3/3",
+            &["2/3"],
+        ),
+        ("statefulset.apps/kafka   {}   12d\n", "3/3", &["2/3"]),
+        (
+            "NAME   DESIRED   CURRENT   READY\nold   0   0   0\nkafka   3   3   {}\n",
+            "3",
+            &["2"],
+        ),
+        (
+            "NAME   REPLICAS   READY   WARNINGS\nshop              {}   True\n",
+            "True ",
+            &["False", "     "],
+        ),
+    ] {
+        let session = |cell| {
+            format!(
+                "{}$ kubectl get all\n{}",
+                described(),
+                listing.replace("{}", cell)
+            )
+        };
+        check(SAFE, &session(ready));
+        for cell in unready {
+            check(IN_TROUBLE, &session(cell));
+        }
+    }
+}
+
+#[test]
+fn only_the_state_column_shows_health() {
+    for listing in [
+        "NAME   SERVICE   STATUS\nshop-1   running   {}\n",
+        "NAME   STATUS\n<masked>   {}\n",
+        "NAME   COMMAND   STATUS   PORTS\nkafka-3   \"sh -c '  run…\"   {}\n",
+        "NAMES     COMMAND   STATUS\nkafka-3             {}\n",
+    ] {
+        check_everywhere(SAFE, &listing.replace("{}", "Up 2 hours"));
+        check_everywhere(IN_TROUBLE, &listing.replace("{}", "Created"));
+    }
+}
+
+#[test]
+fn a_job_is_known_by_its_service_or_by_the_last_word_of_its_name() {
+    let service = "NAME   SERVICE   STATUS\nshop-init   {}   Exited (0) 1 hour ago\n";
+    let container = "NAME   STATUS\n{}   Exited (0) 1 hour ago\n";
+    let pod = "NAME   READY   STATUS\n{}   0/1   Completed\n";
+    for (listing, job, broker) in [
+        (service, "init-kafka", "kafka-3"),
+        (service, "kafka-setup", "infinity"),
+        (service, "create-topics", "job-board-kafka"),
+        (container, "shop-kafka-init-1", "job-board-kafka-3-1"),
+        (container, "shop_setup_1", "init-kafka-1"),
+        (pod, "create-topics-x7k2p", "job-kafka"),
+        (pod, "pod/seed", "seed-0"),
+    ] {
+        check(SAFE, &(described() + &listing.replace("{}", job)));
+        check(IN_TROUBLE, &(described() + &listing.replace("{}", broker)));
+    }
+}
+
+#[test]
 fn a_listing_hides_no_other_command() {
     for command in [
         "docker ps -q | xargs docker stop",

@@ -10,6 +10,7 @@ mod mutation;
 mod quorum;
 mod quoted;
 mod reading;
+mod renaming;
 mod software;
 mod summary;
 mod support;

@@ -27,6 +27,11 @@ impl Deployment<'_> {
         }
         let Some(software) = software else { return };
 
+        for group in bitnami_root_and_groups(node) {
+            let switches = ["persistence", "persistence/enabled", "controllerOnly"];
+            self.warn_unresolved(switches.iter().filter_map(|path| group.get(path)));
+        }
+
         if let Some(tag) = node.get("image/tag") {
             let text = tag.scalar().unwrap_or_default();
             Image::Bitnami.read_tag(text, (self.locate)(tag), self.parsed);

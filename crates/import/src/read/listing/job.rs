@@ -1,0 +1,47 @@
+//! Recognizes the names of one-off jobs, such as `kafka-init`, which are meant to end.
+
+const VERBS: [&str; 6] = ["init", "setup", "create", "provision", "migrate", "seed"];
+const NOUNS: [&str; 10] = [
+    "job",
+    "topic",
+    "topics",
+    "initializer",
+    "creator",
+    "provisioner",
+    "provisioning",
+    "migration",
+    "migrations",
+    "seeder",
+];
+const SEPARATORS: [char; 4] = ['-', '_', '.', '/'];
+
+/// Whether a Compose service is a job, such as `kafka-topics` or `init-kafka`. A numbered service is
+/// more likely a broker.
+pub fn is_service(name: &str) -> bool {
+    let has_verb = name.split(SEPARATORS).any(|word| VERBS.contains(&word));
+    ends_in_job_word(name) || (has_verb && !name.ends_with(|c: char| c.is_ascii_digit()))
+}
+
+/// Whether a container is a job. Only the last word before Compose's replica number counts, because
+/// the others may be the project's name.
+pub fn is_container(name: &str) -> bool {
+    ends_in_job_word(without_suffix(name, |word| word.parse::<u32>().is_ok()))
+}
+
+/// Whether a pod is a job's. Kubernetes appends five random characters, without vowels.
+pub fn is_pod(name: &str) -> bool {
+    let is_random = |word: &str| word.len() == 5 && !word.contains(['a', 'e', 'i', 'o', 'u']);
+    ends_in_job_word(without_suffix(name, is_random))
+}
+
+fn without_suffix(name: &str, is_suffix: impl Fn(&str) -> bool) -> &str {
+    match name.rsplit_once(SEPARATORS) {
+        Some((rest, last)) if is_suffix(last) => rest,
+        _ => name,
+    }
+}
+
+fn ends_in_job_word(name: &str) -> bool {
+    let last = name.rsplit(SEPARATORS).next().unwrap_or_default();
+    VERBS.contains(&last) || NOUNS.contains(&last) || name.ends_with("set-up")
+}
