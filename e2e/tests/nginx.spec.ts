@@ -1,4 +1,4 @@
-// The site behind nginx with hosting/nginx.conf, as docs/hosting.md describes.
+// The site behind nginx with crates/site/hosting/nginx.conf, as docs/hosting.md describes.
 import { spawn } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
@@ -14,7 +14,7 @@ const test = base.extend({
       info.outputPath("nginx.conf"),
       `daemon off; master_process off; pid nginx.pid; events {}
        http { access_log off; ${temporary.join(" ")}
-         server { listen 127.0.0.1:${port}; root "${process.env.HIGHWATER_SITE}"; include "${resolve("../hosting/nginx.conf")}"; } }`,
+         server { listen 127.0.0.1:${port}; root "${process.env.HIGHWATER_SITE}"; include "${resolve("../crates/site/hosting/nginx.conf")}"; } }`,
     );
     const options = ["-p", info.outputDir, "-c", "nginx.conf", "-e", "stderr"];
     const nginx = spawn(process.env.HIGHWATER_NGINX ?? "nginx", options, { stdio: "inherit" });

@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 
 use crate::site::Site;
 
-const BASE_HEADERS_FILE: &str = "hosting/_headers";
+const BASE_HEADERS_FILE: &str = "crates/site/hosting/_headers";
 
 pub fn write(site: &Site) -> Result<()> {
     let mut rules = fs::read_to_string(BASE_HEADERS_FILE)

@@ -1,5 +1,5 @@
 //! Builds the index that the lab searches, from the scenarios, the course and the word lists in
-//! `search/`.
+//! `crates/lessons/search/`.
 
 use highwater_i18n::Text;
 use highwater_lab::recording::IndexEntry;
@@ -8,9 +8,9 @@ use highwater_lab::session::library;
 
 use crate::content::{Entry, Page};
 
-const SYNONYMS: &str = include_str!("../../../../search/synonyms.txt");
-const IGNORED_WORDS: &str = include_str!("../../../../search/ignored.txt");
-const KEYWORDS: &str = include_str!("../../../../search/keywords.txt");
+const SYNONYMS: &str = include_str!("../../search/synonyms.txt");
+const IGNORED_WORDS: &str = include_str!("../../search/ignored.txt");
+const KEYWORDS: &str = include_str!("../../search/keywords.txt");
 
 /// The search index of one language. `pages` must be in that language.
 pub fn search_index(text: &Text, pages: &[Page], recordings: &[IndexEntry]) -> IndexFile {

@@ -150,7 +150,7 @@ fn a_result_says_whether_it_is_only_the_closest() {
 #[test]
 fn keywords_name_existing_documents() {
     let names: Vec<_> = SEARCHES[0].documents().iter().map(name).collect();
-    let lines = include_str!("../../../../search/keywords.txt").lines();
+    let lines = include_str!("../../search/keywords.txt").lines();
     for line in lines.filter(|line| !line.starts_with('#')) {
         let (name, _) = line.split_once(':').unwrap();
         assert!(names.iter().any(|known| known == name), "{line}");

@@ -10,14 +10,13 @@ use crate::support::repository;
 
 /// The folders whose files may name a page. `core/cases` is left out, because it cites other
 /// projects' pages.
-const SOURCE_FOLDERS: [&str; 14] = [
+const SOURCE_FOLDERS: [&str; 13] = [
     ".github",
     "core/src",
     "core/tests",
     "crates",
     "e2e",
     "gallery",
-    "hosting",
     "lessons",
     "locales",
     "public",
