@@ -52,7 +52,12 @@ jobs:
           path: e2e/test-results
           if-no-files-found: ignore
       - run: cargo xtask test --api --skip-without-history
-      - run: cargo xtask size
+      - id: size
+        run: cargo xtask size
+        continue-on-error: ${{ github.event_name != 'pull_request' }} # A large download must not stop a deployment.
+      - name: Warn about the download sizes
+        if: ${{ steps.size.outcome == 'failure' }}
+        run: echo "::warning title=The size check failed::The output of cargo xtask size compares each download with its budget."
 
   build:
     if: ${{ github.event_name != 'pull_request' }}
