@@ -178,6 +178,7 @@ fn check_deployment(
     };
 
     if let Some((at, count)) = total(|pool| pool.roles.is_broker)
+        && !parsed.uncounted_deployments.contains(id)
         && let Some((factor, topic)) = largest
         && count < factor
     {

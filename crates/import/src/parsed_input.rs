@@ -257,6 +257,8 @@ pub struct ParsedInput {
     pub brokers: BTreeSet<u32>,
     /// The node pools that each deployment declares, by their names.
     pub deployments: BTreeMap<DeploymentId, BTreeMap<String, Pool>>,
+    /// The deployments with a pool of unknown size. Their other pools give only a minimum.
+    pub uncounted_deployments: BTreeSet<DeploymentId>,
     pub replaceable_fields: Vec<ReplaceableFields>,
     pub pooled_clusters: Vec<PooledCluster>,
     pub quorum: ParsedQuorum,

@@ -97,6 +97,10 @@ pub fn unresolved_identity(service: &Node) -> Option<&Node> {
 pub fn conflicting_node_id(services: &Node) -> Option<&Node> {
     let mut taken = BTreeSet::new();
     services.entries().iter().find_map(|(name, service)| {
+        if container::may_ignore_environment(service) {
+            return None;
+        }
+
         // This skips -1, with which ZooKeeper assigns an id.
         let (node, id) = ID_VARIABLES.iter().find_map(|variable| {
             let (node, value) = kafka_env(service, variable)?;

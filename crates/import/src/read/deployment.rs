@@ -406,6 +406,7 @@ impl Deployment<'_> {
         if let Some(count) = node.scalar().and_then(|text| text.parse().ok()) {
             self.add_pool_of_size(id, node, name, count, roles);
         } else if self.context.software.is_some() && node.scalar().is_none_or(is_set) {
+            self.parsed.uncounted_deployments.insert(id);
             self.warn_uncertain(node, UncertainConfig::UnresolvedNodes);
         }
     }
