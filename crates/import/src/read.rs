@@ -118,7 +118,7 @@ fn read_source(
     reflow::apply(&mut lines, &mut joined, parsed);
 
     completeness::warn_if_last_line_truncated(&lines, source.text.ends_with(['\n', '\r']), parsed);
-    let has_listing = listing::read(&lines, parsed);
+    let has_listing = listing::read(&mut lines, parsed);
     outage::read(&lines, parsed);
     completeness::read(&mut lines, parsed);
     session::read(&mut lines, width.unwrap_or_default(), parsed);

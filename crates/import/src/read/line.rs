@@ -14,6 +14,8 @@ pub struct Line<'a> {
     pub section: Section,
     /// Whether the line started with `>`, which is either a quotation mark of a mail or a prompt.
     pub is_quoted: bool,
+    /// Whether the line is a healthy row of a listing, and so no command, whatever names it has.
+    pub is_healthy_row: bool,
     /// Empty once a reader has used the line.
     pub text: &'a str,
 }
@@ -99,6 +101,7 @@ pub fn split<'a>(
                 at: locate(index),
                 section,
                 is_quoted,
+                is_healthy_row: false,
                 text,
             });
         }

@@ -48,13 +48,13 @@ const CONTAINER_STATES: [&str; 10] = [
 ];
 
 /// Records the first row that is not healthy. Returns whether `lines` have a listing with a header.
-pub fn read(lines: &[Line], parsed: &mut ParsedInput) -> bool {
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) -> bool {
     let shows_partitions = |line: &Line| kind_shown(line) == Some(OutputKind::Partitions);
     let last_description = lines.iter().rposition(shows_partitions);
 
     let mut has_listing = false;
     let mut header: Option<Header> = None;
-    for (index, line) in lines.iter().enumerate() {
+    for (index, line) in lines.iter_mut().enumerate() {
         if let Some(found) = Header::parse(line) {
             // `kubectl get all` goes on with tables that have no states.
             header = found.shows_health().then_some(found);
@@ -62,8 +62,9 @@ pub fn read(lines: &[Line], parsed: &mut ParsedInput) -> bool {
             continue;
         }
 
-        let row = Row::parse(line, header.as_ref()).or_else(|| Row::parse_unaligned_exit(line));
-        let Some(row) = row else {
+        let in_columns = Row::parse(line, header.as_ref());
+        let is_in_table = in_columns.is_some() && header.is_some();
+        let Some(row) = in_columns.or_else(|| Row::parse_unaligned_exit(line)) else {
             header = header.filter(|header| header.is_decorated_by(line));
             continue;
         };
@@ -71,6 +72,7 @@ pub fn read(lines: &[Line], parsed: &mut ParsedInput) -> bool {
         // A broker that shuts down cleanly leaves its ISRs first, so a later description shows it.
         let may_have_finished = row.is_job || last_description > Some(index);
         let is_healthy = row.is_serving() || (row.has_finished() && may_have_finished);
+        line.is_healthy_row = is_healthy && is_in_table;
         if !is_healthy {
             parsed.transcript.unnamed_outage.get_or_insert(line.at);
         }

@@ -257,6 +257,10 @@ impl Terminal {
     }
 
     fn starts_command(&self, line: &Line) -> bool {
+        if line.is_healthy_row {
+            return false;
+        }
+
         let mut options = line.text.split("--").skip(1);
         self.strip_prompt(line).is_some()
             || self.runs_script(line)

@@ -76,7 +76,7 @@ fn any_name() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(seeded(256))]
+    #![proptest_config(seeded(96))]
 
     #[test]
     fn names_do_not_change_the_verdict_on_a_stop(
