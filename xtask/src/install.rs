@@ -14,7 +14,8 @@ pub struct Tool<'a> {
     pub package: &'a str,
     pub program: &'a str,
     pub version: &'a str,
-    /// A later version to build from source instead. With one, `version` is only a minimum.
+    /// A later version to build from source instead. With one, `version` is only a minimum, but
+    /// still names the folder.
     pub source_version: Option<&'a str>,
     /// Further options for `cargo install`.
     pub source_options: &'a [&'a str],

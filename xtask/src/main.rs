@@ -11,6 +11,7 @@ mod import_bench;
 mod install;
 mod lesson_preview;
 mod library;
+mod licences;
 mod package;
 mod paths;
 mod phases;
@@ -124,7 +125,7 @@ fn run(command: Command) -> Result<()> {
         Command::Serve(options) => serve::run(sh, &options),
         Command::Test(options) => test::run(sh, &options),
         Command::Build => build::compressed(sh),
-        Command::Package => build::release(sh).and_then(|()| package::archive(sh).map(drop)),
+        Command::Package => package::run(sh),
         Command::Size => size::run(sh),
         Command::Bench(options) => bench::run(sh, &options),
         Command::Fuzz(options) => fuzz::run(sh, &options),

@@ -6,14 +6,27 @@ use anyhow::{Result, ensure};
 use xshell::{Shell, cmd};
 
 use crate::report::Counts;
-use crate::{browser, paths};
+use crate::{browser, build, licences, paths};
 
-/// Packs `dist/` and the licences.
-pub fn archive(sh: &Shell) -> Result<PathBuf> {
+/// Builds the site with the crates' licences, and packs it.
+pub fn run(sh: &Shell) -> Result<()> {
+    sh.set_var(licences::FILE_VARIABLE, licences::collect(sh)?);
+    build::release(sh)?;
+
+    let published = sh.read_file(paths::dist().join("THIRD-PARTY-LICENSES.txt"))?;
+    ensure!(
+        published.contains("- leptos "),
+        "the crates' licences lack that of Leptos"
+    );
+    archive(sh).map(drop)
+}
+
+/// Packs `dist/`, which includes the licences.
+fn archive(sh: &Shell) -> Result<PathBuf> {
     let archive = paths::target().join("highwater-site.tar.gz");
     cmd!(
         sh,
-        "tar -czf {archive} --exclude=*.br --exclude=*.gz LICENSE-APACHE LICENSE-MIT -C dist ."
+        "tar -czf {archive} --exclude=*.br --exclude=*.gz -C dist ."
     )
     .run()?;
     println!("Wrote {}", archive.display());
@@ -26,6 +39,17 @@ pub fn test_archive(sh: &Shell) -> Result<Counts> {
     let temporary = sh.create_temp_dir()?;
     let folder = temporary.path();
     cmd!(sh, "tar -xzf {archive} -C {folder}").run()?;
+
+    let zip = folder.join("highwater-widget.zip");
+    for (file, expected) in [("LICENSE-MIT", "Highwater"), ("NOTICE", "Apache Kafka")] {
+        let in_site = sh.read_file(folder.join(file))?;
+        let in_widget = cmd!(sh, "unzip -p {zip} highwater/{file}").read()?;
+        ensure!(
+            in_site.contains(expected) && in_widget.contains(expected),
+            "expected {expected:?} in the {file} of both archives"
+        );
+    }
+
     browser::test(sh, folder, &["site.spec", "nginx.spec"].map(str::to_owned))
 }
 

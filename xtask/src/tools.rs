@@ -39,6 +39,16 @@ pub const SEMVER_CHECKS: Tool = Tool {
     optimized: false,
 };
 
+pub const CARGO_ABOUT: Tool = Tool {
+    package: "cargo-about",
+    program: "cargo-about",
+    version: "0.9.3",
+    source_version: None,
+    source_options: &["--features=cli"],
+    releases: "https://github.com/EmbarkStudios/cargo-about/releases",
+    optimized: false,
+};
+
 /// The Trunk program, and the wasm-bindgen that matches `Cargo.lock`.
 pub struct Trunk {
     program: PathBuf,

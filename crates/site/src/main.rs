@@ -11,6 +11,7 @@ mod gallery;
 mod headers;
 mod lab;
 mod lessons;
+mod licences;
 mod previews;
 mod recordings;
 mod shell;
@@ -64,7 +65,8 @@ fn write_site() -> Result<()> {
     embed::write(&site)?;
     let lessons = lessons::write(&site, &recordings)?;
     let pictures = gallery::write(&site, &lessons)?;
-    widget_files::write(&site, &pictures)?;
+    let licences = licences::write(&site)?;
+    widget_files::write(&site, &pictures, &licences)?;
     headers::write(&site)?;
     evidence::write(&site)
 }

@@ -11,9 +11,8 @@ use zip::write::SimpleFileOptions;
 use crate::embed;
 use crate::site::Site;
 
-/// Zips the widget's files, the licences and `pictures`. The paths in `pictures` are relative to
-/// the site root.
-pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
+/// Zips the widget's files, `pictures` and `licences`. Their paths are relative to the site root.
+pub fn write(site: &Site, pictures: &[String], licences: &[&str]) -> Result<()> {
     let mut shell = site.shell.clone();
     // The blog has no lab, so link to the public site's. Without an address, the link is hidden.
     shell.lab_url = Some(site.address.clone().unwrap_or_default());
@@ -40,8 +39,8 @@ pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
     for name in unhashed.chain(shell.hashed_widget_files()).chain(pictures) {
         add(name, fs::read(site.path(name)))?;
     }
-    for licence in ["LICENSE-APACHE", "LICENSE-MIT"] {
-        add(licence, fs::read(licence))?;
+    for licence in licences {
+        add(licence, fs::read(site.path(licence)))?;
     }
 
     zip.finish()?;
