@@ -41,7 +41,8 @@ fn seeded_sessions() {
 
         let (_, answer) = story_and_answer(&file, &[]);
         let name = format!("sessions/{seed:02}");
-        assert_snapshot(&name, &format!("{script}\n{answer}"));
+        let json = json_answer(&file);
+        assert_snapshot(&name, &format!("{script}\n{answer}{json}"));
     }
 }
 
@@ -84,7 +85,14 @@ fn describe_scenario(id: &str) -> String {
     for (headings, answer) in answers {
         snapshot.push_str(&format!("\n{headings}{answer}"));
     }
-    snapshot
+    snapshot + &json_answer(&file)
+}
+
+/// The `answer` of `run --json`, which no change of wording may alter.
+fn json_answer(file: &str) -> String {
+    let output = highwater(&["run", file, "--json"]);
+    let run: serde_json::Value = serde_json::from_str(&output).expect("JSON");
+    format!("\n## JSON\n{}\n", run["answer"])
 }
 
 /// Every way to flip from one to `most_flips` of the toggles that the lab shows, the fewest flips
