@@ -264,10 +264,10 @@ fn a_trade_off_is_offered_only_if_it_loses_nothing_in_this_run() {
 }
 
 #[test]
-fn hidden_records_get_no_trade_off() {
+fn hidden_records_get_a_lower_min_isr_as_a_trade_off() {
     assert_lines(&[(
         "set acks=1 / then stop 2,3 / then produce",
-        "Hidden records prevented by: replication factor 4 (1 more broker is needed)",
+        "Hidden records prevented by: replication factor 4 (1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=1 (a record may then have one copy)",
     )]);
 }
 
@@ -276,7 +276,7 @@ fn each_problem_gets_its_standard_cure() {
     assert_lines(&[
         (
             "remedy-untried",
-            "Hidden records prevented by: replication factor 3 (1 more broker is needed)",
+            "Hidden records prevented by: replication factor 3 (1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=1 (a record may then have one copy)",
         ),
         (
             "set retries=5 / at 1s produce lose=request / after 0 produce",
@@ -404,12 +404,12 @@ fn a_remedy_for_hidden_records_says_when_they_arrive() {
         ),
         (
             "set acks=1 min.isr=3 / at 1s pause-fetch 3 / at 2s produce",
-            "Hidden records prevented by: replication factor 4 (records arrive up to 43 s late, 1 more broker is needed)",
+            "Hidden records prevented by: replication factor 4 (records arrive up to 43 s late, 1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=2 (records arrive up to 43 s late, a record may then have one copy)",
         ),
         // The record waits in the producer until the election.
         (
             "set client=java acks=1 min.isr=3 / at 1s kill 1 / at 2s produce",
-            "Hidden records prevented by: replication factor 4 (records arrive up to 8.2 s late, 1 more broker is needed)",
+            "Hidden records prevented by: replication factor 4 (records arrive up to 8.2 s late, 1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=2 (records arrive up to 8.2 s late, a record may then have one copy)",
         ),
         (
             "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s hold-metadata 3 / at 1s cut 1 3 / at 2s produce",

@@ -87,9 +87,10 @@ fn check_remedy(
         .collect();
     let changed = with_typed_settings(script, &pairs, remedy.edits_config_steps)?;
     let is_weaker = weakens_a_safeguard(script, &changed);
-    if json["trade"] != is_weaker || (is_weaker && !problem.is_some_and(Problem::is_outage)) {
+    if json["trade"] != is_weaker || (is_weaker && !matches!(problem, Some(Problem::Stall { .. })))
+    {
         return Err(format!(
-            "a weaker setting is not a trade-off against an outage: {pairs:?}, {problem:?}"
+            "a weaker setting is not a trade-off against a stall: {pairs:?}, {problem:?}"
         ));
     }
 

@@ -81,7 +81,7 @@ pub(super) fn against_problem(original: AnalyzedRun<'_>, problem: &Problem) -> V
     safeguards.retain(|it| !it.adds_replicas() || it.measures.len() <= 2);
     safeguards.sort_by_key(Candidate::adds_replicas);
 
-    let mut trade_offs = combinations(&trade_offs(script, problem));
+    let mut trade_offs = combinations(&trade_offs(original, problem));
     for candidate in &mut trade_offs {
         candidate.is_trade_off = true;
     }
@@ -186,14 +186,19 @@ fn safeguards(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
     measures
 }
 
-/// More replicas help against an outage, and against min ISR if it hides records or fails sends.
+/// More replicas help against an outage, and wherever a lack of them hides records or fails sends.
 fn more_replicas(original: AnalyzedRun<'_>, problem: &Problem) -> Measure {
     let can_help = match problem {
         Problem::Stall { .. } => problem.is_outage() || original.answer().reads.frozen_hw.is_some(),
         Problem::FailedSends => {
             let outages = original.impact.outages.iter();
             let mut holds = outages.flat_map(|outage| &outage.wait.holds);
-            holds.any(|hold| matches!(hold.by, Blocker::BelowMinIsr { .. }))
+            holds.any(|hold| {
+                matches!(
+                    hold.by,
+                    Blocker::BelowMinIsr { .. } | Blocker::NoEligibleLeader(_)
+                )
+            })
         }
         _ => false,
     };
@@ -208,19 +213,25 @@ fn more_replicas(original: AnalyzedRun<'_>, problem: &Problem) -> Measure {
         .collect()
 }
 
-/// The weaker settings that can end an outage at the risk of a loss. `acks=0` is not one, because
-/// it only hides failures.
-fn trade_offs(script: &Script, problem: &Problem) -> Vec<Measure> {
-    if !problem.is_outage() {
+/// The weaker settings that can end an outage, or free the HW, at the risk of a loss. `acks=0` is not
+/// one, because it only hides failures.
+fn trade_offs(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
+    let is_hw_frozen =
+        matches!(problem, Problem::Stall { .. }) && original.answer().reads.frozen_hw.is_some();
+    if !problem.is_outage() && !is_hw_frozen {
         return Vec::new();
     }
 
+    let script = original.script;
     let settings = script.settings();
     let highest = config_steps::min_isr_values(script).max().unwrap_or(1);
     let highest = settings.effective_min_isr(highest) as usize;
     let lower = (1..highest.min(settings.replicas.len() + 1)).rev();
     let mut measures: Vec<Measure> =
         vec![lower.map(|min| SettingsChange::of(MIN_ISR, min)).collect()];
+    if !problem.is_outage() {
+        return measures;
+    }
 
     if config_steps::unclean_values(script).any(|is_on| !is_on) {
         measures.push(vec![SettingsChange::of(UNCLEAN, true)]);

@@ -111,8 +111,8 @@ impl Problem {
     }
 
     /// Sorts the affected records that a change of settings does not save, but only stops
-    /// acknowledging. A record that reaches the final log and had no ack in the original run either
-    /// is no worse off, so it is left out.
+    /// acknowledging. A record that had no ack in the original run either is no worse off if it reaches
+    /// the final log, or if it was not lost and its send fails in both runs.
     fn unsaved_record_costs(
         &self,
         runs @ [before, after]: [AnalyzedRun<'_>; 2],
@@ -128,10 +128,11 @@ impl Problem {
         for &record in self.records() {
             let was_acked =
                 find_record(before.verdict, record).is_some_and(|old| old.acknowledged.is_some());
-            let has_failed = after
-                .impact
-                .record(record)
-                .is_some_and(|it| matches!(it.delivery, Delivery::Failed(_) | Delivery::TimedOut));
+            let [had_failed, has_failed] = runs.map(|run| {
+                run.impact.record(record).is_some_and(|it| {
+                    matches!(it.delivery, Delivery::Failed(_) | Delivery::TimedOut)
+                })
+            });
 
             match find_record(after.verdict, record) {
                 _ if still_lost.binary_search(&record).is_ok() => {}
@@ -140,6 +141,7 @@ impl Problem {
                 Some(new) if matches!(self, Problem::Loss(_)) && has_failed && is_missing(new) => {
                     reported.push(record)
                 }
+                _ if had_failed && has_failed && !was_acked => {}
                 _ => unacknowledged.push(record),
             }
         }
