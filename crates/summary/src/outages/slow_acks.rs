@@ -5,7 +5,7 @@ use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
-use highwater_core::kafka::settings::ProducerMetadata;
+use highwater_core::kafka::settings::{IsrMode, ProducerMetadata};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
 use super::writes::waits_for_followers;
@@ -22,7 +22,7 @@ pub struct SlowAck {
     /// The in-sync followers that are too slow. Empty if the producer's own link is.
     pub followers: BrokerSet,
     pub needs: Millis,
-    /// The setting that makes the producer give up.
+    /// The setting that makes the send fail.
     pub limit: Timeout,
 }
 
@@ -33,6 +33,9 @@ struct Patience {
     /// The time that followers have to copy a record, and the setting that decides it. `None` if
     /// the producer does not wait for them, or never gives up.
     replication: Option<(Millis, Timeout)>,
+    /// The lag limit and min ISR, if a send fails for good when the ISR shrinks below that minimum.
+    /// From Kafka 3.7, the send waits for the follower instead.
+    removal: Option<(Timeout, usize)>,
     /// The client of `producer.metadata=fresh` has no timers or retries. Only the leader times its
     /// requests out.
     is_low_level: bool,
@@ -64,7 +67,17 @@ impl Patience {
             None
         };
 
+        let min = facts
+            .final_cluster()
+            .controller
+            .effective_min_isr()
+            .min(settings.min_insync_replicas);
+        let fails_on_removal = !settings.rules.hw_gated_by_min_isr
+            && !settings.idempotence_in_force()
+            && settings.isr_mode != IsrMode::Manual;
+
         Patience {
+            removal: fails_on_removal.then(|| (Timeout::replica_lag_time(settings), min as usize)),
             response: delivery
                 .filter(|it| it.value < request.value)
                 .unwrap_or(request),
@@ -99,17 +112,25 @@ impl Patience {
             let pause = status.fetch_delays.get(&id).copied().unwrap_or_default();
             transit.plus(round_trip(Node::Broker(id))).plus(pause)
         };
+        let slower_than = |time, limit| {
+            let followers: BrokerSet = status
+                .leader_isr
+                .iter()
+                .filter(|id| *id != leader && ack_time(*id) >= time)
+                .collect();
+            let needs = followers.iter().map(ack_time).max()?;
+            Some(SlowAck {
+                followers,
+                needs,
+                limit,
+            })
+        };
+
         let (time, limit) = self.replication?;
-        let followers: BrokerSet = status
-            .leader_isr
-            .iter()
-            .filter(|id| *id != leader && ack_time(*id) >= time)
-            .collect();
-        let needs = followers.iter().map(ack_time).max()?;
-        Some(SlowAck {
-            followers,
-            needs,
-            limit,
+        slower_than(time, limit).or_else(|| {
+            let (lag, min) = self.removal.filter(|_| status.can_leader_change_isr())?;
+            let slow = slower_than(transit.plus(lag.value).plus(lag.checked_every?), lag)?;
+            (status.leader_isr.len() - slow.followers.len() < min).then_some(slow)
         })
     }
 }
