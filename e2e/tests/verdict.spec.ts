@@ -5,7 +5,7 @@ import { expect, open, test } from "../helpers/page";
 test("the answer gives the application's durations, and the full verdict unfolds @phone", async ({ page }) => {
   await open(page, "?scenario=silent-outage&v=1");
   await expect(verdict(page).getByRole("definition")).toHaveText([/nothing lost/, /2 of 3/, /stopped for 31\ss/, /stopped for 29.6\ss/]);
-  await expect(verdict(page).getByText("its request timed out (request.timeout.ms = 30 s)").first()).toBeVisible();
+  await expect(verdict(page).getByText("the requests timed out (request.timeout.ms = 30 s)").first()).toBeVisible();
   const full = verdict(page).getByText("Nothing was lost. Writes stopped for 31 s.");
   await expect(full).toBeHidden();
   await button(page, "Full verdict").click();

@@ -18,6 +18,7 @@ mod rows;
 #[cfg(test)]
 mod tests;
 mod title;
+mod waits;
 
 use std::sync::Arc;
 

@@ -18,7 +18,9 @@ use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset}
 use highwater_core::sim::impact::{Blocker, Hold, Impact, OutageKind};
 use highwater_core::sim::{Instant, Run, Verdict};
 use highwater_summary::losses::{Losses, UnnamedLoss};
-use highwater_summary::{BrokerFault, Prominence, RunIndex, ServiceOutages, Summary, Waits};
+use highwater_summary::{
+    BrokerFault, Prominence, RunIndex, ServiceOutages, Summary, WaitPeriod, Waits,
+};
 
 /// A run as point events ([`Mark`]) and intervals ([`Span`]), each assigned to a column ([`Lane`]).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -37,6 +39,8 @@ pub struct Timeline {
     pub sends: Vec<SendLatency>,
     /// The outages of writes and reads, as the run's answer counts them.
     pub outages: ServiceOutages,
+    /// See [`Waits::unreadable`].
+    pub(crate) unreadable: Vec<WaitPeriod>,
     /// The end of the run, or the `until` time if the timeline was built to stop earlier.
     pub end: Millis,
     /// The number of the run's events that the timeline shows.
@@ -328,6 +332,7 @@ impl Timeline {
         let mut timeline = Timeline {
             brokers: run.scenario.all_replicas(),
             outages: summary.outages.clone(),
+            unreadable: summary.waits.unreadable().to_vec(),
             end: until.map_or(run.end, |until| until.at.min(run.end)),
             event_count: count,
             ..Timeline::default()

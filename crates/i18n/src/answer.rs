@@ -157,14 +157,13 @@ pub fn explain_cause(text: &Text, answer: &Answer) -> String {
     text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
 }
 
-/// Splits [`explain_cause`] into its opening, which explains the worst harm in at most two findings,
-/// and the rest, which a view can fold. The rest begins with the space between them.
+/// Splits [`explain_cause`] into its opening, which is the harm to records or else the causes, in at
+/// most two findings, and the rest, which a view can fold. The rest begins with the space between them.
 pub fn split_cause(text: &Text, answer: &Answer) -> (String, String) {
-    let is_same_subject = |found: &&Finding| {
-        !matches!(
-            found,
-            Finding::OutageCause(..) | Finding::SeparateCause { .. }
-        )
+    let is_same_subject = |second: &&Finding| match second {
+        Finding::Delayed { .. } => matches!(answer.reasons[0], Finding::Delayed { .. }),
+        Finding::LastingFaults(_) => false,
+        _ => true,
     };
     let second = answer.reasons.get(1).filter(is_same_subject);
     let mut sentences = answer.reasons.iter().map(|found| sentence(text, found));

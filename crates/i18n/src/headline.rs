@@ -1,7 +1,9 @@
 //! Formats [`Answer::full`], which holds every finding about a run, as translated text.
 
 mod cause;
+mod delay;
 mod failure;
+mod fault;
 mod finding;
 
 use highwater_summary::Answer;

@@ -37,10 +37,22 @@ fn words(script: &str, settings: &str) -> String {
 /// Checks that the answer has these phrases, separated by " … ", in order.
 #[track_caller]
 fn assert_answer(script: &str, settings: &str, phrases: &str) {
-    let answer = words(script, settings);
-    let mut phrases = phrases.split(" … ");
-    let rest = phrases.try_fold(&*answer, |rest, phrase| Some(rest.split_once(phrase)?.1));
-    assert!(rest.is_some(), "{script} {settings}: {answer}");
+    assert_phrases(&words(script, settings), phrases);
+}
+
+/// Like [`assert_answer`], for the answer followed by the full verdict.
+#[track_caller]
+fn assert_in_full(script: &str, settings: &str, phrases: &str) {
+    let full = headline(&Text::english(), &Answer::of(&run(script, settings)));
+    let all = [words(script, settings), full.title, full.details.join(" ")];
+    assert_phrases(&all.join(" | "), phrases);
+}
+
+#[track_caller]
+fn assert_phrases(answer: &str, expected: &str) {
+    let mut phrases = expected.split(" … ");
+    let rest = phrases.try_fold(answer, |rest, phrase| Some(rest.split_once(phrase)?.1));
+    assert!(rest.is_some(), "expected {expected:?} in {answer:?}");
 }
 
 #[test]
@@ -52,7 +64,7 @@ fn durations_are_those_of_the_application() {
         ),
         (
             "two-stalls-in-a-row",
-            "Writes: stopped for 18 s … broker 1 was dead … broker 3",
+            "Writes: stopped for 18 s … Broker 1 crashed … Broker 3 stalled",
         ),
         (
             "consumer-on-dead-host",
@@ -60,7 +72,7 @@ fn durations_are_those_of_the_application() {
         ),
         (
             "consumer-on-stale-leader",
-            "Reads: stopped for 288.9 s … kept polling broker 1",
+            "Reads: stopped for 288.9 s … kept polling former leader 1",
         ),
         (
             "produce / after 1s kill 2 / then await-fenced 2",
@@ -96,7 +108,7 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         // expires.
         (
             "at 1s kill 3 / at 2s start 3",
-            "Writes: unavailable for 9 s … had gone down … until it was removed … broker.session.timeout.ms",
+            "Writes: unavailable for 9 s … Broker 3 crashed … until it was removed … broker.session.timeout.ms",
         ),
         (
             "endless-stop",
@@ -108,7 +120,7 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         ),
         (
             "one-broker-missing",
-            "Writes: unavailable for 18.9 s … Broker 3 was down",
+            "Writes: unavailable for 18.9 s … Broker 3 crashed",
         ),
         (
             "at 1s blackhole 1",
@@ -124,7 +136,7 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         ),
         (
             "set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1 / at 20s kill 2,3",
-            "m1 lost … still stopped (the latest of 2 outages … With acks=1 … Writes are still stopped: every ELR member had crashed … each of brokers 2 and 3",
+            "m1 lost … still stopped (the latest of 2 outages … With acks=1 … stopped since 20 s … each of brokers 2 and 3, because the whole ELR crashed",
         ),
         // The consumer's next metadata refresh would end this one.
         (
@@ -275,7 +287,7 @@ fn the_cause_names_what_caused_the_problem() {
         ),
         (
             "set client=java min.insync.replicas=3 / at 2.8s kill 1 / at 12.2s produce / at 13.6s start 1",
-            "stopped for 11.9 s … The fault of broker 1 left too few … Reads stopped: the election",
+            "stopped for 11.9 s … Broker 1 crashed … left for min.insync.replicas=3. Reads waited for the controller",
         ),
     ] {
         assert_answer(script, "", phrases);
@@ -312,20 +324,20 @@ fn a_timeout_that_the_model_fixes_is_named_as_kafkas_default() {
         let script = format!(
             "set client=java voters={broker}:active,2,4 brokers=1,2,3,4 replicas=1,2,3 / at 1s kill {broker}"
         );
-        let phrases = format!("For 2 s … {election} … broker.session.timeout.ms = 9 s, checked");
+        let phrases = format!("{election} … broker.session.timeout.ms = 9 s, checked");
         assert_answer(&script, "", &phrases);
     }
     let setup = "socket.connection.setup.timeout.ms, by default 10 s";
     let silent = "set client=java / at 1s blackhole 1 / at 1.1s produce / at 40s check";
-    assert_answer(
+    assert_in_full(
         silent,
         "request.timeout.ms=5000",
-        &format!("the producer … {setup}"),
+        &format!("The producer … {setup}"),
     );
     assert_answer(
         silent,
         "consumer.request.timeout.ms=1000 broker.session.timeout.ms=4000",
-        &format!("the consumer … {setup}"),
+        &format!("consumer … {setup}"),
     );
 }
 
@@ -434,20 +446,20 @@ fn a_send_that_was_appended_before_its_retry_was_rejected_is_not_called_rejected
 
 #[test]
 fn failed_sends_are_grouped_by_the_error_that_the_application_gets() {
-    assert_answer(
+    assert_in_full(
         "failed-sends",
         "",
         "producer unsure of m10–m14 … 171 sends failed, 5 with an unknown result … \
          m10–m180 failed with TimeoutException after up to 120 s (delivery.timeout.ms). \
-         The leader had rejected attempts to write them: 2 replicas in sync, min.insync.replicas=3 (NOT_ENOUGH_REPLICAS). \
+         The leader had rejected attempts to write them: 2 replicas in sync, min.insync.replicas=3 (NOT_ENOUGH_REPLICAS). … \
          An attempt to send m10–m14 ended without showing \
          the producer whether they were written.",
     );
-    assert_answer(
+    assert_in_full(
         "failed-sends-first-only",
         "",
-        "31 sends failed … m6–m35 were rejected: 1 replica in sync, min.insync.replicas=2 (NOT_ENOUGH_REPLICAS). \
-         1 more send failed (NOT_LEADER_OR_FOLLOWER).",
+        "31 sends failed … failed (NOT_ENOUGH_REPLICAS, NOT_LEADER_OR_FOLLOWER). … \
+         m6–m35 were rejected: 1 replica in sync, min.insync.replicas=2 (NOT_ENOUGH_REPLICAS).",
     );
 }
 
@@ -458,13 +470,13 @@ fn min_isr_is_named_only_if_it_rejected_most_of_the_failed_sends() {
             "set client=java / at 1s stop 2,3 / at 2s produce {before} / at 3s kill 1 / at 4s produce {after}"
         )
     };
-    assert_answer(
+    assert_in_full(
         &script(2, 1),
         "",
         "m1–m3 failed with TimeoutException … rejected attempts to write m1 and m2: 1 replica in sync",
     );
-    let answer = words(&script(1, 2), "");
-    assert!(!answer.contains("NOT_ENOUGH_REPLICAS"), "{answer}");
+    let full = headline(&Text::english(), &Answer::of(&run(&script(1, 2), "")));
+    assert!(!full.details.concat().contains("rejected"), "{full:?}");
 }
 
 #[test]
@@ -499,6 +511,11 @@ fn a_failed_send_names_the_limit_that_ran_out() {
         ),
         (
             SMALL_ISR,
+            "min.isr=5",
+            "m1 was rejected … min.insync.replicas=5, capped at the 3 replicas",
+        ),
+        (
+            SMALL_ISR,
             "retries=1000",
             "1 send … rejected … TimeoutException after 120 s (delivery.timeout.ms)",
         ),
@@ -508,14 +525,15 @@ fn a_failed_send_names_the_limit_that_ran_out() {
             "1 send … not delivered … (delivery.timeout.ms)",
         ),
     ] {
-        assert_answer(script, settings, phrases);
+        assert_in_full(script, settings, phrases);
     }
     // No setting would have made the producer retry these.
     for script in [
         &format!("set producer.metadata=fresh / {SMALL_ISR}"),
         "then produce producer=x seq=0 / then produce producer=x seq=5",
     ] {
-        let answer = words(script, "");
+        let full = headline(&Text::english(), &Answer::of(&run(script, "")));
+        let answer = full.title + &full.details.concat();
         assert!(
             answer.contains("rejected") && !answer.contains("retries"),
             "{answer}"
@@ -657,11 +675,11 @@ fn reads_says_that_min_isr_holds_the_hw_although_no_record_waits() {
 
 #[test]
 fn an_ignored_unclean_setting_is_not_quoted_as_off() {
-    assert_answer("setting-misquoted", "", "broker 2 was not in the ISR.");
+    assert_answer("setting-misquoted", "", "broker 1, the last in the ISR.");
     assert_answer(
         "set version=3.9 / then stop 2,3 / then kill 1 / then await-fenced 1 / then start 2",
         "",
-        "broker 2 was not in the ISR (unclean.leader.election.enable=false).",
+        "broker 1, the last in the ISR (unclean.leader.election.enable=false).",
     );
 }
 
@@ -853,7 +871,7 @@ fn no_fetch_timeout_is_blamed_for_a_follower_that_stays_paused() {
     assert_answer(
         "set replicas=3,1,2 brokers=1,2,3,4 / at 45ms pause-fetch 2 / then reassign 3,1,4",
         "",
-        "waited for broker 2, because the slowest in-sync replica sets the HW.",
+        "Broker 2 stalled, and the partition waited for it.",
     );
 }
 

@@ -13,19 +13,18 @@ fn answer_of(script: &str) -> Answer {
 }
 
 #[track_caller]
-fn assert_cause(script: &str, expected: &str) {
+fn assert_cause(script: &str, expected: &str) -> Answer {
     let answer = answer_of(script);
     assert_eq!(explain_cause(&Text::english(), &answer), expected);
+    answer
 }
 
 #[test]
 fn a_thawed_leader_that_only_appends_has_not_acknowledged() {
     assert_cause(
         "set defaults=kafka / at 1s freeze 1 / at 2s produce / at 41s thaw 1",
-        "The producer waited for broker 1, even when another broker led, until its request timed out \
-         (request.timeout.ms = 30 s). Reads stopped: the consumer \
-         waited for broker 1 until its fetch timed out (the consumer's request.timeout.ms = 30 \
-         s).",
+        "Broker 1 froze, and writes and reads waited for it, even when another broker led, until \
+         the requests timed out (request.timeout.ms = 30 s).",
     );
 }
 
@@ -33,11 +32,9 @@ fn a_thawed_leader_that_only_appends_has_not_acknowledged() {
 fn a_record_that_the_new_leader_lacks_waits_for_the_producers_retry() {
     assert_cause(
         "set defaults=kafka / at 1s isolate 1 / at 2s produce / at 41s heal 1",
-        "The producer waited for broker 1, even when another broker led, until its request timed out \
-         (request.timeout.ms = 30 s). Reads stopped: the consumer kept polling broker 1, which \
-         did not know that it had been replaced and had nothing new. \
-         For 8.1 s of the consumer's longest wait, leader 1 was cut off from the controller and \
-         from a follower that its HW waited for.",
+        "Broker 1 was cut off from the cluster, and writes waited for it, even when another \
+         broker led, until the requests timed out (request.timeout.ms = 30 s). The consumer kept \
+         polling former leader 1, which had nothing new.",
     );
 }
 
@@ -47,8 +44,9 @@ fn cut_links_are_not_the_leaders_fault() {
         "set version=2.6 defaults=kafka client=confluent-kafka-dotnet acks=all enable.idempotence=true \
          message.timeout.ms=30000 / repeat 5 after 1s produce / after 500ms cut producer 1 / after 0 cut consumer 1 / \
          repeat 40 after 1s produce",
-        "The clients' network links to leader 1 were down, which triggers no election. m6–m45 \
-         failed with TimeoutException after 30 s (delivery.timeout.ms).",
+        "Broker 1 was cut off from the producer, and broker 1 was cut off from the consumer. \
+         Writes and reads have been stopped since 5.5 s: the clients' network links to leader 1 \
+         were down, which triggers no election. m6–m45 failed (TimeoutException).",
     );
 }
 
@@ -57,7 +55,8 @@ fn pipelined_requests_wait_in_the_connections_queue() {
     assert_cause(
         "set defaults=kafka client=librdkafka min.insync.replicas=2 max.in.flight=1000000 link.latency=5ms / repeat \
          400 after 5ms produce",
-        "The request queued behind earlier ones, because broker 1 handles one request per connection at a time.",
+        "Writes were held up: the request queued behind earlier ones, because broker 1 handles \
+         one request per connection at a time.",
     );
 }
 
@@ -65,7 +64,7 @@ fn pipelined_requests_wait_in_the_connections_queue() {
 fn a_queue_behind_one_stalled_request_is_the_followers_fault() {
     assert_cause(
         "set client=java / at 0 pause-fetch 3 / repeat 4 after 10ms produce / at 3s resume-fetch 3",
-        "The leader waited for broker 3, because the slowest in-sync replica sets the HW.",
+        "Broker 3 stalled, and writes waited for it.",
     );
 }
 
@@ -73,37 +72,8 @@ fn a_queue_behind_one_stalled_request_is_the_followers_fault() {
 fn two_failovers_in_one_outage_are_one_cause() {
     assert_cause(
         "set client=java min.isr=1 / at 1s kill 1 / at 2s produce / at 9s kill 2",
-        "The election had to wait until the controller noticed that brokers 1 and 2 were dead \
-         (broker.session.timeout.ms = 9 s from the last heartbeat, checked every 1.1 s).",
-    );
-}
-
-#[test]
-fn a_rejection_names_the_cap_on_min_isr() {
-    assert_cause(
-        "set min.isr=5 / then stop 3 / then produce",
-        "The ISR lacked broker 3, which left it below min.insync.replicas=3. m1 was rejected: 2 \
-         replicas in sync, min.insync.replicas=5, capped at the 3 replicas (NOT_ENOUGH_REPLICAS).",
-    );
-}
-
-#[test]
-fn a_retried_rejection_comes_before_its_limit() {
-    assert_cause(
-        "set retries=3 / then stop 2,3 / then produce",
-        "The ISR lacked brokers 2 and 3, which left it below min.insync.replicas=2. m1 was \
-         rejected: 1 replica in sync, min.insync.replicas=2 (NOT_ENOUGH_REPLICAS), and no retries \
-         were left (retries=3).",
-    );
-}
-
-#[test]
-fn a_rejection_is_named_although_the_application_sees_a_timeout() {
-    assert_cause(
-        "set client=java delivery.timeout.ms=40s / then stop 2,3 / then produce",
-        "The ISR lacked brokers 2 and 3, which left it below min.insync.replicas=2. m1 was \
-         rejected: 1 replica in sync, min.insync.replicas=2 (NOT_ENOUGH_REPLICAS), and failed \
-         with TimeoutException after 40 s (delivery.timeout.ms).",
+        "Brokers 1 and 2 crashed at 1 s and 9 s, and writes and reads waited for the controller \
+         to notice that each leader was gone (broker.session.timeout.ms = 9 s).",
     );
 }
 
@@ -112,9 +82,11 @@ fn a_change_of_min_isr_clears_the_elr() {
     assert_cause(
         "then stop 3 / then stop 2 / then config min.insync.replicas=3 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because a change of \
-         min.insync.replicas had cleared the ELR. Writes also need broker 3 to recover \
-         (min.insync.replicas=3).",
+        "Broker 3 shut down at 0 ms, and broker 1 crashed at 2.4 s. Writes have been stopped \
+         since 804 ms, and reads since 2.4 s: no leader can now be elected without broker 1 from \
+         the ELR (unclean.leader.election.enable=false); broker 2 was passed over because a \
+         change of min.insync.replicas had cleared the ELR. Writes need brokers 1 and 3 to \
+         recover (min.insync.replicas=3).",
     );
 }
 
@@ -122,10 +94,10 @@ fn a_change_of_min_isr_clears_the_elr() {
 fn an_old_release_has_no_elr() {
     assert_cause(
         "set version=3.9 / then stop 3 / then stop 2 / then kill 1 / then await-fenced 1 / then start 2",
-        "Writes are still stopped: no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it had left \
-         the ISR, and this release has no ELR. \
-         The working brokers alone \
-         are also too few for min.insync.replicas=2.",
+        "Broker 3 shut down at 0 ms, and broker 1 crashed at 1.6 s. Writes and reads have been \
+         stopped since 1.6 s: no leader can now be elected without broker 1, the last in the ISR \
+         (unclean.leader.election.enable=false); broker 2 was passed over because it had left the \
+         ISR, and this release has no ELR.",
     );
 }
 
@@ -134,10 +106,10 @@ fn elr_is_not_blamed_where_it_would_not_have_helped() {
     assert_cause(
         "set elr=off / then stop 3 / then kill 2 / then await-fenced 2 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "Writes are still stopped: no leader could be elected without broker 1, because broker 2 was not in the ISR \
-         (unclean.leader.election.enable=false). \
-         The working brokers alone \
-         are also too few for min.insync.replicas=2.",
+        "Broker 2 crashed at 802 ms, and the partition waited for it. Broker 3 shut down at 0 ms, \
+         and broker 1 crashed at 10.9 s. Writes have been stopped since 802 ms, and reads since \
+         10.9 s: no leader can now be elected without broker 1, the last in the ISR \
+         (unclean.leader.election.enable=false).",
     );
 }
 
@@ -147,7 +119,8 @@ fn a_member_of_the_elr_cannot_win_while_it_is_down() {
         "set unclean=true min.isr=2 / then stop 3 / then produce / then stop 2 / then stop 1 / then start 3 / then \
          start 2",
         "Unclean election made broker 3 the leader although it did not have m1. Broker 1 had m1, \
-         but it was down. For 1.7 s of the write outage, the ISR was below min.insync.replicas=2.",
+         but it was down. Brokers 3, 2 and 1 shut down at 0 ms, 2.1 s and 2.9 s, and too few \
+         healthy replicas were left for min.insync.replicas=2.",
     );
 }
 
@@ -155,8 +128,8 @@ fn a_member_of_the_elr_cannot_win_while_it_is_down() {
 fn a_dead_follower_delays_only_the_consumer_with_acks_1() {
     assert_cause(
         "set acks=1 / at 1s kill 3 / at 2s produce",
-        "The consumer had to wait, because broker 3 was down, and held the HW back until it was removed from the ISR \
-         (broker.session.timeout.ms = 9 s from the last heartbeat, checked every 1.1 s).",
+        "Broker 3 crashed, and reads waited for it until it was removed from the ISR \
+         (broker.session.timeout.ms = 9 s).",
     );
 }
 
@@ -164,10 +137,9 @@ fn a_dead_follower_delays_only_the_consumer_with_acks_1() {
 fn a_new_disk_is_not_blamed_for_the_time_before_its_broker_returned() {
     assert_cause(
         "set unclean=true / then produce / then stop 3 / then stop 2 / then wipe 1 / then await-fenced 1 / then start 1 / then start 2",
-        "ELR let broker 2 take over with every committed record. For 9.9 s of the write outage, the \
-         faults of brokers 2 and 3 left too few working replicas for min.insync.replicas=2. For 803 ms, \
-         there was no leader, and broker 1's return with a new disk did not trigger an election \
-         (KIP-858). For 9.1 s of the read outage, the controller had no available replica to elect.",
+        "Brokers 3 and 2 shut down at 1.3 s and 2.1 s, and broker 1 lost its disk at 2.9 s. The \
+         controller had no available replica to elect. ELR let broker 2 take over with every \
+         committed record.",
     );
 }
 
@@ -177,13 +149,10 @@ fn a_replica_that_never_joined_the_isr_is_not_said_to_be_removed() {
         "set rule.leader.epoch.bump.on.isr.shrink=on brokers=1,2,3,4 settle=100ms / after 6.659s kill 1 / after 11ms \
          start 1 / then kill 3 / then produce 3 seq=3 / then pause-fetch 1 / after 1ms produce 2 / after 10.499s \
          reassign 2,1,3,4",
-        "The faults of brokers 1 and 3 left too few working replicas for min.insync.replicas=2. \
-         The read outage that began at 6.7 s had its own cause: \
-         the election had to wait until the controller noticed that broker 1 was \
-         dead (broker.session.timeout.ms = 9 s). m1–m3 failed with NOT_LEADER_OR_FOLLOWER: the \
-         producer's cached metadata still named the old leader after a failover, and no retries \
-         were left (retries=0). An attempt to send m1–m3 ended without showing \
-         the producer whether they were written.",
+        "Broker 1 crashed at 6.7 s, and the partition waited for the controller to notice that \
+         the leader was gone (broker.session.timeout.ms = 9 s). Broker 3 crashed at 16.8 s, and \
+         broker 1 stalled at 17 s. Writes were held up: too few healthy replicas were left for \
+         min.insync.replicas=2. m1–m3 failed (NOT_LEADER_OR_FOLLOWER).",
     );
 }
 
@@ -205,8 +174,12 @@ fn a_leader_that_had_the_records_until_its_disk_was_wiped_did_not_lack_them() {
          after 0 hold 4 controller / after 1.674s power-loss 3 keep=0 / \
          after 207ms begin-transaction / after 318ms produce 2 acks=0 transactional / \
          after 10ms kill 2 / then start 2 / after 15s wipe 2",
-        "Broker 2 lost its disk, and no replica that can be elected still has a copy. Writes are \
-         still stopped: no leader could be elected without broker 2.",
+        "Broker 2 lost its disk, and no replica that can be elected still has a copy. Once the \
+         ELR was empty, broker 2 was elected as the last known leader, which Kafka counts as \
+         unclean even with unclean election off. Broker 1 crashed at 0 ms, messages between \
+         broker 4 and the controller got stuck at 0 ms, broker 3 lost power at 1.7 s, and broker \
+         2 lost its disk at 19.1 s. Writes and reads have been stopped since 19.1 s: no leader \
+         can now be elected without broker 2 from the ELR.",
     );
 }
 
@@ -214,9 +187,8 @@ fn a_leader_that_had_the_records_until_its_disk_was_wiped_did_not_lack_them() {
 fn the_back_off_setting_does_not_decide_when_a_send_expires() {
     assert_cause(
         "set version=2.1 enable.idempotence=true retries=2147483647 / at 1s produce timeout=0ms",
-        "The producer backed off before its next retry. m1 failed with TimeoutException after \
-         120 s (delivery.timeout.ms). An attempt to send m1 ended without showing \
-         the producer whether it was written.",
+        "Writes were held up: the producer backed off before its next retry. m1 failed \
+         (TimeoutException).",
     );
 }
 
@@ -225,8 +197,8 @@ fn reordering_does_not_displace_the_cause_of_the_outage() {
     assert_cause(
         "set client=librdkafka rf=2 / at 0 stop 2 / repeat 12 after 5s produce / after 1s start 2",
         "Without enable.idempotence, and with max.in.flight.requests.per.connection=5, a later \
-         batch was appended before the retry of an earlier one. Writes stopped: the ISR lacked \
-         broker 2, which left it below min.insync.replicas=2.",
+         batch was appended before the retry of an earlier one. Broker 2 shut down, and writes \
+         were held up: too few healthy replicas were left for min.insync.replicas=2.",
     );
 }
 
@@ -236,8 +208,7 @@ fn a_send_to_the_old_leader_names_the_rebalance() {
         "set defaults=kafka retries=0 / at 0 restart 1 / at 20s produce / at 310s produce",
         "m2 failed with NOT_LEADER_OR_FOLLOWER: the producer's cached metadata still named the \
          old leader after the periodic rebalance (auto.leader.rebalance.enable), and no retries \
-         were left (retries=0). An attempt to send m2 ended without showing \
-         the producer whether it was written.",
+         were left (retries=0).",
     );
 }
 
@@ -255,10 +226,10 @@ fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
     assert_cause(
         "set defaults=kafka rf=2 / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 280s config \
          unclean.leader.election.enable=true / at 305s produce",
-        "Unclean election let broker 2 take over from outside the ISR. For 275 s of the write outage, \
-         no leader could be elected without broker 1 (unclean.leader.election.enable=false); broker 2 could not take over even when up, because it was not in the ELR (the ISR had met min.insync.replicas=1 without it). \
-         For 20 s, the unclean election waited for the controller's periodic check \
-         (unclean.leader.election.interval.ms = 300 s).",
+        "Broker 1 crashed at 5 s, and no leader could be elected without broker 1 from the ELR \
+         (unclean.leader.election.enable=false); broker 2 was passed over because it was not in \
+         the ELR (the ISR had met min.insync.replicas=1 without it). Unclean election let broker \
+         2 take over from outside the ISR.",
     );
 }
 
@@ -268,8 +239,8 @@ fn a_wait_is_split_where_unclean_election_is_switched_off_again() {
         "set defaults=kafka rf=2 elr=off / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 30s \
          config unclean.leader.election.enable=true / at 200s config \
          unclean.leader.election.enable=false / at 220s start 1",
-        "For 45 s, no leader could be elected without broker 1, because broker 2 was not in the ISR \
-         (unclean.leader.election.enable=false). For 170 s, the unclean election waited for the \
+        "Broker 1 crashed at 5 s, and no leader could be elected without broker 1, the last in \
+         the ISR (unclean.leader.election.enable=false). The unclean election waited for the \
          controller's periodic check.",
     );
 }
@@ -279,8 +250,8 @@ fn a_read_replica_that_stopped_fetching_is_not_merely_late() {
     assert_cause(
         "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s pause-fetch 3 / \
          repeat 30 after 5s produce",
-        "Records are still hidden: the consumer was reading from follower 3, which had stopped \
-         fetching from the leader.",
+        "Broker 3 stalled. Records are still hidden: the consumer was reading from follower 3, \
+         which had stopped fetching from the leader.",
     );
 }
 
@@ -289,10 +260,9 @@ fn a_read_replica_that_was_cut_off_explains_the_wait_after_its_removal() {
     assert_cause(
         "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s cut 1 3 / at 2s \
          produce / at 100s heal-link 1 3",
-        "For 43 s of the consumer's longest wait, broker 3 could not fetch, and held the HW back \
-         until it was removed from the ISR (replica.lag.time.max.ms = 30 s, checked every 15 s). \
-         For 55 s, the consumer was reading from follower 3, which had stopped fetching from \
-         the leader.",
+        "Broker 1 was cut off from broker 3, and reads waited for broker 3 until it was removed \
+         from the ISR. Reads were held up: the consumer was reading from follower 3, which had \
+         stopped fetching from the leader.",
     );
 }
 
@@ -301,9 +271,9 @@ fn a_client_timeout_that_barely_outlasts_the_election_is_named() {
     assert_cause(
         "set client=java request.timeout.ms=9500 consumer.request.timeout.ms=1000 / at 1s freeze \
          1 / at 1.1s produce / at 20s check",
-        "The producer waited for broker 1, even when another broker led, until its request timed out \
-         (request.timeout.ms = 9.5 s). Reads stopped: the election had to wait until the \
-         controller noticed that broker 1 was silent (broker.session.timeout.ms = 9 s).",
+        "Broker 1 froze, and writes waited for it, even when another broker led, until the \
+         requests timed out (request.timeout.ms = 9.5 s). Reads waited for the controller to \
+         notice that leader 1 was gone (broker.session.timeout.ms = 9 s).",
     );
 }
 
@@ -312,8 +282,9 @@ fn a_restarted_leader_that_has_registered_is_not_down() {
     assert_cause(
         "set version=2.6 replicas=1 min.isr=1 / at 1s kill 1 / at 20s slow controller 1 3s / at 21s \
          start 1 no-wait / at 30s check",
-        "For 20 s, no leader could be elected without broker 1. \
-         For 3 s, broker 1 had not learned that it was elected.",
+        "Broker 1 crashed at 1 s, and the link between broker 1 and the controller slowed down at \
+         20 s. No leader could be elected without broker 1, which has the only replica. Broker 1 \
+         had not learned that it was elected.",
     );
 }
 
@@ -335,10 +306,10 @@ const LEADER_RETURNS_LAST: &str = "set client=java min.isr=3 / at 0 traffic ever
 fn an_election_gets_no_share_of_an_outage_that_min_isr_decides() {
     assert_cause(
         &format!("set elr=on / {LEADER_RETURNS_LAST}"),
-        "ELR let broker 2 take over with every committed record. Writes stopped: the faults of \
-         brokers 1, 2 and 3 left too few working replicas for \
-         min.insync.replicas=3. Reads stopped: the election had to wait until the controller \
-         noticed that broker 1 was dead (broker.session.timeout.ms = 9 s).",
+        "Brokers 2 and 3 shut down at 2.5 s and 5.5 s, and broker 1 crashed at 8.5 s. Writes were \
+         held up: too few healthy replicas were left for min.insync.replicas=3. Reads waited for \
+         the controller to notice that leader 1 was gone (broker.session.timeout.ms = 9 s). ELR \
+         let broker 2 take over with every committed record.",
     );
 }
 
@@ -346,9 +317,10 @@ fn an_election_gets_no_share_of_an_outage_that_min_isr_decides() {
 fn elr_is_not_blamed_where_it_would_have_lost_records() {
     assert_cause(
         &format!("set elr=off acks=1 / {LEADER_RETURNS_LAST}"),
-        "No leader could be elected without broker 1, because brokers 2 and 3 were not in the ISR \
-         (unclean.leader.election.enable=false). The consumer had to wait, because the faults of \
-         brokers 1, 2 and 3 left too few working replicas for min.insync.replicas=3.",
+        "Brokers 2 and 3 shut down at 2.5 s and 5.5 s, and reads were held up: too few healthy \
+         replicas were left for min.insync.replicas=3. Broker 1 crashed at 8.5 s, and writes and \
+         reads were held up: no leader could be elected without broker 1, the last in the ISR \
+         (unclean.leader.election.enable=false).",
     );
 }
 
@@ -372,93 +344,91 @@ fn reads_name_min_isr_although_the_records_that_it_hid_longest_are_lost() {
 fn a_send_to_a_frozen_follower_implies_no_election() {
     assert_cause(
         "at 1s freeze 2 / at 2s produce to=2 / at 50s produce",
-        "For 1 s, broker 2 could not fetch but was still in the ISR, and held the HW back. For 30 s, \
-         the producer waited for broker 2, even when another broker led, until its request \
-         timed out (request.timeout.ms = 30 s). m1 failed with REQUEST_TIMED_OUT, and no retries \
-         were left (retries=0). An attempt to send m1 ended without showing \
-         the producer whether it was written.",
+        "Broker 2 froze, and writes waited for it, even when another broker led, until the \
+         requests timed out (request.timeout.ms = 30 s). m1 failed (REQUEST_TIMED_OUT).",
     );
-}
-
-/// Checks how the cause line of a script in `reports/` begins, and returns its answer.
-#[track_caller]
-fn assert_opening(script: &str, expected: &str) -> Answer {
-    let answer = Answer::of(&sim::run(&parse(script).expect("a valid script")));
-    let cause = explain_cause(&Text::english(), &answer);
-    assert!(cause.starts_with(expected), "{cause}");
-    answer
 }
 
 #[test]
 fn an_outage_that_ended_is_not_told_before_one_that_lasts() {
-    assert_opening(
+    assert_cause(
         include_str!("reports/lesser-harm-first.hw"),
-        "The ISR lacked brokers 2 and 3, which left it below min.insync.replicas=2.",
+        "Brokers 2 and 3 shut down at 15.2 s. Writes have been stopped since 15.2 s: the ISR is \
+         now below min.insync.replicas=2. Writes need at least 1 of brokers 2 and 3 to recover. \
+         m31–m180 failed (TimeoutException).",
     );
 }
 
 #[test]
 fn a_leader_is_blamed_only_for_the_time_that_it_was_cut_off() {
-    assert_opening(
+    assert_cause(
         include_str!("reports/wrong-culprit.hw"),
-        "For 15 s, the leader waited for broker 2, because the slowest in-sync replica sets the \
-         HW. For 11 s, the producer's request waited at isolated broker 1",
+        "Broker 2 stalled at 5 s, and writes waited for it. Broker 1 was cut off from the cluster \
+         at 20 s, and writes and reads waited for it, even after it had ceased to be the leader.",
     );
 }
 
 #[test]
 fn every_broker_that_writes_need_is_named() {
-    assert_opening(
+    assert_cause(
         include_str!("reports/no-other-replica.hw"),
-        "Writes are still stopped: no leader could be elected without broker 1, 2 or 3. Writes also need brokers 1, 2 and 3 to recover \
-         (min.insync.replicas=3).",
+        "Brokers 1, 2 and 3 shut down at 1 s, 4 s and 8 s. Writes have been stopped since 1 s, \
+         and reads since 8 s: no leader can now be elected without broker 1, 2 or 3 from the ELR. \
+         Writes need brokers 1, 2 and 3 to recover (min.insync.replicas=3).",
     );
 }
 
 #[test]
 fn a_request_timeout_is_no_cause_if_a_follower_outlasts_it() {
-    assert_opening(
+    assert_cause(
         include_str!("reports/timeout-not-deciding.hw"),
-        "For 7.5 s, the election had to wait until the controller noticed that broker 1 was silent. \
-         For 27.5 s, the leader waited for broker 3, because the slowest in-sync replica sets the HW.",
+        "Broker 3 stalled at 5 s, and writes waited for it. Broker 1 froze at 6 s, and writes and \
+         reads waited for it, even when another broker led, until the requests timed out (the \
+         consumer's request.timeout.ms = 30 s).",
     );
 }
 
 #[test]
 fn a_registration_after_the_session_has_waited_for_it() {
-    assert_opening(
+    assert_cause(
         include_str!("reports/session-unnamed.hw"),
-        "The election had to wait until the controller noticed that broker 1 was dead \
-         (broker.session.timeout.ms = 9 s",
+        "Broker 1 crashed, and writes and reads waited for the controller to notice that the \
+         leader was gone (broker.session.timeout.ms = 9 s).",
     );
 }
 
 #[test]
 fn a_session_that_outlasts_the_first_request_is_named() {
-    assert_opening(
+    assert_cause(
         include_str!("reports/session-timeout-unnamed.hw"),
-        "For 14.3 s, the election had to wait until the controller noticed that broker 1 was \
-         silent (zookeeper.session.timeout.ms = 18 s from the last heartbeat). For 6.2 s, the \
-         producer was still trying to connect",
+        "Broker 1 went silent, and writes waited for the controller to notice that the leader was \
+         gone (zookeeper.session.timeout.ms = 18 s). The consumer waited for broker 1 until its \
+         fetch timed out (the consumer's request.timeout.ms = 30 s).",
     );
 }
 
 #[test]
 fn a_consumer_that_cannot_reach_its_read_replica_has_an_outage() {
-    let answer = assert_opening(
+    let answer = assert_cause(
         include_str!("reports/read-replica-unreachable.hw"),
-        "The consumer was told to read from follower 3, but could not reach it.",
+        "Broker 3 was cut off from the consumer, and the consumer was told to read from follower \
+         3, but could not reach it.",
     );
     let reads = format_part(&Text::english(), &answer, Part::Reads);
     assert_eq!(reads.value, "stopped for 19.5 s");
 }
 
 #[test]
-fn a_dead_leader_that_had_a_successor_keeps_its_share() {
-    assert_opening(
+fn a_dead_leader_that_had_a_successor_waited_for_the_controller() {
+    assert_cause(
         "set client=java\nat 9.3s kill 1\nat 13.3s kill 2\nat 19s kill 3\nat 25.5s start 2 no-wait\n\
          at 35.3s start 3 no-wait",
-        "For 12.1 s, the election had to wait until the controller noticed that brokers 1 and 2",
+        "Brokers 1 and 2 crashed at 9.3 s and 13.3 s, and the partition waited for the controller \
+         to notice that each leader was gone. Broker 3 crashed at 19 s, and no leader could be \
+         elected without broker 3 from the ELR (unclean.leader.election.enable=false); broker 2 \
+         was passed over because its unclean shutdown barred it from the ELR. Once the ELR was \
+         empty, broker 3 was elected as the last known leader, which Kafka counts as unclean even \
+         with unclean election off.",
     );
 }
 
@@ -466,16 +436,18 @@ fn a_dead_leader_that_had_a_successor_keeps_its_share() {
 fn a_lasting_outage_names_a_cut_link_besides_min_isr() {
     assert_cause(
         "at 1s stop 2,3 / at 5s cut producer 1",
-        "The ISR lacked brokers 2 and 3, which left it below min.insync.replicas=2. The producer \
-         could not reach leader 1.",
+        "Brokers 2 and 3 shut down at 1 s, and broker 1 was cut off from the producer at 5 s. \
+         Writes have been stopped since 1 s: the ISR is now below min.insync.replicas=2. Writes \
+         need the producer's link and at least 1 of brokers 2 and 3 to recover.",
     );
 }
 
 #[test]
 fn a_session_that_frees_a_cut_off_consumer_is_named() {
-    assert_opening(
+    assert_cause(
         "set acks=1\nat 0 cut consumer 1\nat 1s isolate 1\nat 20s check",
-        "The consumer could not reach leader 1 (broker.session.timeout.ms = 9 s",
+        "Broker 1 was cut off from the consumer at 0 ms, and the consumer could not reach leader \
+         1 (broker.session.timeout.ms = 9 s).",
     );
 }
 
@@ -483,7 +455,8 @@ fn a_session_that_frees_a_cut_off_consumer_is_named() {
 fn a_client_link_or_a_slow_follower_takes_no_replica_from_min_isr() {
     assert_cause(
         "set min.isr=3 / at 0 slow-fetch 2 50ms / at 1s cut producer 1",
-        "The producer could not reach leader 1.",
+        "Broker 1 was cut off from the producer at 1 s. Writes have been stopped since 1 s: the \
+         producer could not reach leader 1.",
     );
 }
 
@@ -492,11 +465,13 @@ fn a_leader_stays_replaced_while_its_successor_is_down() {
     assert_cause(
         "set client=java acks=0 / at 0 traffic every 1s for 30s / at 0.5s isolate 1 / at 12s stop 3 / at 14s stop 2 \
          / at 20s start 2 no-wait",
-        "The new leader lacked m1–m10, which were never committed because leader 1 was cut off from its \
-         followers. With acks=0, the producer does not wait for a commit. Broker 1 appended m11–m30 after \
-         it had been replaced as leader. Reads are still stopped: the consumer kept polling broker 1, which \
-         did not know that it had been replaced and had nothing new (metadata.max.age.ms, by default 300 s). \
-         The current leader's HW cannot advance either, until its ISR meets min.insync.replicas=2.",
+        "The new leader lacked m1–m10, which were never committed because leader 1 was cut off \
+         from its followers. With acks=0, the producer does not wait for a commit. Broker 1 \
+         appended m11–m30 after it had been replaced as leader. Broker 1 was cut off from the \
+         cluster at 500 ms, and broker 3 shut down at 12 s. Reads have been stopped since 10.1 s: \
+         the consumer keeps polling former leader 1, which has nothing new (metadata.max.age.ms, \
+         by default 300 s). Reads need at least 1 of brokers 1 and 3 to recover \
+         (min.insync.replicas=2).",
     );
 }
 
@@ -504,11 +479,9 @@ fn a_leader_stays_replaced_while_its_successor_is_down() {
 fn a_restarted_broker_waits_for_its_old_session() {
     assert_cause(
         "set replicas=1,2 replica.lag.time.max.ms=2000 / after 1ms kill 2 / after 2.761s start 2",
-        "For 3 s, broker 2 had gone down, and held the HW back even after a restart, until it was \
-         removed from the ISR. For \
-         8.3 s, the ISR lacked broker 2, which left it below min.insync.replicas=2; a restarted \
-         broker could rejoin only after its old session had expired (broker.session.timeout.ms = \
-         9 s from the last heartbeat, checked every 1.1 s).",
+        "Broker 2 crashed, and the partition waited for it until it was removed from the ISR. The \
+         ISR lacked broker 2, which left it below min.insync.replicas=2; a restarted broker could \
+         rejoin only after its old session had expired (broker.session.timeout.ms = 9 s).",
     );
 }
 
@@ -517,7 +490,8 @@ fn a_wait_that_no_tile_shows_gets_no_cause() {
     assert_cause(
         "set client=java min.isr=3 / at 0 traffic every 500ms for 40s / at 3s pause-fetch 3 / \
          at 6s resume-fetch 3 / at 10.2s stop 2 / at 30s start 2",
-        "The ISR lacked broker 2, which left it below min.insync.replicas=3.",
+        "Broker 2 shut down at 10.2 s, and writes were held up: too few healthy replicas were \
+         left for min.insync.replicas=3.",
     );
 }
 
@@ -533,44 +507,32 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "",
             "at 9.3s freeze 3 / at 12.8s stop 1 / at 20.1s thaw 3",
-            "too few working replicas",
+            "too few healthy replicas",
             "broker.session.timeout.ms",
         ),
         (
             "acks=0 min.isr=1",
             "at 5s freeze 1 / at 12s kill 2 / at 30s thaw 1",
             "kept using silent broker 1",
-            "election",
+            "for the controller",
         ),
         (
             "min.isr=3",
             "at 5s freeze 1 / at 45s thaw 1",
-            "until its request timed out. Even without that, writes could not have resumed from 5 s to 45 s",
+            "min.insync.replicas=3",
             "(request.timeout.ms",
-        ),
-        (
-            "min.isr=1",
-            "at 5s pause-fetch 3 / at 6s kill 1 / at 30s resume-fetch 3",
-            "waited for broker 3",
-            "broker.session.timeout.ms",
         ),
         (
             "acks=1",
             "at 13.9s stop 1 / at 24.8s kill 3 / at 28.3s isolate 2 / at 32s start 1 no-wait / at 37.8s heal 2",
-            "leader 2 was cut off",
-            "election",
-        ),
-        (
-            "acks=1 min.isr=1",
-            "at 8.2s isolate 1 / at 17.3s kill 2 / at 26.2s heal 1",
-            "kept polling broker 1",
-            "election",
+            "roker 2 was cut off",
+            "for the controller",
         ),
         (
             "",
             "at 7.4s isolate 2 / at 11s kill 3 / at 17.1s kill 1 / at 19.6s start 1 no-wait / at 34.7s start 3 no-wait",
             "without broker 3",
-            "election had to wait",
+            "for the controller",
         ),
         (
             "",
@@ -581,31 +543,25 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "",
             "at 9s freeze 1 / at 18.3s kill 2 / at 39s start 2 no-wait",
-            "producer waited for broker 1",
-            "election",
+            "until the requests timed out",
+            "for the controller",
         ),
         (
             "",
             "at 13.9s freeze 2 / at 16.6s freeze 1 / at 31.8s thaw 1",
-            "request waited at silent broker 1",
-            "election",
+            "even after it had ceased to be the leader",
+            "for the controller",
         ),
         (
             "",
             "at 13.9s kill 1 / at 16s freeze 2 / at 18.1s kill 3 / at 21.7s start 3 no-wait / at 42.6s thaw 2",
-            "the election had to wait",
+            "waited for the controller",
             "broker.session.timeout.ms",
-        ),
-        (
-            "acks=1 min.isr=1",
-            "at 4.1s kill 3 / at 6.1s kill 1 / at 13.4s stop 2 / at 22.9s start 1 no-wait",
-            "For 9.7 s, the election had to wait",
-            "No leader",
         ),
         (
             "",
             "at 4.7s isolate 1 / at 28s kill 2 / at 29.2s heal 1",
-            "kept polling broker 1",
+            "even after it had ceased to be the leader",
             "metadata.max.age.ms",
         ),
         (
@@ -617,8 +573,8 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "",
             "at 3.5s freeze 1 / at 23.6s thaw 1",
-            "request waited at silent broker 1",
-            "election",
+            "even after it had ceased to be the leader",
+            "for the controller",
         ),
         (
             "acks=0 min.isr=3",
@@ -629,21 +585,14 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "",
             "at 7.9s kill 2 / at 14.4s kill 3 / at 24.3s start 3 no-wait",
-            "too few working replicas",
-            "Broker 3 was down",
+            "too few healthy replicas",
+            "14.4 s, and writes waited",
         ),
         (
             "unclean=on elr=off",
             "at 12.6s freeze 1 / at 25.6s freeze 3 / at 31.7s kill 2 / at 49s thaw 3 / at 55s start 2 no-wait",
-            "request waited at silent broker 1",
+            "even after it had ceased to be the leader",
             "broker.session.timeout.ms",
-        ),
-        (
-            "acks=1 min.isr=3",
-            "at 8.2s stop 2 / at 21.3s pause-fetch 3 / at 27.2s start 2 no-wait / at 27.7s isolate 1 / \
-             at 31.1s heal 1 / at 42.1s resume-fetch 3",
-            "broker 3, the slowest",
-            "min.insync.replicas",
         ),
     ] {
         let line = cause_under_traffic(settings, steps);
@@ -663,7 +612,10 @@ fn an_ineligible_broker_that_is_elected_in_the_end_is_said_to_be() {
     let steps = "at 6.6s kill 3 / at 9.2s kill 2 / at 10.3s kill 1 / at 25s start 1 no-wait / \
                  at 33.4s start 2 no-wait";
     let line = cause_under_traffic("", steps);
-    assert!(line.contains("broker 1 was elected after all"), "{line}");
+    assert!(
+        line.contains("broker 1 was elected as the last known leader"),
+        "{line}"
+    );
 }
 
 #[test]
@@ -682,36 +634,12 @@ fn records_of_the_last_known_leader_are_not_lost_while_it_may_be_elected() {
 }
 
 #[test]
-fn a_remark_on_a_shortage_follows_the_cause_that_it_qualifies() {
-    let steps = "at 6.5s stop 3 / at 14.8s isolate 2 / at 16.7s freeze 1 / at 31.5s start 3 no-wait / \
-                 at 40.4s heal 2";
-    let line = cause_under_traffic("", steps);
-    assert!(
-        line.contains("= 30 s). Even without that, writes could not have resumed from 14.8 s"),
-        "{line}"
-    );
-}
-
-#[test]
-fn a_wait_for_the_old_leader_says_if_another_had_too_few_replicas() {
-    for (steps, has_remark) in [
-        ("at 18.3s kill 2 / at 39s start 2 no-wait", true),
-        ("at 39s thaw 1", false),
-    ] {
-        let line = cause_under_traffic("", &format!("at 9s freeze 1 / {steps}"));
-        let remark = "from 18.3 s to 39 s: there were too few working replicas";
-        assert_eq!(line.contains(remark), has_remark, "{line}");
-        assert_eq!(line.contains("min.insync.replicas"), has_remark, "{line}");
-    }
-}
-
-#[test]
 fn a_dead_broker_that_is_elected_is_not_said_to_take_over() {
     let steps = "at 7.1s kill 2 / at 10.8s stop 3 / at 23.1s isolate 1 / at 26s start 3 no-wait / \
                  at 27.6s kill 3 / at 29.1s start 2 no-wait / at 36.9s heal 1 / at 39.4s start 3 no-wait";
     let line = cause_under_traffic("min.isr=3 unclean=on", steps);
     assert!(
-        line.contains("too few working replicas") && !line.contains("broker 3 take over"),
+        line.contains("too few healthy replicas") && !line.contains("broker 3 take over"),
         "{line}"
     );
 }
@@ -724,8 +652,8 @@ fn an_ack_that_waits_through_two_outages_gets_their_causes_in_order() {
          at 24.2s kill 2 / at 24.4s resume-fetch 3",
     );
     assert!(
-        line.starts_with("For 12.4 s of the slowest ack's wait")
-            && line.contains("For 9.3 s, broker 2 was down"),
+        line.starts_with("Broker 3 stalled at 11.3 s")
+            && line.contains("Broker 2 crashed at 24.2 s"),
         "{line}"
     );
 }
@@ -745,8 +673,7 @@ fn an_unclean_election_is_told_beside_two_other_causes_of_a_loss() {
 fn reads_that_resume_by_themselves_do_not_displace_the_cause_of_a_write_outage() {
     let line = cause_under_traffic("", "at 12.1s isolate 1");
     assert!(
-        line.starts_with("Reads are still stopped: ")
-            && line.contains("Writes stopped: the producer waited"),
+        line.contains("Reads have been stopped since") && line.contains("writes waited for it"),
         "{line}"
     );
 }
@@ -800,34 +727,13 @@ fn records_that_are_later_than_the_outage_is_long_get_a_cause_for_the_rest() {
         "acks=1 min.isr=1",
         "at 12.1s freeze 1 / at 14.5s isolate 3 / at 19.4s thaw 1",
     );
-    assert!(line.contains("broker 3 could not fetch"), "{line}");
+    assert!(line.contains("Broker 3 was cut off"), "{line}");
 }
 
 #[test]
 fn a_loss_without_a_crash_names_the_broker_that_took_over() {
     let line = cause_under_traffic("acks=1", "at 14.1s pause-fetch 2 / at 16.3s stop 1");
     assert!(line.contains("Broker 2 took over without them."), "{line}");
-}
-
-#[test]
-fn a_shortage_names_only_the_faults_that_it_needed() {
-    let line = cause_under_traffic(
-        "min.isr=3",
-        "at 5s kill 3 / at 18s pause-fetch 2 / at 21s resume-fetch 2 / at 32s start 3 no-wait",
-    );
-    assert!(line.starts_with("The fault of broker 3 left"), "{line}");
-}
-
-#[test]
-fn a_follower_that_waits_for_its_old_session_is_not_called_down() {
-    let line = cause_under_traffic("acks=all", "at 5s kill 3 / at 7s start 3 no-wait");
-    assert!(
-        line.contains("held the HW back even after a restart"),
-        "{line}"
-    );
-
-    let line = cause_under_traffic("acks=all", "at 5s kill 3 / at 20s start 3 no-wait");
-    assert!(line.starts_with("Broker 3 was down, and held"), "{line}");
 }
 
 #[test]
@@ -859,7 +765,7 @@ fn a_silent_winner_without_a_successor_names_no_session() {
         "at 10.4s isolate 2 / at 19.8s isolate 3 / at 22.9s stop 1 / at 23s heal 2 / at 44.1s start 1 no-wait",
     );
     assert!(
-        line.contains("o leader could be elected") && !line.contains("had not learned"),
+        line.contains("o leader could be elected") && !line.contains("session"),
         "{line}"
     );
 }
@@ -885,7 +791,7 @@ fn a_second_election_is_told_although_writes_also_lacked_replicas() {
         "",
         "at 2.1s kill 1 / at 10.4s kill 2 / at 22.8s start 2 no-wait",
     );
-    assert!(line.contains("that brokers 1 and 2 were dead"), "{line}");
+    assert!(line.contains("each leader was gone"), "{line}");
 }
 
 #[test]
@@ -907,22 +813,8 @@ fn a_run_that_ends_without_a_leader_tells_what_either_repair_loses() {
 fn a_request_that_outlasts_a_leaderless_period_is_the_cause() {
     let steps = "at 2s stop 3 / at 10s freeze 1 / at 11s kill 2 / at 32s start 3 no-wait";
     let line = cause_under_traffic("min.isr=1 unclean=on", steps);
-    assert!(
-        line.contains("(request.timeout.ms = 30 s). There was also no leader"),
-        "{line}"
-    );
+    assert!(line.contains("(request.timeout.ms = 30 s)."), "{line}");
     assert!(!line.contains("no available replica"), "{line}");
-}
-
-#[test]
-fn a_shortage_is_told_with_each_of_its_periods() {
-    let steps =
-        "at 9s freeze 1 / at 20s freeze 3 / at 26s thaw 3 / at 30s freeze 3 / at 36s thaw 3";
-    let line = cause_under_traffic("", steps);
-    assert!(
-        line.contains("from 20 s to 26 s and from 30 s to 36 s"),
-        "{line}"
-    );
 }
 
 #[test]
@@ -936,11 +828,4 @@ fn a_start_during_a_shutdown_is_reported_if_the_broker_stays_down() {
             "{line}"
         );
     }
-}
-
-#[test]
-fn a_cause_of_a_third_of_an_outage_is_told_on_a_full_line() {
-    let steps = "at 4.8s stop 3 / at 10.3s freeze 1 / at 30.6s freeze 2 / at 57.2s thaw 2";
-    let line = cause_under_traffic("acks=1 min.isr=3 elr=off", steps);
-    assert!(line.contains("could be elected without broker 2"), "{line}");
 }

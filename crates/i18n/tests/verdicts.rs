@@ -112,7 +112,7 @@ fn the_session_timeout_is_blamed_only_if_it_decided_the_outage() {
     };
     assert_verdict(
         &script("12s"),
-        "then). No leader could be elected without broker 1.",
+        "then). No leader could be elected without broker 1, which has the only replica.",
     );
     assert_verdict(&script("1s"), "broker.session.timeout.ms");
 }
@@ -123,7 +123,7 @@ fn a_stall_that_ends_below_min_isr_is_one_outage() {
         read("scenarios/stalled-follower").replacen("\nset ", "\nset min.insync.replicas=3 ", 1);
     assert_verdict(
         &script,
-        "stopped for 14.1 s … broker 3 left too few working replicas for min.insync.replicas=3",
+        "stopped for 14.1 s … lacked broker 3, which left it below min.insync.replicas=3",
     );
 }
 
@@ -168,7 +168,7 @@ fn reported_incidents_get_their_answer() {
         ),
         (
             "rf2-rolling-upgrade",
-            "Writes stopped for 61.7 s … broker 2 was not in the ISR",
+            "Writes stopped for 61.7 s … without broker 1, the last in the ISR",
         ),
         (
             "new-broker-id",

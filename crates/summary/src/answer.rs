@@ -4,6 +4,7 @@
 mod ack;
 mod copies;
 mod data;
+mod delays;
 mod details;
 mod failures;
 mod json;
@@ -14,8 +15,8 @@ mod notes;
 mod read_pause;
 mod reason;
 mod record_problem;
+mod repair;
 mod service;
-mod shortage;
 mod timeouts;
 
 use highwater_core::kafka::error::KafkaError;

@@ -8,7 +8,7 @@
 //! 2. [`conclude`] reads how a period ended, such as "the session timed out", for a [`WaitCause`].
 //! 3. [`causes_of`] merges and ranks the periods of a whole wait.
 
-mod absorb;
+mod blame;
 mod clients;
 mod eligibility;
 mod followers;
@@ -18,24 +18,25 @@ mod ranking;
 mod shortage;
 mod transaction;
 
-use std::mem::discriminant;
-
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::Blocker;
 
-pub use eligibility::{Exclusion, ExclusionReason};
+pub(crate) use blame::{faults_behind, lasting_faults_of};
+pub use eligibility::{Candidacy, Exclusion, ExclusionReason};
 pub(crate) use leader::{expired_session, session_timeout};
-pub(crate) use ranking::{causes_of, in_time_order, is_major_part};
-pub(crate) use shortage::ack_shortages;
+pub(crate) use ranking::{causes_of, is_major_part};
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::Facts;
-use crate::interval::{Interval, remove_overlaps};
+use crate::interval::{Interval, remove_overlaps, total_length};
 use crate::outages::{Service, SlowAck};
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
+
+/// The consumer's `retry.backoff.ms`. A script's setting of that name is the producer's.
+const CONSUMER_BACKOFF: Millis = Millis(100);
 
 /// The condition that kept a client waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,6 +46,8 @@ pub enum WaitReason {
     LeaderSession { brokers: BrokerSet, dead: bool },
     /// The leader was down (if `dead`) or unresponsive, and no session timeout had ended that.
     LeaderAway { broker: BrokerId, dead: bool },
+    /// This leader's session ran out, but no in-sync follower could have taken over.
+    NoSuccessor(BrokerId),
     /// This leader served clients, but reached neither the controller nor a follower that its HW
     /// waited for. No session timeout had ended that.
     LeaderCutOff(BrokerId),
@@ -60,13 +63,14 @@ pub enum WaitReason {
     /// were up, but unclean election was off or ignored.
     NoCandidate {
         awaited: BrokerSet,
+        candidacy: Candidacy,
         /// The ELR, if no single broker is `awaited` because all its members have crashed. The
         /// controller then waits for every one of them.
         crashed_elr: BrokerSet,
         out_of_sync: BrokerSet,
         /// One of `out_of_sync` that ELR's rules, or its absence, kept from being elected.
         excluded: Option<Exclusion>,
-        /// Whether `unclean.leader.election.enable=false` decided a major part of the wait. KRaft
+        /// Whether `unclean.leader.election.enable=false` kept `out_of_sync` from leading. KRaft
         /// ignores that setting before Kafka 3.9.
         is_due_to_setting: bool,
     },
@@ -79,16 +83,12 @@ pub enum WaitReason {
     UncleanTimer,
     /// The elected leader had not received its metadata.
     LateMetadata(BrokerId),
-    /// The ISR was below the minimum, because these replicas had left it. `missing` is empty if
-    /// they changed meanwhile.
+    /// The ISR was below the minimum, because these replicas had left it.
     SmallIsr { missing: BrokerSet, min: u32 },
-    /// Fewer than `min` replicas were working and in sync, whatever else the client waited for.
-    /// Each of the `faulty` ones had a fault for some of that time.
-    TooFewReplicas { faulty: BrokerSet, min: u32 },
     /// `min.insync.replicas` exceeds the number of replicas.
     ImpossibleMinIsr { replicas: usize, min: u32 },
-    /// The HW could not advance, because the ISR was below min ISR. If it still is, `missing` has
-    /// the replicas that need a repair.
+    /// The HW could not advance, because the ISR was below min ISR. The `missing` replicas had
+    /// left it.
     HwFrozen { missing: BrokerSet, min: u32 },
     /// The HW waited for these ISR members. `removed` is true if a timeout then took them out of
     /// the ISR.
@@ -137,9 +137,9 @@ pub enum WaitReason {
     ConsumerAtStalledFollower(BrokerId),
     /// The producer waited for a broker that was not the leader.
     WrongLeader { broker: BrokerId, timed_out: bool },
-    /// This leader was unresponsive (if `is_silent`) or isolated, and the producer waited for it
+    /// This leader was unresponsive or isolated, and the producer waited for it
     /// beyond the election of another.
-    FailedLeader { broker: BrokerId, is_silent: bool },
+    FailedLeader { broker: BrokerId },
     /// An `acks=0` producer kept using this former leader, because it could not notice that the
     /// broker was unresponsive.
     ProducerAtUnresponsiveBroker(BrokerId),
@@ -191,60 +191,37 @@ pub enum FollowerFault {
     Slow,
     /// None of the followers was running.
     Down,
-    /// The followers had been down, and still could not fetch after one of them restarted.
-    Restarted,
     /// None of these followers could reach the leader (down, frozen, blackholed, unregistered or
     /// cut off), and not all were down.
     Unreachable,
 }
 
-/// One cause of a service outage or of a record's wait, with its timeout and duration.
+/// One cause of a service outage or of a record's wait, with its timeout.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WaitCause {
     pub cause: WaitReason,
     /// The timeout that ended the blocking condition, or that will end it after the run.
     pub timeout: Option<Timeout>,
-    /// How long this cause blocked the client. `None` if it is reported as the cause of the whole
-    /// wait.
-    pub duration: Option<Millis>,
-    /// When the longest stretch of this cause began. Set only together with `duration`.
-    pub began: Option<Millis>,
+    /// When this cause blocked the client, in order.
+    pub periods: Vec<WaitPeriod>,
 }
 
 impl WaitReason {
-    /// Whether this condition keeps appended records from becoming readable, by holding the
-    /// leader's HW or LSO back.
-    pub(crate) fn hides_records(&self) -> bool {
-        matches!(
-            self,
-            WaitReason::HwFrozen { .. }
-                | WaitReason::TooFewReplicas { .. }
-                | WaitReason::Followers { .. }
-                | WaitReason::TooFarBehind(_)
-                | WaitReason::JoiningFollowers(_)
-                | WaitReason::RemovalNeededController(_)
-                | WaitReason::Transaction { .. }
-        )
-    }
-
     /// The `min.insync.replicas` that the ISR was below, if that is the reason.
     pub fn unmet_min_isr(&self) -> Option<u32> {
         match *self {
             WaitReason::SmallIsr { min, .. }
-            | WaitReason::TooFewReplicas { min, .. }
             | WaitReason::ImpossibleMinIsr { min, .. }
             | WaitReason::HwFrozen { min, .. } => Some(min),
             _ => None,
         }
     }
 
-    pub(crate) fn blames_unclean_setting(&self) -> bool {
+    /// Whether the controller had no replica to elect.
+    pub(crate) fn lacks_candidate(&self) -> bool {
         matches!(
             self,
-            WaitReason::NoCandidate {
-                is_due_to_setting: true,
-                ..
-            }
+            WaitReason::NoCandidate { .. } | WaitReason::NoReplicaUp | WaitReason::NoSuccessor(_)
         )
     }
 
@@ -272,8 +249,7 @@ impl WaitReason {
         WaitCause {
             cause: self,
             timeout: timeout.into(),
-            duration: None,
-            began: None,
+            periods: Vec::new(),
         }
     }
 }
@@ -293,16 +269,49 @@ impl WaitCause {
         }
     }
 
-    /// Whether a reader who knows `other` would learn little from this cause.
-    pub(crate) fn repeats(&self, other: &WaitCause) -> bool {
-        use WaitReason::{Followers, LeaderSession};
+    pub(crate) fn start(&self) -> Millis {
+        self.periods.first().map_or(Millis(0), |first| first.start)
+    }
+
+    pub(crate) fn duration(&self) -> Millis {
+        total_length(&self.periods)
+    }
+
+    /// Whether a reader who knows this cause would learn little from `other`.
+    pub(crate) fn includes(&self, other: &WaitCause) -> bool {
+        use WaitReason::{Followers, LeaderAway, LeaderCutOff, LeaderSession};
         match (&self.cause, &other.cause) {
-            (Followers { brokers, .. }, Followers { brokers: known, .. })
-            | (LeaderSession { brokers, .. }, LeaderSession { brokers: known, .. }) => {
-                brokers.minus(known).is_empty()
+            // A follower that was removed later may have held the HW back together with others.
+            (Followers { brokers, .. }, Followers { brokers: all, .. }) => {
+                brokers.minus(all).is_empty()
             }
-            (own, known) if own.unmet_min_isr().is_some() => known.unmet_min_isr().is_some(),
-            (own, known) => discriminant(own) == discriminant(known),
+            (LeaderSession { brokers, .. }, LeaderSession { brokers: some, .. }) => {
+                some.minus(brokers).is_empty()
+            }
+            (LeaderSession { brokers, .. }, LeaderAway { broker, .. } | LeaderCutOff(broker)) => {
+                brokers.contains(*broker)
+            }
+            (&WaitReason::FailedLeader { broker }, reason) => {
+                other.timeout.is_none() && reason.broker_awaited_by_client() == Some(broker)
+            }
+            (
+                WaitReason::WrongLeader {
+                    broker,
+                    timed_out: true,
+                },
+                WaitReason::ConsumerUnanswered {
+                    broker: same,
+                    timed_out: true,
+                },
+            ) => {
+                broker == same
+                    && (self.timeout.is_none() || self.client_timeout() == other.client_timeout())
+            }
+            (own, other) if own.lacks_candidate() => other.lacks_candidate(),
+            (own, other) if own.unmet_min_isr().is_some() => {
+                own.unmet_min_isr() == other.unmet_min_isr()
+            }
+            (own, other) => own == other,
         }
     }
 
@@ -376,7 +385,7 @@ fn next_change(facts: Facts<'_>, event: &Event) -> Option<Millis> {
         EventKind::ClientDisconnected {
             client: Node::Consumer,
             ..
-        } => Some(event.at.plus(facts.settings().retry_backoff)).filter(|at| *at <= facts.run.end),
+        } => Some(event.at.plus(CONSUMER_BACKOFF)).filter(|at| *at <= facts.run.end),
         _ => None,
     }
 }
@@ -491,9 +500,6 @@ pub(crate) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         WaitReason::LeaderAway { broker, dead } => {
             leader::conclude_absence(facts, period, broker, dead)
         }
-        WaitReason::LeaderCutOff(broker) if leader::had_no_successor(facts, period, broker) => {
-            reason.into()
-        }
         WaitReason::LeaderCutOff(broker) => leader::conclude_absence(facts, period, broker, false),
         // An election frees a client whose leader is out of its reach, or of the controller's.
         WaitReason::ClientsCutOff(broker)
@@ -507,13 +513,11 @@ pub(crate) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         {
             WaitReason::ControllerElection.with_timeout(Timeout::QUORUM_FETCH_TIMEOUT)
         }
-        WaitReason::NoCandidate { .. } => leader::conclude_no_candidate(facts, period),
+        WaitReason::NoCandidate { .. } => {
+            reason.with_timeout(leader::session_before_election(facts, period))
+        }
         WaitReason::UncleanTimer | WaitReason::NewDisk(_) => {
             reason.with_timeout(leader::unclean_election_timer(facts, period))
-        }
-        WaitReason::HwFrozen { min, .. } if period.end.is_some() => {
-            let missing = BrokerSet::new();
-            WaitReason::HwFrozen { missing, min }.with_timeout(leader::old_session(facts, period))
         }
         _ if reason.awaits_joining_replica() => {
             reason.with_timeout(leader::old_session(facts, period))
@@ -536,8 +540,7 @@ pub(crate) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
 /// The main cause of one interval in which a send waited.
 pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let periods = refine(facts, vec![interval.clone()], send_reason);
-    let main = causes_of(facts, Service::Writes, periods, interval.period(), conclude)
+    causes_of(facts, Service::Writes, periods, interval.period(), conclude)
         .into_iter()
-        .next()?;
-    Some(main.cause.with_timeout(main.timeout))
+        .next()
 }

@@ -13,6 +13,7 @@ use highwater_core::sim::verdict::CutOff;
 use crate::answer::{Data, Misdirection, Part};
 use crate::cause::{Exclusion, WaitCause};
 use crate::consumer_reset::ConsumerReset;
+use crate::index::Fault;
 use crate::interval::Period;
 use crate::prevention::Traffic;
 use crate::timeout::Timeout;
@@ -67,6 +68,28 @@ pub struct Expiry {
     pub setting: &'static str,
 }
 
+/// A fault that the answer names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct NamedFault {
+    pub fault: Fault,
+    /// The time of its step, if the run has faults at several times.
+    pub at: Option<Millis>,
+}
+
+/// All that must recover before `traffic` can resume.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Repair {
+    pub traffic: Traffic,
+    pub controller: bool,
+    pub producer_link: bool,
+    pub all_of: BrokerSet,
+    /// How many of `some_of` are needed as well.
+    pub needed: usize,
+    pub some_of: BrokerSet,
+    /// The effective `min.insync.replicas`, unless the cause of the outage has given it.
+    pub min: Option<u32>,
+}
+
 /// One statement about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
@@ -83,9 +106,15 @@ pub enum Finding {
     /// These records were sent with `acks=0` and are not in the log.
     UnconfirmedMissing(Records),
     /// These `acks=0` records, the first of them sent at this time, were never appended.
-    UnconfirmedNotAppended { records: Records, at: Millis },
+    UnconfirmedNotAppended {
+        records: Records,
+        at: Millis,
+    },
     /// These `acks=0` records went to a frozen or blackholed broker, and were never appended.
-    SentToSilentBroker { broker: BrokerId, records: Records },
+    SentToSilentBroker {
+        broker: BrokerId,
+        records: Records,
+    },
     /// These `acks=0` records were rejected by a broker that was not the leader.
     UnconfirmedRejected(Records, Misdirection),
     /// Acknowledged records were lost.
@@ -107,19 +136,32 @@ pub enum Finding {
         hold: Option<CommitObstacle>,
     },
     /// The run ends without a leader, and only this former one has these records.
-    OnlyOnStaleLeader { broker: BrokerId, records: Records },
+    OnlyOnStaleLeader {
+        broker: BrokerId,
+        records: Records,
+    },
     /// The run ends without a leader, and the last one, which won an unclean election, lacks these
     /// records.
-    MissingOnLastLeader { broker: BrokerId, records: Records },
-    /// After an ongoing outage of reads, this min ISR will still hold the HW.
-    HwStaysHeld(u32),
+    MissingOnLastLeader {
+        broker: BrokerId,
+        records: Records,
+    },
     /// A fenced or replaced leader went on acknowledging these records.
-    KeptAcknowledging { broker: BrokerId, records: Records },
+    KeptAcknowledging {
+        broker: BrokerId,
+        records: Records,
+    },
     /// With `acks=1`, a leader that had already been replaced acknowledged these records, which
     /// were never committed.
-    StaleLeaderAck { broker: BrokerId, records: Records },
+    StaleLeaderAck {
+        broker: BrokerId,
+        records: Records,
+    },
     /// A leader that had already been replaced appended these records, which no later leader had.
-    StaleLeaderAppend { broker: BrokerId, records: Records },
+    StaleLeaderAppend {
+        broker: BrokerId,
+        records: Records,
+    },
     /// An unclean election chose a broker without these lost records. The `initial` ones predate
     /// the first step.
     UncleanLoss {
@@ -144,11 +186,18 @@ pub enum Finding {
     PowerLoss(BrokerId),
     /// The loss was caused by the replacement of this broker's disk.
     DiskWiped(BrokerId),
+    /// Lost disks and power failures destroyed every copy, so no election is to blame.
+    NoCopyLeft {
+        wiped: BrokerSet,
+        unflushed: BrokerSet,
+    },
     /// The loss was caused by this broker truncating to a stale HW.
     TruncatedToHw(BrokerId),
     /// The partition has no working leader, and no replica that can be elected has the lost
     /// records. The `wiped` broker lost them with its disk.
-    NoElectableCopy { wiped: Option<BrokerId> },
+    NoElectableCopy {
+        wiped: Option<BrokerId>,
+    },
     /// The final leader lacks records of the script's `start` section, although no leader took over
     /// with too short a log. For example, the logs differed from the start.
     LeaderLacksInitial(BrokerId),
@@ -164,7 +213,10 @@ pub enum Finding {
     /// This broker was elected uncleanly, without losing a committed record.
     ElectedUncleanly(BrokerId),
     /// The ELR became empty, so the controller fell back to this broker.
-    ElectedLastKnownLeader(BrokerId),
+    ElectedLastKnownLeader {
+        broker: BrokerId,
+        is_unclean_off: bool,
+    },
 
     /// The leader treated a retry as a new write. `idempotence_off` is true if idempotence was
     /// available but disabled. `is_scripted` is true if a step of the script resent the records,
@@ -175,10 +227,16 @@ pub enum Finding {
     },
     /// A later batch was appended before an earlier one. `in_flight` is the configured maximum of
     /// requests in flight.
-    Overtaken { in_flight: u32, idempotence: bool },
+    Overtaken {
+        in_flight: u32,
+        idempotence: bool,
+    },
     /// A send timed out waiting for followers (`request.timeout.ms`), and retries without
     /// idempotence left `copies` copies.
-    TimedOutAndRetried { copies: usize, timeout: Millis },
+    TimedOutAndRetried {
+        copies: usize,
+        timeout: Millis,
+    },
     /// This many records were skipped because the consumer's position was already past their
     /// offsets.
     PositionPassed(usize),
@@ -189,7 +247,10 @@ pub enum Finding {
     /// These records belong to an aborted transaction.
     Aborted(Records),
     /// ListOffsets returned a lower latest offset than before.
-    LatestOffsetFell { from: Offset, to: Offset },
+    LatestOffsetFell {
+        from: Offset,
+        to: Offset,
+    },
     /// Before KIP-207 a new leader answers ListOffsets with its stale HW.
     StaleLatestOffset,
 
@@ -214,21 +275,20 @@ pub enum Finding {
     Unbatched,
     /// A cause of an outage, a record's wait, a failed send's wait or a hanging transaction.
     Because(WaitCause),
-    /// Why the slowest ack took so long.
-    AckDelayCause(WaitCause),
-    /// Why the consumer had to wait for a record that was already appended.
-    ReadDelayCause(WaitCause),
-    /// Why records are still hidden from the consumer when the run ends.
-    HiddenRecordsCause(WaitCause),
-    /// Why writes or reads (the `Part`) had an outage that ended.
-    OutageCause(Part, WaitCause),
-    /// Why writes or reads (the `Part`) are still stopped when the run ends.
-    OngoingOutageCause(Part, WaitCause),
-    /// The cause of a delay that does not overlap the one that was explained before.
-    SeparateCause {
-        start: Millis,
-        /// What was stopped. `None` if records were only late.
-        outage: Option<Part>,
+    /// A cause of an outage or a wait, after those of its faults that no earlier finding names.
+    Delayed {
+        faults: Vec<NamedFault>,
+        /// Who waited. `None` if nothing was sent meanwhile.
+        traffic: Option<Traffic>,
+        cause: WaitCause,
+    },
+    /// The unrepaired faults behind the findings that follow.
+    LastingFaults(Vec<NamedFault>),
+    /// Since when writes and reads have been stopped at the end of the run, and why they are now.
+    /// With neither time, records are only hidden.
+    StillBlocked {
+        writes: Option<Millis>,
+        reads: Option<Millis>,
         cause: WaitCause,
     },
     /// An outage that outlasts the run ends when the controller's periodic check elects the
@@ -244,30 +304,19 @@ pub enum Finding {
     /// A timer will remove the present cause of an outage of writes, but this condition then keeps
     /// them stopped.
     WritesStayBlocked(Blocker),
-    /// A lasting outage of writes ends only when `needed` of these faulty `brokers` are back, because
-    /// the ISR must reach the effective `min.insync.replicas`. Brokers without which no leader can be
-    /// elected are left to the outage's cause.
-    MustReturn {
-        needed: usize,
-        brokers: BrokerSet,
-        min: u32,
-    },
-    /// While writes waited for a leader, fewer replicas worked than this effective
-    /// `min.insync.replicas`.
-    TooFewForAnyLeader(u32),
-    /// Fewer than `min` replicas were working in these periods, during a wait with another cause.
-    TooFewMeanwhile { min: u32, periods: Vec<Period> },
-    /// The partition had no leader in these periods, while the producer waited for a former one.
-    LeaderlessMeanwhile(Vec<Period>),
-    /// A lasting outage began with a `period` in which the ISR lacked these brokers.
-    BeganWithout { brokers: BrokerSet, period: Period },
+    MustRecover(Repair),
+    /// These brokers still run, because their controlled shutdown reaches no controller.
+    ShutdownBlocked(BrokerSet),
     /// A `start` step did nothing, because its broker was still shutting down.
-    StartIgnored { broker: BrokerId, at: Millis },
-    /// This timeout ran out during an outage of writes whose causes do not name it.
-    TimeoutInOutage { at: Millis, timeout: Timeout },
-    /// The time within an outage or record wait that the `Because` findings before this one leave
-    /// unexplained.
-    OtherWaits(Millis),
+    StartIgnored {
+        broker: BrokerId,
+        at: Millis,
+    },
+    /// This timeout ran out during an outage whose causes do not name it.
+    TimeoutInOutage {
+        at: Millis,
+        timeout: Timeout,
+    },
     /// The controller replaced this leader when its session expired, although clients could still
     /// reach it.
     LeaderLostContact {
@@ -323,8 +372,8 @@ pub enum Finding {
         is_whole_group: bool,
         shortfall: IsrShortfall,
     },
-    /// These records failed with other errors than those in the preceding findings.
-    OtherFailures {
+    /// These records failed with these errors. The full verdict has the details.
+    FailedInBrief {
         records: Records,
         errors: Vec<Delivery>,
     },
@@ -346,10 +395,16 @@ pub enum Finding {
         time: Millis,
     },
     /// Several planned leader changes, and the duration of the longest.
-    Handovers { count: usize, time: Millis },
+    Handovers {
+        count: usize,
+        time: Millis,
+    },
     /// An `acks=all` write was acknowledged with `copies` copies, without waiting for these
     /// replicas.
-    AckedWithout { brokers: BrokerSet, copies: usize },
+    AckedWithout {
+        brokers: BrokerSet,
+        copies: usize,
+    },
     /// Even the least replicated record was on every replica at its ack. It was sent with
     /// `acks=all`.
     AckedByAll,
@@ -362,31 +417,20 @@ pub enum Finding {
     },
     /// In a run without problems, the longest waits for an acknowledgment and for an appended
     /// record to become readable.
-    Latency { ack: Millis, hidden: Millis },
+    Latency {
+        ack: Millis,
+        hidden: Millis,
+    },
     /// Invites the user to send a record.
     SendHint,
 }
 
 impl Finding {
-    /// States a cause of a delay of writes or reads. A held HW can delay either client, so the
-    /// finding says if it was the consumer.
-    pub(crate) fn of_delay(part: Part, cause: WaitCause) -> Finding {
-        if part == Part::Reads && cause.cause.hides_records() {
-            Finding::ReadDelayCause(cause)
-        } else {
-            Finding::Because(cause)
-        }
-    }
-
     pub fn wait_cause(&self) -> Option<&WaitCause> {
         match self {
             Finding::Because(cause)
-            | Finding::AckDelayCause(cause)
-            | Finding::ReadDelayCause(cause)
-            | Finding::HiddenRecordsCause(cause)
-            | Finding::OutageCause(_, cause)
-            | Finding::OngoingOutageCause(_, cause) => Some(cause),
-            Finding::SeparateCause { cause, .. } => Some(cause),
+            | Finding::Delayed { cause, .. }
+            | Finding::StillBlocked { cause, .. } => Some(cause),
             _ => None,
         }
     }

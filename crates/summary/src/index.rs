@@ -4,6 +4,7 @@
 //! every view read it, so they agree.
 
 mod faults;
+mod injected;
 mod partition;
 mod status;
 #[cfg(test)]
@@ -16,6 +17,7 @@ use highwater_core::scenario::value::StepOutcome;
 use highwater_core::sim::Run;
 
 pub use faults::BrokerFault;
+pub use injected::{Fault, FaultKind};
 pub use partition::{Election, ElectionKind, PartitionChange};
 pub use status::{ClusterStatus, ReplicaRole};
 
@@ -29,6 +31,8 @@ pub struct RunIndex {
     /// The initial cluster status, then the status after each event that changed it.
     changes: Vec<StatusChange>,
     partition_changes: Vec<PartitionChange>,
+    /// The faults that the script caused, in order.
+    pub(crate) faults: Vec<Interval<Fault>>,
     /// When each transaction ended and whether it committed or aborted, by transaction number.
     pub(crate) transaction_ends: Map<u32, (Millis, TransactionState)>,
 }
@@ -52,6 +56,7 @@ impl RunIndex {
         let replicas = run.scenario.all_replicas();
         let mut latest_action = None;
         let mut transaction_ends = Map::new();
+        let mut steps = Vec::new();
         let mut read_times = Vec::new();
         let mut partition_changes = Vec::new();
 
@@ -63,6 +68,7 @@ impl RunIndex {
                     let is_possible =
                         !matches!(run.steps[step as usize].outcome, StepOutcome::Impossible(_));
                     latest_action = is_possible.then(|| &run.scenario.steps[step as usize].action);
+                    steps.extend(latest_action.map(|action| (event, action)));
                 }
                 EventKind::Consumed { .. } => read_times.push(event.at),
                 EventKind::TransactionChanged { transaction, state }
@@ -84,12 +90,17 @@ impl RunIndex {
             }
         }
 
-        RunIndex {
+        let mut index = RunIndex {
             read_times,
             changes,
             partition_changes,
+            faults: Vec::new(),
             transaction_ends,
+        };
+        for (step, action) in steps {
+            index.faults.extend(index.fault_of_step(step, action));
         }
+        index
     }
 
     /// The status after the first `events` events.

@@ -92,10 +92,6 @@ impl<T: Clone> Interval<T> {
         self.period().length()
     }
 
-    pub(crate) fn overlaps<U: Clone>(&self, other: &Interval<U>) -> bool {
-        self.period().overlap(other.period()) > Millis(0)
-    }
-
     /// The time halfway through the interval. For an interval without an end, this is far beyond
     /// the end of the run.
     pub fn middle(&self) -> Millis {

@@ -21,6 +21,8 @@ mod read_delay;
 pub mod scenes;
 mod send_failure;
 pub mod setting_names;
+#[cfg(test)]
+mod test_runs;
 mod timeout;
 pub mod trial;
 mod waits;
@@ -28,14 +30,17 @@ mod waits;
 use highwater_core::sim::{self, Impact, Run, Verdict};
 
 pub use answer::{Answer, AnswerJson, Part};
-pub use cause::{Exclusion, ExclusionReason, FollowerFault, WaitCause, WaitReason};
+pub use cause::{Candidacy, Exclusion, ExclusionReason, FollowerFault, WaitCause, WaitReason};
 pub use consumer_reset::ConsumerReset;
 use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};
-pub use finding::{CommitObstacle, Expiry, Finding, IsrShortfall, Records, SendLimit, Severity};
+pub use finding::{
+    CommitObstacle, Expiry, Finding, IsrShortfall, NamedFault, Records, Repair, SendLimit, Severity,
+};
 pub use history::{History, ServiceState};
 pub use index::{
-    BrokerFault, ClusterStatus, Election, ElectionKind, PartitionChange, ReplicaRole, RunIndex,
+    BrokerFault, ClusterStatus, Election, ElectionKind, Fault, FaultKind, PartitionChange,
+    ReplicaRole, RunIndex,
 };
 pub use interval::Interval;
 use losses::Losses;

@@ -140,17 +140,21 @@ impl ServiceOutage {
     /// An outage without an end that the state of the log causes, although the partition is
     /// available.
     fn endless_from(start: Millis, reason: WaitReason) -> ServiceOutage {
+        let periods = vec![WaitPeriod {
+            start,
+            end: None,
+            by: reason.clone(),
+        }];
         ServiceOutage {
             period: Period { start, end: None },
             endless: true,
             is_idle: false,
             blocker: None,
-            causes: vec![reason.clone().into()],
-            periods: vec![WaitPeriod {
-                start,
-                end: None,
-                by: reason,
+            causes: vec![WaitCause {
+                periods: periods.clone(),
+                ..reason.into()
             }],
+            periods,
         }
     }
 

@@ -35,13 +35,24 @@ pub type WaitPeriod = Interval<WaitReason>;
 pub struct Waits {
     writes: Vec<WaitPeriod>,
     reads: Vec<WaitPeriod>,
+    unreadable: Vec<WaitPeriod>,
 }
 
 impl Waits {
     pub(crate) fn new(facts: Facts<'_>, outages: &ServiceOutages) -> Waits {
         let writes = write_periods(facts, periods_of(&outages.writes));
         let reads = read_periods(facts, periods_of(&outages.reads), &writes);
-        Waits { writes, reads }
+        Waits {
+            writes,
+            reads,
+            unreadable: unreadable_periods(facts),
+        }
+    }
+
+    /// What kept the records in the leader's log from becoming readable, even while the consumer
+    /// waited for something else. The periods are in order, and do not overlap.
+    pub fn unreadable(&self) -> &[WaitPeriod] {
+        &self.unreadable
     }
 
     /// The periods of `service` in order of time. They do not overlap.
@@ -63,6 +74,24 @@ impl Waits {
 fn periods_of(outages: &[ServiceOutage]) -> Vec<WaitPeriod> {
     let periods = outages.iter().flat_map(|outage| &outage.periods);
     periods.cloned().collect()
+}
+
+fn unreadable_periods(facts: Facts<'_>) -> Vec<WaitPeriod> {
+    // Leaving out the brief waits of traffic keeps thousands of sends cheap.
+    let waits = facts.impact.writes.iter().filter_map(|write| {
+        let wait = write.hidden.as_ref()?;
+        let is_traffic = facts.calls()[write.send.0 as usize].is_traffic();
+        (!is_traffic || Period::from(wait).length() >= SHORTEST_STALL).then_some(wait)
+    });
+    let (followers, others) = waits
+        .flat_map(|wait| &wait.holds)
+        .filter(|hold| !matches!(hold.by, Blocker::NotInLog | Blocker::Aborted))
+        .map(Interval::from)
+        .partition(|part| matches!(part.by, Blocker::Followers(_)));
+
+    // A follower holds the HW back even while an older record waits for its transaction.
+    let intervals = merge_preferring_first(remove_overlaps(followers), &remove_overlaps(others));
+    refine(facts, intervals, hidden_record_reason)
 }
 
 fn write_periods(facts: Facts<'_>, outages: Vec<WaitPeriod>) -> Vec<WaitPeriod> {

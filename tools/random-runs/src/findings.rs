@@ -6,6 +6,7 @@
 
 mod elections;
 mod failures;
+mod faults;
 mod history;
 mod links;
 mod losses;
@@ -14,14 +15,13 @@ mod sends;
 mod waits;
 mod window;
 
-use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Election, EventKind, Outcome};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 use highwater_summary::answer::{Data, Period};
 use highwater_summary::{Analysis, Finding, Part, Summary};
 
-use crate::Case;
+use crate::{Case, timeouts};
 use elections::Damage;
 pub(crate) use failures::send_error;
 use history::History;
@@ -74,12 +74,10 @@ pub fn check_findings(case: &Case) -> Result<u64, String> {
     Ok(checked)
 }
 
-/// The periods that a cause in the short answer can refer to. Any outage of reads can be the
-/// reason for a late or an unread record.
+/// The periods that a cause in the short answer can refer to.
 fn delays_of_short_answer(summary: &Summary) -> Vec<Period> {
     let answer = &summary.answer;
     [
-        answer.writes.longest_outage,
         answer.writes.longest_wait,
         answer
             .read_pause
@@ -89,6 +87,7 @@ fn delays_of_short_answer(summary: &Summary) -> Vec<Period> {
     .into_iter()
     .flatten()
     .chain(summary.outages.reads.iter().map(|outage| outage.period))
+    .chain(summary.outages.writes.iter().map(|outage| outage.period))
     .collect()
 }
 
@@ -114,6 +113,10 @@ fn delays_stated_by(statement: &Finding, summary: &Summary, run_end: Millis) -> 
                 .collect()
         }
         Finding::Outage { period, .. } | Finding::Waited { period, .. } => vec![period],
+        Finding::TimeoutInOutage { .. } => {
+            let services = [summary.answer.writes, summary.answer.reads];
+            services.iter().filter_map(|it| it.longest_outage).collect()
+        }
         // A failed send is stated without its time.
         _ => vec![Period {
             start: Millis(0),
@@ -225,7 +228,19 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::MissingOnLastLeader { broker, records } => each(records, &|record| {
             let holds = |id| history.holds(id, record, history.end());
             let mut replicas = history.run.scenario.all_replicas().into_iter();
-            history.final_leader().is_none() && !holds(*broker) && replicas.any(holds)
+            let last = history
+                .changes
+                .iter()
+                .rfind(|it| !matches!(it.election, Election::None | Election::NoLeader));
+            let won_uncleanly = last.is_some_and(|it| {
+                it.after.leader == Some(*broker)
+                    && matches!(it.election, Election::Unclean | Election::LastKnownLeader)
+            });
+            won_uncleanly
+                && (is_acked(record) || is_unconfirmed(record))
+                && history.final_leader().is_none()
+                && !holds(*broker)
+                && replicas.any(holds)
         }),
         Finding::UnconfirmedRejected(records, why) => each(records, &|record| {
             is_unconfirmed(record) && !is_appended(record) && history.was_misdirected(record, *why)
@@ -272,6 +287,7 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::PowerLoss(broker) => history.led_after(*broker, Damage::PowerLoss),
         Finding::DiskWiped(broker) => history.led_after(*broker, Damage::DiskWiped),
         Finding::TruncatedToHw(broker) => history.led_after(*broker, Damage::TruncatedToHw),
+        Finding::NoCopyLeft { wiped, unflushed } => history.lost_every_copy(wiped, unflushed),
         Finding::LeaderLacked(broker) => history.led_without_committed_record(*broker),
         Finding::NoElectableCopy { wiped } => {
             // Initial records have no events to trace.
@@ -289,9 +305,13 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::ElectedUncleanly(broker) => history
             .elections_of(*broker)
             .any(|change| change.election == Election::Unclean),
-        Finding::ElectedLastKnownLeader(broker) => history
-            .elections_of(*broker)
-            .any(|change| change.election == Election::LastKnownLeader),
+        Finding::ElectedLastKnownLeader {
+            broker,
+            is_unclean_off,
+        } => history.elections_of(*broker).any(|change| {
+            change.election == Election::LastKnownLeader
+                && history.allowed_unclean_election(change.event.id) != *is_unclean_off
+        }),
         Finding::LeaderLostContact { broker, at, .. } => history.changes.iter().any(|change| {
             change.event.at == *at
                 && change.before.leader == Some(*broker)
@@ -348,7 +368,7 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         } => each(records, &|record| {
             history.rejected_below_min_isr(record, *shortfall)
         }),
-        Finding::OtherFailures { records, errors } => each(records, &|record| {
+        Finding::FailedInBrief { records, errors } => each(records, &|record| {
             let error = history.error_of(record);
             error.is_some_and(|error| errors.contains(&error))
         }),
@@ -358,34 +378,37 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::OnlyRetried(error) => history.retried_after(*error),
 
         // Who kept a client waiting.
-        Finding::Because(found)
-        | Finding::AckDelayCause(found)
-        | Finding::ReadDelayCause(found)
-        | Finding::HiddenRecordsCause(found)
-        | Finding::OutageCause(_, found)
-        | Finding::OngoingOutageCause(_, found) => waits::is_supported(history, found, delays)?,
-        Finding::SeparateCause { start, cause, .. } => {
-            let mut delays = delays.to_vec();
-            delays.retain(|delay| delay.start == *start);
-            waits::is_supported(history, cause, &delays)?
+        Finding::Because(found) => waits::is_supported(history, found, delays)?,
+        Finding::Delayed { faults, cause, .. } => {
+            let had_fault = |fault| {
+                cause
+                    .periods
+                    .iter()
+                    .any(|it| Window::new(history, it.period()).had_fault(fault))
+            };
+            faults.iter().all(had_fault) && waits::is_supported(history, cause, delays)?
+        }
+        Finding::LastingFaults(faults) => faults
+            .iter()
+            .all(|fault| Window::at_end(history).had_fault(fault)),
+        Finding::StillBlocked {
+            writes,
+            reads,
+            cause,
+        } => {
+            let mut lasting = delays.to_vec();
+            lasting.retain(|delay| delay.end.is_none());
+            writes
+                .iter()
+                .chain(reads)
+                .all(|since| lasting.iter().any(|delay| delay.start == *since))
+                && waits::is_supported(history, cause, &lasting)?
         }
         Finding::CutOffFromFollowers(brokers) => brokers
             .iter()
             .all(|broker| history.was_cut_off_from_replaced_leader(broker)),
-        Finding::MustReturn {
-            needed,
-            brokers,
-            min,
-        } => history.must_return(*needed, brokers, *min),
-        Finding::TooFewMeanwhile { min, periods } => periods
-            .iter()
-            .all(|period| Window::new(history, *period).lacked_working_replicas(*min)),
-        Finding::LeaderlessMeanwhile(periods) => periods.iter().all(|period| {
-            Window::new(history, *period).at_some_point(|partition, _| partition.leader.is_none())
-        }),
-        Finding::BeganWithout { brokers, period } => {
-            Window::new(history, *period).had_isr(|isr| brokers.minus(isr) == *brokers)
-        }
+        Finding::MustRecover(repair) => history.must_recover(repair),
+        Finding::ShutdownBlocked(brokers) => brokers.iter().all(|id| history.awaits_shutdown(id)),
         &Finding::StartIgnored { broker, at } => {
             let mut later = history.run.events.iter().filter(|event| event.at >= at);
             let mut has =
@@ -398,28 +421,13 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         }
         &Finding::TimeoutInOutage { at, timeout } => {
             let mut events = history.run.events.iter().filter(|event| event.at == at);
-            events.any(|event| match timeout.setting {
-                "request.timeout.ms" => event.cause.rule == Rule::ProducerRequestTimeout,
-                "replica.lag.time.max.ms" => event.cause.rule == Rule::IsrShrink,
-                _ => matches!(
-                    event.kind,
-                    EventKind::BrokerFenced {
-                        session_expired: true,
-                        ..
-                    }
-                ),
-            })
+            delays
+                .iter()
+                .any(|outage| outage.start <= at && Some(at) <= outage.end)
+                && events.any(|event| {
+                    timeouts::expiry(history.run, event) == Some((timeout.setting, timeout.value))
+                })
         }
-        Finding::HwStaysHeld(min) => {
-            let end = Period {
-                start: history.run.end,
-                end: None,
-            };
-            Window::new(history, end).had_isr(|isr| isr.len() < *min as usize)
-        }
-        Finding::TooFewForAnyLeader(min) => delays
-            .iter()
-            .any(|delay| Window::new(history, *delay).lacked_leader_and_replicas(*min)),
         // `claims` tests the prediction.
         Finding::OutageAtRefresh { broker, .. } => {
             history.partition_at(history.end()).leader != Some(*broker)
@@ -429,7 +437,6 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         // measuring and by running on.
         Finding::Outage { .. }
         | Finding::Waited { .. }
-        | Finding::OtherWaits(_)
         | Finding::Latency { .. }
         | Finding::NoOutage
         | Finding::EndsAtRebalance(_)

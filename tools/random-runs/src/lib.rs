@@ -10,6 +10,7 @@ pub mod next_send;
 pub mod prevention;
 pub mod steady_sends;
 pub mod timeouts;
+pub mod unused_settings;
 pub mod views;
 
 use std::collections::BTreeMap;
@@ -128,6 +129,18 @@ pub const EXPERIMENTS: &[Experiment] = &[
         19,
         generators::occasional_sends,
         claims::check_settings_named_as_cause,
+    ),
+    experiment(
+        "unused settings",
+        37,
+        generators::random,
+        unused_settings::check_unused_settings,
+    ),
+    experiment(
+        "unused settings in incidents",
+        43,
+        generators::occasional_sends,
+        unused_settings::check_unused_settings,
     ),
     experiment(
         "prevented by",

@@ -95,6 +95,16 @@ pub fn check_deciding_timeouts_are_named(case: &Case) -> Result<u64, String> {
     Ok(deciding)
 }
 
+/// The setting and value of the timeout that ran out in `event`, with an effect.
+pub(crate) fn expiry(run: &Run, event: &Event) -> Option<(&'static str, Millis)> {
+    if is_proposal_of_replaced_leader(run, event)
+        || matches!(event.kind, EventKind::RegistrationRefused { .. })
+    {
+        return None;
+    }
+    timeout_behind(event, &run.scenario.settings)
+}
+
 /// The controller ignores such a proposal, so its timeout ends nothing.
 fn is_proposal_of_replaced_leader(run: &Run, event: &Event) -> bool {
     let EventKind::IsrProposed { leader, .. } = event.kind else {

@@ -9,6 +9,7 @@ use random_runs::claims::{
 };
 use random_runs::findings::check_findings;
 use random_runs::prevention::check_prevention_advice;
+use random_runs::unused_settings::check_unused_settings;
 use random_runs::{Case, Tally, run_seed};
 
 /// Parses a script with " / " between its lines.
@@ -160,7 +161,7 @@ fn a_timer_that_ran_beside_the_real_obstacle_is_not_named() {
         let reasons = Answer::of(&sim::run(&script(text))).reasons;
         let cause = reasons[0].wait_cause().map(|found| &found.cause);
         let is_expected = if is_below_min_isr {
-            matches!(cause, Some(WaitReason::TooFewReplicas { .. }))
+            matches!(cause, Some(WaitReason::HwFrozen { .. }))
         } else {
             matches!(cause, Some(WaitReason::Followers { .. }))
         };
@@ -298,6 +299,8 @@ fn seeds_that_once_refuted_a_claim_pass() {
         2_701_023_900,
         2_701_025_119,
         2_701_029_422,
+        2_701_029_870,
+        1_274_266,
     ] {
         run_seed(seed, &mut tally);
     }
@@ -308,4 +311,11 @@ fn seeds_that_once_refuted_a_claim_pass() {
 fn the_request_timeout_does_not_decide_when_a_send_expires() {
     let scenario = script("set retries=1000 / at 1s freeze 2 / at 2s produce to=2");
     assert_eq!(settings_named_as_cause(&scenario), [""; 0]);
+}
+
+#[test]
+fn the_producers_back_off_does_not_change_the_consumers_wait() {
+    let text = "set consumer.reads.from=2 / at 0 produce / at 1s blackhole 2 / at 2s produce / at 39s heal 2";
+    let checked = check_unused_settings(&script(text));
+    assert!(checked.as_ref().is_ok_and(|n| *n > 0), "{checked:?}");
 }

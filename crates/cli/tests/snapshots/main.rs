@@ -1,5 +1,5 @@
 //! Snapshots of what visitors read: every built-in scenario with each flip of a toggle, seeded
-//! sessions in the running cluster, and What if's default table.
+//! sessions in the running cluster, reported incidents, and What if's default table.
 //!
 //! `UPDATE_EXPECT=1 cargo test --test snapshots` rewrites the files. Check each difference against
 //! the events, which `highwater run scenarios/NAME.hw --set NAME=VALUE` prints, before you commit
@@ -43,6 +43,37 @@ fn seeded_sessions() {
         let name = format!("sessions/{seed:02}");
         let json = json_answer(&file);
         assert_snapshot(&name, &format!("{script}\n{answer}{json}"));
+    }
+}
+
+#[test]
+fn reported_incidents() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/snapshots/reports");
+    let entries = fs::read_dir(folder).expect("a folder");
+    let mut scripts: Vec<_> = entries.map(|entry| entry.expect("a file").path()).collect();
+    scripts.retain(|path| path.extension().is_some_and(|it| it == "hw"));
+    scripts.sort();
+
+    for script in test_sample::of(scripts) {
+        let output = highwater(&["run", &script.to_string_lossy(), "--story"]);
+        expect_file![script.with_extension("txt")].assert_eq(&output);
+    }
+}
+
+#[test]
+fn only_a_java_producer_has_invalid_configs_in_the_json() {
+    let file = "crates/cli/tests/snapshots/reports/java-check-on-librdkafka.hw";
+    for (client, is_invalid) in [("client=librdkafka", false), ("client=java", true)] {
+        let json = highwater(&[
+            "run",
+            file,
+            "--json",
+            "--set",
+            client,
+            "--set",
+            "delivery.timeout.ms=20000",
+        ]);
+        assert_eq!(json.contains("ConfigException"), is_invalid, "{client}");
     }
 }
 

@@ -141,12 +141,7 @@ pub fn election_label(text: &Text, election: Election) -> String {
 /// Explains why consumers cannot read a record at time `at`. A transaction blocks reads even after
 /// it ends, because the LSO waits for its marker. The text is then like "transaction 1 is
 /// committed, but waits for its COMMIT marker".
-pub fn explain_unreadable_record(
-    text: &Text,
-    index: &RunIndex,
-    by: &Blocker,
-    at: Millis,
-) -> String {
+fn explain_unreadable_record(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
     let Blocker::OpenTransaction { transaction: n, .. } = *by else {
         return blocker(text, by);
     };

@@ -5,17 +5,17 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
-use highwater_core::sim::impact::{Blocker, Wait, Write};
+use highwater_core::sim::impact::{Wait, Write};
 use highwater_i18n::keys::slot;
 use highwater_i18n::{Arg, Key, Text, say};
 use highwater_summary::{ConsumerReset, Service};
 
 use super::context::SceneContext;
+use super::waits::describe_wait;
 use super::{ClientCell, outages};
 use crate::marks::Line;
 use crate::steps::labels::{
-    duration, explain_unreadable_record, format_latency_range, label, plain_label, strong_label,
-    unnamed_loss_label,
+    duration, format_latency_range, label, plain_label, strong_label, unnamed_loss_label,
 };
 use crate::steps::{Label, Tone};
 use crate::timeline::{Lane, LatencyRange, MarkKind, NoLatency};
@@ -156,7 +156,7 @@ fn producer_labels(context: &SceneContext<'_>) -> Vec<Label> {
     let lost = group(&|kind| *kind == MarkKind::Lost);
     let no_ack = say!(text, TimelineNoAck);
     let silently = say!(text, StoryUnreachablely);
-    let (waiting, _) = waiting_records(context, |record, write| {
+    let waiting = waiting_records(context, |record, write| {
         if context.happened_by_end(record.sent.event) {
             write.ack.as_ref()
         } else {
@@ -237,7 +237,7 @@ fn describe_forced_move(context: &SceneContext<'_>, has_loss: bool) -> Option<St
 /// blocks the earliest one.
 fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     let text = context.text;
-    let (hidden, by) = waiting_records(context, |record, write| {
+    let hidden = waiting_records(context, |record, write| {
         let is_appended = record
             .appended
             .first()
@@ -254,29 +254,22 @@ fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     }
 
     let words = say!(text, TimelineHidden, records = Arg::RecordList(&hidden));
-    Some(match by {
-        // Omit a missing leader as the reason, because the cell's grey background already shows it.
-        None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
-        Some(by) => {
-            let reason = explain_unreadable_record(text, context.index(), by, context.end.at);
-            say!(text, TimelineDetail, a = words, b = reason)
-        }
-    })
+    let reason = context.reason_in(&context.timeline().unreadable);
+    Some(
+        match reason.and_then(|reason| describe_wait(context, reason)) {
+            Some(reason) => say!(text, TimelineDetail, a = words, b = reason),
+            None => words,
+        },
+    )
 }
 
-/// Returns the records that are still waiting at the end of the scene, and why the first one waits.
+/// Returns the records that are still waiting at the end of the scene.
 /// `wait_of` selects the wait: for the ack, or to become readable.
 fn waiting_records<'a>(
     context: &SceneContext<'a>,
     wait_of: impl Fn(&RecordVerdict, &'a Write) -> Option<&'a Wait>,
-) -> (Vec<u64>, Option<&'a Blocker>) {
+) -> Vec<u64> {
     let now = context.end.at;
-    // Look up the reason just before the next scene, because at this scene's end it may only be a
-    // request still in flight.
-    let reason_at = context
-        .next
-        .map_or(now, |next| next.since(Millis(1)).max(now));
-
     let sent = context
         .input
         .verdict
@@ -284,22 +277,15 @@ fn waiting_records<'a>(
         .iter()
         .take_while(|record| record.sent.at <= now);
     let mut records = Vec::new();
-    let mut by = None;
     for record in sent {
         let wait = context
             .input
             .impact
             .record(record.record)
             .and_then(|write| wait_of(record, write));
-        if let Some(wait) = wait.filter(|wait| wait.end.is_none_or(|end| now < end)) {
+        if wait.is_some_and(|wait| wait.end.is_none_or(|end| now < end)) {
             records.push(record.record);
-            by = by.or_else(|| {
-                wait.holds
-                    .iter()
-                    .rfind(|hold| hold.start <= reason_at)
-                    .map(|hold| &hold.by)
-            });
         }
     }
-    (records, by)
+    records
 }

@@ -106,6 +106,7 @@ fn consequence_phrases(
     let mut phrases = Vec::new();
     phrases.extend(describe_failed_step(text, run, scene));
     phrases.extend(describe_quorum_change(text, run, scene));
+    phrases.extend(describe_blocked_shutdown(text, index, events));
     if partition::opens_with_isr_shrink(index, scene) {
         let limit = run.scenario.settings.replica_lag_time_max;
         let lagged = say!(text, SceneLagged, time = duration(limit));
@@ -140,8 +141,7 @@ fn describe_last_refused_append(
     events: &[Event],
     changes: &[PartitionChange],
 ) -> Option<String> {
-    // A "not leader" error is worth mentioning only if a send fails for good, because a retry
-    // usually reaches the new leader.
+    // Apart from min ISR, a rejection is worth mentioning only if a send fails for good.
     let has_failed_send = events.iter().any(|e| {
         matches!(
             e.kind,
@@ -202,6 +202,15 @@ fn describe_failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String>
     immediate
         .find_map(|record| step::outcome(text, &record.outcome))
         .map(without_full_stop)
+}
+
+/// Explains why a broker that was told to shut down keeps running after `events`.
+fn describe_blocked_shutdown(text: &Text, index: &RunIndex, events: &[Event]) -> Option<String> {
+    let before = index.status_after_events(events.first()?.id.0);
+    let after = index.status_after_events(events.last()?.id.0 + 1);
+    let is_new = |id: &_| after.is_shutdown_blocked(*id) && !before.is_shutdown_blocked(*id);
+    let brokers: Vec<_> = after.stopping.iter().filter(is_new).collect();
+    (!brokers.is_empty()).then(|| say!(text, ShutdownBlocked, brokers))
 }
 
 /// Describes the effect on the controller, such as a failover, of a script step that acts on a
@@ -276,6 +285,9 @@ fn describe_election(
 
     let broker = election.winner;
     match election.kind {
+        ElectionKind::LastKnownLeader if election.had_unclean_off(run) => {
+            return Some(say!(text, SceneLastKnown, broker));
+        }
         ElectionKind::LastKnownLeader | ElectionKind::Unclean => {
             return Some(say!(text, SceneUnclean, broker));
         }
@@ -391,7 +403,7 @@ fn describe_refused_append(text: &Text, event: &Event, has_failed_send: bool) ->
         _ if error.is_not_leader() => {
             has_failed_send.then(|| say!(text, BlockerWrongLeader, broker))
         }
-        _ => Some(error.name().to_owned()),
+        _ => has_failed_send.then(|| say!(text, SceneRejected, broker)),
     }
 }
 

@@ -6,7 +6,7 @@ use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::{Instant, Run};
 use highwater_i18n::Text;
-use highwater_summary::{ClusterStatus, RunIndex};
+use highwater_summary::{ClusterStatus, RunIndex, WaitPeriod, WaitReason};
 
 use super::StorySource;
 use super::causes::StaleHwTruncation;
@@ -86,6 +86,18 @@ impl<'a> SceneContext<'a> {
         during.filter(move |mark| {
             mark.lane == lane && mark.event.is_some_and(|id| events.contains(&id.0))
         })
+    }
+
+    /// The reason for the wait that is under way when the scene ends. It is the last one before the
+    /// next scene, because at first it may only be a request in flight.
+    pub fn reason_in<'p>(&self, periods: &'p [WaitPeriod]) -> Option<&'p WaitReason> {
+        let now = self.end.at;
+        let until = self.next.map_or(now, |next| next.since(Millis(1)).max(now));
+        let begun = &periods[..periods.partition_point(|period| period.start <= until)];
+        begun
+            .last()
+            .filter(|last| now < last.end_or_forever())
+            .map(|last| &last.by)
     }
 
     /// Whether no leader serves clients at the end of the scene.

@@ -1,14 +1,13 @@
 //! Labels the rows in which writes or reads stop and resume, so that a reader can find the outages
 //! that the run's summary reports.
 
-use highwater_core::sim::impact::Blocker;
 use highwater_i18n::answer::describe_outage_cause;
-use highwater_i18n::impact::blocker;
 use highwater_i18n::say;
 use highwater_summary::scenes::{Opening, Scene};
 use highwater_summary::{Service, ServiceOutage};
 
 use super::context::SceneContext;
+use super::waits::describe_wait;
 use crate::steps::labels::{duration, plain_label, strong_label};
 use crate::steps::{Label, Tone};
 
@@ -82,12 +81,14 @@ fn outage_label(
         (false, None) => return None,
     };
 
-    // Give the reason if the consumer fetches from a wrong or unreachable broker, because no other
-    // cell shows that.
-    let stuck = outage.blocker.as_ref().filter(|by| {
-        service == Service::Reads && matches!(by, Blocker::WrongLeader(_) | Blocker::Unreachable(_))
-    });
-    if !ends && let Some(reason) = offline.take().or(stuck.map(|by| blocker(text, by))) {
+    // No other cell shows what the consumer is stuck on.
+    let stuck = match service {
+        Service::Reads => context
+            .reason_in(&outage.periods)
+            .and_then(|reason| describe_wait(context, reason)),
+        Service::Writes => None,
+    };
+    if !ends && let Some(reason) = offline.take().or(stuck) {
         words = say!(text, TimelineDetail, a = words, b = reason);
     }
 

@@ -187,7 +187,7 @@ fn only_the_format_decides_whether_a_story_has_offsets() {
     let run = run("set acks=1 / at 0 pause-fetch 3 / at 1s produce / at 50s resume-fetch 3");
     assert_tells_with_offsets(
         &run,
-        "stops fetching | ISR {1, 2, 3} … LEO 0, HW 0 … Send m1 … Broker 1: m1 (not committed); LEO 1, HW 0 \
+        "stalls | ISR {1, 2, 3} … LEO 0, HW 0 … Send m1 … Broker 1: m1 (not committed); LEO 1, HW 0 \
          … from the ISR | Not caught up for over 30 s, checked every 15 s | ISR {1, 2, 3} → {1, 2} … LEO 1, HW 1 \
          … again | Broker 3 catches up and joins the ISR | ISR {1, 2} → {1, 2, 3}",
     );
@@ -480,7 +480,7 @@ fn a_very_long_story_keeps_its_ends_and_counts_the_rest() {
     let omitted = (0..60).filter_map(|index| fold(index, |_| false));
     assert_eq!(
         omitted.collect::<Vec<_>>(),
-        ["140 scenes: Broker 2 stops fetching · …"]
+        ["140 scenes: Broker 2 stalls · …"]
     );
     let rows = story.rows;
     let omitted: usize = rows.iter().map(|row| row.omitted).sum();

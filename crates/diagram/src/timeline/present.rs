@@ -39,6 +39,7 @@ impl Timeline {
             marks: marks.cloned().collect(),
             spans: self.spans.iter().filter_map(|it| cut.span(it)).collect(),
             hw_waits: Vec::new(),
+            unreadable: Vec::new(),
             sends,
             outages: ServiceOutages {
                 writes: outages(&self.outages.writes),

@@ -2,31 +2,35 @@
 
 use highwater_core::kafka::ids::BrokerSet;
 use highwater_summary::{
-    Exclusion, ExclusionReason, FollowerFault, Timeout, WaitCause, WaitReason,
+    Candidacy, Exclusion, ExclusionReason, FollowerFault, Timeout, WaitCause, WaitReason,
 };
 
 use crate::arg::{broker_list, either};
 use crate::impact::duration;
 use crate::{Text, kafka_names, say};
 
+/// Whether a cause has ended. Only those that commonly outlast a run have a present form.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Tense {
+    Past,
+    Present,
+}
+
 /// Describes a cause without a capital or a full stop, so that the text can be part of a longer
 /// sentence.
 pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
-    let mut cause = describe_cause_without_timeout(text, &found.cause);
+    let mut cause = describe_reason(text, &found.cause, Tense::Past);
     if found.timeout.is_some() && found.cause.awaits_joining_replica() {
         cause = say!(text, CauseOldSession, cause);
+    } else if found.timeout.is_some() && matches!(found.cause, WaitReason::NoSuccessor(_)) {
+        cause = say!(text, CauseLeaderRestart, cause);
     }
     with_timeout(text, cause, found.timeout)
 }
 
-/// Like [`cause_clause`], for a line that has other things to say. It leaves how the timeout is
-/// counted to the full verdict.
+/// Like [`cause_clause`], for a line that has other things to say.
 pub fn brief_cause_clause(text: &Text, found: &WaitCause) -> String {
-    let timeout = found.timeout.map(|timeout| Timeout {
-        checked_every: None,
-        from_heartbeat: false,
-        ..timeout
-    });
+    let timeout = found.timeout.map(briefly);
     cause_clause(
         text,
         &WaitCause {
@@ -36,21 +40,20 @@ pub fn brief_cause_clause(text: &Text, found: &WaitCause) -> String {
     )
 }
 
-/// Like [`cause_clause`], for a record that the consumer waits for. The leader may have
-/// acknowledged it without waiting.
-pub fn read_delay_clause(text: &Text, found: &WaitCause) -> String {
-    let cause = match &found.cause {
-        WaitReason::Followers {
-            brokers,
-            fault: FollowerFault::Slow,
-            removed: false,
-        } => say!(text, CauseSlowHw, brokers = broker_list(brokers)),
-        _ => return cause_clause(text, found),
-    };
-    with_timeout(text, cause, found.timeout)
+/// Leaves how a session is counted to the full verdict. Other timeouts keep their periodic check,
+/// which can add half as much again.
+pub fn briefly(timeout: Timeout) -> Timeout {
+    if !timeout.from_heartbeat {
+        return timeout;
+    }
+    Timeout {
+        checked_every: None,
+        from_heartbeat: false,
+        ..timeout
+    }
 }
 
-fn with_timeout(text: &Text, cause: String, timeout: Option<Timeout>) -> String {
+pub fn with_timeout(text: &Text, cause: String, timeout: Option<Timeout>) -> String {
     match &timeout {
         Some(found) => say!(
             text,
@@ -82,7 +85,8 @@ pub fn describe_timeout(text: &Text, timeout: &Timeout) -> String {
     words
 }
 
-fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
+pub fn describe_reason(text: &Text, cause: &WaitReason, tense: Tense) -> String {
+    let is_present = tense == Tense::Present;
     match cause {
         WaitReason::LeaderSession {
             brokers,
@@ -95,6 +99,7 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
                 brokers = broker_list(brokers)
             )
         }
+        WaitReason::NoSuccessor(broker) => say!(text, CauseNoSuccessor, broker),
         WaitReason::LeaderCutOff(broker) => say!(text, CauseLeaderCutOff, broker),
         WaitReason::ClientsCutOff(broker) => say!(text, CauseClientsCutOff, broker),
         &WaitReason::LeaderAway { broker, dead: true } => say!(text, CauseLeaderDown, broker),
@@ -103,37 +108,31 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
         WaitReason::NoController { .. } => say!(text, CauseNoController),
         WaitReason::NoCandidate {
             awaited,
+            candidacy,
             crashed_elr,
-            out_of_sync,
             excluded,
             is_due_to_setting,
-        } => describe_missing_candidate(
-            text,
-            awaited,
-            crashed_elr,
-            out_of_sync,
-            *excluded,
-            *is_due_to_setting,
-        ),
+            ..
+        } => {
+            let cause = match awaited_brokers(text, awaited, *candidacy, crashed_elr) {
+                Some(who) if is_present => say!(text, CauseControllerWaits, who),
+                Some(who) => say!(text, CauseControllerWaited, who),
+                None => say!(text, CauseNoCandidate),
+            };
+            with_passed_over(text, cause, *excluded, *is_due_to_setting)
+        }
         WaitReason::ControllerElection => say!(text, CauseControllerElection),
         WaitReason::Connecting(broker) => say!(text, CauseConnecting, broker),
         WaitReason::ConsumerConnecting(broker) => say!(text, CauseConsumerConnecting, broker),
+        WaitReason::NoReplicaUp if is_present => say!(text, CauseNoReplicaUpNow),
         WaitReason::NoReplicaUp => say!(text, CauseNoReplicaUp),
         WaitReason::NewDisk(broker) => say!(text, CauseNewDisk, broker),
         WaitReason::UncleanTimer => say!(text, CauseUncleanTimer),
         WaitReason::LateMetadata(broker) => say!(text, CauseLateMetadata, broker),
-        WaitReason::SmallIsr { missing, min } if missing.is_empty() => {
-            say!(text, CauseBelowMinIsr, min)
-        }
+        WaitReason::SmallIsr { min, .. } if is_present => say!(text, CauseBelowMinIsrNow, min),
         WaitReason::SmallIsr { missing, min } => {
             say!(text, CauseSmallIsr, brokers = broker_list(missing), min)
         }
-        WaitReason::TooFewReplicas { faulty, min } => say!(
-            text,
-            CauseTooFewReplicas,
-            brokers = broker_list(faulty),
-            min
-        ),
         WaitReason::ImpossibleMinIsr { replicas, min } => {
             say!(text, CauseImpossibleMin, n = replicas, min)
         }
@@ -151,15 +150,8 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
             };
             with_timeout(text, cause, Some(slow.limit))
         }
-        WaitReason::HwFrozen { missing, min } if missing.is_empty() => {
-            say!(text, CauseHwFrozen, min)
-        }
-        WaitReason::HwFrozen { missing, min } => say!(
-            text,
-            CauseHwFrozenWithout,
-            brokers = broker_list(missing),
-            min
-        ),
+        WaitReason::HwFrozen { min, .. } if is_present => say!(text, CauseHwFrozenNow, min),
+        WaitReason::HwFrozen { min, .. } => say!(text, CauseHwFrozen, min),
         WaitReason::Followers {
             brokers,
             fault,
@@ -167,14 +159,10 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
         } => {
             let brokers = broker_list(brokers);
             match (fault, removed) {
-                (FollowerFault::Slow, false) => say!(text, CauseSlowFollowers, brokers),
+                (FollowerFault::Slow, false) => say!(text, CauseSlowHw, brokers),
                 (FollowerFault::Slow, true) => say!(text, CauseRemoved, brokers),
                 (FollowerFault::Down, false) => say!(text, CauseFollowersDown, brokers),
                 (FollowerFault::Down, true) => say!(text, CauseFollowersDownRemoved, brokers),
-                (FollowerFault::Restarted, false) => say!(text, CauseFollowersRestarted, brokers),
-                (FollowerFault::Restarted, true) => {
-                    say!(text, CauseFollowersRestartedRemoved, brokers)
-                }
                 (FollowerFault::Unreachable, false) => {
                     say!(text, CauseFollowersUnreachable, brokers)
                 }
@@ -228,17 +216,16 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
             broker,
             timed_out: true,
         } => say!(text, CauseRequestTimeout, broker),
-        &WaitReason::FailedLeader {
-            broker,
-            is_silent: true,
-        } => say!(text, CauseSilentOldLeader, broker),
-        &WaitReason::FailedLeader { broker, .. } => say!(text, CauseCutOffOldLeader, broker),
+        WaitReason::FailedLeader { broker } => say!(text, CauseFailedLeader, broker),
         &WaitReason::WrongLeader { broker, .. } => say!(text, CauseWrongLeader, broker),
         WaitReason::Unreachable(broker) => say!(text, CauseUnreachable, broker),
         WaitReason::ProducerAtUnresponsiveBroker(broker) => {
             say!(text, CauseProducerAtUnresponsiveBroker, broker)
         }
         WaitReason::SequenceGap => say!(text, CauseSequenceGap),
+        WaitReason::ConsumerAtStaleLeader(broker) if is_present => {
+            say!(text, CauseConsumerAtStaleLeaderNow, broker)
+        }
         WaitReason::ConsumerAtStaleLeader(broker) => say!(text, CauseConsumerAtStaleLeader, broker),
         &WaitReason::ConsumerUnanswered {
             broker,
@@ -262,32 +249,33 @@ fn describe_cause_without_timeout(text: &Text, cause: &WaitReason) -> String {
     }
 }
 
-/// Describes a partition that could elect only the `awaited` brokers, although the `out_of_sync`
-/// ones were up. `excluded` says why one of those was not in the ELR.
-fn describe_missing_candidate(
+/// Names the brokers that an election needs, and why it needs those.
+fn awaited_brokers(
     text: &Text,
     awaited: &BrokerSet,
+    candidacy: Candidacy,
     crashed_elr: &BrokerSet,
-    out_of_sync: &BrokerSet,
+) -> Option<String> {
+    let brokers = either(text, awaited.iter().map(|id| id.to_string()).collect());
+    Some(match candidacy {
+        _ if !crashed_elr.is_empty() => {
+            say!(text, AwaitedCrashedElr, brokers = broker_list(crashed_elr))
+        }
+        _ if awaited.is_empty() => return None,
+        Candidacy::OnlyReplica => say!(text, AwaitedOnlyReplica, brokers),
+        Candidacy::LastInSync => say!(text, AwaitedLastInSync, brokers),
+        Candidacy::IsrOrElr => say!(text, AwaitedIsrOrElr, brokers),
+        Candidacy::Elr => say!(text, AwaitedElr, brokers),
+    })
+}
+
+/// Adds why the replicas that were up could not be elected.
+fn with_passed_over(
+    text: &Text,
+    mut cause: String,
     excluded: Option<Exclusion>,
     is_due_to_setting: bool,
 ) -> String {
-    let brokers = either(text, awaited.iter().map(|id| id.to_string()).collect());
-    let mut cause = if !crashed_elr.is_empty() {
-        say!(text, CauseCrashedElr, brokers = broker_list(crashed_elr))
-    } else if awaited.is_empty() {
-        say!(text, CauseNoCandidate)
-    } else if out_of_sync.is_empty() || excluded.is_some() {
-        say!(text, CauseControllerWaited, brokers)
-    } else {
-        say!(
-            text,
-            CauseOutsideIsr,
-            brokers,
-            others = broker_list(out_of_sync)
-        )
-    };
-
     if is_due_to_setting {
         let limit = "unclean.leader.election.enable=false";
         cause = say!(text, CauseWithLimit, cause, limit);

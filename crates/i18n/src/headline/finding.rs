@@ -5,8 +5,8 @@ use highwater_core::sim::verdict::CutOff;
 use highwater_summary::answer::{Data, Period};
 use highwater_summary::{CommitObstacle, Finding, Part};
 
-use super::cause::{self, cause_clause, read_delay_clause};
-use super::failure;
+use super::cause::{self, cause_clause};
+use super::{delay, failure, fault};
 use crate::arg::{Arg, assignment, broker_list, list, record_range};
 use crate::impact::{blocker, duration};
 use crate::prevention::traffic_name;
@@ -132,6 +132,16 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         ),
         Finding::PowerLoss(broker) => say!(text, LossPower, broker),
         Finding::DiskWiped(broker) => say!(text, LossDisk, broker),
+        Finding::NoCopyLeft { wiped, unflushed } => {
+            let damage = [
+                (!wiped.is_empty())
+                    .then(|| say!(text, InjectedDiskLoss, brokers = broker_list(wiped))),
+                (!unflushed.is_empty())
+                    .then(|| say!(text, LossUnflushed, brokers = broker_list(unflushed))),
+            ];
+            let cause = text.join(Key::InjectedAnd, &mut damage.into_iter().flatten());
+            say!(text, LossNoCopyLeft, cause)
+        }
         Finding::TruncatedToHw(broker) => say!(text, LossTruncation, broker),
         Finding::LeaderLacksInitial(broker) => say!(text, LossLeaderLacksInitial, broker),
         Finding::NoElectableCopy {
@@ -145,7 +155,11 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::ForcedOrder => say!(text, NoteManualSteps),
         Finding::ElectedFromElr(broker) => say!(text, EffectElr, broker),
         Finding::ElectedUncleanly(broker) => say!(text, EffectUnclean, broker),
-        Finding::ElectedLastKnownLeader(broker) => say!(text, EffectLastKnown, broker),
+        Finding::ElectedLastKnownLeader {
+            broker,
+            is_unclean_off: true,
+        } => say!(text, EffectLastKnownUnclean, broker),
+        Finding::ElectedLastKnownLeader { broker, .. } => say!(text, EffectLastKnown, broker),
 
         &Finding::UnrecognizedRetry {
             idempotence_off,
@@ -236,63 +250,18 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             }
         }
         Finding::Unbatched => say!(text, StallUnbatched),
-        Finding::Because(found) => {
-            let cause = cause_clause(text, found);
-            match found.duration {
-                Some(time) => say!(text, CausePart, time = duration(time), cause),
-                None => say!(text, CauseWhole, cause),
-            }
-        }
-        Finding::AckDelayCause(found) => {
-            let cause = cause_clause(text, found);
-            match found.duration {
-                Some(time) => say!(text, CauseOfAckDelayPart, time = duration(time), cause),
-                None => say!(text, CauseOfAckDelay, cause),
-            }
-        }
-        Finding::ReadDelayCause(found) => {
-            let cause = read_delay_clause(text, found);
-            match found.duration {
-                Some(time) => say!(text, CauseOfReadDelayPart, time = duration(time), cause),
-                None => say!(text, CauseOfReadDelay, cause),
-            }
-        }
-        Finding::HiddenRecordsCause(found) => {
-            say!(text, CauseOfHidden, cause = read_delay_clause(text, found))
-        }
-        Finding::OutageCause(part, found) => {
-            let cause = cause::brief_cause_clause(text, found);
-            match (found.duration, part) {
-                (Some(time), Part::Writes) => {
-                    say!(text, CauseOfWritesPart, time = duration(time), cause)
-                }
-                (Some(time), _) => say!(text, CauseOfReadsPart, time = duration(time), cause),
-                (None, Part::Writes) => say!(text, CauseOfPastWrites, cause),
-                (None, _) => say!(text, CauseOfPastReads, cause),
-            }
-        }
-        Finding::OngoingOutageCause(Part::Writes, found) => {
-            say!(text, CauseOfWrites, cause = cause_clause(text, found))
-        }
-        Finding::OngoingOutageCause(_, found) => {
-            say!(text, CauseOfReads, cause = cause_clause(text, found))
-        }
-        Finding::SeparateCause {
-            start,
-            outage,
-            cause: found,
-        } => {
-            let delay = Arg::Said(match outage {
-                Some(Part::Writes) => Key::DelayWriteOutage,
-                Some(_) => Key::DelayReadOutage,
-                None => Key::DelayOfRecords,
-            });
-            let (at, cause) = (duration(*start), cause::brief_cause_clause(text, found));
-            match found.duration.map(duration) {
-                Some(time) => say!(text, CauseSeparatePart, delay, at, time, cause),
-                None => say!(text, CauseSeparate, delay, at, cause),
-            }
-        }
+        Finding::Because(found) => say!(text, CauseWhole, cause = cause_clause(text, found)),
+        Finding::Delayed {
+            faults,
+            traffic,
+            cause,
+        } => delay::delayed(text, faults, *traffic, cause),
+        Finding::LastingFaults(faults) => fault::sentence(text, faults),
+        Finding::StillBlocked {
+            writes,
+            reads,
+            cause,
+        } => delay::still_blocked(text, *writes, *reads, cause),
         Finding::EndsAtRebalance(timeout) => {
             say!(
                 text,
@@ -315,43 +284,11 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             )
         }
         Finding::WritesStayBlocked(by) => say!(text, WritesStayBlocked, why = blocker(text, by)),
-        Finding::MustReturn {
-            needed,
-            brokers,
-            min,
-        } if *needed == brokers.len() => {
-            say!(text, AllMustReturn, brokers = broker_list(brokers), min)
-        }
-        Finding::MustReturn {
-            needed,
-            brokers,
-            min,
-        } => {
-            say!(
-                text,
-                SomeMustReturn,
-                n = needed,
-                brokers = broker_list(brokers),
-                min
-            )
-        }
-        Finding::TooFewForAnyLeader(min) => say!(text, TooFewForAnyLeader, min),
-        Finding::TooFewMeanwhile { min, periods } => say!(
+        Finding::MustRecover(repair) => delay::must_recover(text, repair),
+        Finding::ShutdownBlocked(brokers) => say!(
             text,
-            TooFewMeanwhile,
-            min,
-            periods = list_periods(text, periods)
-        ),
-        Finding::LeaderlessMeanwhile(periods) => say!(
-            text,
-            LeaderlessMeanwhile,
-            periods = list_periods(text, periods)
-        ),
-        Finding::BeganWithout { brokers, period } => say!(
-            text,
-            OutageBeganWithout,
-            at = duration(period.start),
-            brokers = broker_list(brokers)
+            CauseWhole,
+            cause = say!(text, ShutdownBlocked, brokers = broker_list(brokers))
         ),
         Finding::StartIgnored { broker, at } => {
             say!(text, StartIgnored, broker, at = duration(*at))
@@ -362,8 +299,6 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             at = duration(*at),
             timeout = cause::describe_timeout(text, timeout)
         ),
-        Finding::HwStaysHeld(min) => say!(text, HwStaysHeld, min),
-        Finding::OtherWaits(time) => say!(text, CauseOtherWaits, time = duration(*time)),
 
         Finding::ReassignmentStuck(brokers) if brokers.is_empty() => say!(text, StandingMove),
         Finding::ReassignmentStuck(brokers) => {
@@ -437,10 +372,10 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 )
             }
         }
-        Finding::OtherFailures { records, errors } => say!(
+        Finding::FailedInBrief { records, errors } => say!(
             text,
-            SendOthersFailed,
-            n = records.len(),
+            SendsFailed,
+            records = names(records),
             list = failure::error_list(text, errors)
         ),
         Finding::PossiblyWritten(records) => {
@@ -503,15 +438,6 @@ fn hold_clause(text: &Text, hold: &CommitObstacle, n: usize) -> String {
             n
         ),
     }
-}
-
-/// Lists the `periods` that have ended, such as "from 2 s to 5 s and from 8 s to 9 s".
-fn list_periods(text: &Text, periods: &[Period]) -> String {
-    let describe = |period: &Period| {
-        let (start, end) = (duration(period.start), duration(period.end?));
-        Some(say!(text, MeanwhilePeriod, start, end))
-    };
-    list(text, periods.iter().filter_map(describe).collect())
 }
 
 fn describe_data_outcome(text: &Text, data: &Data) -> String {

@@ -5,17 +5,18 @@ use highwater_core::kafka::ids::Millis;
 
 use super::failures::failed_send_findings;
 use super::leader_changes::{
-    is_handover, kept_acknowledging_findings, leader_lost_contact_findings,
+    is_handover, kept_acknowledging_findings, last_known_leader_election,
+    leader_lost_contact_findings,
 };
-use super::loss::{endangered_records_findings, lossless_election_finding};
-use super::reason::{outlook_finding, repair_findings};
+use super::loss::{endangered_records_findings, lossless_election};
+use super::reason::outlook_finding;
 use super::record_problem::RecordProblem;
 use super::service::{Delays, ServiceDelays};
 use super::timeouts::unnamed_timeout_findings;
-use super::{Data, Part, Period, notes};
-use crate::cause::{WaitCause, WaitReason, in_time_order};
+use super::{Data, Part, Period, notes, repair};
+use crate::cause::{WaitCause, WaitReason};
 use crate::delay::{RecordWait, longest_wait_outside_outages};
-use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
+use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
 use crate::outages::ServiceOutage;
 
@@ -51,8 +52,12 @@ impl Details {
         }
         title.extend(problems.next());
 
+        let elections = [
+            lossless_election(facts, Period::WHOLE_RUN),
+            last_known_leader_election(facts),
+        ];
         let rest = problems
-            .chain(lossless_election_finding(facts, Period::WHOLE_RUN))
+            .chain(elections.into_iter().flatten().map(|(_, finding)| finding))
             .chain(notes::informational_findings(facts, uneventful));
         let mut details = Vec::new();
         for finding in rest {
@@ -83,16 +88,17 @@ fn problem_findings(
 
     findings.extend(service_outage_findings(facts, writes, &[]));
     findings.extend(service_outage_findings(facts, reads, writes.outages));
-    findings.extend(unnamed_timeout_findings(facts, writes, &findings));
+    for service in [writes, reads] {
+        findings.extend(unnamed_timeout_findings(facts, service, &findings));
+    }
     findings.extend(outlook_finding(facts, delays));
-    findings.extend(repair_findings(facts, writes));
-    findings.extend(notes::ignored_start_findings(facts));
 
     findings.extend(facts.run.rejected_markers().map(Finding::MarkerRejected));
     findings.extend(failed_send_findings(facts, writes.outages));
     findings.extend(controller_down_finding(facts, writes));
-    findings.extend(notes::stuck_reassignment_finding(facts));
+    findings.extend(notes::unfinished_step_findings(facts));
     findings.extend(wait_findings(facts, writes, reads));
+    findings.extend(repair::find(facts, delays).map(Finding::MustRecover));
 
     findings.extend(leader_lost_contact_findings(facts).unwrap_or_default());
     findings.extend(kept_acknowledging_findings(facts, &|record| {
@@ -159,7 +165,7 @@ fn service_outage_findings(
             is_longest,
             only_acks_all: service.part == Part::Writes && facts.has_ack_during(outage.period),
         });
-        findings.extend(cause_findings(service.part, &outage.causes, outage.period));
+        findings.extend(cause_findings(&outage.causes));
     }
     findings
 }
@@ -216,26 +222,15 @@ fn describe_wait(
     if wait.is_due_to_no_batching(facts) {
         findings.push(Finding::Unbatched);
     }
-    findings.extend(cause_findings(part, causes, wait.period));
+    findings.extend(cause_findings(causes));
     findings
 }
 
-/// Returns one finding per cause, plus "Other waits took about ..." if the causes leave a
-/// [`NOTICEABLE`] part of `period` over.
-fn cause_findings(part: Part, causes: &[WaitCause], period: Period) -> Vec<Finding> {
-    // Round to 0.1 s as the UI does, so that the displayed parts add up to the displayed total.
-    let rounded = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);
-    let mut rest = rounded(period.length());
-    let mut findings = Vec::new();
-    for cause in in_time_order(causes) {
-        rest = rest.since(rounded(cause.duration.unwrap_or(period.length())));
-        findings.push(Finding::of_delay(part, cause));
-    }
-
-    if !causes.is_empty() && rest >= NOTICEABLE {
-        findings.push(Finding::OtherWaits(rest));
-    }
-    findings
+/// One finding per cause, in time order.
+fn cause_findings(causes: &[WaitCause]) -> impl Iterator<Item = Finding> {
+    let mut causes = causes.to_vec();
+    causes.sort_by_key(WaitCause::start);
+    causes.into_iter().map(Finding::Because)
 }
 
 /// Reports a controller that is down at the end of the run, unless that is already a cause of the

@@ -176,32 +176,45 @@ pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<
         let hidden: BTreeSet<KafkaError> = hidden.collect();
         findings.extend(hidden.into_iter().map(Finding::OnlyRetried));
         findings.extend(explain_wait(facts, outages, group.first().write));
+
+        let unknown = sorted(
+            group
+                .0
+                .iter()
+                .filter(|it| it.kind == Some(SendFailure::Unknown)),
+        );
+        findings.extend((!unknown.is_empty()).then_some(Finding::PossiblyWritten(unknown)));
     }
     findings
 }
 
-/// Describes the largest group of failed sends, or the first in a tie, and counts the rest.
-pub fn main_failure_findings(facts: Facts<'_>) -> Vec<Finding> {
+/// Gives the errors of the failed sends in one sentence. Before that, it describes the largest group
+/// if none of the `outages` of writes explains it.
+pub fn main_failure_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Finding> {
     let mut groups = group_failures(facts);
     groups.sort_by_key(|group| Reverse(group.0.len()));
-    let Some((largest, others)) = groups.split_first() else {
-        return Vec::new();
-    };
 
-    let mut findings = largest.describe(facts);
-    if !others.is_empty() {
-        findings.push(Finding::OtherFailures {
-            records: sorted(others.iter().flat_map(|group| &group.0)),
-            errors: others.iter().map(|it| it.first().write.delivery).collect(),
+    let mut findings = Vec::new();
+    if let Some(largest) = groups.first()
+        && !largest.0.iter().any(|it| met_outage(it.write, outages))
+    {
+        findings = groups.remove(0).describe(facts);
+    }
+    if !groups.is_empty() {
+        findings.push(Finding::FailedInBrief {
+            records: sorted(groups.iter().flat_map(|group| &group.0)),
+            errors: groups.iter().map(|it| it.first().write.delivery).collect(),
         });
     }
-
-    let all = groups.iter().flat_map(|group| &group.0);
-    let unknown = sorted(all.filter(|it| it.kind == Some(SendFailure::Unknown)));
-    if !unknown.is_empty() {
-        findings.push(Finding::PossiblyWritten(unknown));
-    }
     findings
+}
+
+fn met_outage(write: &Write, outages: &[ServiceOutage]) -> bool {
+    write.ack.as_ref().is_some_and(|wait| {
+        outages
+            .iter()
+            .any(|it| it.period.contains(wait.start) || it.period.overlap(wait.into()) > Millis(0))
+    })
 }
 
 fn sorted<'a>(failures: impl Iterator<Item = &'a Failure<'a>>) -> Records {
@@ -304,10 +317,8 @@ fn explain_wait(facts: Facts<'_>, outages: &[ServiceOutage], write: &Write) -> O
     let hold = wait.main_hold()?;
     let is_brief = hold.length() < NOTICEABLE && !matches!(hold.by, Blocker::BelowMinIsr { .. });
     // An outage's causes do not say that a transaction held the send back.
-    let is_reported = !matches!(hold.by, Blocker::PreviousTransaction(_))
-        && outages
-            .iter()
-            .any(|outage| outage.period.overlap(wait.into()) > Millis(0));
+    let is_reported =
+        !matches!(hold.by, Blocker::PreviousTransaction(_)) && met_outage(write, outages);
     if is_brief || is_reported {
         return None;
     }

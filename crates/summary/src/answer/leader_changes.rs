@@ -9,7 +9,7 @@ use highwater_core::sim::impact::{Blocker, Outage};
 use super::ack::Ack;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
-use crate::index::{ClusterStatus, Election, ReplicaRole};
+use crate::index::{ClusterStatus, Election, ElectionKind, ReplicaRole};
 use crate::timeout::Timeout;
 
 /// Whether the outage was only a wait, shorter than [`NOTICEABLE`], for the new leader to learn of
@@ -141,4 +141,15 @@ pub fn handover_finding(facts: Facts<'_>) -> Option<Finding> {
             time,
         },
     })
+}
+
+/// Reports the first fallback to the last known leader, with its time.
+pub fn last_known_leader_election(facts: Facts<'_>) -> Option<(Millis, Finding)> {
+    let mut elections = facts.index.elections();
+    let election = elections.find(|it| it.kind == ElectionKind::LastKnownLeader)?;
+    let finding = Finding::ElectedLastKnownLeader {
+        broker: election.winner,
+        is_unclean_off: election.had_unclean_off(facts.run),
+    };
+    Some((election.at, finding))
 }

@@ -10,7 +10,7 @@ mod uncommitted;
 use std::cmp::Reverse;
 
 use highwater_core::kafka::event::{Event, EventKind, Incident, Stop};
-use highwater_core::kafka::ids::{BrokerId, EventId, SendId};
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis, SendId};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::RecordVerdict;
@@ -319,6 +319,7 @@ impl<'a> Losses<'a> {
                 records,
                 hold: self.obstacle(group, next),
             },
+            LossCause::NoElectableCopy if let Some(found) = self.destruction(group.first) => found,
             LossCause::NoElectableCopy => Finding::NoElectableCopy {
                 wiped: self.wiped_holder(group.first.record),
             },
@@ -345,6 +346,17 @@ impl<'a> Losses<'a> {
             &self.holdings,
             &group.records,
             next.leader,
+        )
+    }
+
+    /// The damage that had destroyed every copy of `record` when it was lost.
+    fn destruction(&self, record: &RecordVerdict) -> Option<Finding> {
+        let append = record.appended.last()?;
+        let events = self.facts.events_until(record.lost?.at);
+        takeover::without_any_copy(
+            self.facts,
+            events.get(append.since.event.0 as usize..)?,
+            append.offset,
         )
     }
 
@@ -415,7 +427,7 @@ pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {
 
 /// Reports the first ELR or unclean election of a new leader in `period`, provided that the run
 /// finished and lost no committed record.
-pub fn lossless_election_finding(facts: Facts<'_>, period: Period) -> Option<Finding> {
+pub fn lossless_election(facts: Facts<'_>, period: Period) -> Option<(Millis, Finding)> {
     if has_lost_committed_records(facts) || facts.run.cut_off {
         return None;
     }
@@ -428,8 +440,8 @@ pub fn lossless_election_finding(facts: Facts<'_>, period: Period) -> Option<Fin
             _ if election.predecessor == Some(broker) => None,
             // The controller can elect a broker whose failure it has yet to notice.
             _ if facts.index.at(at).is_away(broker) => None,
-            ElectionKind::FromElr => Some(Finding::ElectedFromElr(broker)),
-            ElectionKind::Unclean => Some(Finding::ElectedUncleanly(broker)),
+            ElectionKind::FromElr => Some((at, Finding::ElectedFromElr(broker))),
+            ElectionKind::Unclean => Some((at, Finding::ElectedUncleanly(broker))),
             ElectionKind::Handover | ElectionKind::FromIsr | ElectionKind::LastKnownLeader => None,
         }
     })

@@ -170,8 +170,23 @@ pub fn unenforced_min_isr_finding(facts: Facts<'_>) -> Option<Finding> {
         .then_some(Finding::MinIsrUnenforced)
 }
 
+/// Reports the shutdowns, restarts and reassignment that have not taken effect when the run ends.
+pub fn unfinished_step_findings(facts: Facts<'_>) -> Vec<Finding> {
+    let status = facts.index.last();
+    let running: BrokerSet = status
+        .stopping
+        .iter()
+        .filter(|id| status.is_shutdown_blocked(*id))
+        .collect();
+
+    let mut findings = ignored_start_findings(facts);
+    findings.extend((!running.is_empty()).then_some(Finding::ShutdownBlocked(running)));
+    findings.extend(stuck_reassignment_finding(facts));
+    findings
+}
+
 /// Reports a reassignment that has not completed, with the brokers that it waits for.
-pub fn stuck_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
+fn stuck_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
     let partition = &facts.index.last().partition;
     let is_awaited = |id: &_| !partition.removing.contains(id) && !partition.isr.contains(*id);
     let awaited = partition.replicas.iter().copied().filter(is_awaited);
@@ -182,7 +197,7 @@ pub fn stuck_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
 
 /// Reports the brokers that are down at the end although the script started them, because that
 /// step came during their shutdown.
-pub fn ignored_start_findings(facts: Facts<'_>) -> Vec<Finding> {
+fn ignored_start_findings(facts: Facts<'_>) -> Vec<Finding> {
     let last_start = |id| {
         facts.run.events.iter().rfind(|event| match event.kind {
             EventKind::Step { step } => matches!(facts.run.scenario.steps[step as usize].action, Action::Start { broker, .. } if broker == id),

@@ -91,7 +91,7 @@ fn find_lost_marker(facts: Facts<'_>) -> Option<RecordProblem> {
         commit: marker.commit,
     };
     let mut causes = vec![Finding::Because(marker.reason().into())];
-    causes.extend(loss::lossless_election_finding(facts, Period::WHOLE_RUN));
+    causes.extend(loss::lossless_election(facts, Period::WHOLE_RUN).map(|(_, finding)| finding));
     Some(RecordProblem::new(data, causes))
 }
 

@@ -129,6 +129,14 @@ pub(super) struct Delays<'a> {
     pub reads: ServiceDelays<'a>,
 }
 
+impl Delays<'_> {
+    /// Whether an outage at the end of the run displaces the delays that have ended. Reads that
+    /// resume by themselves do not, or they would pass for the cause of an outage of writes.
+    pub fn is_stopped(&self) -> bool {
+        self.writes.availability.has_ongoing_outage() || self.reads.availability.endless
+    }
+}
+
 /// The service outages and record waits from which one [`Availability`] is computed.
 pub(super) struct ServiceDelays<'a> {
     pub part: Part,

@@ -11,15 +11,15 @@ use crate::finding::Finding;
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
 
-/// Reports when each timeout first ran out during the longest outage of writes, if that has ended,
+/// Reports when each timeout first ran out during a client's longest outage, if that has ended,
 /// unless a finding that was `said` names it.
 pub(super) fn unnamed_timeout_findings(
     facts: Facts<'_>,
-    writes: &ServiceDelays<'_>,
+    service: &ServiceDelays<'_>,
     said: &[Finding],
 ) -> Vec<Finding> {
     let mut findings = Vec::new();
-    if let Some(outage) = writes.longest_outage()
+    if let Some(outage) = service.longest_outage()
         && outage.period.duration() >= Some(LONG_WAIT)
         && let Some(first) = outage.periods.first()
     {
@@ -27,9 +27,27 @@ pub(super) fn unnamed_timeout_findings(
             end: outage.period.end,
             ..first.clone()
         };
+        // Only a repair ends a lack of replicas.
+        let shortages = outage
+            .causes
+            .iter()
+            .filter(|it| it.cause.unmet_min_isr().is_some())
+            .flat_map(|it| &it.periods);
+        let needs_repair = |at| {
+            shortages.clone().any(|it| {
+                it.start.plus(LONG_WAIT) <= at
+                    && it.period().contains(at)
+                    && it
+                        .by
+                        .unmet_min_isr()
+                        .is_some_and(|min| facts.index.at(at).replicas_short_of(min) > 0)
+            })
+        };
+
         for event in facts.events_during(&whole) {
             let mut named = said.iter().chain(&findings).filter_map(Finding::timeout);
             if let Some(timeout) = timeout_behind(facts, event, &whole)
+                && !needs_repair(event.at)
                 && named.all(|it| it.setting != timeout.setting)
             {
                 let at = event.at;
@@ -51,6 +69,9 @@ fn timeout_behind(facts: Facts<'_>, event: &Event, outage: &WaitPeriod) -> Optio
         (EventKind::ProduceAnswered { send, .. }, Rule::ProducerRequestTimeout) => {
             let timeout = Timeout::request_timeout(facts.settings());
             (facts.calls()[send.0 as usize].timeout == timeout.value).then_some(timeout)
+        }
+        (_, Rule::ConsumerRequestTimeout) => {
+            Some(Timeout::consumer_request_timeout(facts.settings()))
         }
         _ => expired_session(event).map(|_| session_timeout(facts, outage)),
     }

@@ -183,12 +183,11 @@ fn conclude_wrong_leader(facts: Facts<'_>, period: &WaitPeriod, broker: BrokerId
     let timed_out = timeout_event.is_some();
 
     let status = facts.index.at(period.start);
-    let is_silent = status.is_unresponsive(broker);
     if !timed_out
         && status.partition.leader == Some(broker)
-        && (is_silent || status.is_cut_off_from_cluster(broker))
+        && (status.is_unresponsive(broker) || status.is_cut_off_from_cluster(broker))
     {
-        return WaitReason::FailedLeader { broker, is_silent }.into();
+        return WaitReason::FailedLeader { broker }.into();
     }
     WaitReason::WrongLeader { broker, timed_out }.with_timeout(timeout)
 }

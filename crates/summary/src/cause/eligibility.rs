@@ -8,6 +8,16 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 
 use crate::facts::Facts;
 
+/// Why the controller waits for particular brokers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Candidacy {
+    OnlyReplica,
+    /// They were in the ISR last.
+    LastInSync,
+    Elr,
+    IsrOrElr,
+}
+
 /// A replica that could not win a clean election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Exclusion {

@@ -20,9 +20,11 @@ pub fn held_hw_reason(facts: Facts<'_>, interval: &Interval, at: Millis) -> Wait
     // A leader that still reaches the controller can remove the followers, so the fault is theirs.
     if let Some(leader) = status.partition.leader
         && status.is_link_blocked(Node::Controller, leader)
-        && holders
+        && status
+            .partition
+            .replicas
             .iter()
-            .any(|id| status.is_link_blocked(Node::Broker(id), leader))
+            .any(|&id| holders.contains(id) && status.is_link_blocked(Node::Broker(id), leader))
     {
         return WaitReason::LeaderCutOff(leader);
     }
@@ -81,19 +83,6 @@ pub fn conclude_held_hw(
         left.clone()
     } else {
         brokers
-    };
-    // The follower that restarted may not be among those.
-    let stayed_down = brokers
-        .minus(
-            &facts
-                .index
-                .at(period.end_or_forever().since(Millis(1)))
-                .down,
-        )
-        .is_empty();
-    let fault = match fault {
-        FollowerFault::Restarted if stayed_down => FollowerFault::Down,
-        _ => fault,
     };
     let have_left = period.end.is_some() && left == brokers;
     let removal_timeout = match proposed_isr_shrink_rule(facts.events_during(period), &brokers) {

@@ -5,9 +5,8 @@ use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::scenario::Action;
 
-use super::{Exclusion, WaitCause, WaitReason};
+use super::{Candidacy, Exclusion, WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
-use crate::interval::FOREVER;
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
 
@@ -22,12 +21,27 @@ pub fn conclude_absence(
     if !waited_for_session(facts, period, broker) {
         return period.by.clone().into();
     }
+    if had_no_successor(facts, period, broker) {
+        // The session then matters only if it alone kept the restarted leader from being elected.
+        let before = period.end_or_forever().since(NOTICEABLE);
+        let next = facts.index.elections().find(|it| it.at > before);
+        let is_starting = |at| {
+            let status = facts.index.at(at);
+            status.registering.contains(broker) && !status.is_away(broker)
+        };
+        let was_locked_out = is_starting(before)
+            && next.is_some_and(|it| {
+                it.winner == broker && is_starting(it.at.since(LONG_WAIT).max(before))
+            });
+        let session = was_locked_out.then(|| session_timeout(facts, period));
+        return WaitReason::NoSuccessor(broker).with_timeout(session);
+    }
     let brokers = [broker].into_iter().collect();
     WaitReason::LeaderSession { brokers, dead }.with_timeout(session_timeout(facts, period))
 }
 
 /// Whether no other member of the ISR could have taken over during the `absence` of `leader`.
-pub fn had_no_successor(facts: Facts<'_>, absence: &WaitPeriod, leader: BrokerId) -> bool {
+fn had_no_successor(facts: Facts<'_>, absence: &WaitPeriod, leader: BrokerId) -> bool {
     let end = absence.end_or_forever();
     let [early, last] = [absence.start.plus(LONG_WAIT).min(end), end].map(|at| facts.index.at(at));
     let others = early.partition.isr.without(leader);
@@ -189,8 +203,15 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
     } else {
         BrokerSet::new()
     };
+    let candidacy = match awaited.minus(&partition.elr).len() {
+        _ if partition.replicas.len() == 1 => Candidacy::OnlyReplica,
+        0 => Candidacy::Elr,
+        others if others == awaited.len() => Candidacy::LastInSync,
+        _ => Candidacy::IsrOrElr,
+    };
     WaitReason::NoCandidate {
         awaited,
+        candidacy,
         crashed_elr,
         is_due_to_setting: rules.reads_unclean_config() && !out_of_sync.is_empty(),
         out_of_sync,
@@ -198,24 +219,9 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
     }
 }
 
-/// Blames `unclean.leader.election.enable=false` only for replicas that were up for a good part of
-/// the period.
-pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
-    let mut reason = period.by.clone();
-    if let WaitReason::NoCandidate {
-        out_of_sync,
-        excluded,
-        is_due_to_setting,
-        ..
-    } = &mut reason
-    {
-        let was_up = |id: &BrokerId| was_up_for_long(facts, period, *id);
-        *out_of_sync = out_of_sync.iter().filter(was_up).collect();
-        *is_due_to_setting &= !out_of_sync.is_empty();
-        excluded.take_if(|it| !out_of_sync.is_empty() && !out_of_sync.contains(it.broker));
-    }
-
-    // The controller may overlook a candidate until an expired session makes it look again.
+/// The session timeout, if the controller overlooked a candidate until an expired session made it
+/// look again.
+pub fn session_before_election(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
     let changes = facts
         .index
         .partition_changes_in(facts.events_during(period));
@@ -232,7 +238,7 @@ pub fn conclude_no_candidate(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause
             && (change.expired_session().is_some()
                 || replicas.any(|id| waited_for_session(facts, &moment, *id)))
     });
-    reason.with_timeout(ends_with_session.then(|| session_timeout(facts, period)))
+    ends_with_session.then(|| session_timeout(facts, period))
 }
 
 /// The interval of the controller's periodic unclean election, if that ended the period or will end
@@ -271,17 +277,6 @@ fn sufficient_candidates(earlier: &[Event], candidates: &BrokerSet, elr: &Broker
         .iter()
         .filter(|id| candidates.len() == 1 || !elr.contains(*id) || !has_crashed(*id))
         .collect()
-}
-
-/// Whether `broker`, which is up when the `wait` ends, was up for at least a quarter of it.
-fn was_up_for_long(facts: Facts<'_>, wait: &WaitPeriod, broker: BrokerId) -> bool {
-    let uptimes = facts
-        .index
-        .spans(|status| (!status.down.contains(broker)).then_some(()));
-    uptimes
-        .iter()
-        .filter_map(|span| wait.clipped(span.start, span.end.unwrap_or(FOREVER)))
-        .any(|part| part.length().0 >= wait.length().0 / 4)
 }
 
 fn is_timed_election(event: &Event) -> bool {

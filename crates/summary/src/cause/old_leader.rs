@@ -1,61 +1,90 @@
-//! Finds the times in which a client's request lay unanswered at a leader that was then replaced.
-//! Nothing that the rest of the cluster does meanwhile gets that client served.
+//! A client's timeout that outlasts the election owns the whole wait, because nothing that the rest
+//! of the cluster does meanwhile gets that client served.
 
+use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 
-use super::WaitReason;
+use super::{WaitReason, conclude, is_major_part};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Interval, merge_preferring_first, within};
 use crate::outages::{Service, sending_to_unresponsive_broker};
 use crate::waits::WaitPeriod;
 
-/// A request that outlasted the term of the leader that it was sent to.
-pub struct StuckRequest {
-    wait: WaitPeriod,
-    term_end: Millis,
-}
-
-/// The stuck requests of a wait with these `periods`.
-pub fn stuck_requests(
+/// Gives a client's own timeout the `periods` during which it was already running.
+pub fn extend_client_timeouts(
     facts: Facts<'_>,
     service: Service,
     periods: &[WaitPeriod],
-) -> Vec<StuckRequest> {
-    periods
-        .iter()
-        .filter_map(|absence| request_outlasting(facts, service, absence))
-        .collect()
+) -> Vec<WaitPeriod> {
+    let mut extended = periods.to_vec();
+    for (index, next) in periods.iter().enumerate() {
+        let mut wait = next.clone();
+        for previous in periods[..index].iter().rev() {
+            // A moment in between, such as a new leader's wait for its metadata, separates nothing.
+            if wait.start.since(previous.end_or_forever()) >= NOTICEABLE {
+                break;
+            }
+            if was_timer_running(facts, previous, &wait) {
+                wait.start = previous.start;
+                extended = merge_preferring_first(vec![wait.clone()], &extended);
+            }
+        }
+    }
+
+    for absence in periods {
+        if let Some(request) = request_outlasting(facts, service, absence)
+            && periods
+                .iter()
+                .any(|it| request.end_or_forever() <= it.end_or_forever())
+            && let Some(stuck) = while_replaced(facts, &request)
+        {
+            extended = merge_preferring_first(vec![stuck], &extended);
+        }
+    }
+    extended
 }
 
-impl StuckRequest {
-    /// Takes over the `periods` up to the last time that another broker led during the request. An
-    /// earlier election would not have freed the client.
-    pub fn absorb(&self, facts: Facts<'_>, periods: Vec<WaitPeriod>) -> Vec<WaitPeriod> {
-        let StuckRequest { wait, term_end } = self;
-        let end = wait.end_or_forever();
-        let Some(last) = periods.iter().find(|it| end <= it.end_or_forever()) else {
-            return periods;
-        };
-        // Followers held the new leader's HW from its election until well after the request.
-        if matches!(last.by, WaitReason::Followers { .. })
-            && last.start.since(*term_end) < NOTICEABLE
-            && last.period().contains(end.plus(LONG_WAIT))
-        {
-            return periods;
+/// Whether the client's timeout that ended `next` had been running since `previous` began.
+fn was_timer_running(facts: Facts<'_>, previous: &WaitPeriod, next: &WaitPeriod) -> bool {
+    let is_same_request = match previous.by {
+        _ if next.by == WaitReason::NextFetch => true,
+        WaitReason::LeaderAway {
+            broker,
+            dead: false,
         }
+        | WaitReason::LeaderCutOff(broker)
+        | WaitReason::ClientsCutOff(broker) => {
+            // A producer that gave up meanwhile would have found an earlier successor.
+            let mut events = facts.events_during(previous).iter();
+            let looked_again = matches!(next.by, WaitReason::Connecting(_))
+                && events.any(|it| it.cause.rule == Rule::ProducerRequestTimeout);
+            next.by.broker_awaited_by_client() == Some(broker) && !looked_again
+        }
+        _ => false,
+    };
 
-        let successors = facts.index.spans(|status| {
-            let leader = status.partition.leader?;
-            (Some(leader) != wait.by.broker_awaited_by_client()).then(|| wait.by.clone())
-        });
-        let Some(mut stuck) = within(&successors, wait.period()).pop() else {
-            return periods;
-        };
-        stuck.start = wait.start;
-        merge_preferring_first(vec![stuck], &periods)
-    }
+    // The timer starts with the next send, which may come a whole second after the fault.
+    let total = next.end_or_forever().since(previous.start);
+    let covers = |time: Millis| !is_major_part(total.since(time.plus(Millis(1))), total);
+    is_same_request
+        && conclude(facts, next)
+            .timeout
+            .is_some_and(|it| covers(it.value))
+}
+
+/// The part of a request's `wait` up to the last time that another broker led.
+fn while_replaced(facts: Facts<'_>, wait: &WaitPeriod) -> Option<WaitPeriod> {
+    let successors = facts.index.spans(|status| {
+        let leader = status.partition.leader?;
+        (Some(leader) != wait.by.broker_awaited_by_client()).then(|| wait.by.clone())
+    });
+    let last = within(&successors, wait.period()).pop()?;
+    Some(WaitPeriod {
+        start: wait.start,
+        ..last
+    })
 }
 
 /// The client's wait for a request that it sent when the leader's `absence` began, if the
@@ -64,7 +93,7 @@ fn request_outlasting(
     facts: Facts<'_>,
     service: Service,
     absence: &WaitPeriod,
-) -> Option<StuckRequest> {
+) -> Option<WaitPeriod> {
     let (WaitReason::LeaderAway { broker, .. }
     | WaitReason::LeaderCutOff(broker)
     | WaitReason::ClientsCutOff(broker)) = absence.by
@@ -84,7 +113,7 @@ fn request_outlasting(
             start: absence.start,
             ..period.with(WaitReason::ProducerAtUnresponsiveBroker(broker))
         };
-        return Some(StuckRequest { wait, term_end });
+        return Some(wait);
     }
 
     let timed_out = false;
@@ -106,7 +135,7 @@ fn request_outlasting(
         end: request.end,
         by,
     };
-    outlasts.then_some(StuckRequest { wait, term_end })
+    outlasts.then_some(wait)
 }
 
 /// The request that brings the producer's next result after time `at`, if it had been sent by then.
@@ -148,4 +177,24 @@ fn pending_fetch(facts: Facts<'_>, at: Millis) -> Option<Interval<BrokerId>> {
         end: response.into_iter().chain(closed.map(|it| it.at)).min(),
         by: broker,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::test_runs::assert_causes;
+
+    #[test]
+    fn only_a_request_that_outlasts_the_election_owns_the_wait() {
+        assert_causes(&[
+            ("", "at 5s freeze 1", "WrongLeader (request.timeout.ms)"),
+            ("", "at 5s isolate 1", "WrongLeader (request.timeout.ms)"),
+            ("", "at 5s freeze 1 / at 25s thaw 1", "FailedLeader"),
+            ("", "at 5s freeze 1 / at 9s thaw 1", "LeaderAway"),
+            (
+                "",
+                "at 5s kill 1",
+                "LeaderSession (broker.session.timeout.ms)",
+            ),
+        ]);
+    }
 }

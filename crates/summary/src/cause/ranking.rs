@@ -2,15 +2,14 @@
 
 use std::cmp::Reverse;
 
-use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::kafka::ids::Millis;
 
-use super::absorb::deciding_periods;
-use super::shortage::outlasts_ack_wait;
-use super::{WaitCause, WaitReason};
+use super::old_leader::extend_client_timeouts;
+use super::shortage::extend_shortages;
+use super::{WaitCause, WaitReason, faults_behind};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Period, total_length};
 use crate::outages::Service;
-use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
 
 /// A cause shorter than [`LONG_WAIT`] is reported if it took at least the wait divided by this.
@@ -26,216 +25,117 @@ pub fn causes_of(
     wait: Period,
     conclude: fn(Facts<'_>, &WaitPeriod) -> WaitCause,
 ) -> Vec<WaitCause> {
+    // Retries split a wait into many periods, and the event that explains it ends the last one.
+    let explain = |stretch: &[WaitPeriod]| {
+        let whole = WaitPeriod {
+            end: stretch[stretch.len() - 1].end,
+            ..stretch[0].clone()
+        };
+        WaitCause {
+            periods: stretch.to_vec(),
+            ..conclude(facts, &whole)
+        }
+    };
     let Some(total) = wait.duration() else {
-        let last = periods.last().filter(|last| last.end.is_none());
-        return last.map(|last| conclude(facts, last)).into_iter().collect();
+        let last = periods
+            .last_chunk::<1>()
+            .filter(|[last]| last.end.is_none());
+        return last.map(|last| explain(last)).into_iter().collect();
     };
     if total_length(&periods).0 <= total.0 / 2 {
         return Vec::new();
     }
 
-    let periods = deciding_periods(facts, service, periods);
-    let conclude_stretch = |stretch: WaitPeriod| {
-        let mut found = if ends_unnoticed(&stretch, &periods) {
-            stretch.by.clone().into()
-        } else {
-            conclude(facts, &stretch)
-        };
-        let has_fired = found.timeout.is_some() && found.cause != stretch.by;
-        if found.timeout.is_some()
-            && (needed_repair_anyway(facts, &found, &stretch, &periods)
-                || (service == Service::Writes && outlasts_ack_wait(facts, &stretch, wait)))
-        {
-            found.timeout = None;
-        }
-        (found, (has_fired, stretch.length()))
-    };
-
-    let mut rest = periods.clone();
+    let mut rest = extend_shortages(facts, &extend_client_timeouts(facts, service, &periods));
     let mut causes = Vec::new();
-    while let Some(longest) = rest.iter().max_by_key(|part| part.length()) {
-        let reason = longest.by.clone();
+    while let Some(reason) = rest.first().map(|first| first.by.clone()) {
         let alike: Vec<WaitPeriod> = rest.extract_if(.., |part| part.by == reason).collect();
-        // A reason that came and went is told by the stretch that a timeout ended, or the longest.
-        let endings = stretches(&alike).map(conclude_stretch);
-        if let Some((mut found, _)) = endings.max_by_key(|(_, rank)| *rank) {
-            found.duration = Some(total_length(&alike));
-            let longest = stretches(&alike).max_by_key(|part| part.length());
-            found.began = longest.map(|part| part.start);
-            add_or_merge(&mut causes, found);
+        let stretches = alike.chunk_by(|a, b| b.start.since(a.end_or_forever()) < LONG_WAIT);
+        causes.extend(stretches.map(explain));
+    }
+
+    let mut causes = merge(causes);
+    for index in 0..causes.len() {
+        if causes[index].timeout.is_some() && awaited_repair_anyway(facts, &causes[index], &causes)
+        {
+            causes[index].timeout = None;
         }
     }
     rank(causes, total)
 }
 
-/// The causes of one wait, in the order of their longest stretches.
-pub fn in_time_order(causes: &[WaitCause]) -> Vec<WaitCause> {
-    let mut causes = causes.to_vec();
-    causes.sort_by_key(|cause| cause.began);
-    causes
-}
+/// Merges the causes of one kind. The one that a timeout ended tells them all, or else the longest.
+fn merge(mut causes: Vec<WaitCause>) -> Vec<WaitCause> {
+    let has_fired =
+        |found: &WaitCause| found.timeout.is_some() && found.cause != found.periods[0].by;
+    // Once the leader is fenced, the cause can say which replica is awaited.
+    let is_vague = |found: &WaitCause| matches!(found.cause, WaitReason::NoSuccessor(_));
+    causes.sort_by_key(|it| {
+        Reverse((
+            has_fired(it),
+            it.duration() >= NOTICEABLE,
+            !is_vague(it),
+            it.duration(),
+        ))
+    });
 
-/// Joins the periods of one reason that follow each other closely. Retries split a wait into many,
-/// and the event that explains it is at the end of the last one.
-fn stretches(alike: &[WaitPeriod]) -> impl Iterator<Item = WaitPeriod> {
-    let runs = alike.chunk_by(|first, second| follows_within(LONG_WAIT, first, second));
-    runs.map(|run| WaitPeriod {
-        end: run[run.len() - 1].end,
-        ..run[0].clone()
-    })
-}
+    let mut merged: Vec<WaitCause> = Vec::new();
+    for found in causes {
+        let fits = |known: &&mut WaitCause| {
+            let are_failovers = matches!(
+                (&known.cause, &found.cause),
+                (
+                    WaitReason::LeaderSession { .. },
+                    WaitReason::LeaderSession { .. }
+                )
+            );
+            (are_failovers || known.includes(&found))
+                && (!has_fired(&found) || known.timeout == found.timeout)
+        };
+        let Some(known) = merged.iter_mut().find(fits) else {
+            merged.push(found);
+            continue;
+        };
 
-/// Whether a timeout removed a faulty follower or leader at the end of `stretch`, but the
-/// wait went on until a repair. Changing that timeout would then change nothing.
-fn needed_repair_anyway(
-    facts: Facts<'_>,
-    found: &WaitCause,
-    stretch: &WaitPeriod,
-    periods: &[WaitPeriod],
-) -> bool {
-    // A restarted broker stays away until its old session has expired, whatever the lag limit.
-    let is_lag_limit = found.timeout == Some(Timeout::replica_lag_time(facts.settings()));
-    let away_after = |period: &WaitPeriod| -> BrokerSet {
-        let status = facts.index.at(period.end_or_forever());
-        let is_locked_out = |id| is_lag_limit && status.registering.contains(id);
-        let replicas = status.partition.replicas.iter().copied();
-        replicas
-            .filter(|id| status.fault_of(*id).is_some() || is_locked_out(*id))
-            .collect()
-    };
-    let have_fault = |brokers: &BrokerSet, period| brokers.minus(&away_after(period)) != *brokers;
-    let mut following = periods
-        .iter()
-        .filter(|next| follows_within(NOTICEABLE, stretch, next) && next.length() >= NOTICEABLE);
-    let awaits_resumed_follower = |next: &WaitPeriod| {
-        let [before, after] =
-            [stretch.middle(), next.end_or_forever()].map(|at| facts.index.at(at));
-        let resumed = before.paused.minus(&after.paused);
-        matches!(&next.by, WaitReason::Followers { brokers, .. } if brokers.iter().any(|id| resumed.contains(id)))
-    };
-    match &found.cause {
-        WaitReason::LeaderSession { .. } | WaitReason::Followers { .. }
-            if following.clone().any(awaits_resumed_follower) =>
+        if let WaitReason::LeaderSession { brokers, dead } = &mut known.cause
+            && let WaitReason::LeaderSession {
+                brokers: more,
+                dead: is_dead,
+            } = &found.cause
         {
-            true
+            *brokers = brokers.union(more);
+            *dead &= is_dead;
         }
-        WaitReason::Followers { brokers, .. } => {
-            let replicas = &facts.partition_at(stretch.end_or_forever()).replicas;
-            let working = replicas.len() - away_after(stretch).len();
-            let mut minimums = following.filter_map(|next| next.by.unmet_min_isr());
-            have_fault(brokers, stretch) && minimums.any(|min| working < min as usize)
-        }
-        // A dead leader's connections close, so at least the consumer resumes with the election.
-        WaitReason::LeaderSession {
-            brokers,
-            dead: false,
-        } => have_fault(brokers, stretch) && following.any(|next| !have_fault(brokers, next)),
-        _ => false,
+        known.periods.extend(found.periods);
+        known.periods.sort_by_key(|period| period.start);
     }
+    merged
 }
 
-/// Whether the consumer went on polling a cut-off leader after the election that ended `stretch`.
-fn ends_unnoticed(stretch: &WaitPeriod, periods: &[WaitPeriod]) -> bool {
-    let WaitReason::LeaderCutOff(broker) = stretch.by else {
-        return false;
-    };
-    periods.iter().any(|next| {
-        next.by == WaitReason::ConsumerAtStaleLeader(broker)
-            && follows_within(NOTICEABLE, stretch, next)
+/// Whether the wait went on until the repair of faults that were there long before the timeout of
+/// `found` ran out. Another value of that timeout would then have changed nothing.
+fn awaited_repair_anyway(facts: Facts<'_>, found: &WaitCause, all: &[WaitCause]) -> bool {
+    let last = &found.periods[found.periods.len() - 1];
+    all.iter().any(|later| {
+        let end = later.periods[later.periods.len() - 1].end_or_forever();
+        let repairs = last.end_or_forever().plus(NOTICEABLE)..=end;
+        let faults = faults_behind(facts, later);
+        faults.iter().all(|fault| fault.start <= last.middle())
+            && faults
+                .iter()
+                .any(|fault| repairs.contains(&fault.end_or_forever()))
     })
-}
-
-fn follows_within(gap: Millis, first: &WaitPeriod, second: &WaitPeriod) -> bool {
-    let end = first.end_or_forever();
-    (end..end.plus(gap)).contains(&second.start)
-}
-
-/// Adds the duration of `found` to a cause of the same kind, if there is one.
-fn add_or_merge(causes: &mut Vec<WaitCause>, found: WaitCause) {
-    let time = found.duration.unwrap_or_default();
-    // A moment's wait is no reason to blame another broker.
-    if time >= NOTICEABLE {
-        for known in causes.iter_mut() {
-            if known.timeout == found.timeout && merge_brokers(&mut known.cause, &found.cause) {
-                known.duration = known.duration.map(|sum| sum.plus(time));
-                known.began = known.began.min(found.began);
-                return;
-            }
-        }
-    }
-    causes.push(found);
-}
-
-/// Widens `known` to cover `other`, if they differ only in their brokers. Returns whether it now
-/// covers `other`.
-fn merge_brokers(known: &mut WaitReason, other: &WaitReason) -> bool {
-    use WaitReason::{
-        Followers, JoiningFollowers, LeaderSession, RemovalNeededController, SmallIsr, TooFarBehind,
-    };
-
-    if known == other {
-        return true;
-    }
-    let (brokers, more) = match (known, other) {
-        (SmallIsr { missing, min }, SmallIsr { min: other_min, .. }) if min == other_min => {
-            // A list of them all would say that they were missing together.
-            *missing = BrokerSet::new();
-            return true;
-        }
-        (
-            LeaderSession { brokers, dead },
-            LeaderSession {
-                brokers: more,
-                dead: other_dead,
-            },
-        ) if dead == other_dead => (brokers, more),
-        (
-            Followers {
-                brokers,
-                fault,
-                removed,
-            },
-            Followers {
-                brokers: more,
-                fault: other_fault,
-                removed: other_removed,
-            },
-        ) if fault == other_fault && removed == other_removed => (brokers, more),
-        (TooFarBehind(brokers), TooFarBehind(more))
-        | (JoiningFollowers(brokers), JoiningFollowers(more))
-        | (RemovalNeededController(brokers), RemovalNeededController(more)) => (brokers, more),
-        _ => return false,
-    };
-    *brokers = brokers.union(more);
-    true
 }
 
 /// Keeps the longest cause, and the other major ones that are not incidental.
 fn rank(mut causes: Vec<WaitCause>, total: Millis) -> Vec<WaitCause> {
-    let duration = |found: &WaitCause| found.duration.unwrap_or(total);
-    causes.sort_by_key(|found| Reverse(duration(found)));
-    if causes.is_empty() {
-        return causes;
-    }
-    let mut main = causes.remove(0);
-    // A session began to run out before the period that it ended, so even a brief one decides much.
-    let names_session = |found: &WaitCause| found.timeout.is_some_and(|it| it.from_heartbeat);
-    let is_major =
-        |found: &WaitCause| !found.is_incidental() && is_major_part(duration(found), total);
-    let is_session_named =
-        names_session(&main) || causes.iter().any(|it| is_major(it) && names_session(it));
-    // A skipped election is brief only if another event happens to trigger one.
-    let skips_election = |found: &WaitCause| matches!(found.cause, WaitReason::NewDisk(_));
-    causes.retain(|it| {
-        is_major(it) || skips_election(it) || (names_session(it) && !is_session_named)
-    });
-
-    if causes.is_empty() && !is_major_part(total.since(duration(&main)), total) {
-        // A cause without a duration is worded as the cause of the whole wait.
-        main.duration = None;
-        main.began = None;
-    }
-    causes.insert(0, main);
+    causes.sort_by_key(|found| Reverse(found.duration()));
+    let others = causes.split_off(1).into_iter();
+    causes.extend(others.filter(|found| {
+        // A skipped election is brief only if another event happens to trigger one.
+        matches!(found.cause, WaitReason::NewDisk(_))
+            || (!found.is_incidental() && is_major_part(found.duration(), total))
+    }));
     causes
 }
 
@@ -245,8 +145,49 @@ pub fn is_major_part(time: Millis, total: Millis) -> bool {
     time >= LONG_WAIT.min(Millis(total.0 / MAJOR_PART_DIVISOR))
 }
 
-/// Whether `time` at most reaches the threshold of [`is_major_part`], like the wait for a send that
-/// is made every second.
-pub(super) fn is_minor_part(time: Millis, total: Millis) -> bool {
-    !is_major_part(time.since(Millis(1)), total)
+#[cfg(test)]
+mod tests {
+    use crate::test_runs::assert_causes;
+
+    #[test]
+    fn causes_of_one_kind_are_merged() {
+        assert_causes(&[
+            (
+                "min.isr=1",
+                "at 1s kill 1 / at 9s kill 2",
+                "LeaderSession (broker.session.timeout.ms)",
+            ),
+            (
+                "",
+                "at 5s kill 3 / at 7s start 3",
+                "Followers (broker.session.timeout.ms)",
+            ),
+            (
+                "rf=1 min.isr=1",
+                "at 5s kill 1 / at 17s start 1",
+                "NoCandidate",
+            ),
+            (
+                "rf=1 min.isr=1",
+                "at 5s kill 1 / at 9s start 1",
+                "NoSuccessor (broker.session.timeout.ms)",
+            ),
+        ]);
+    }
+
+    #[test]
+    fn a_timeout_is_not_named_if_the_wait_needed_a_repair_anyway() {
+        assert_causes(&[
+            (
+                "",
+                "at 5s pause-fetch 3 / at 6s kill 1 / at 30s resume-fetch 3",
+                "Followers, LeaderSession",
+            ),
+            (
+                "min.isr=1",
+                "at 5s pause-fetch 3 / at 6s kill 1",
+                "Followers (replica.lag.time.max.ms), LeaderSession (broker.session.timeout.ms)",
+            ),
+        ]);
+    }
 }

@@ -3,6 +3,7 @@
 use highwater_core::kafka::event::{self, ChangeReason, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis};
 use highwater_core::kafka::partition::PartitionState;
+use highwater_core::sim::Run;
 
 /// One decision of the controller about the leader, the ISR, the ELR or the replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,6 +41,14 @@ pub enum ElectionKind {
     LastKnownLeader,
     /// The winner was in neither the ISR nor the ELR.
     Unclean,
+}
+
+impl Election {
+    /// Whether the topic had `unclean.leader.election.enable=false` at this election of `run`.
+    pub fn had_unclean_off(self, run: &Run) -> bool {
+        let state = run.at(run.after(self.event));
+        !state.cluster().controller.config.unclean_leader_election
+    }
 }
 
 impl ElectionKind {

@@ -166,6 +166,42 @@ impl ClusterStatus {
         self.isolated.contains(broker) || self.blackholed.contains(broker)
     }
 
+    /// Whether a replica can be in sync without a repair. It may still have to register or catch up.
+    pub fn can_replicate(&self, broker: BrokerId) -> bool {
+        let is_leaving = self.stopping.contains(broker) && !self.is_shutdown_blocked(broker);
+        if self.is_away(broker) || is_leaving || self.is_link_blocked(Node::Controller, broker) {
+            return false;
+        }
+
+        let fetches = !self.paused.contains(broker);
+        match self.partition.leader.filter(|id| !self.is_away(*id)) {
+            Some(leader) if leader == broker => true,
+            Some(leader) => fetches && !self.is_link_blocked(Node::Broker(broker), leader),
+            // A stalled follower works again if it is elected.
+            None => fetches || self.partition.isr.contains(broker),
+        }
+    }
+
+    /// The replicas for which [`ClusterStatus::can_replicate`] is false.
+    pub(crate) fn broken_replicas(&self) -> BrokerSet {
+        let replicas = self.partition.replicas.iter().copied();
+        replicas.filter(|id| !self.can_replicate(*id)).collect()
+    }
+
+    /// How many replicas must be repaired before the ISR can have `min` members.
+    pub(crate) fn replicas_short_of(&self, min: u32) -> usize {
+        let working = self.partition.replicas.len() - self.broken_replicas().len();
+        (min as usize).saturating_sub(working)
+    }
+
+    /// Whether a broker keeps running because no controller hears of its controlled shutdown.
+    pub fn is_shutdown_blocked(&self, broker: BrokerId) -> bool {
+        let is_unheard = self.controller_down
+            || self.blackholed.contains(broker)
+            || self.is_link_blocked(Node::Controller, broker);
+        self.stopping.contains(broker) && !self.down.contains(broker) && is_unheard
+    }
+
     /// Whether the leader reaches the controller, which has to accept every change of the ISR.
     pub fn can_leader_change_isr(&self) -> bool {
         let reaches_controller = |leader| {

@@ -171,3 +171,31 @@ fn each_election_has_its_kind_and_predecessor() {
         assert_eq!(found, [expected], "{script}");
     }
 }
+
+#[test]
+fn only_faults_that_stop_replication_break_a_replica() {
+    for (steps, broken) in [
+        ("kill 3", "3"),
+        ("freeze 3", "3"),
+        ("isolate 3", "3"),
+        ("pause-fetch 3", "3"),
+        ("cut 1 3", "3"),
+        ("hold 1 3", "3"),
+        ("cut-controller 3", "3"),
+        ("pause-fetch 1", ""),
+        ("cut 2 3", ""),
+        ("cut producer 1", ""),
+        ("slow-fetch 3 50ms", ""),
+        ("pause-fetch 3 / at 1s kill 1", "1"),
+        ("kill-controller / at 1s stop 3", ""),
+    ] {
+        let index = crate::test_runs::under_traffic("", &format!("at 1s {steps}")).index;
+        let found: String = index
+            .at(Millis(2_000))
+            .broken_replicas()
+            .iter()
+            .map(|id| id.to_string())
+            .collect();
+        assert_eq!(found, broken, "{steps}");
+    }
+}

@@ -189,7 +189,6 @@ fn a_follower_that_catches_up_before_a_slower_one_is_no_cause() {
         WaitCause {
             cause: WaitReason::Followers { brokers, .. },
             timeout: Some(timeout),
-            duration: None,
             ..
         },
     ] = &causes[..]

@@ -9,7 +9,6 @@ use highwater_core::kafka::settings::{Acks, FetchMode};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
 use super::{Service, ServiceOutage, push_endless, sequence_gap, slow_acks, stale_leader};
-use crate::cause::{WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
 use crate::index::ClusterStatus;
 use crate::interval::{
@@ -36,7 +35,6 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
             .any(|send| period.overlap(*send) > Millis(0) || period.contains(send.start));
         let mut outage = ServiceOutage::new(facts, Service::Writes, gap);
         outage.is_idle = !has_send;
-        outage.causes.extend(link_hidden_by_min_isr(facts, &outage));
         outage
     };
 
@@ -48,15 +46,6 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
         push_endless(&mut outages, endless);
     }
     outages
-}
-
-/// The producer's broken link to the leader, if a lasting `outage` would outlast min ISR's repair.
-fn link_hidden_by_min_isr(facts: Facts<'_>, outage: &ServiceOutage) -> Option<WaitCause> {
-    outage.causes.first()?.cause.unmet_min_isr()?;
-    let status = facts.index.last();
-    let leader = status.partition.leader?;
-    (outage.endless && status.is_link_blocked(Node::Producer, leader))
-        .then(|| WaitReason::Unreachable(leader).into())
 }
 
 /// The time from a send's call to its result. An `acks=0` send has none, and counts as 1 ms.

@@ -123,9 +123,6 @@ fn root_cause_events(
         WaitReason::SmallIsr {
             missing: brokers, ..
         }
-        | WaitReason::TooFewReplicas {
-            faulty: brokers, ..
-        }
         | WaitReason::NoCandidate {
             out_of_sync: brokers,
             ..

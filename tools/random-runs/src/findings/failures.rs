@@ -23,18 +23,24 @@ pub fn send_error(event: &Event) -> Option<(SendId, Delivery)> {
     }
 }
 
-/// Fails unless the cause line tells the commonest error with all its records, counts the other
-/// failed sends, and names those that may have been written.
+/// Fails unless the cause line has each failed send once, and details none but the commonest error.
+/// The full verdict must name those that may have been written.
 pub fn check_told(history: &History<'_>, answer: &Answer) -> Result<(), String> {
-    let (mut told, mut counted, mut unknown) = (&[][..], &[][..], &[][..]);
+    let mut unknown: Vec<u64> = Vec::new();
+    for finding in &answer.full.details {
+        if let Finding::PossiblyWritten(records) = finding {
+            unknown.extend(records);
+        }
+    }
+
+    let (mut told, mut counted) = (&[][..], &[][..]);
     for finding in &answer.reasons {
         match finding {
             Finding::Failed { records, .. }
             | Finding::RejectedBelowMinIsr { records, .. }
             | Finding::TimedOut(records, _)
             | Finding::Discarded(records) => told = records,
-            Finding::OtherFailures { records, .. } => counted = records,
-            Finding::PossiblyWritten(records) => unknown = records,
+            Finding::FailedInBrief { records, .. } => counted = records,
             _ => {}
         }
     }
@@ -57,7 +63,7 @@ pub fn check_told(history: &History<'_>, answer: &Answer) -> Result<(), String> 
         }
         if history.has_unrejected_attempt(record) && !unknown.contains(&record) {
             return Err(format!(
-                "the cause line omits that m{record} may be written"
+                "the full verdict omits that m{record} may be written"
             ));
         }
 
@@ -72,7 +78,8 @@ pub fn check_told(history: &History<'_>, answer: &Answer) -> Result<(), String> 
 
     let is_largest = groups.iter().all(|(_, group)| group.len() <= told.len());
     let is_whole = groups.is_empty() || groups.iter().any(|(_, group)| group == told);
-    if is_largest && is_whole {
+    let is_left_to_outage = told.is_empty() && answer.writes.longest_outage.is_some();
+    if is_left_to_outage || (is_largest && is_whole) {
         Ok(())
     } else {
         Err(format!(

@@ -48,6 +48,7 @@ fn explained_by<'a>(finding: &'a Finding, lost: &'a [u64]) -> Option<&'a [u64]> 
         | Finding::SentToSilentBroker { records, .. }
         | Finding::UnconfirmedRejected(records, _) => Some(records),
         Finding::PowerLoss(_)
+        | Finding::NoCopyLeft { .. }
         | Finding::DiskWiped(_)
         | Finding::TruncatedToHw(_)
         | Finding::LeaderLacked(_)

@@ -10,7 +10,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
 use highwater_summary::answer::Period;
-use highwater_summary::{Exclusion, FollowerFault, WaitCause, WaitReason};
+use highwater_summary::{Candidacy, Exclusion, FollowerFault, Repair, WaitCause, WaitReason};
 
 use super::elections::is_eligible;
 use super::history::History;
@@ -24,8 +24,19 @@ pub fn is_supported(history: &History<'_>, found: &WaitCause, periods: &[Period]
     }
 
     for period in periods {
-        let fits = found.duration.is_none_or(|time| time <= period.length());
-        if fits && applied_in(&Window::new(history, *period), &found.cause)? {
+        let fits = found.periods.iter().all(|part| {
+            period.start <= part.start && period.end.is_none_or(|end| part.start <= end)
+        });
+        // A cause that ended must have applied by then, even if its outage goes on.
+        let end = period
+            .end
+            .or(found.periods.last().and_then(|last| last.end));
+        if fits
+            && applied_in(
+                &Window::new(history, Period { end, ..*period }),
+                &found.cause,
+            )?
+        {
             return Some(true);
         }
     }
@@ -54,16 +65,21 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             let mut followers = history.partition_at(next).replicas.iter();
             is_cut_off(Node::Controller) && followers.any(|id| is_cut_off(Node::Broker(*id)))
         }),
+WaitReason::NoSuccessor(broker) => window.waited_for_session(broker) && window.led_while(broker, |next| {
+    let followers = history.partition_at(next).isr.without(broker);
+    followers.iter().all(|id| history.had_fault(id, next) || history.was_unregistered(id, next))
+}),
         WaitReason::LateMetadata(broker) => {
             window.led_while(broker, |next| !history.acted_as_leader(broker, next))
         }
         WaitReason::NoCandidate {
             ref awaited,
+            candidacy,
             ref crashed_elr,
             ref out_of_sync,
             excluded,
             ..
-        } => window.awaited_candidates(awaited, out_of_sync, excluded)
+        } => window.awaited_candidates(awaited, candidacy, out_of_sync, excluded)
             && (crashed_elr.is_empty() || window.had_crashed_elr(crashed_elr)),
         WaitReason::NoReplicaUp | WaitReason::UncleanTimer => window.at_some_point(|_, next| {
             history.lacked_leader(next) && history.allowed_unclean_election(next)
@@ -89,7 +105,6 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
         WaitReason::SmallIsr { ref missing, min } | WaitReason::HwFrozen { ref missing, min } => {
             window.had_isr(|isr| isr.len() < min as usize && missing.minus(isr) == *missing)
         }
-        WaitReason::TooFewReplicas { ref faulty, min } => window.lacked_replicas(faulty, min),
         WaitReason::ImpossibleMinIsr { min, .. } => window.had_isr(|isr| isr.len() < min as usize),
         WaitReason::Followers {
             ref brokers,
@@ -97,16 +112,8 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             removed,
         } => brokers.iter().all(|broker| {
             let was_down = || window.at_some_point(|_, next| history.was_down_at(broker, next));
-            let has_restarted = |id| {
-                window.at_some_point(|_, next| {
-                    history.before(next).iter().any(|event| {
-                        matches!(event.kind, EventKind::BrokerStarted { broker, .. } if broker == id)
-                    })
-                })
-            };
             let has_fault = match fault {
                 FollowerFault::Down => was_down(),
-                FollowerFault::Restarted => was_down() && brokers.iter().any(has_restarted),
                 FollowerFault::Slow | FollowerFault::Unreachable => true,
             };
             window.was_follower(broker)
@@ -149,10 +156,10 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             window.was_not_leader(broker)
                 && (!timed_out || window.has_rule(Rule::ProducerRequestTimeout))
         }
-        WaitReason::FailedLeader { broker, is_silent } => {
+        WaitReason::FailedLeader { broker } => {
             let has_failed = |next| {
                 history.was_unresponsive(broker, next)
-                    || (!is_silent && history.was_link_blocked(Node::Controller, broker, next))
+                    || history.was_link_blocked(Node::Controller, broker, next)
             };
             window.led_while(broker, has_failed) && window.was_not_leader(broker)
         }
@@ -256,28 +263,6 @@ impl Window<'_> {
         })
     }
 
-    /// Whether each of the `faulty` brokers had a fault, and those faults once left fewer than `min`
-    /// replicas.
-    fn lacked_replicas(&self, faulty: &BrokerSet, min: u32) -> bool {
-        let had_fault = |id| self.at_some_point(|_, next| self.history.had_fault(id, next));
-        faulty.iter().all(had_fault)
-            && self.at_some_point(|partition, next| {
-                let works =
-                    |id: &&BrokerId| !(faulty.contains(**id) && self.history.had_fault(**id, next));
-                partition.replicas.iter().filter(works).count() < min as usize
-            })
-    }
-
-    pub fn lacked_working_replicas(&self, min: u32) -> bool {
-        self.at_some_point(|_, next| self.history.working_replicas(next) < min as usize)
-    }
-
-    pub fn lacked_leader_and_replicas(&self, min: u32) -> bool {
-        self.at_some_point(|_, next| {
-            self.history.lacked_leader(next) && self.history.working_replicas(next) < min as usize
-        })
-    }
-
     /// Whether the only candidates were this `elr`, each of which had last stopped uncleanly.
     fn had_crashed_elr(&self, elr: &BrokerSet) -> bool {
         self.at_some_point(|partition, next| {
@@ -309,6 +294,7 @@ impl Window<'_> {
     fn awaited_candidates(
         &self,
         awaited: &BrokerSet,
+        candidacy: Candidacy,
         out_of_sync: &BrokerSet,
         excluded: Option<Exclusion>,
     ) -> bool {
@@ -317,6 +303,14 @@ impl Window<'_> {
                 && awaited
                     .iter()
                     .all(|id| is_eligible(partition, id) || partition.last_known_elr.contains(&id))
+                && awaited.iter().all(|id| match candidacy {
+                    Candidacy::OnlyReplica => partition.replicas == [id],
+                    Candidacy::IsrOrElr => is_eligible(partition, id),
+                    Candidacy::Elr => partition.elr.contains(id),
+                    Candidacy::LastInSync => {
+                        partition.isr.contains(id) || partition.last_known_elr.contains(&id)
+                    }
+                })
                 && out_of_sync.iter().all(|id| !is_eligible(partition, id))
                 && excluded.is_none_or(|exclusion| self.history.was_excluded(exclusion, next))
         })
@@ -332,22 +326,23 @@ impl<'a> History<'a> {
             .find_map(|event| read(&event.kind))
     }
 
-    /// Whether each of `brokers` has a fault when the run ends, and the other replicas are `needed`
-    /// short of `min`.
-    pub fn must_return(&self, needed: usize, brokers: &BrokerSet, min: u32) -> bool {
+    /// Whether all that `repair` names is broken when the run ends, and its brokers are just enough
+    /// for min ISR.
+    pub fn must_recover(&self, repair: &Repair) -> bool {
         let end = self.end();
         let partition = self.partition_at(end);
-        let has_fault = |id| self.had_fault(id, end);
-        let others = partition
-            .replicas
-            .iter()
-            .filter(|id| !brokers.contains(**id));
-        brokers.iter().all(has_fault) && others.count() + needed == min as usize
-    }
+        let min = self.run.last().cluster().controller.effective_min_isr();
+        let named = repair.all_of.union(&repair.some_of);
+        let repaired = partition.replicas.len() - repair.some_of.len() + repair.needed;
+        let is_producer_cut_off = |leader| self.was_link_blocked(Node::Producer, leader, end);
 
-    fn working_replicas(&self, next: EventId) -> usize {
-        let replicas = self.partition_at(next).replicas.iter();
-        replicas.filter(|id| !self.had_fault(**id, next)).count()
+        named
+            .iter()
+            .all(|id| self.had_fault(id, end) || self.was_fenced(id, end))
+            && (repaired == min as usize || repair.all_of.len() + repair.needed == 0)
+            && repair.min.is_none_or(|stated| stated == min)
+            && (!repair.controller || self.was_controller_down(end))
+            && (!repair.producer_link || partition.leader.is_some_and(is_producer_cut_off))
     }
 
     fn had_fault(&self, id: BrokerId, next: EventId) -> bool {
@@ -380,7 +375,7 @@ impl<'a> History<'a> {
     }
 
     /// Whether the broker had stopped, and had not registered since.
-    fn was_unregistered(&self, id: BrokerId, next: EventId) -> bool {
+    pub fn was_unregistered(&self, id: BrokerId, next: EventId) -> bool {
         let latest = self.latest(next, |kind| match *kind {
             EventKind::BrokerStopped { broker, .. } if broker == id => Some(true),
             EventKind::BrokerRegistered { broker, .. } if broker == id => Some(false),
@@ -405,7 +400,7 @@ impl<'a> History<'a> {
             || lasts(Incident::Blackholed, Incident::Reconnected)
     }
 
-    fn was_controller_down(&self, next: EventId) -> bool {
+    pub fn was_controller_down(&self, next: EventId) -> bool {
         let latest = self.latest(next, |kind| match kind {
             EventKind::ControllerStopped => Some(true),
             EventKind::ControllerStarted => Some(false),
@@ -456,7 +451,7 @@ impl<'a> History<'a> {
             .map(|leader| leader.id)
     }
 
-    fn allowed_unclean_election(&self, next: EventId) -> bool {
+    pub fn allowed_unclean_election(&self, next: EventId) -> bool {
         let latest = self.latest(next, |kind| match kind {
             EventKind::ConfigSet {
                 name: "unclean.leader.election.enable",

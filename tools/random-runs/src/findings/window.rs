@@ -37,6 +37,11 @@ impl<'a> Window<'a> {
         }
     }
 
+    pub fn at_end(history: &'a History<'a>) -> Window<'a> {
+        let start = history.run.end;
+        Window::new(history, Period { start, end: None })
+    }
+
     /// Whether a condition held at some point. It gets the controller's state and the next event.
     pub fn at_some_point(&self, holds: impl Fn(&PartitionState, EventId) -> bool) -> bool {
         self.states

@@ -111,10 +111,7 @@ impl Present<'_> {
         };
         let cause = outage.causes.first().map(|cause| {
             let clause = brief_cause_clause(text, cause);
-            match cause.duration {
-                Some(part) => say!(text, CausePart, time = duration(part), cause = clause),
-                None => say!(text, CauseWhole, cause = clause),
-            }
+            say!(text, CauseWhole, cause = clause)
         });
         Some(text.sentences(std::iter::once(length).chain(cause)))
     }

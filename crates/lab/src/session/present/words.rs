@@ -106,7 +106,7 @@ impl Wording<'_> {
             | WaitReason::NewDisk(_)
             | WaitReason::UncleanTimer
             | WaitReason::SmallIsr { .. }
-            | WaitReason::TooFewReplicas { .. }
+            | WaitReason::NoSuccessor(_)
             | WaitReason::ImpossibleMinIsr { .. }
             | WaitReason::TooFarBehind(_)
             | WaitReason::JoiningFollowers(_)

@@ -174,8 +174,8 @@ fn the_caption_gives_the_latest_step_its_own_time_and_names_a_loss() {
             .caption()
             .unwrap()
     };
-    assert_eq!(caption(4_000), "At 3.5 s: Broker 2 stops fetching.");
-    assert_eq!(caption(6_000), "At 4.7 s: Broker 3 stops fetching.");
+    assert_eq!(caption(4_000), "At 3.5 s: Broker 2 stalls.");
+    assert_eq!(caption(6_000), "At 4.7 s: Broker 3 stalls.");
     assert!(caption(19_700).ends_with("Broker 2 leads. m8–m16 are lost."));
 
     let snapshot = session.result().cluster_snapshot(at(18_100), false);

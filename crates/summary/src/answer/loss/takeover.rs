@@ -5,7 +5,7 @@
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, Incident, Stop};
-use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset};
 
 use super::holdings::Holdings;
 use super::was_replaced;
@@ -67,6 +67,10 @@ impl Takeover {
     ) -> Vec<Finding> {
         let leader = self.leader;
         let events = &facts.run.events[since.0 as usize..self.event.0 as usize];
+        if let Some(destroyed) = without_any_copy(facts, events, offset) {
+            return vec![destroyed];
+        }
+
         let damage = events
             .iter()
             .rev()
@@ -120,6 +124,24 @@ impl Takeover {
         records.retain(|record| holders(record).contains(exclusion.broker));
         Some(Finding::PassedOver { records, exclusion })
     }
+}
+
+/// No election is to blame if `events` had left no log that reaches `offset`.
+pub fn without_any_copy(facts: Facts<'_>, events: &[Event], offset: Offset) -> Option<Finding> {
+    let mut wiped = BrokerSet::new();
+    let mut unflushed = BrokerSet::new();
+    let state = facts.run.at(facts.run.after(events.last()?.id));
+    for broker in &state.cluster().brokers {
+        let mut latest_first = events.iter().rev();
+        match latest_first.find_map(|event| damage_finding(event, broker.id, offset)) {
+            _ if broker.leo() > offset => return None,
+            Some(Finding::DiskWiped(id)) => wiped.insert(id),
+            Some(Finding::PowerLoss(id)) => unflushed.insert(id),
+            Some(_) => return None,
+            None => continue,
+        };
+    }
+    (wiped.len() + unflushed.len() > 0).then_some(Finding::NoCopyLeft { wiped, unflushed })
 }
 
 /// Reports a disk wipe, a power loss or a truncation to the HW that left the log of `owner` without

@@ -1,0 +1,77 @@
+//! Words a [`WaitReason`] briefly enough for the consumer's cell.
+
+use highwater_core::kafka::event::TransactionState;
+use highwater_i18n::arg::broker_list;
+use highwater_i18n::say;
+use highwater_summary::WaitReason;
+
+use super::context::SceneContext;
+
+/// For example, "waiting for broker 3". `None` if the cell needs no words for the reason.
+pub fn describe_wait(context: &SceneContext<'_>, reason: &WaitReason) -> Option<String> {
+    use WaitReason::*;
+
+    let text = context.text;
+    Some(match reason {
+        LeaderAway {
+            broker,
+            dead: false,
+        }
+        | ClientsCutOff(broker) => say!(text, BlockerUnresponsive, broker),
+        LeaderCutOff(broker) => say!(text, BlockerLeaderCutOff, broker),
+        NoController { .. } | ControllerElection => say!(text, BlockerControllerDown),
+        LateMetadata(broker) => say!(text, BlockerLeaderChange, broker),
+        SmallIsr { .. } | ImpossibleMinIsr { .. } | HwFrozen { .. } => {
+            say!(text, BlockerBelowMinIsr)
+        }
+        Followers { brokers, .. }
+        | TooFarBehind(brokers)
+        | JoiningFollowers(brokers)
+        | RemovalNeededController(brokers) => {
+            say!(text, BlockerFollowers, brokers = broker_list(brokers))
+        }
+        Transaction { number: n, .. }
+        | MarkerLost { number: n, .. }
+        | HangingTransaction { number: n, .. } => {
+            match context.index().transaction_state_at(*n, context.end.at) {
+                TransactionState::Began => say!(text, BlockerTransaction, n),
+                TransactionState::Committed => say!(text, BlockerCommitMarker, n),
+                TransactionState::Aborted => say!(text, BlockerAbortMarker, n),
+            }
+        }
+        FollowerHw(broker) | ReadReplicaNotFetching(broker) | ConsumerAtStalledFollower(broker) => {
+            say!(text, BlockerFollowerHw, broker)
+        }
+        ConsumerAtStaleLeader(broker) => say!(text, BlockerWrongLeader, broker),
+        ConsumerUnanswered { broker, .. }
+        | ConsumerConnecting(broker)
+        | ConsumerCutOff(broker)
+        | ReadReplicaUnreachable(broker) => say!(text, BlockerUnreachable, broker),
+
+        // The cell's grey background shows a missing leader.
+        LeaderAway { .. }
+        | LeaderSession { .. }
+        | NoSuccessor(_)
+        | NoCandidate { .. }
+        | NoReplicaUp
+        | NewDisk(_)
+        | UncleanTimer => return None,
+        // These are the producer's waits, or blame no broker.
+        SlowAck(_)
+        | PreviousTransaction(_)
+        | WrongLeader { .. }
+        | FailedLeader { .. }
+        | ProducerAtUnresponsiveBroker(_)
+        | Unreachable(_)
+        | Connecting(_)
+        | SequenceGap
+        | RetryBackoff
+        | ConnectionQueue(_)
+        | Network
+        | ProducerQueue
+        | ConsumerEpochAhead
+        | ConsumerStopped { .. }
+        | ConsumerFetchWait
+        | NextFetch => return None,
+    })
+}

@@ -1,0 +1,175 @@
+//! Words the answer's causes: who waited after which fault, what is still blocked, and what must
+//! recover.
+
+use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_summary::prevention::Traffic;
+use highwater_summary::{LONG_WAIT, NamedFault, Repair, WaitCause, WaitReason};
+
+use super::cause::{Tense, brief_cause_clause, briefly, describe_reason, with_timeout};
+use super::fault;
+use crate::arg::{broker_list, list};
+use crate::impact::duration;
+use crate::prevention::traffic_name;
+use crate::{Arg, Key, Text, say};
+
+/// For example, "Broker 2 stalled at 3.2 s, and writes waited for it."
+pub fn delayed(
+    text: &Text,
+    faults: &[NamedFault],
+    traffic: Option<Traffic>,
+    found: &WaitCause,
+) -> String {
+    let effect = wait_clause(text, fault::subjects(faults), traffic, found);
+    match &fault::clauses(text, faults)[..] {
+        [] => say!(text, CauseWhole, cause = effect),
+        [a] => say!(
+            text,
+            CauseWhole,
+            cause = say!(text, InjectedAnd, a, b = effect)
+        ),
+        _ => text.sentences([
+            fault::sentence(text, faults),
+            say!(text, CauseWhole, cause = effect),
+        ]),
+    }
+}
+
+/// Says what `clients` waited for, or else the idle partition.
+/// The brokers that were just `named` get a pronoun.
+fn wait_clause(
+    text: &Text,
+    named: Option<BrokerSet>,
+    clients: Option<Traffic>,
+    found: &WaitCause,
+) -> String {
+    let is_named = |brokers: &BrokerSet| named.as_ref() == Some(brokers);
+    let name = |brokers: &BrokerSet| {
+        if is_named(brokers) {
+            say!(text, ThoseBrokers, n = brokers.len())
+        } else {
+            say!(text, TheBrokers, brokers = broker_list(brokers))
+        }
+    };
+
+    let name_one = |broker| name(&[broker].into_iter().collect());
+    let traffic = clients.map_or(Arg::Said(Key::ThePartition), traffic_name);
+    let held_up = |cause: String| match clients {
+        Some(_) => say!(text, WaitedBecause, traffic, cause),
+        None => cause,
+    };
+
+    let clause = match &found.cause {
+        WaitReason::LeaderSession { brokers, .. } if is_named(brokers) => {
+            say!(text, WaitedForController, traffic, n = brokers.len())
+        }
+        WaitReason::LeaderSession { brokers, .. } => say!(
+            text,
+            WaitedForControllerOf,
+            traffic,
+            brokers = broker_list(brokers)
+        ),
+        WaitReason::Followers {
+            brokers, removed, ..
+        } => {
+            let n = brokers.len();
+            let who = name(brokers);
+            if *removed {
+                say!(text, WaitedForRemoval, traffic, who, n)
+            } else {
+                say!(text, WaitedForFollowers, traffic, who)
+            }
+        }
+        &(WaitReason::LeaderAway { broker, .. } | WaitReason::LeaderCutOff(broker)) => {
+            say!(text, WaitedForLeader, traffic, who = name_one(broker))
+        }
+        &WaitReason::FailedLeader { broker } => {
+            say!(text, WaitedForOldLeader, traffic, who = name_one(broker))
+        }
+        &WaitReason::WrongLeader {
+            broker,
+            timed_out: true,
+        } => say!(text, WaitedForTimeout, traffic, who = name_one(broker)),
+        WaitReason::SmallIsr { min, .. } | WaitReason::HwFrozen { min, .. }
+            if found.timeout.is_none() && named != Some(BrokerSet::new()) =>
+        {
+            held_up(say!(text, CauseTooFewReplicas, min))
+        }
+        reason if names_its_client(reason) => return brief_cause_clause(text, found),
+        _ => return held_up(brief_cause_clause(text, found)),
+    };
+    with_timeout(text, clause, found.timeout.map(briefly))
+}
+
+fn names_its_client(reason: &WaitReason) -> bool {
+    reason.broker_awaited_by_client().is_some()
+        || matches!(
+            reason,
+            WaitReason::Unreachable(_)
+                | WaitReason::ConsumerCutOff(_)
+                | WaitReason::ReadReplicaUnreachable(_)
+                | WaitReason::ConsumerAtStalledFollower(_)
+        )
+}
+
+/// Says since when `writes` and `reads` have been stopped, and what blocks them now.
+pub fn still_blocked(
+    text: &Text,
+    writes: Option<Millis>,
+    reads: Option<Millis>,
+    found: &WaitCause,
+) -> String {
+    let reason = describe_reason(text, &found.cause, Tense::Present);
+    let cause = with_timeout(text, reason, found.timeout.map(briefly));
+    let (traffic, since) = match (writes, reads) {
+        (None, None) => return say!(text, CauseOfHidden, cause),
+        (Some(at), None) => (Traffic::Writes, at),
+        (None, Some(at)) => (Traffic::Reads, at),
+        (Some(a), Some(b)) if a.0.abs_diff(b.0) < LONG_WAIT.0 => (Traffic::Both, a.max(b)),
+        (Some(a), Some(b)) => {
+            return say!(
+                text,
+                StoppedSinceEach,
+                a = duration(a),
+                b = duration(b),
+                cause
+            );
+        }
+    };
+    say!(
+        text,
+        StoppedSince,
+        traffic = traffic_name(traffic),
+        at = duration(since),
+        cause
+    )
+}
+
+pub fn must_recover(text: &Text, repair: &Repair) -> String {
+    let parts = [
+        repair.controller.then(|| say!(text, NodeController)),
+        repair.producer_link.then(|| say!(text, RepairProducerLink)),
+        (!repair.all_of.is_empty())
+            .then(|| say!(text, TheBrokers, brokers = broker_list(&repair.all_of))),
+        (repair.needed > 0).then(|| {
+            say!(
+                text,
+                RepairSomeOf,
+                n = repair.needed,
+                brokers = broker_list(&repair.some_of)
+            )
+        }),
+    ];
+    let list = list(text, parts.into_iter().flatten().collect());
+
+    let mut cause = say!(
+        text,
+        RepairNeeded,
+        traffic = traffic_name(repair.traffic),
+        list
+    );
+    if let Some(min) = repair.min {
+        let limit = format!("min.insync.replicas={min}");
+        cause = say!(text, CauseWithLimit, cause, limit);
+    }
+    say!(text, CauseWhole, cause)
+}

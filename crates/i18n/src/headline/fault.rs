@@ -1,0 +1,83 @@
+//! Names the faults that a script caused, as in "brokers 2 and 3 crashed at 2 s and 5 s".
+
+use highwater_core::kafka::ids::BrokerSet;
+use highwater_summary::{Fault, FaultKind, NamedFault};
+
+use crate::arg::list;
+use crate::impact::duration;
+use crate::{Key, Text, say};
+
+/// One clause for each run of like faults.
+pub fn clauses(text: &Text, faults: &[NamedFault]) -> Vec<String> {
+    let mut groups: Vec<Vec<NamedFault>> = Vec::new();
+    for next in faults {
+        let is_alike = |known: &NamedFault| matches!((known.fault, next.fault), (Fault::Broker(a, kind), Fault::Broker(b, other)) if a != b && kind == other);
+        match groups.last_mut() {
+            Some(group) if group.iter().all(is_alike) => group.push(*next),
+            _ => groups.push(vec![*next]),
+        }
+    }
+    groups
+        .iter()
+        .map(|group| timed_clause(text, group))
+        .collect()
+}
+
+pub fn sentence(text: &Text, faults: &[NamedFault]) -> String {
+    let mut clauses = clauses(text, faults);
+    let mut list = clauses.pop().unwrap_or_default();
+    if !clauses.is_empty() {
+        let a = text.join(Key::InjectedMore, &mut clauses.into_iter());
+        list = say!(text, InjectedAnd, a, b = list);
+    }
+    say!(text, InjectedSentence, list)
+}
+
+/// The brokers that a pronoun after `faults` would refer to. A link has two ends, so none is clear.
+pub fn subjects(faults: &[NamedFault]) -> Option<BrokerSet> {
+    let subject = |named: &NamedFault| match named.fault {
+        Fault::Broker(id, kind) if kind.peer().is_none() => Some(id),
+        _ => None,
+    };
+    faults.iter().map(subject).collect()
+}
+
+fn timed_clause(text: &Text, group: &[NamedFault]) -> String {
+    let mut times: Vec<String> = group.iter().filter_map(|it| it.at).map(duration).collect();
+    if times.first() == times.last() {
+        times.truncate(1);
+    }
+
+    let cause = clause(text, group);
+    if times.is_empty() {
+        cause
+    } else {
+        say!(text, InjectedAt, cause, at = list(text, times))
+    }
+}
+
+fn clause(text: &Text, group: &[NamedFault]) -> String {
+    let Fault::Broker(_, kind) = group[0].fault else {
+        return say!(text, InjectedControllerDown);
+    };
+    let broker = |named: &NamedFault| match named.fault {
+        Fault::Broker(id, _) => Some(id),
+        Fault::ControllerDown => None,
+    };
+    let brokers: Vec<_> = group.iter().filter_map(broker).collect();
+
+    match kind {
+        FaultKind::Crash => say!(text, InjectedCrash, brokers),
+        FaultKind::PowerLoss => say!(text, InjectedPowerLoss, brokers),
+        FaultKind::DiskLoss => say!(text, InjectedDiskLoss, brokers),
+        FaultKind::Shutdown => say!(text, InjectedShutdown, brokers),
+        FaultKind::Freeze => say!(text, InjectedFreeze, brokers),
+        FaultKind::Blackhole => say!(text, InjectedBlackhole, brokers),
+        FaultKind::Isolation => say!(text, InjectedIsolation, brokers),
+        FaultKind::Stall => say!(text, InjectedStall, brokers),
+        FaultKind::SlowFetch => say!(text, InjectedSlowFetch, brokers),
+        FaultKind::Cut(to) => say!(text, InjectedCut, brokers, to),
+        FaultKind::HeldLink(to) => say!(text, InjectedHeldLink, brokers, to),
+        FaultKind::SlowLink(to) => say!(text, InjectedSlowLink, brokers, to),
+    }
+}

@@ -1,0 +1,306 @@
+//! Chooses at most two causes of a run's outages and waits, and names the faults behind them.
+
+use std::cmp::Reverse;
+
+use highwater_core::kafka::ids::Millis;
+
+use super::service::{Delays, ServiceDelays};
+use super::{Part, Period, repair};
+use crate::cause::{WaitCause, faults_behind};
+use crate::facts::{Facts, LONG_WAIT};
+use crate::finding::{Finding, NamedFault};
+use crate::index::Fault;
+use crate::interval::{Interval, subtract_intervals, total_length};
+use crate::prevention::Traffic;
+
+/// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
+pub(super) const MAX_CAUSES: usize = 2;
+
+/// A second cause is told only if it took at least its delay divided by this.
+const MINOR_CAUSE_DIVISOR: u64 = 8;
+
+/// A cause that the answer could tell.
+struct Candidate {
+    cause: WaitCause,
+    traffic: Traffic,
+    /// The outage or wait that it explains.
+    delay: Period,
+    is_outage: bool,
+    is_idle: bool,
+    rank: Rank,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    /// The main cause of a client's longest outage.
+    Outage,
+    /// The main cause of a record's wait that is longer still, or the onset of a lasting outage.
+    Wait,
+    Other,
+}
+
+impl Candidate {
+    /// The causes of a client's longest outage and wait, and of outages half as long or more.
+    fn all(service: &ServiceDelays<'_>) -> Vec<Candidate> {
+        let longest = service.availability.longest_outage;
+        let outages = service
+            .outages
+            .iter()
+            .filter(|it| longest.is_some_and(|longest| it.length().0 >= longest.length().0 / 2));
+        let outages = outages.map(|it| (it.period, &it.causes, Some(it)));
+        let wait = service
+            .longer_wait
+            .iter()
+            .map(|(period, causes)| (*period, causes, None));
+
+        let traffic = traffic_of(service);
+        let mut all = Vec::new();
+        for (delay, causes, outage) in outages.chain(wait) {
+            for (index, cause) in causes.iter().enumerate() {
+                let rank = match (index, outage) {
+                    (0, Some(_)) if Some(delay) == longest => Rank::Outage,
+                    (0, None) => Rank::Wait,
+                    (1.., _) if cause.duration().0 < delay.length().0 / MINOR_CAUSE_DIVISOR => {
+                        break;
+                    }
+                    _ => Rank::Other,
+                };
+                all.push(Candidate {
+                    cause: cause.clone(),
+                    traffic,
+                    delay,
+                    is_outage: outage.is_some(),
+                    is_idle: outage.is_some_and(|it| it.is_idle),
+                    rank,
+                });
+            }
+        }
+        all
+    }
+
+    /// How a lasting outage began, if that was before all the faults that keep it going.
+    fn onset(facts: Facts<'_>, service: &ServiceDelays<'_>) -> Option<Candidate> {
+        let outage = service
+            .longest_outage()
+            .filter(|it| it.period.end.is_none())?;
+        let oldest = faults_behind(facts, outage.causes.first()?).first()?.start;
+        let first = outage.periods.iter().find(|it| it.length() >= LONG_WAIT)?;
+        let first = first.clipped(first.start, oldest)?;
+        let cause = WaitCause {
+            periods: vec![first.clone()],
+            ..first.by.clone().into()
+        };
+
+        let is_repaired = faults_behind(facts, &cause).last()?.end.is_some();
+        is_repaired.then(|| Candidate {
+            cause,
+            traffic: traffic_of(service),
+            delay: first.period(),
+            is_outage: true,
+            is_idle: outage.is_idle,
+            rank: Rank::Wait,
+        })
+    }
+
+    fn is_lasting(&self) -> bool {
+        self.delay.end.is_none()
+    }
+
+    /// Whether `other` says nothing new. A record that waits during an outage needs no cause of its
+    /// own for that time.
+    fn covers(&self, other: &Candidate) -> bool {
+        let rest = total_length(&subtract_intervals(
+            &other.cause.periods,
+            &self.cause.periods,
+        ));
+        if self.cause.includes(&other.cause) {
+            self.is_lasting() == other.is_lasting() && rest < other.cause.duration()
+        } else {
+            !other.is_outage
+                && (other.is_lasting() && self.is_lasting()
+                    || rest.0 < other.cause.duration().0 / 4)
+        }
+    }
+}
+
+fn traffic_of(service: &ServiceDelays<'_>) -> Traffic {
+    if service.part == Part::Writes {
+        Traffic::Writes
+    } else {
+        Traffic::Reads
+    }
+}
+
+/// The causes to tell, in time order. After a harm to records, each must explain a tile.
+fn choose(facts: Facts<'_>, delays: &Delays<'_>, said: &[Finding]) -> Vec<Candidate> {
+    let mut all = Candidate::all(&delays.writes);
+    all.extend(Candidate::all(&delays.reads));
+    all.retain(|it| {
+        (it.is_lasting() || !delays.is_stopped())
+            && said
+                .iter()
+                .filter_map(Finding::wait_cause)
+                .all(|told| !told.includes(&it.cause))
+    });
+    all.extend(
+        [&delays.writes, &delays.reads]
+            .into_iter()
+            .filter_map(|it| Candidate::onset(facts, it)),
+    );
+    let is_long = |it: &Candidate| it.delay.length() >= LONG_WAIT;
+    if !said.is_empty() || all.iter().any(is_long) {
+        all.retain(is_long);
+    }
+    all.sort_by_key(|it| !it.is_outage);
+
+    let mut chosen: Vec<Candidate> = Vec::new();
+    for next in all {
+        let Some(known) = chosen.iter_mut().find(|known| known.covers(&next)) else {
+            chosen.push(next);
+            continue;
+        };
+        known.rank = known.rank.min(next.rank);
+        if next.is_outage && next.traffic != known.traffic {
+            known.traffic = Traffic::Both;
+            if known.cause.timeout.is_none()
+                && (known.cause.cause == next.cause.cause || next.cause.client_timeout().is_some())
+            {
+                known.cause.timeout = next.cause.timeout;
+            }
+        }
+    }
+
+    chosen.sort_by_key(|it| (!it.is_lasting(), it.rank, Reverse(it.cause.duration())));
+    chosen.retain(|it| it.rank != Rank::Other || said.is_empty());
+    chosen.truncate(MAX_CAUSES);
+    chosen.sort_by_key(|it| {
+        (
+            if it.is_lasting() {
+                it.delay.start
+            } else {
+                it.cause.start()
+            },
+            it.traffic == Traffic::Reads,
+        )
+    });
+    chosen
+}
+
+/// Tells the chosen causes and the `elections` in time order, and last what is still blocked. `said`
+/// are the findings that precede these.
+pub(super) fn explain_delays(
+    facts: Facts<'_>,
+    delays: &Delays<'_>,
+    said: &[Finding],
+    elections: Vec<(Millis, Finding)>,
+) -> Vec<Finding> {
+    let is_timed = !facts.index.faults.is_sorted_by(|a, b| a.start == b.start);
+    let mut unnamed: Vec<&Interval<Fault>> = facts.index.faults.iter().collect();
+    let mut name = |faults: Vec<&Interval<Fault>>| -> Vec<NamedFault> {
+        let new = unnamed.extract_if(.., |it| faults.contains(it));
+        new.map(|it| NamedFault {
+            fault: it.by,
+            at: is_timed.then_some(it.start),
+        })
+        .collect()
+    };
+
+    let mut past = elections;
+    let mut lasting = Vec::new();
+    let mut broken = repair::faults_to_repair(facts, delays);
+    for chosen in choose(facts, delays, said) {
+        let faults = faults_behind(facts, &chosen.cause);
+        if chosen.is_lasting() && (chosen.is_outage || chosen.traffic == Traffic::Reads) {
+            let since = |service: &ServiceDelays<'_>, other| {
+                let outage = service.availability.longest_outage?;
+                (chosen.is_outage && chosen.traffic != other).then_some(outage.start)
+            };
+            broken.extend(faults);
+            lasting.push(Finding::StillBlocked {
+                writes: since(&delays.writes, Traffic::Reads),
+                reads: since(&delays.reads, Traffic::Writes),
+                cause: chosen.cause,
+            });
+        } else {
+            let start = chosen.cause.start();
+            let finding = Finding::Delayed {
+                faults: name(faults),
+                traffic: (!chosen.is_idle).then_some(chosen.traffic),
+                cause: chosen.cause,
+            };
+            past.push((start, finding));
+        }
+    }
+
+    past.sort_by_key(|(at, _)| *at);
+    let broken = name(broken);
+    let broken = (!broken.is_empty()).then_some(Finding::LastingFaults(broken));
+    past.into_iter()
+        .map(|(_, finding)| finding)
+        .chain(broken)
+        .chain(lasting)
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_runs::{under_traffic, variant};
+
+    /// A finding's faults, such as "Crash 1", or else its kind.
+    fn outline(finding: &Finding) -> String {
+        let (Finding::Delayed { faults, .. } | Finding::LastingFaults(faults)) = finding else {
+            return variant(finding);
+        };
+        let name = |named: &NamedFault| match named.fault {
+            Fault::Broker(id, kind) => format!("{} {id}", variant(&kind)),
+            other => variant(&other),
+        };
+        faults.iter().map(name).collect::<Vec<_>>().join(" + ")
+    }
+
+    #[test]
+    fn harm_comes_first_and_then_two_causes_in_time_order() {
+        for (settings, steps, expected) in [
+            (
+                "",
+                "at 2s pause-fetch 3 / at 9s resume-fetch 3 / at 20s kill 1",
+                "Stall 3, Crash 1",
+            ),
+            (
+                "",
+                "at 2s freeze 2 / at 7s thaw 2 / at 12s kill 3 / at 25s start 3 / at 40s kill 1",
+                "Crash 3, Crash 1",
+            ),
+            (
+                "",
+                "at 2s pause-fetch 1 / at 3s cut 2 3 / at 5s freeze 3",
+                "Freeze 3",
+            ),
+            (
+                "acks=1 min.isr=1",
+                "at 2s pause-fetch 2 / at 5s kill 1",
+                "EarlyAck, Crash 1",
+            ),
+            (
+                "",
+                "at 2s kill 3 / at 15s start 3 / at 20s stop 2,3",
+                "Shutdown 2 + Shutdown 3, StillBlocked, MustRecover, FailedInBrief",
+            ),
+            (
+                "",
+                "at 2s kill-controller / at 5s kill 1",
+                "ControllerDown + Crash 1, StillBlocked, FailedInBrief",
+            ),
+            (
+                "min.isr=3",
+                "at 2s stop 3 / at 9s kill 2 / at 20s start 3",
+                "Shutdown 3, Crash 2, StillBlocked, MustRecover, FailedInBrief",
+            ),
+        ] {
+            let reasons = under_traffic(settings, steps).answer.reasons;
+            let told: Vec<String> = reasons.iter().map(outline).collect();
+            assert_eq!(told.join(", "), expected, "{steps}");
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! Finds what is broken when a run ends with a blocked client, and what must recover.
+
+use highwater_core::kafka::ids::BrokerSet;
+use highwater_core::kafka::message::Node;
+
+use super::service::Delays;
+use crate::cause::{WaitReason, lasting_faults_of};
+use crate::facts::Facts;
+use crate::finding::Repair;
+use crate::index::Fault;
+use crate::interval::{FOREVER, Interval};
+use crate::prevention::Traffic;
+
+/// The condition for recovery, if min ISR asks for more than the present cause says.
+pub(super) fn find(facts: Facts<'_>, delays: &Delays<'_>) -> Option<Repair> {
+    let outage = delays
+        .writes
+        .longest_outage()
+        .filter(|it| it.endless && facts.uses_acks_all());
+    let reads = delays.reads.availability;
+    let cause = match outage {
+        Some(outage) => Some(&outage.causes.first()?.cause),
+        None if reads.frozen_hw.is_some() && reads.delay() == FOREVER => None,
+        None => return None,
+    };
+    let is_below_min_isr = cause.is_none_or(|it| it.unmet_min_isr().is_some());
+    let status = facts.index.last();
+    let min = facts.final_cluster().controller.effective_min_isr();
+
+    // An election needs particular brokers, or any one of several.
+    let mut all_of = match cause {
+        Some(WaitReason::NoCandidate {
+            awaited,
+            crashed_elr,
+            ..
+        }) if awaited.len() <= 1 => awaited.union(crashed_elr),
+        _ => BrokerSet::new(),
+    };
+    let awaits_any = all_of.is_empty() && cause.is_some_and(WaitReason::lacks_candidate);
+    let broken = status.broken_replicas();
+    let mut some_of = broken.minus(&all_of);
+    let mut needed = status
+        .replicas_short_of(min)
+        .saturating_sub(broken.len() - some_of.len());
+
+    let leader = status.partition.leader;
+    // Under ZooKeeper, the leader changes the ISR itself.
+    let controller = status.controller_down
+        && (leader.is_none() || (is_below_min_isr && !facts.uses_zookeeper()));
+    let says_more = needed > usize::from(awaits_any) || (controller && is_below_min_isr);
+    if !says_more || needed > some_of.len() {
+        return None;
+    }
+
+    if needed == some_of.len() {
+        all_of = all_of.union(&std::mem::take(&mut some_of));
+        needed = 0;
+    }
+    Some(Repair {
+        traffic: outage.map_or(Traffic::Reads, |_| Traffic::Writes),
+        controller,
+        producer_link: outage.is_some()
+            && leader.is_some_and(|id| status.is_link_blocked(Node::Producer, id)),
+        all_of,
+        needed,
+        some_of,
+        min: (!is_below_min_isr || (outage.is_none() && reads.has_ongoing_outage())).then_some(min),
+    })
+}
+
+/// The faults that [`find`] asks to repair. Without a leader, those of every replica matter.
+pub(super) fn faults_to_repair<'a>(
+    facts: Facts<'a>,
+    delays: &Delays<'_>,
+) -> Vec<&'a Interval<Fault>> {
+    let status = facts.index.last();
+    let repair = find(facts, delays);
+    let is_blocked =
+        delays.writes.availability.needs_repair() || delays.reads.availability.needs_repair();
+    if repair.is_none() && !(is_blocked && facts.final_cluster().acting_leader().is_none()) {
+        return Vec::new();
+    }
+
+    let mut faults = lasting_faults_of(facts, &status.broken_replicas());
+    let lasting = facts.index.faults.iter().filter(|it| it.end.is_none());
+    faults.extend(lasting.filter(|it| match it.by {
+        Fault::ControllerDown => true,
+        Fault::Broker(id, kind) => {
+            kind.peer() == Some(Node::Producer)
+                && status.partition.leader == Some(id)
+                && repair.as_ref().is_some_and(|it| it.producer_link)
+        }
+    }));
+    faults
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::Finding;
+    use crate::test_runs::under_traffic;
+
+    #[test]
+    fn writes_resume_with_all_the_repairs_that_are_asked_for_and_no_fewer() {
+        for (settings, faults, repairs) in [
+            (
+                "min.isr=3",
+                "stop 2 / at 5s pause-fetch 3",
+                ["start 2", "resume-fetch 3"],
+            ),
+            (
+                "min.isr=3",
+                "stop 2 / at 5s cut 3 1",
+                ["start 2", "heal-link 3 1"],
+            ),
+            (
+                "",
+                "stop 2,3 / at 9s cut producer 1",
+                ["start 3", "heal-link producer 1"],
+            ),
+            (
+                "",
+                "stop 2,3 / at 9s kill-controller",
+                ["start-controller", "start 2"],
+            ),
+            ("elr=off", "stop 2,3 / at 9s kill 1", ["start 1", "start 3"]),
+        ] {
+            let answer_after = |repairs: &[&str]| {
+                let steps = [&[faults], repairs].concat().join(" / at 30s ");
+                under_traffic(settings, &format!("at 2s {steps}")).answer
+            };
+            let asked = answer_after(&[]).reasons.iter().find_map(|it| match it {
+                Finding::MustRecover(it) => Some(
+                    it.all_of.len()
+                        + it.needed
+                        + usize::from(it.controller)
+                        + usize::from(it.producer_link),
+                ),
+                _ => None,
+            });
+            assert_eq!(asked, Some(repairs.len()), "{faults}");
+
+            assert!(
+                !answer_after(&repairs).writes.has_ongoing_outage(),
+                "{faults}"
+            );
+            for only in repairs {
+                assert!(answer_after(&[only]).writes.endless, "{faults}, {only}");
+            }
+        }
+    }
+}

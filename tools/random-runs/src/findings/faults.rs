@@ -1,0 +1,125 @@
+//! Checks the faults that an answer names.
+
+use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Stop};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId};
+use highwater_core::kafka::message::Node;
+use highwater_core::scenario::Action;
+use highwater_summary::{Fault, FaultKind, NamedFault};
+
+use super::history::History;
+use super::window::Window;
+
+impl Window<'_> {
+    /// Whether the fault began at its stated time, and was unrepaired at some point.
+    pub fn had_fault(&self, named: &NamedFault) -> bool {
+        let history = self.history;
+        let start = history.run.events.iter().find(|event| {
+            named.at.is_none_or(|at| at == event.at) && history.begins(event, named.fault)
+        });
+        start.is_some_and(|start| {
+            self.at_some_point(|_, next| start.id < next && history.was_in_force(named.fault, next))
+        })
+    }
+}
+
+impl History<'_> {
+    fn action_of(&self, event: &Event) -> Option<&Action> {
+        match event.kind {
+            EventKind::Step { step } => Some(&self.run.scenario.steps[step as usize].action),
+            _ => None,
+        }
+    }
+
+    fn begins(&self, event: &Event, fault: Fault) -> bool {
+        let Fault::Broker(id, kind) = fault else {
+            return event.kind == EventKind::ControllerStopped;
+        };
+        let action = self.action_of(event);
+        let is_incident = |what| event.kind == EventKind::Incident { broker: id, what };
+        let link_state = |peer| match event.kind {
+            EventKind::LinkChanged { from, to, state }
+                if [(from, to), (to, from)].contains(&(Node::Broker(id), peer)) =>
+            {
+                Some(state)
+            }
+            _ => None,
+        };
+        let stop = match event.kind {
+            EventKind::BrokerStopped { broker, how, .. } if broker == id => Some(how),
+            _ => None,
+        };
+
+        match kind {
+            FaultKind::Crash => stop == Some(Stop::Kill),
+            FaultKind::PowerLoss => matches!(stop, Some(Stop::PowerLoss(_))),
+            FaultKind::DiskLoss => is_incident(Incident::DiskWiped),
+            FaultKind::Freeze => is_incident(Incident::Frozen),
+            FaultKind::Blackhole => is_incident(Incident::Blackholed),
+            FaultKind::Shutdown => action == Some(&Action::Stop(id)),
+            FaultKind::Isolation => action == Some(&Action::Isolate(id)),
+            FaultKind::Stall => action == Some(&Action::PauseFetch(id)),
+            FaultKind::SlowFetch => {
+                matches!(action, Some(Action::SlowFetch { broker, .. }) if *broker == id)
+            }
+            FaultKind::Cut(peer) => link_state(peer) == Some(LinkState::Cut),
+            FaultKind::HeldLink(peer) => link_state(peer) == Some(LinkState::Held),
+            FaultKind::SlowLink(peer) => matches!(link_state(peer), Some(LinkState::Slow(_))),
+        }
+    }
+
+    fn was_in_force(&self, fault: Fault, next: EventId) -> bool {
+        let Fault::Broker(id, kind) = fault else {
+            return self.was_controller_down(next);
+        };
+        match kind {
+            FaultKind::Crash | FaultKind::PowerLoss | FaultKind::DiskLoss => {
+                self.was_unregistered(id, next)
+            }
+            FaultKind::Shutdown => {
+                self.was_unregistered(id, next) || self.was_told_to_stop(id, next)
+            }
+            FaultKind::Freeze | FaultKind::Blackhole => self.was_unresponsive(id, next),
+            FaultKind::Isolation => self.was_link_blocked(Node::Controller, id, next),
+            FaultKind::Stall => self.was_paused(id, next),
+            FaultKind::Cut(peer) | FaultKind::HeldLink(peer) => {
+                self.was_link_blocked(peer, id, next)
+            }
+            // A message that is under way stays slow after the repair.
+            FaultKind::SlowFetch | FaultKind::SlowLink(_) => true,
+        }
+    }
+
+    /// Whether a `stop` step came after the broker's last clean shutdown.
+    pub fn was_told_to_stop(&self, id: BrokerId, next: EventId) -> bool {
+        let earlier = self.before(next).iter().rev();
+        earlier
+            .take_while(|event| !matches!(event.kind, EventKind::BrokerStopped { broker, how: Stop::Clean, .. } if broker == id))
+            .any(|event| self.action_of(event) == Some(&Action::Stop(id)))
+    }
+
+    /// Whether the run ends with a broker that was told to stop, still runs, and has no controller.
+    pub fn awaits_shutdown(&self, id: BrokerId) -> bool {
+        let end = self.end();
+        let is_unheard = self.was_controller_down(end)
+            || self.was_unresponsive(id, end)
+            || self.was_link_blocked(Node::Controller, id, end);
+        self.was_told_to_stop(id, end) && !self.was_down_at(id, end) && is_unheard
+    }
+
+    /// Whether, after the stated damage, no log had an appended record at a takeover or at the end.
+    pub fn lost_every_copy(&self, wiped: &BrokerSet, unflushed: &BrokerSet) -> bool {
+        let takeovers = self
+            .run
+            .events
+            .iter()
+            .filter(|it| matches!(it.kind, EventKind::BecameLeader { .. }));
+        takeovers.map(|it| it.id).chain([self.end()]).any(|next| {
+            let had = |id, kind| self.before(next).iter().any(|it| self.begins(it, Fault::Broker(id, kind)));
+            let mut dropped = self.entries.iter().filter(|it| it.held.end < next);
+            wiped.iter().all(|id| had(id, FaultKind::DiskLoss))
+                && unflushed.iter().all(|id| had(id, FaultKind::PowerLoss))
+                // Initial records have no events to trace.
+                && (self.run.scenario.start.is_some() || dropped.any(|it| self.entries_at(it.record, next).next().is_none()))
+        })
+    }
+}

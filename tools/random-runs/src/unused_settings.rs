@@ -1,0 +1,78 @@
+//! Checks that a setting which changes no event changes no duration in the answer.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::scenario::{Scenario, names};
+use highwater_summary::answer::Period;
+use highwater_summary::{Finding, Service, Summary};
+
+use crate::{Case, SummarizedRun};
+
+/// Reruns the scenario with a higher value of each back-off and timeout. Returns the number of
+/// reruns that had the same events.
+///
+/// # Errors
+///
+/// Fails if such a rerun has another outage, wait or period of a cause.
+pub fn check_unused_settings(case: &Case) -> Result<u64, String> {
+    let Some(before) = SummarizedRun::simulate(case, case) else {
+        return Ok(0);
+    };
+    let settings = &case.settings;
+
+    let mut compared = 0;
+    for (name, Millis(value)) in [
+        ("retry.backoff.ms", settings.retry_backoff),
+        ("retry.backoff.max.ms", settings.retry_backoff_max),
+        ("request.timeout.ms", settings.request_timeout),
+        ("delivery.timeout.ms", settings.delivery_timeout),
+        (
+            "consumer.request.timeout.ms",
+            settings.consumer_request_timeout,
+        ),
+        ("replica.fetch.backoff.ms", settings.replica_fetch_backoff),
+        ("replica.lag.time.max.ms", settings.replica_lag_time_max),
+        ("transaction.timeout.ms", settings.transaction_timeout),
+    ] {
+        let mut changed = Scenario::clone(case);
+        if names::set(&mut changed.settings, name, &(value + 4_900).to_string()).is_err() {
+            continue;
+        }
+        let run = case.run_variant(&changed, 2);
+        let [old, new] =
+            [&before.run, &run].map(|it| it.events.iter().map(|event| (event.at, &event.kind)));
+        if run.cut_off || run.end != before.run.end || old.ne(new) {
+            continue;
+        }
+
+        let [old, new] = [&before.summary, &SummarizedRun::new(run).summary].map(periods);
+        if old != new {
+            return Err(format!(
+                "{name} changes no event, but turns {old:?} into {new:?}"
+            ));
+        }
+        compared += 1;
+    }
+    Ok(compared)
+}
+
+/// The periods behind the tiles, the live line and the causes.
+fn periods(summary: &Summary) -> Vec<Period> {
+    let answer = &summary.answer;
+    let tiles = [answer.writes, answer.reads, answer.reads_since_send()];
+    let tiles = tiles
+        .iter()
+        .flat_map(|it| [it.longest_outage, it.longest_wait]);
+    let pause = answer.read_pause.map(|pause| pause.period);
+
+    let live = [Service::Writes, Service::Reads].map(|service| summary.waits.periods(service));
+    let findings = answer.reasons.iter().chain(&answer.full.details);
+    let causes = findings
+        .filter_map(Finding::wait_cause)
+        .flat_map(|it| &it.periods);
+    let waits = live.into_iter().flatten().chain(causes);
+    tiles
+        .flatten()
+        .chain(pause)
+        .chain(waits.map(|it| it.period()))
+        .collect()
+}
