@@ -65,7 +65,7 @@ for (const [row, size] of [PHONE, LAPTOP, DESKTOP].entries()) {
         return { layouts: [...layouts], texts: [...texts] };
       });
       expect(texts.length).toBeGreaterThan(10);
-      expect(texts.at(-1)).toMatch(/m[23]\d\d/);
+      expect(texts.at(-1)).toMatch(/LEO [12]\d\d/);
       expect(layouts).toHaveLength(1);
       await fits(page);
     });
@@ -149,7 +149,7 @@ test("Keep sending starts and stops the traffic @phone", async ({ page }) => {
   await expect(keepSending(page)).not.toBeChecked();
   await keepSending(page).press("Enter");
   await expect(keepSending(page)).toBeChecked();
-  await expect(card(page, "Consumer")).toContainText(/read m1–m\d/);
+  await expect(card(page, "Consumer")).toContainText(/[2-9] read/);
   expect(await isExposed(keepSending(page))).toBe(true);
   await page.keyboard.press("Enter");
   await expect(keepSending(page)).not.toBeChecked();
@@ -159,7 +159,7 @@ test("Keep sending starts and stops the traffic @phone", async ({ page }) => {
 
 test("each kind of node has its own icon, and the logo is the favicon", async ({ page }) => {
   await open(page, HEALTHY);
-  const icons = ["Producer", "Broker 1", "Consumer", "Controller"].map((name) => card(page, name).locator("path").getAttribute("d"));
+  const icons = ["Producer", "Broker 1", "Consumer", "Controller"].map((name) => card(page, name).locator(".cl-icon path").getAttribute("d"));
   expect(new Set(await Promise.all(icons)).size).toBe(4);
   const favicon = await page.locator("link[rel=icon]").evaluate((link: HTMLLinkElement) => link.href);
   await expect(page.getByRole("link", { name: "Highwater" }).locator("img")).toHaveJSProperty("currentSrc", favicon);

@@ -1,7 +1,7 @@
 //! The cluster at the playhead.
 //!
-//! Each node is one row of a CSS grid, and connections span the rows of their endpoints. Nothing is
-//! measured, so the static HTML has the same layout as the live view.
+//! Each node is one row of a CSS grid, and connections span the rows of their endpoints. No position
+//! is measured, so the static HTML has the same layout as the live view.
 
 mod actions;
 mod board;
@@ -10,6 +10,7 @@ mod extras;
 mod icon;
 mod log;
 mod network;
+mod record_row;
 mod timer;
 mod tree;
 mod zone;
@@ -69,9 +70,7 @@ pub fn ClusterView(
     let text = use_text();
     let is_comparing = Memo::new(move |_| lab.run_b.read().is_some());
     let shows_messages = lab.select(Session::shows_messages_in_transit);
-    // Under traffic the labels change all the time, which must not move the buttons.
-    let is_steady =
-        move || controls.get() != Controls::None && lab.run.read().run.scenario.has_traffic();
+    let has_record_rows = move || lab.with_content(|it| it.has_record_rows(parts.get()));
     let extras = StoredValue::new(extras);
 
     let board = move |is_b: bool, hw_guess| {
@@ -84,11 +83,14 @@ pub fn ClusterView(
                 now
             }
         });
+        let context = lab.select(move |it| it.row_context(&lab.result(is_b), parts.get()));
         let snapshot = Memo::new(move |_| {
+            let result = lab.result(is_b);
             let is_half_width = is_comparing.get() || parts.get().tree;
-            let mut snapshot = lab
-                .result(is_b)
-                .cluster_snapshot(instant.get(), is_half_width);
+            let mut snapshot = match context.get() {
+                Some(context) => result.record_snapshot(instant.get(), &context),
+                None => result.cluster_snapshot(instant.get(), is_half_width),
+            };
             if !shows_messages.get() {
                 snapshot.keep_only_held_messages();
             }
@@ -136,7 +138,7 @@ pub fn ClusterView(
         <div
             class="cluster-view"
             class:cl-playing=lab.playing
-            class:cl-steady=is_steady
+            class:rec-rows=has_record_rows
             role="group"
             aria-label=say!(text, ClusterName)
         >

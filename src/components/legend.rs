@@ -1,5 +1,6 @@
 //! The legend, which all the views on a screen share.
 
+use highwater_diagram::cluster::records::{RowMark, draw_sample};
 use highwater_diagram::marks::{LegendEntry, LegendSample};
 use highwater_i18n::say;
 use leptos::prelude::*;
@@ -56,12 +57,20 @@ fn entry_view(entry: LegendEntry) -> impl IntoView {
         LegendSample::HarmfulLagBar => Some("legend-lag legend-harmful".to_owned()),
         LegendSample::Cause => Some("mark mark-strong legend-cause".to_owned()),
         LegendSample::Ring => Some("legend-ring".to_owned()),
-        LegendSample::Notation => None,
+        LegendSample::Row(_) | LegendSample::Notation => None,
+    };
+    let drawing = match sample {
+        LegendSample::Row(mark) => Some(row_mark_sample(mark)),
+        _ => None,
     };
 
     let meaning = match term {
         Some(id) => view! { <Term id>{meaning}</Term> }.into_any(),
         None => meaning.into_any(),
     };
-    view! { <li>{class.map(|class| view! { <i class=class /> })}{meaning}</li> }
+    view! { <li>{class.map(|class| view! { <i class=class /> })}{drawing}{meaning}</li> }
+}
+
+pub fn row_mark_sample(mark: RowMark) -> impl IntoView {
+    view! { <svg class="rec-sample" aria-hidden="true"><g inner_html=draw_sample(mark) /></svg> }
 }

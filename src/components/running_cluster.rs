@@ -48,7 +48,7 @@ pub fn RunningCluster(
             {(!toggles.is_empty()).then(|| view! { <Toggles which=toggles /> })}
             {has_answer.then(|| view! { <Verdict hints /> })}
             <div class="running-stage">
-                <ClusterView controls=Controls::Only(buttons) parts=parts.with_brokers_only() />
+                <ClusterView controls=Controls::Only(buttons) parts=parts.with_rows_only() />
                 <div class="running-bar">
                     <Playback is_suspended=Signal::derive(move || !is_on_screen.get()) />
                     <button type="button" class="btn" on:click=reset>

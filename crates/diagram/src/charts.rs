@@ -34,6 +34,7 @@ pub use drawing::ChartDrawing;
 use elections::{ElectionMark, election_marks};
 pub use incidents::IncidentKind;
 use incidents::{LabelledBar, incident_bars};
+pub(crate) use lags::BROKER_COLOUR_COUNT;
 pub use lanes::Lanes;
 use notes::LegendEntry;
 use series::Chart;

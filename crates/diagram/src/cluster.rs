@@ -2,7 +2,8 @@
 //! instant of a run.
 //!
 //! [`ClusterSnapshot`] holds the values and [`labels`] turns them into text. The page's components
-//! and [`draw_cluster`] both render from these two.
+//! and [`draw_cluster`] both render from these two. A log is drawn as a cell for each offset, or
+//! under traffic as one of the [`records`] rows.
 
 mod clients;
 mod drawing;
@@ -11,6 +12,7 @@ pub mod history;
 pub mod labels;
 mod log;
 mod network;
+pub mod records;
 mod snapshot;
 mod timer;
 mod tree;
@@ -18,7 +20,7 @@ mod wires;
 mod zones;
 
 pub use clients::{Consumer, Records, SendState, Sent};
-pub use drawing::draw_cluster;
+pub use drawing::{draw_cluster, draw_snapshot};
 pub use flow::busy_links;
 pub use log::Cell;
 pub use network::{Flight, FlightState, Link, LinkState, Motion};

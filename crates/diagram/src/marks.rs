@@ -9,6 +9,8 @@ use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_i18n::{Key, Text};
 
+use crate::cluster::records::RowMark;
+
 pub(crate) use commits::Commits;
 pub use log::logs_have_epochs;
 pub(crate) use log::{LogMarks, merge_ranges};
@@ -194,6 +196,7 @@ pub(crate) fn is_in_pending_transaction(log: &Log, batch: &Batch) -> bool {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LegendSample {
     Record(RecordMark),
+    Row(RowMark),
     /// The line at the edge of a table cell.
     Line(Line),
     /// The background of a table cell.

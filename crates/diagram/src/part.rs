@@ -189,9 +189,9 @@ pub struct Parts {
     masked: u32,
     /// Whether the cluster's nodes form a [tree](crate::cluster::tree_levels) instead of rows.
     pub tree: bool,
-    /// Whether only the brokers have cards. Unlike hiding the controller, this keeps their labels
-    /// "fenced" and "ELR".
-    brokers_only: bool,
+    /// Whether the controller has no card. Unlike hiding the controller, this keeps the brokers'
+    /// labels "fenced" and "ELR".
+    compact: bool,
 }
 
 impl Parts {
@@ -199,7 +199,7 @@ impl Parts {
         hidden: 0,
         masked: 0,
         tree: false,
-        brokers_only: false,
+        compact: false,
     };
 
     /// Hides all of the cluster view except the leader's log, including its empty cells and record
@@ -224,10 +224,9 @@ impl Parts {
     pub fn has_node(self, node: Node) -> bool {
         match node {
             Node::Broker(_) => true,
-            _ if self.brokers_only => false,
             Node::Producer => self.has(FigurePart::Producer),
             Node::Consumer => self.has(FigurePart::Consumer),
-            Node::Controller => self.has(FigurePart::Controller),
+            Node::Controller => self.has(FigurePart::Controller) && !self.compact,
         }
     }
 
@@ -267,12 +266,12 @@ impl Parts {
         self
     }
 
-    /// Reduces the cluster view to a row for each broker.
-    pub fn with_brokers_only(self) -> Parts {
+    /// Reduces the cluster view to the rows of the clients and the brokers.
+    pub fn with_rows_only(self) -> Parts {
         Parts {
             tree: false,
-            brokers_only: true,
-            ..self.without([FigurePart::Legend])
+            compact: true,
+            ..self.without([FigurePart::Messages])
         }
     }
 

@@ -8,12 +8,13 @@ use highwater_core::kafka::map::Map;
 /// The definitions of the CSS variables.
 const TOKENS: &str = include_str!("../../../style/tokens.css");
 /// The style sheets for everything that an exported picture can contain.
-const STYLE_SHEETS: [&str; 5] = [
+const STYLE_SHEETS: [&str; 6] = [
     include_str!("../../../style/marks.css"),
     include_str!("../../../style/export.css"),
     include_str!("../../../style/arrows.css"),
     include_str!("../../../style/charts.css"),
     include_str!("../../../style/cluster-svg.css"),
+    include_str!("../../../style/record-marks.css"),
 ];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

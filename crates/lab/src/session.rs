@@ -23,6 +23,7 @@ pub mod outcomes;
 pub mod playback;
 pub mod present;
 mod prompt;
+mod record_rows;
 mod run_cache;
 pub mod run_result;
 pub mod state;

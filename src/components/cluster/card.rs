@@ -13,6 +13,7 @@ use super::actions::ActionBar;
 use super::board::Board;
 use super::icon::NodeIcon;
 use super::log::ReplicaLog;
+use super::record_row::RecordRow;
 use super::timer::TimeoutCountdown;
 use crate::i18n::use_text;
 
@@ -25,7 +26,9 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
 
     let detail = move |sent: &Sent| board.extra(|extras| extras.send_detail(sent)).flatten();
     let status = board.select(move |snapshot, parts| match node {
-        Node::Producer => labels::send_labels(text, snapshot, parts, &detail),
+        Node::Producer if !snapshot.has_record_row(node) => {
+            labels::send_labels(text, snapshot, parts, &detail)
+        }
         Node::Controller if board.extra(|extras| extras.explains(board, node)) == Some(true) => {
             let parts = parts.with_masks(&[Mask::ControllerReasons]);
             labels::status_labels(text, snapshot, node, parts)
@@ -38,6 +41,8 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     let is_broker = matches!(node, Node::Broker(_));
     let has_log =
         board.select(move |snapshot, _| snapshot.replica(node).is_some_and(Replica::has_log));
+    let has_record_row = board.select(move |snapshot, _| snapshot.has_record_row(node));
+    let name_class = board.select(move |snapshot, _| labels::name_class(snapshot, node));
 
     let overrides = use_context::<ClusterOverrides>().unwrap_or_default();
     let has_added_button = overrides.buttons.iter().any(|(owner, _)| *owner == node);
@@ -59,9 +64,13 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     let focusable = Signal::derive(move || is_leader.get() || !is_broker);
 
     let class = board.select(move |snapshot, parts| {
+        let state = labels::card_class(snapshot, node, parts);
+        if has_record_row.get() {
+            return format!("{state} rec-row");
+        }
         let log = if has_log.get() { " cl-broker" } else { "" };
         let tall = if has_status_line() { " cl-tall" } else { "" };
-        format!("{}{log}{tall}", labels::card_class(snapshot, node, parts))
+        format!("{state}{log}{tall}")
     });
     let kind = match node {
         Node::Producer => "producer",
@@ -71,14 +80,8 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     };
     let is_subject = move || board.extra(|extras| extras.is_subject(board, node)) == Some(true);
 
-    view! {
-        <div class=class data-node=kind data-subject=is_subject role="group" aria-label=name.clone()>
-            <div class="cl-head">
-                <b data-term=(node == Node::Controller).then_some("controller")>
-                    <NodeIcon node />{name.clone()}
-                </b>
-                <Badges labels=roles focusable />
-            </div>
+    let cells_and_status = move || {
+        view! {
             <Show when=move || has_log.get()>
                 <div class="cl-body">
                     <ReplicaLog board node is_leader />
@@ -91,6 +94,20 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
                     <TimeoutCountdown board node />
                 </Show>
             </div>
+        }
+    };
+
+    view! {
+        <div class=class data-node=kind data-subject=is_subject role="group" aria-label=name.clone()>
+            <div class="cl-head">
+                <b class=move || name_class.get() data-term=(node == Node::Controller).then_some("controller")>
+                    <NodeIcon node />{name.clone()}
+                </b>
+                <Badges labels=roles focusable />
+            </div>
+            <Show when=move || has_record_row.get() fallback=cells_and_status>
+                <RecordRow board node status is_leader />
+            </Show>
             <ActionBar controls name=labels::name(text, node) node />
             {board.extra(|extras| extras.card_footer(board, node))}
         </div>

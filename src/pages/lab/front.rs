@@ -60,6 +60,15 @@ pub fn FrontPage() -> impl IntoView {
     });
     let state = Memo::new(move |_| puzzle.get().judge(&lab.run.read()));
 
+    let cluster_parts = Signal::derive(move || {
+        let parts = Parts::ALL.without(HIDDEN_FIGURE_PARTS);
+        if is_over_time() {
+            parts.with_rows_only()
+        } else {
+            parts
+        }
+    });
+
     let play = move |_| {
         lab.play_from_start();
         request_animation_frame(|| focus::without_scrolling(PLAY_BUTTON_ID));
@@ -97,8 +106,8 @@ pub fn FrontPage() -> impl IntoView {
                     <Show when=move || is_over_time() || !is_watching.get()><FrontAnswerTiles /></Show>
                     <Show when=move || lab.is_live.get()><PresentCause /></Show>
                     <PuzzleStatus puzzle state has_watched />
-                    <Show when=move || is_watching.get()>
-                        <ClusterView parts=Parts::ALL.without(HIDDEN_FIGURE_PARTS) />
+                    <Show when=move || is_over_time() || is_watching.get()>
+                        <ClusterView parts=cluster_parts />
                     </Show>
                 </div>
                 <Show when=move || is_watching.get() || !is_over_time() fallback=StillCharts>

@@ -12,7 +12,7 @@ use crate::steps::labels::of_broker;
 use crate::timeline::{Span, SpanKind, Timeline};
 
 /// The number of colours for brokers, which are the CSS classes `chart-broker-N`.
-const BROKER_COLOUR_COUNT: usize = 6;
+pub const BROKER_COLOUR_COUNT: usize = 6;
 /// A period is brief if the time axis is more than this many times as long.
 const BRIEF_PERIODS_PER_AXIS: u64 = 30;
 /// A healthy follower fetches a record within this time: a few round trips.

@@ -104,7 +104,7 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
 }
 
 /// Every send in `events`, in the state that the producer knows.
-fn all_sends(events: &[Event]) -> Map<SendId, Sent> {
+pub(super) fn all_sends(events: &[Event]) -> Map<SendId, Sent> {
     let mut sends = Map::new();
     for event in events {
         match event.kind {
@@ -211,7 +211,7 @@ pub(super) fn attempt_outcome(events: &[Event], of: SendId, number: u32) -> Opti
     })
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Consumer {
     /// The broker the consumer fetches from.
     pub source: Option<BrokerId>,
@@ -228,10 +228,20 @@ pub struct Consumer {
 }
 
 impl Consumer {
+    /// Leaves out the records, for a view that has them in a record row.
+    pub(super) fn without_records(run: &Run, cluster: &Cluster, events: &[Event]) -> Consumer {
+        Consumer {
+            source: consumer_source(run, cluster, events),
+            rack: cluster.settings.client_rack.clone(),
+            ..Consumer::default()
+        }
+    }
+
     pub(super) fn new(run: &Run, cluster: &Cluster, events: &[Event]) -> Consumer {
         let read_committed = cluster.settings.isolation == Isolation::ReadCommitted;
-        let source = consumer_source(run, cluster, events);
-        let serving = source
+        let consumer = Consumer::without_records(run, cluster, events);
+        let serving = consumer
+            .source
             .and_then(|id| cluster.broker(id))
             .filter(|broker| broker.is_up());
 
@@ -259,11 +269,10 @@ impl Consumer {
         let hidden = Records::of(hidden.filter_map(|batch| unread_part(batch, &read)));
 
         Consumer {
-            source,
-            rack: cluster.settings.client_rack.clone(),
             read,
             hidden,
             offsets: offsets.unwrap_or_default(),
+            ..consumer
         }
     }
 }

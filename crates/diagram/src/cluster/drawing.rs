@@ -5,6 +5,7 @@
 //! *gutter* left of the cards, and attach to a card at its *port*. A *pitch* is the distance from
 //! the start of one repeated element to the start of the next.
 
+mod records;
 mod tree;
 
 use std::fmt::Write;
@@ -59,17 +60,22 @@ pub fn draw_cluster(
     shows_messages: bool,
     width: u32,
 ) -> (Figure, String) {
-    let width = width.clamp(280, 4000) as i32;
-    let left = if parts.has(FigurePart::Messages) {
-        GUTTER_WIDTH.min(width / 4)
-    } else {
-        0
-    };
-
-    let narrowest_card = if parts.tree { width / 2 } else { width - left };
+    let (left, right) = card_edges(parts, width);
+    let narrowest_card = if parts.tree { right / 2 } else { right - left };
     let columns = COLUMNS.min(narrowest_card as u64 / min_cell_pitch(run));
-    let mut snapshot =
-        ClusterSnapshot::with_zones(script, run, &RunIndex::new(run), instant, columns);
+    let snapshot = ClusterSnapshot::with_zones(script, run, &RunIndex::new(run), instant, columns);
+    draw_snapshot(text, snapshot, parts, shows_messages, width)
+}
+
+/// Like [`draw_cluster`], for any snapshot, such as one with record rows.
+pub fn draw_snapshot(
+    text: &Text,
+    mut snapshot: ClusterSnapshot,
+    parts: Parts,
+    shows_messages: bool,
+    width: u32,
+) -> (Figure, String) {
+    let (left, right) = card_edges(parts, width);
     if !shows_messages {
         snapshot.keep_only_held_messages();
     }
@@ -79,7 +85,7 @@ pub fn draw_cluster(
         snapshot: &snapshot,
         parts,
         left,
-        right: width,
+        right,
         out: String::new(),
     };
     if snapshot.brokers.iter().any(Replica::is_unresponsive) {
@@ -93,7 +99,7 @@ pub fn draw_cluster(
 
     let mut figure = Figure {
         markup: canvas.out,
-        width: width.unsigned_abs(),
+        width: right.unsigned_abs(),
         height: y.unsigned_abs(),
     };
     if parts.has(FigurePart::Legend) {
@@ -101,6 +107,16 @@ pub fn draw_cluster(
         figure.place(&draw_legend(&entries, figure.width), 0, figure.height);
     }
     (figure, labels::describe_cluster(text, &snapshot, parts))
+}
+
+/// The x coordinates of the cards' left and right edges.
+fn card_edges(parts: Parts, width: u32) -> (i32, i32) {
+    let right = width.clamp(280, 4000) as i32;
+    if parts.has(FigurePart::Messages) {
+        (GUTTER_WIDTH.min(right / 4), right)
+    } else {
+        (0, right)
+    }
 }
 
 /// The least width of a log cell, which is greater if the run has names from "m10" on.
@@ -197,18 +213,20 @@ impl Canvas<'_> {
         } = *self;
         let start = self.out.len();
         let name = labels::name(text, node);
-        self.write_text(
-            "cl-name",
-            left + PADDING,
-            top + CONNECTION_Y_OFFSET + 4,
-            &name,
-        );
+        let class = match labels::name_class(snapshot, node) {
+            Some(colour) => format!("cl-name {colour}"),
+            None => "cl-name".to_owned(),
+        };
+        self.write_text(&class, left + PADDING, top + CONNECTION_Y_OFFSET + 4, &name);
 
         let after_name = left + 2 * PADDING + text_width(14, &name);
         let roles = labels::role_labels(text, snapshot, node, parts);
         let status = labels::status_and_timer_labels(text, snapshot, node, parts);
-        let mut bottom = self.draw_pills(&[roles, status].concat(), after_name, top + 8) + 4;
-        if let Some(replica) = snapshot.replica(node).filter(|replica| replica.has_log()) {
+        let (x, line_bottom) = self.flow_pills(&[roles, status].concat(), after_name, top + 8);
+        let mut bottom = line_bottom + 4;
+        if let Some(row_bottom) = self.draw_record_row(node, x + 4, line_bottom) {
+            bottom = row_bottom + 4;
+        } else if let Some(replica) = snapshot.replica(node).filter(|replica| replica.has_log()) {
             bottom = self.draw_log(replica, bottom) + 4;
         }
 
@@ -346,7 +364,12 @@ impl Canvas<'_> {
     }
 
     /// Draws labels in a row that wraps, and returns its bottom edge.
-    fn draw_pills(&mut self, labels: &[Label], mut x: i32, mut y: i32) -> i32 {
+    fn draw_pills(&mut self, labels: &[Label], x: i32, y: i32) -> i32 {
+        self.flow_pills(labels, x, y).1
+    }
+
+    /// Like [`Canvas::draw_pills`], but first returns the x at which the last line can continue.
+    fn flow_pills(&mut self, labels: &[Label], mut x: i32, mut y: i32) -> (i32, i32) {
         for label in labels {
             if x > self.left + PADDING && x + pill_width(label) > self.right - PADDING {
                 (x, y) = (self.left + PADDING, y + LINE_HEIGHT);
@@ -354,7 +377,7 @@ impl Canvas<'_> {
             self.draw_pill(label, x, y);
             x += pill_width(label) + 4;
         }
-        y + LINE_HEIGHT
+        (x, y + LINE_HEIGHT)
     }
 
     fn draw_pill(&mut self, label: &Label, x: i32, y: i32) {

@@ -12,8 +12,10 @@ use highwater_i18n::{Arg, Text, say};
 
 use super::clients::Records;
 use super::network::{Link, LinkState};
+use super::records::words;
 use super::snapshot::ClusterSnapshot;
 use super::timer::{Timer, TimerKind};
+use crate::charts::BROKER_COLOUR_COUNT;
 use crate::part::{Mask, Parts};
 
 pub use bands::{Band, band_rows, bands};
@@ -112,13 +114,29 @@ pub fn zone_name(text: &Text, snapshot: &ClusterSnapshot, index: usize) -> Strin
 pub fn card_class(snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> &'static str {
     let is_controller_down = !snapshot.controller_up && !parts.masks(Mask::Controller);
     let is_elected = snapshot.partition.leader.map(Node::Broker) == Some(node);
+    let is_blamed = |id| {
+        snapshot
+            .records
+            .iter()
+            .any(|it| it.context.blamed.contains(id))
+    };
     match snapshot.replica(node) {
         None if node == Node::Controller && is_controller_down => "cl-card cl-down",
         Some(replica) if !replica.is_up() => "cl-card cl-down",
+        Some(replica) if is_blamed(replica.id) => "cl-card rec-blamed",
         Some(replica) if replica.is_unresponsive() => "cl-card cl-silent",
         Some(replica) if replica.leading.is_some() && is_elected => "cl-card cl-leading",
         _ => "cl-card",
     }
+}
+
+/// The class that colours a broker's name in its record row, as the key to the chart of HW lag.
+pub fn name_class(snapshot: &ClusterSnapshot, node: Node) -> Option<String> {
+    let mut brokers = snapshot.brokers.iter();
+    let colour = brokers.position(|it| Node::Broker(it.id) == node)? % BROKER_COLOUR_COUNT + 1;
+    snapshot
+        .has_record_row(node)
+        .then(|| format!("rec-broker-{colour}"))
 }
 
 pub fn link_class(state: LinkState) -> &'static str {
@@ -201,10 +219,10 @@ pub fn describe_cluster(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -
     for node in snapshot.rows(parts) {
         let mut labels = role_labels(text, snapshot, node, parts);
         labels.extend(status_and_timer_labels(text, snapshot, node, parts));
-        let log = snapshot
-            .replica(node)
-            .filter(|replica| replica.has_log())
-            .map(|replica| describe_log(text, replica, parts));
+        let log = words::describe(text, snapshot, node, parts).or_else(|| {
+            let replica = snapshot.replica(node).filter(|replica| replica.has_log())?;
+            Some(describe_log(text, replica, parts))
+        });
         sentences.push(sentence(name(text, node), labels, log));
     }
     text.sentences(sentences)

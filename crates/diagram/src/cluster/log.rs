@@ -7,12 +7,19 @@
 
 use std::ops::Range;
 
+use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::cluster::Cluster;
+use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::{LeaderEpoch, Offset};
 use highwater_core::kafka::log::Log;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::sim::Run;
 
-use crate::marks::{LogMarks, RecordMark, is_in_pending_transaction, merge_ranges};
+use super::history;
+use crate::marks::{
+    Commits, LogMarks, RecordMark, is_in_pending_transaction, logs_have_epochs, merge_ranges,
+};
 
 /// If all logs together span at most this many offsets, each offset gets its own column.
 const MAX_UNCONDENSED_OFFSETS: u64 = 8;
@@ -37,7 +44,7 @@ pub struct Cell {
 
 impl Cell {
     /// `history` has every batch that the broker has held, so that a cell can show a dropped one.
-    pub(super) fn new(
+    fn new(
         marks: &LogMarks<'_>,
         history: &[Batch],
         duplicates: &[Range<Offset>],
@@ -109,8 +116,35 @@ impl Cell {
     }
 }
 
+/// Splits the log of each of `brokers` into cells. Long logs get about `columns` of them.
+pub(super) fn cells(
+    run: &Run,
+    cluster: &Cluster,
+    events: &[Event],
+    brokers: &[&Broker],
+    columns: u64,
+) -> Vec<Vec<Cell>> {
+    let mut commits = Commits::at_start(run);
+    commits.advance(events);
+    let ids: Vec<_> = brokers.iter().map(|broker| broker.id).collect();
+    let marks = brokers
+        .iter()
+        .map(|it| LogMarks::new(cluster, it, &commits));
+    let logs: Vec<_> = marks.zip(history::batches(run, events, &ids)).collect();
+
+    let columns = column_ranges(&logs, columns);
+    let has_epochs = logs_have_epochs(&cluster.settings);
+    logs.iter()
+        .map(|(marks, history)| {
+            let duplicates = duplicates(&marks.broker.log);
+            let cell = |column| Cell::new(marks, history, &duplicates, column, has_epochs);
+            columns.iter().cloned().map(cell).collect()
+        })
+        .collect()
+}
+
 /// The offsets of every copy of a record in `log` but the first.
-pub(super) fn duplicates(log: &Log) -> Vec<Range<Offset>> {
+fn duplicates(log: &Log) -> Vec<Range<Offset>> {
     let numbers = |batch: &Batch| match batch.payload {
         Payload::Records { first } => Some(first..first + batch.count),
         _ => None,
@@ -144,10 +178,7 @@ pub(super) fn duplicates(log: &Log) -> Vec<Range<Offset>> {
 /// Long logs are condensed into `wanted` columns. More are used if needed to put every HW, LEO, LSO
 /// and log start, every change of a record's state and the start of each recent epoch on a column
 /// boundary. Each of `logs` comes with every batch that its broker has held.
-pub(super) fn column_ranges(
-    logs: &[(LogMarks<'_>, Vec<Batch>)],
-    wanted: u64,
-) -> Vec<Range<Offset>> {
+fn column_ranges(logs: &[(LogMarks<'_>, Vec<Batch>)], wanted: u64) -> Vec<Range<Offset>> {
     let mut bounds = Set::new();
     let mut epoch_starts = Set::new();
     for (marks, history) in logs {

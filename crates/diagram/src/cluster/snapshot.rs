@@ -17,13 +17,23 @@ use super::clients::{self, Consumer, Sent};
 use super::history;
 use super::log::{self, Cell};
 use super::network::{self, Flight, FlightState, Link};
+use super::records::{RecordRows, RowSource};
 use super::timer::{self, Timer, TimerKind};
 use super::zones::{self, Zones};
-use crate::marks::{Commits, LogMarks, logs_have_epochs};
+use crate::marks::logs_have_epochs;
 use crate::part::{FigurePart, Mask, Parts};
 
 /// The default number of cells in the drawing of a long log. A cell can cover several offsets.
 pub const COLUMNS: u64 = 7;
+
+/// How a snapshot shows records.
+enum LogStyle<'a> {
+    /// Long logs have about `columns` cells.
+    Cells {
+        columns: u64,
+    },
+    RecordRows(RowSource<'a>),
+}
 
 /// A broker and its replica of the partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,8 +73,9 @@ pub struct Replica {
     /// The broker's LEO according to the leader: the offset of its last fetch.
     pub reported_leo: Option<Offset>,
     /// The broker's log, split into cells. The cells cover the same offset ranges in every replica.
-    /// Empty if the broker never holds a replica.
+    /// Empty if the broker never holds a replica, or has a record row instead.
     pub cells: Vec<Cell>,
+    has_log: bool,
 }
 
 impl Replica {
@@ -74,7 +85,7 @@ impl Replica {
         events: &[Event],
         status: &ClusterStatus,
         broker: &Broker,
-        cells: Vec<Cell>,
+        has_log: bool,
     ) -> Replica {
         let node = Node::Broker(broker.id);
         let registration = simulation.cluster.controller.brokers.get(&broker.id);
@@ -114,7 +125,8 @@ impl Replica {
             hw: broker.hw().min(broker.leo()),
             leo: broker.leo(),
             reported_leo: leader.and_then(|leader| leader.followers.get(&broker.id)?.leo),
-            cells,
+            cells: Vec::new(),
+            has_log,
         }
     }
 
@@ -123,7 +135,7 @@ impl Replica {
     }
 
     pub fn has_log(&self) -> bool {
-        !self.cells.is_empty()
+        self.has_log
     }
 
     /// Whether the broker is running, but the rest of the cluster hears nothing from it.
@@ -200,6 +212,8 @@ pub struct ClusterSnapshot {
     /// The zones and controller quorum voters. Empty unless the snapshot comes from
     /// [`ClusterSnapshot::with_zones`].
     pub zones: Zones,
+    /// The record rows. They replace the cells, `sends` and the consumer's lists of records.
+    pub records: Option<RecordRows>,
 }
 
 /// The in-sync followers that have not reported the LEO that the oldest pending write requires.
@@ -250,7 +264,13 @@ impl ClusterSnapshot {
     /// Takes a snapshot in which long logs have about `columns` cells. It indexes the run anew, so
     /// use [`ClusterSnapshot::with_zones`] for the frames of playback.
     pub fn new(run: &Run, instant: Instant, columns: u64) -> ClusterSnapshot {
-        ClusterSnapshot::with_brokers(run, &RunIndex::new(run), instant, columns, &[])
+        ClusterSnapshot::with_brokers(
+            run,
+            &RunIndex::new(run),
+            instant,
+            LogStyle::Cells { columns },
+            &[],
+        )
     }
 
     /// Takes a snapshot that also has `others`, which are brokers without a replica.
@@ -258,7 +278,7 @@ impl ClusterSnapshot {
         run: &Run,
         index: &RunIndex,
         instant: Instant,
-        columns: u64,
+        style: LogStyle<'_>,
         others: &[BrokerId],
     ) -> ClusterSnapshot {
         let simulation = &run.at(instant).simulation;
@@ -269,37 +289,45 @@ impl ClusterSnapshot {
         let leader_change = changes.iter().rfind(|change| change.changes_leader());
 
         let ids = run.scenario.all_replicas();
-        let mut commits = Commits::at_start(run);
-        commits.advance(events);
-        let marks = |id| Some(LogMarks::new(cluster, cluster.broker(id)?, &commits));
-        let replicas: Vec<_> = ids
-            .iter()
-            .zip(history::batches(run, events, &ids))
-            .filter_map(|(id, history)| Some((marks(*id)?, history)))
-            .collect();
-        let columns = log::column_ranges(&replicas, columns);
-        let has_epochs = logs_have_epochs(&cluster.settings);
+        let replicas: Vec<&Broker> = ids.iter().filter_map(|id| cluster.broker(*id)).collect();
         let status = index.status_after_events(events.len() as u32);
-
+        let others = others.iter().filter_map(|id| cluster.broker(*id));
         let mut brokers: Vec<_> = replicas
             .iter()
-            .map(|(marks, history)| {
-                let duplicates = log::duplicates(&marks.broker.log);
-                let cell = |column| Cell::new(marks, history, &duplicates, column, has_epochs);
+            .copied()
+            .chain(others)
+            .map(|broker| {
                 Replica::new(
                     run,
                     simulation,
                     events,
                     status,
-                    marks.broker,
-                    columns.iter().cloned().map(cell).collect(),
+                    broker,
+                    ids.contains(&broker.id),
                 )
             })
             .collect();
-        let others = others.iter().filter_map(|id| cluster.broker(*id));
-        brokers.extend(
-            others.map(|broker| Replica::new(run, simulation, events, status, broker, Vec::new())),
-        );
+
+        let mut records = None;
+        let (consumer, (sends, has_earlier_sends)) = match style {
+            LogStyle::Cells { columns } => {
+                let logs = log::cells(run, cluster, events, &replicas, columns);
+                for (replica, cells) in brokers.iter_mut().zip(logs) {
+                    replica.cells = cells;
+                }
+                (
+                    Consumer::new(run, cluster, events),
+                    clients::sends(cluster, events),
+                )
+            }
+            LogStyle::RecordRows(source) => {
+                records = Some(RecordRows::new(run, source, instant, cluster, events));
+                (
+                    Consumer::without_records(run, cluster, events),
+                    (Vec::new(), false),
+                )
+            }
+        };
 
         // Show no timers after the end of the run, where heartbeats stop and every session would
         // seem to expire. The playhead gets there when this run is compared with a longer one.
@@ -313,11 +341,9 @@ impl ClusterSnapshot {
         }
         timers.sort_by_key(|timer| timer.deadline);
 
-        let consumer = Consumer::new(run, cluster, events);
         let producer_target = clients::producer_target(run, cluster, events);
         let followers = replicas
             .iter()
-            .map(|(marks, _)| marks.broker)
             .filter_map(|broker| Some((Node::Broker(broker.id), broker.follower()?.leader)));
         let links = followers
             .chain([
@@ -326,7 +352,6 @@ impl ClusterSnapshot {
             ])
             .filter_map(|(from, to)| Some(Link::new(simulation, status, from, Node::Broker(to?))));
 
-        let (sends, has_earlier_sends) = clients::sends(cluster, events);
         ClusterSnapshot {
             at: instant.at,
             partition: partition.clone(),
@@ -347,7 +372,7 @@ impl ClusterSnapshot {
                 .collect(),
             timers,
             election: leader_change.and_then(|change| Some(change.election?.kind)),
-            has_epochs,
+            has_epochs: logs_have_epochs(&cluster.settings),
             controller_kind: cluster.settings.rules.controller,
             has_truncation: events.iter().any(
                 |event| matches!(event.kind, EventKind::Truncated { from, to, .. } if to < from),
@@ -359,6 +384,7 @@ impl ClusterSnapshot {
             consumer,
             flights: network::flights(run, simulation, events, instant.at),
             zones: Zones::default(),
+            records,
         }
     }
 
@@ -371,8 +397,29 @@ impl ClusterSnapshot {
         instant: Instant,
         columns: u64,
     ) -> ClusterSnapshot {
+        ClusterSnapshot::of_script(script, run, index, instant, LogStyle::Cells { columns })
+    }
+
+    /// Like [`ClusterSnapshot::with_zones`], but with record rows instead of cells.
+    pub fn with_record_rows(
+        script: &Script,
+        run: &Run,
+        index: &RunIndex,
+        instant: Instant,
+        source: RowSource<'_>,
+    ) -> ClusterSnapshot {
+        ClusterSnapshot::of_script(script, run, index, instant, LogStyle::RecordRows(source))
+    }
+
+    fn of_script(
+        script: &Script,
+        run: &Run,
+        index: &RunIndex,
+        instant: Instant,
+        style: LogStyle<'_>,
+    ) -> ClusterSnapshot {
         let others = zones::brokers_without_replica(script, &run.scenario.all_replicas());
-        let snapshot = ClusterSnapshot::with_brokers(run, index, instant, columns, &others);
+        let snapshot = ClusterSnapshot::with_brokers(run, index, instant, style, &others);
         ClusterSnapshot {
             zones: Zones::new(script, run, instant, snapshot.controller_up),
             ..snapshot
@@ -438,6 +485,12 @@ impl ClusterSnapshot {
         self.brokers
             .iter()
             .find(|replica| Node::Broker(replica.id) == node)
+    }
+
+    pub fn has_record_row(&self, node: Node) -> bool {
+        self.records
+            .as_ref()
+            .is_some_and(|rows| rows.row(node).is_some())
     }
 
     /// The nodes to draw, from top to bottom.

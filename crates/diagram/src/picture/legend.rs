@@ -2,6 +2,7 @@
 
 use super::steps::draw_cell_background;
 use super::{Figure, TextStyle};
+use crate::cluster::records::draw_sample;
 use crate::marks::{LegendEntry, LegendSample};
 
 const SWATCH_WIDTH: u32 = 16;
@@ -21,6 +22,13 @@ fn draw_entry(entry: &LegendEntry, width: u32) -> Figure {
     let mut indent = SWATCH_WIDTH + GAP;
     match entry.sample {
         LegendSample::Record(mark) => figure.rect(mark.class(), area, 3),
+        LegendSample::Row(mark) => {
+            let sample = Figure {
+                markup: draw_sample(mark),
+                ..Figure::default()
+            };
+            figure.place(&sample, GAP, SWATCH_TOP_MARGIN);
+        }
         LegendSample::Line(line) => draw_cell_background(&mut figure, Some(line), None, area),
         LegendSample::Fill(fill) => draw_cell_background(&mut figure, None, Some(fill), area),
         LegendSample::LagBar => figure.rect("x-lag-bar", [0, 8, SWATCH_WIDTH, 2], 1),

@@ -104,17 +104,32 @@ impl<'a> Sections<'a> {
             say!(self.text, ClusterAt, time = millis(playhead.at))
         };
 
+        let Sections {
+            session,
+            text,
+            run_width: width,
+            ..
+        } = *self;
+        let parts = views::cluster_parts(session, figure.parts);
+        let shows_messages = session.shows_messages_in_transit();
+
         let mut drawings = Vec::new();
-        for (side, result) in self.session.runs().enumerate() {
-            let (drawing, description) = cluster::draw_cluster(
-                self.text,
-                &result.script,
-                &result.run,
-                playhead,
-                views::cluster_parts(self.session, figure.parts),
-                self.session.shows_messages_in_transit(),
-                self.run_width,
-            );
+        for (side, result) in session.runs().enumerate() {
+            let (drawing, description) = match session.row_context(result, parts) {
+                Some(context) => {
+                    let snapshot = result.record_snapshot(playhead, &context);
+                    cluster::draw_snapshot(text, snapshot, parts, shows_messages, width)
+                }
+                None => cluster::draw_cluster(
+                    text,
+                    &result.script,
+                    &result.run,
+                    playhead,
+                    parts,
+                    shows_messages,
+                    width,
+                ),
+            };
             let label = Figure::paragraph(TextStyle::TITLE, &time_label, self.run_width);
             drawings.push(Figure::column(2, [label, drawing]));
             if side == RUN_A {

@@ -17,6 +17,7 @@ mod named_settings;
 mod one_account;
 mod playback;
 mod present_cause;
+mod record_rows;
 mod scenarios;
 mod traffic;
 mod waits;

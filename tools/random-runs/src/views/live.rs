@@ -1,7 +1,8 @@
-//! Checks the screen of live play at sampled instants: the tiles, the cluster's cards and Charts
-//! must agree with each other, and with the run's events.
+//! Checks the screen of live play at sampled instants: the tiles, the cluster's cards and record
+//! rows, and Charts must agree with each other, and with the run's events.
 
 mod cause;
+mod rows;
 
 use std::collections::BTreeMap;
 
@@ -22,6 +23,7 @@ use highwater_lab::session::present::Present;
 use highwater_summary::{LONG_WAIT, NOTICEABLE, Part, Severity};
 
 pub use cause::check_present_causes;
+pub use rows::check_rows;
 
 use super::strips::model::{Words, run_with_strips};
 use super::strips::{number_after, words_of_strips};
@@ -72,7 +74,14 @@ pub fn check_live_screen(case: &Case) -> Result<u64, String> {
             .check_brokers(&strips)
             .and_then(|()| frame.check_losses())
             .and_then(|()| frame.check_writes())
-            .and_then(|()| frame.check_reads());
+            .and_then(|()| frame.check_reads())
+            .and_then(|()| {
+                if result.suits_record_rows() {
+                    check_rows(&result, now)
+                } else {
+                    Ok(())
+                }
+            });
         checked.map_err(|why| format!("a live screen differs: {why}, at {at}"))?;
     }
     Ok(SAMPLES)

@@ -6,6 +6,7 @@ use highwater_i18n::arg::list;
 use highwater_i18n::{Arg, Text, say};
 
 use super::MASKED;
+use crate::cluster::records::words;
 use crate::cluster::{Cell, ClusterSnapshot, Replica};
 use crate::marks::{LegendEntry, LegendSample, RecordMark};
 use crate::part::{FigurePart, Mask, Parts};
@@ -162,6 +163,10 @@ pub fn offset_marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
 /// Returns the legend entries for the record states and symbols (such as `⋯`) that the visible
 /// cells use.
 pub fn legend_entries(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<LegendEntry> {
+    if snapshot.records.is_some() {
+        return words::legend_entries(text, parts);
+    }
+
     let rows = snapshot.rows(parts).into_iter();
     let replicas: Vec<_> = rows.filter_map(|node| snapshot.replica(node)).collect();
 

@@ -52,6 +52,7 @@ pub fn status_labels(
     parts: Parts,
 ) -> Vec<Label> {
     match node {
+        Node::Producer | Node::Consumer if snapshot.has_record_row(node) => Vec::new(),
         Node::Producer => send_labels(text, snapshot, parts, &|_| None),
         Node::Consumer if is_consumer_masked(snapshot, parts) => vec![Tone::Quiet.label(MASKED)],
         Node::Controller if parts.masks(Mask::Controller) => {

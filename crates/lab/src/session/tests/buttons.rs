@@ -37,8 +37,8 @@ fn cards(session: &Session, options: &WidgetOptions) -> Vec<String> {
         let labels: Vec<_> = offer.buttons.into_iter().map(|it| it.label).collect();
         labels.join(", ")
     };
-    let nodes = snapshot.rows(options.figure.parts.with_brokers_only());
-    nodes.into_iter().map(labels).collect()
+    let nodes = snapshot.brokers.iter().map(|it| Node::Broker(it.id));
+    nodes.map(labels).collect()
 }
 
 #[test]

@@ -29,6 +29,7 @@ pub(super) fn broker_role_labels(
 ) -> Vec<Label> {
     let partition = &snapshot.partition;
     let node = Node::Broker(id);
+    let has_row = snapshot.has_record_row(node);
     let mut labels = Vec::new();
 
     if parts.has(FigurePart::Followers) && partition.leader == Some(id) {
@@ -38,7 +39,7 @@ pub(super) fn broker_role_labels(
             Tone::Strong.label(say!(text, ClusterLeader))
         };
         labels.push(label.term("leader"));
-    } else if snapshot.replica(node).is_some_and(|own| own.follows) {
+    } else if !has_row && snapshot.replica(node).is_some_and(|own| own.follows) {
         let words = say!(text, ClusterFollower);
         labels.push(Tone::Quiet.label(words).term("follower"));
     }
@@ -61,6 +62,11 @@ pub(super) fn broker_role_labels(
         labels.push(Tone::Outline.label("ELR").term("elr"));
     }
 
+    if has_row && let Some(replica) = snapshot.replica(node) {
+        let states = state_labels(text, snapshot, replica, parts).into_iter();
+        labels.extend(states.filter(is_about_membership));
+    }
+
     if parts.has(FigurePart::Controller) && snapshot.zones.is_voter(id) {
         let is_active =
             snapshot.zones.active == Some(Voter::Broker(id)) && !parts.masks(Mask::Controller);
@@ -76,7 +82,11 @@ pub(super) fn broker_status_labels(
     parts: Parts,
 ) -> Vec<Label> {
     let mut labels = state_labels(text, snapshot, replica, parts);
-    labels.extend(fault_labels(text, replica));
+    let has_row = snapshot.has_record_row(Node::Broker(replica.id));
+    if has_row {
+        labels.retain(|label| !is_about_membership(label));
+    }
+    labels.extend(fault_labels(text, replica, has_row));
 
     if replica.leading.is_some() {
         if snapshot.partition.leader != Some(replica.id) {
@@ -90,8 +100,15 @@ pub(super) fn broker_status_labels(
         }
     }
 
-    labels.extend(reported_leo_label(text, snapshot, replica, parts));
+    if !has_row {
+        labels.extend(reported_leo_label(text, snapshot, replica, parts));
+    }
     labels
+}
+
+/// A record row has these labels among its roles, which leaves room for a fault and its countdown.
+fn is_about_membership(label: &Label) -> bool {
+    matches!(label.term, Some("isr" | "fenced"))
 }
 
 /// The grey labels of a broker's process and membership, such as a crash or a reassignment.
@@ -189,7 +206,7 @@ fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
 }
 
 /// The grey labels of a broker's faults. [`state_labels`] says how it went down.
-fn fault_labels(text: &Text, replica: &Replica) -> Vec<Label> {
+fn fault_labels(text: &Text, replica: &Replica, has_row: bool) -> Vec<Label> {
     let mut labels = Vec::new();
     let mut unreachable = Vec::new();
     for &fault in &replica.faults {
@@ -205,6 +222,7 @@ fn fault_labels(text: &Text, replica: &Replica) -> Vec<Label> {
             BrokerFault::Isolated => grey(say!(text, ClusterIsolated)),
             BrokerFault::CutFromFollowers => grey(say!(text, TimelineCutFromFollowers)),
             BrokerFault::HeldLink(node) => grey(say!(text, TimelineHeldLink, node)),
+            BrokerFault::Paused if has_row => grey(say!(text, RowStalled)).term("fetch"),
             BrokerFault::Paused => grey(say!(text, ClusterPaused)).term("fetch"),
             BrokerFault::SlowLink(_) => grey(say!(text, ClusterSlowLink)),
             BrokerFault::SlowFetch => grey(say!(text, ClusterSlow)).term("fetch"),

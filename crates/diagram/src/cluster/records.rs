@@ -1,0 +1,237 @@
+//! Record rows: the cluster under traffic, with a row for the producer, each broker and the
+//! consumer. A column is one record, in the order sent, so reading down shows who has it.
+//!
+//! [`RecordRows`] holds the marks, [`RowStrip`] draws them for the page and for pictures, and
+//! [`words`] counts them. Records are numbered from 1, as in their names.
+
+mod clients;
+mod log;
+mod shapes;
+mod strip;
+pub mod words;
+
+use std::ops::Range;
+
+use highwater_core::kafka::cluster::Cluster;
+use highwater_core::kafka::event::Event;
+use highwater_core::kafka::ids::{BrokerSet, Offset};
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::record::Batch;
+use highwater_core::sim::{Instant, Run, Verdict};
+use highwater_summary::losses::Losses;
+use highwater_summary::{NOTICEABLE, WaitReason};
+
+pub use shapes::{SAMPLE_SIZE, draw_sample};
+pub use strip::RowStrip;
+
+/// A symbol of the record rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RowMark {
+    Acked,
+    /// Sent with `acks=0`.
+    Unconfirmed,
+    Waiting,
+    /// The send failed, and no broker appended the record.
+    Failed,
+    /// The send failed, but a broker may have appended the record.
+    Unknown,
+
+    Read,
+    /// Below the leader's HW, but the consumer has not received it.
+    Unread,
+    /// On the leader, above its HW.
+    Unreadable,
+    /// Drawn in place of a client's mark, for a lost record.
+    LostAtClient,
+
+    BelowHw,
+    AboveHw,
+    /// In the log of a broker that is down.
+    Offline,
+    /// Drawn in place of a broker's mark, for a lost record.
+    LostInLog,
+    /// The log has the record more than once.
+    Duplicated,
+    /// The log has the record after one that was sent later.
+    Reordered,
+
+    HwLine,
+    /// The line of a [`Join`].
+    JoinLine,
+}
+
+/// Consecutive records in the same state.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Span {
+    pub records: Range<u64>,
+    pub mark: RowMark,
+    pub is_lost: bool,
+}
+
+impl Span {
+    pub fn count(&self) -> u64 {
+        self.records.end - self.records.start
+    }
+}
+
+/// Consecutive records that a log lacks, although it has a later one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Join {
+    pub records: Range<u64>,
+    /// The offset of the record to the right. `None` unless it directly follows the record to the
+    /// left in the log too, or starts the log.
+    pub next_offset: Option<Offset>,
+    /// How many of the records are lost.
+    pub lost: u64,
+    /// How many of the lost ones this broker had, and truncated.
+    pub truncated: u64,
+}
+
+/// The records of a client or a broker.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RecordRow {
+    /// The records that the node has, from left to right.
+    pub spans: Vec<Span>,
+    /// The additional marks of duplicated and reordered records.
+    pub extra_marks: Vec<Span>,
+    pub joins: Vec<Join>,
+    /// The number of columns left of a broker's HW line. `None` if the records below its HW are not
+    /// its leftmost ones.
+    pub hw_column: Option<u64>,
+    /// A broker's log.
+    batches: Vec<Batch>,
+}
+
+impl RecordRow {
+    /// The number of records with `mark`, including the lost ones.
+    pub fn count(&self, mark: RowMark) -> u64 {
+        let spans = self.spans.iter().chain(&self.extra_marks);
+        let marked = spans.filter(|span| span.mark == mark);
+        marked.map(Span::count).sum()
+    }
+
+    fn lost_spans(&self) -> impl Iterator<Item = &Span> {
+        self.spans.iter().filter(|span| span.is_lost)
+    }
+}
+
+/// The values that the rows share with the rest of the screen.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RowContext {
+    /// The number of records that the width of a row represents.
+    pub columns: u64,
+    /// The brokers that the present cause blames.
+    pub blamed: BrokerSet,
+    /// The present cause of waiting writes.
+    pub write_wait: Option<WaitReason>,
+}
+
+/// The inputs of [`RecordRows`], besides the run.
+#[derive(Clone, Copy, Debug)]
+pub struct RowSource<'a> {
+    pub verdict: &'a Verdict,
+    pub losses: &'a Losses,
+    pub context: &'a RowContext,
+}
+
+/// Every row at one instant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecordRows {
+    rows: Vec<(Node, RecordRow)>,
+    /// The number of records sent so far.
+    pub sent: u64,
+    /// The first record that was sent too recently for its wait to be noticeable.
+    first_recent: u64,
+    pub context: RowContext,
+}
+
+impl RecordRows {
+    /// `cluster` and `events` are the state and the history of `run` at `instant`.
+    pub(super) fn new(
+        run: &Run,
+        source: RowSource<'_>,
+        instant: Instant,
+        cluster: &Cluster,
+        events: &[Event],
+    ) -> RecordRows {
+        let records = &source.verdict.records;
+        let sent = records.partition_point(|it| (it.sent.event.0 as usize) < events.len());
+        let earlier = records.partition_point(|it| it.sent.at.plus(NOTICEABLE) <= instant.at);
+
+        let next_event = run.events_before(instant);
+        let mut lost = PerRecord::new(sent);
+        for &(event, record) in &source.losses.records {
+            lost.set(record, (event.0 as usize) < next_event);
+        }
+
+        let mut rows = vec![
+            (Node::Producer, clients::producer_row(events, &lost)),
+            (Node::Consumer, clients::consumer_row(cluster, &lost)),
+        ];
+        let replicas = run.scenario.all_replicas().into_iter();
+        for broker in replicas.filter_map(|id| cluster.broker(id)) {
+            let row = log::broker_row(broker, events, &lost);
+            rows.push((Node::Broker(broker.id), row));
+        }
+
+        RecordRows {
+            rows,
+            sent: sent as u64,
+            first_recent: earlier as u64 + 1,
+            context: source.context.clone(),
+        }
+    }
+
+    /// `None` for the controller, and for a broker that never holds a replica.
+    pub fn row(&self, node: Node) -> Option<&RecordRow> {
+        let found = self.rows.iter().find(|(owner, _)| *owner == node);
+        found.map(|(_, row)| row)
+    }
+}
+
+/// A value for each record sent so far. Any other number has the default value.
+struct PerRecord<T>(Vec<T>);
+
+impl<T: Copy + Default> PerRecord<T> {
+    fn new(count: usize) -> Self {
+        PerRecord(vec![T::default(); count])
+    }
+
+    fn count(&self) -> usize {
+        self.0.len()
+    }
+
+    fn get(&self, record: u64) -> T {
+        let value = self.0.get((record as usize).wrapping_sub(1));
+        value.copied().unwrap_or_default()
+    }
+
+    fn set(&mut self, record: u64, value: T) {
+        if let Some(slot) = self.0.get_mut((record as usize).wrapping_sub(1)) {
+            *slot = value;
+        }
+    }
+}
+
+impl PerRecord<Option<RowMark>> {
+    fn spans(&self, lost: &PerRecord<bool>) -> Vec<Span> {
+        let mut spans: Vec<Span> = Vec::new();
+        for (record, mark) in (1..).zip(&self.0) {
+            let Some(mark) = *mark else { continue };
+            let is_lost = lost.get(record);
+
+            if let Some(last) = spans.last_mut()
+                && (last.records.end, last.mark, last.is_lost) == (record, mark, is_lost)
+            {
+                last.records.end += 1;
+            } else {
+                spans.push(Span {
+                    records: record..record + 1,
+                    mark,
+                    is_lost,
+                });
+            }
+        }
+        spans
+    }
+}

@@ -1,0 +1,280 @@
+//! Lays out the marks of one row as SVG. Lengths are px.
+
+use std::fmt::Write;
+use std::ops::Range;
+
+use highwater_core::kafka::message::Node;
+use highwater_i18n::{Text, say};
+
+use super::shapes::{Shapes, Slot};
+use super::words::{self, Count};
+use super::{Join, RecordRow, RecordRows, RowMark};
+use crate::cluster::ClusterSnapshot;
+use crate::part::{FigurePart, Parts};
+use crate::picture::Font;
+use crate::svg::escape;
+
+/// In narrower columns, marks merge into bands.
+const MIN_COLUMN_FOR_MARKS: f64 = 4.0;
+const MAX_COLUMN: f64 = 14.0;
+/// The least width of a band of lost, duplicated or reordered records.
+const MIN_HARM_WIDTH: f64 = 3.0;
+/// Leaves room for a HW line at either end.
+const MARGIN: f64 = 2.0;
+
+const CLIENT_HEIGHT: u32 = 12;
+const BROKER_HEIGHT: u32 = 24;
+const AXIS_HEIGHT: u32 = 14;
+const DOT_HEIGHT: f64 = 8.0;
+const BAR_HEIGHT: f64 = 14.0;
+const EXTRA_MARK_HEIGHT: f64 = 5.0;
+const MIN_TICK_DISTANCE: f64 = 64.0;
+const FONT: Font = Font {
+    size: 11,
+    bold: false,
+};
+
+/// The drawing of one row at a given width.
+pub struct RowStrip<'a> {
+    text: &'a Text,
+    snapshot: &'a ClusterSnapshot,
+    rows: &'a RecordRows,
+    row: &'a RecordRow,
+    node: Node,
+    parts: Parts,
+    width: f64,
+    column_width: f64,
+}
+
+impl<'a> RowStrip<'a> {
+    /// `None` if `node` has no record row.
+    pub fn new(
+        text: &'a Text,
+        snapshot: &'a ClusterSnapshot,
+        node: Node,
+        parts: Parts,
+        width: u32,
+    ) -> Option<RowStrip<'a>> {
+        let rows = snapshot.records.as_ref()?;
+        let columns = rows.context.columns.max(rows.sent).max(1);
+        let width = f64::from(width);
+        let room = (width - 2.0 * MARGIN).max(1.0);
+
+        Some(RowStrip {
+            text,
+            snapshot,
+            rows,
+            row: rows.row(node)?,
+            node,
+            parts,
+            width,
+            column_width: (room / columns as f64).min(MAX_COLUMN),
+        })
+    }
+
+    pub fn height(&self) -> u32 {
+        self.marks_height() + if self.has_axis() { AXIS_HEIGHT } else { 0 }
+    }
+
+    /// The counts to show beside the strip. They include the labels that its joins have no room
+    /// for.
+    pub fn counts(&self) -> Vec<Count> {
+        let mut counts = words::counts(self.text, self.snapshot, self.node, self.parts);
+        if self.join_labels().is_none() {
+            counts.extend(words::join_totals(self.text, self.row));
+        }
+        counts
+    }
+
+    /// The record in the column at `x`, if it has been sent.
+    pub fn record_at(&self, x: f64) -> Option<u64> {
+        let record = ((x - MARGIN) / self.column_width) as u64 + 1;
+        (record <= self.rows.sent).then_some(record)
+    }
+
+    /// The x of the middle of a record's column.
+    pub fn centre_of(&self, record: u64) -> f64 {
+        self.left_of(record) + self.column_width / 2.0
+    }
+
+    pub fn markup(&self) -> String {
+        let mut out = self.shapes().markup();
+        for (join, label) in self.join_labels().unwrap_or_default() {
+            let Slot { x, y, .. } = self.slot(&join.records);
+            write_text(&mut out, "rec-gap-label", x, y - 3.0, &label);
+        }
+        for join in &self.row.joins {
+            self.write_offsets(&mut out, join);
+        }
+        if self.has_axis() {
+            self.write_axis(&mut out);
+        }
+        out
+    }
+
+    fn shapes(&self) -> Shapes {
+        let shows_hw = self.parts.has(FigurePart::Hw);
+        let mut shapes = Shapes::default();
+        for span in &self.row.spans {
+            let mark = match span.mark {
+                _ if span.is_lost && self.is_broker() => RowMark::LostInLog,
+                _ if span.is_lost => RowMark::LostAtClient,
+                // A figure that hides the HW must not show which records are committed.
+                RowMark::BelowHw if !shows_hw => RowMark::AboveHw,
+                RowMark::Unreadable if !shows_hw => continue,
+                mark => mark,
+            };
+            let slot = self.slot(&span.records);
+            self.add_marks(&mut shapes, mark, &span.records, slot, span.is_lost);
+        }
+
+        for span in &self.row.extra_marks {
+            let slot = Slot {
+                y: EXTRA_MARK_HEIGHT / 2.0,
+                height: EXTRA_MARK_HEIGHT,
+                ..self.slot(&span.records)
+            };
+            self.add_marks(&mut shapes, span.mark, &span.records, slot, true);
+        }
+        for join in &self.row.joins {
+            shapes.add(RowMark::JoinLine, self.slot(&join.records));
+        }
+
+        if shows_hw && let Some(column) = self.row.hw_column {
+            let slot = Slot {
+                height: BAR_HEIGHT + 6.0,
+                ..self.slot(&(column + 1..column + 1))
+            };
+            shapes.add(RowMark::HwLine, slot);
+        }
+        shapes
+    }
+
+    /// Fills `slot` with a mark for each of `records`, or with one band.
+    fn add_marks(
+        &self,
+        shapes: &mut Shapes,
+        mark: RowMark,
+        records: &Range<u64>,
+        slot: Slot,
+        is_harm: bool,
+    ) {
+        if self.column_width < MIN_COLUMN_FOR_MARKS {
+            let width = slot.width.max(if is_harm { MIN_HARM_WIDTH } else { 0.5 });
+            return shapes.add_band(mark, Slot { width, ..slot });
+        }
+
+        let width = (self.column_width * 0.7).max(MIN_HARM_WIDTH);
+        for record in records.clone() {
+            let x = self.centre_of(record);
+            shapes.add(mark, Slot { x, width, ..slot });
+        }
+    }
+
+    /// The label of each join that has lost records. `None` unless all of them fit.
+    fn join_labels(&self) -> Option<Vec<(&Join, String)>> {
+        let joins = self.row.joins.iter().filter(|join| join.lost > 0);
+        joins
+            .map(|join| {
+                let room = self.slot(&join.records).width - 4.0;
+                let mut labels = words::join_labels(self.text, join).into_iter();
+                Some((join, labels.find(|label| text_width(label) <= room)?))
+            })
+            .collect()
+    }
+
+    /// Writes the adjacent offsets under the ends of a join, which shows that the log has no hole.
+    fn write_offsets(&self, out: &mut String, join: &Join) {
+        let Some(next) = join.next_offset else { return };
+        let named = |offset: u64| say!(self.text, RowOffset, offset);
+        let bare = |offset: u64| offset.to_string();
+        let previous = next.0.checked_sub(1);
+        let wordings = [
+            (previous.map(named), named(next.0)),
+            (previous.map(named), bare(next.0)),
+            (previous.map(bare), bare(next.0)),
+        ];
+
+        let Slot { x, y, width, .. } = self.slot(&join.records);
+        let reach = width / 2.0 - 2.0;
+        for (left, right) in wordings {
+            let left = left.unwrap_or_default();
+            if text_width(&left) + text_width(&right) + 12.0 <= width {
+                write_text(out, "rec-note", x - reach, y + 10.5, &left);
+                write_text(out, "rec-note rec-end", x + reach, y + 10.5, &right);
+                return;
+            }
+        }
+    }
+
+    fn write_axis(&self, out: &mut String) {
+        let mut steps = (1..9).flat_map(|power| [1, 2, 5].map(|it| it * 10_u64.pow(power)));
+        let Some(step) = steps.find(|it| *it as f64 * self.column_width >= MIN_TICK_DISTANCE)
+        else {
+            return;
+        };
+
+        let top = self.marks_height();
+        let mut ticks = String::new();
+        for record in (0..).map(|index| (index * step).max(1)) {
+            let x = self.centre_of(record);
+            if x > self.width {
+                break;
+            }
+
+            let name = format!("m{record}");
+            let half = text_width(&name) / 2.0;
+            let middle = x.min(self.width - half).max(half);
+            write_text(out, "rec-note rec-tick", middle, f64::from(top + 12), &name);
+            let _ = write!(ticks, "M{x:.1} {top}v3");
+        }
+        let _ = write!(out, r#"<path class="rec-axis" d="{ticks}"/>"#);
+    }
+
+    /// The lowest row names the columns.
+    fn has_axis(&self) -> bool {
+        let mut nodes = self.snapshot.rows(self.parts).into_iter();
+        nodes.rfind(|node| self.rows.row(*node).is_some()) == Some(self.node)
+    }
+
+    fn is_broker(&self) -> bool {
+        matches!(self.node, Node::Broker(_))
+    }
+
+    fn marks_height(&self) -> u32 {
+        if self.is_broker() {
+            BROKER_HEIGHT
+        } else {
+            CLIENT_HEIGHT
+        }
+    }
+
+    fn left_of(&self, record: u64) -> f64 {
+        MARGIN + record.saturating_sub(1) as f64 * self.column_width
+    }
+
+    fn slot(&self, records: &Range<u64>) -> Slot {
+        let left = self.left_of(records.start);
+        let right = self.left_of(records.end);
+        Slot {
+            x: (left + right) / 2.0,
+            y: f64::from(self.marks_height()) / 2.0,
+            width: right - left,
+            height: if self.is_broker() {
+                BAR_HEIGHT
+            } else {
+                DOT_HEIGHT
+            },
+        }
+    }
+}
+
+fn text_width(words: &str) -> f64 {
+    f64::from(FONT.width(words))
+}
+
+fn write_text(out: &mut String, class: &str, x: f64, y: f64, words: &str) {
+    let _ = write!(out, r#"<text class="{class}" x="{x:.1}" y="{y:.1}">"#);
+    escape(out, words);
+    out.push_str("</text>");
+}

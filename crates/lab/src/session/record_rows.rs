@@ -1,0 +1,111 @@
+//! Decides whether the cluster view draws record rows, and ties them to the rest of the screen.
+
+use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::scenario::Action;
+use highwater_core::sim::Instant;
+use highwater_diagram::cluster::ClusterSnapshot;
+use highwater_diagram::cluster::records::{RowContext, RowSource};
+use highwater_diagram::part::Parts;
+use highwater_summary::prevention::Traffic;
+use highwater_summary::{Service, WaitReason};
+
+use super::present::PresentCause;
+use super::{RunResult, Session};
+
+impl Session {
+    /// Whether the cluster view has a column for each record, instead of a cell for each offset.
+    /// A lesson's steps and questions, which never play live, keep their cells.
+    pub fn has_record_rows(&self, parts: Parts) -> bool {
+        self.allows_live_play && !parts.tree && self.runs().all(|it| it.suits_record_rows())
+    }
+
+    /// The scale and the present cause for the rows of `result`, which is one of the session's
+    /// runs. `None` if the view has cells.
+    pub fn row_context(&self, result: &RunResult, parts: Parts) -> Option<RowContext> {
+        if !self.has_record_rows(parts) {
+            return None;
+        }
+
+        let end = self.live_end();
+        let sends = self.runs().map(|result| {
+            let records = &result.verdict.records;
+            records.partition_point(|record| record.sent.at <= end) as u64
+        });
+        Some(result.row_context(self.playhead().at, sends.max()?))
+    }
+}
+
+impl RunResult {
+    /// Whether the script has traffic, and nothing that columns of sent records would hide: initial
+    /// records, transaction markers or retention.
+    pub fn suits_record_rows(&self) -> bool {
+        let scenario = &self.run.scenario;
+        let mut replicas = scenario.start.iter().flat_map(|start| &start.replicas);
+        let has_initial_records = replicas.any(|it| it.log_start.0 > 0 || it.batches().count() > 0);
+        let needs_offsets = scenario.steps.iter().any(|step| match &step.action {
+            Action::TransactionBegin | Action::TransactionEnd { .. } | Action::Retention(_) => true,
+            Action::Produce(call) => call.transactional,
+            _ => false,
+        });
+        scenario.has_traffic() && !has_initial_records && !needs_offsets
+    }
+
+    /// The context of rows that have room for `columns` records, at time `now`.
+    pub fn row_context(&self, now: Millis, columns: u64) -> RowContext {
+        // The present cause needs the run's history, which a finished view otherwise never builds.
+        let waits = |service| self.summary.waits.at(service, now).is_some();
+        let causes = if waits(Service::Writes) || waits(Service::Reads) {
+            PresentCause::all(self, now)
+        } else {
+            Vec::new()
+        };
+
+        let blamed: Vec<_> = causes.iter().map(|it| blamed_by(&it.reason)).collect();
+        let of_writes = causes.into_iter().find(|it| it.traffic != Traffic::Reads);
+        RowContext {
+            columns,
+            blamed: blamed.iter().flat_map(BrokerSet::iter).collect(),
+            write_wait: of_writes.map(|cause| cause.reason),
+        }
+    }
+
+    /// The values that a cluster view with record rows shows at `instant`.
+    pub fn record_snapshot(&self, instant: Instant, context: &RowContext) -> ClusterSnapshot {
+        let source = RowSource {
+            verdict: &self.verdict,
+            losses: &self.summary.losses,
+            context,
+        };
+        ClusterSnapshot::with_record_rows(&self.script, &self.run, self.index(), instant, source)
+    }
+}
+
+/// The brokers that the application waits for.
+fn blamed_by(reason: &WaitReason) -> BrokerSet {
+    use WaitReason::*;
+    match reason {
+        Followers { brokers, .. }
+        | JoiningFollowers(brokers)
+        | RemovalNeededController(brokers)
+        | NoCandidate {
+            awaited: brokers, ..
+        }
+        | SmallIsr {
+            missing: brokers, ..
+        }
+        | HwFrozen {
+            missing: brokers, ..
+        } => brokers.clone(),
+        LeaderAway { broker, .. }
+        | LeaderCutOff(broker)
+        | ClientsCutOff(broker)
+        | LateMetadata(broker)
+        | Unreachable(broker)
+        | ConsumerCutOff(broker)
+        | FollowerHw(broker)
+        | ReadReplicaNotFetching(broker)
+        | ReadReplicaUnreachable(broker)
+        | ConsumerAtStalledFollower(broker) => std::iter::once(*broker).collect(),
+        _ => reason.broker_awaited_by_client().into_iter().collect(),
+    }
+}

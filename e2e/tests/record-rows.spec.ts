@@ -1,0 +1,43 @@
+// Under traffic, the cluster shows who has each record.
+import type { Page } from "@playwright/test";
+import { expectAccessible } from "../helpers/axe";
+import { box } from "../helpers/lab";
+import { expect, fits, open, test } from "../helpers/page";
+
+const LOSS = "?script=set_client=java_acks=1~0_traffic_every_500ms_for_30s~3.2s_pause-fetch_2~10.2s_kill_1&v=1";
+const NAMES = ["Producer", "Broker 1", "Broker 2", "Broker 3", "Consumer"];
+
+const row = (page: Page, name: string) => page.getByRole("group", { name, exact: true });
+const marks = (page: Page, name: string) => row(page, name).getByRole("img");
+
+test("the rows line up, count a loss, and locate the record that is pointed at @phone", async ({ page, hasTouch }) => {
+  await open(page, LOSS);
+  await expect(marks(page, "Producer")).toHaveAccessibleName("60 acked, 13 of them lost");
+  await expect(row(page, "Broker 2")).toContainText("lacks 13");
+  await expect(row(page, "Broker 3")).toContainText("truncated 13");
+
+  await marks(page, "Broker 2").evaluate((strip) => strip.scrollIntoView({ block: "center" }));
+  const { x, y, width } = await box(marks(page, "Broker 2"));
+  for (const name of NAMES) expect(await box(marks(page, name))).toMatchObject({ x, width });
+
+  const point = (x: number, y: number) => (hasTouch ? page.touchscreen.tap(x, y) : page.mouse.move(x, y));
+  await point(x + (width * 20.5) / 60, y + 12);
+  await expect(row(page, "Broker 2").getByText("m21: offset 7, epoch 1")).toBeInViewport();
+  await expect(row(page, "Broker 1").getByText("m21: not in this log")).toBeInViewport();
+  await point(2, y);
+  await expect(row(page, "Broker 2")).not.toContainText("m21:");
+  await fits(page);
+  await expectAccessible(page);
+});
+
+test("the front page has the finished rows on its first screen, and a flip closes their gap", async ({ page }) => {
+  await open(page, "");
+  for (const name of NAMES) await expect(marks(page, name)).toBeInViewport({ ratio: 0.99 });
+  await expect(marks(page, "Broker 2")).toHaveAccessibleName(/lacks 10 records/);
+
+  await page.getByRole("radiogroup", { name: /ELR/ }).getByRole("radio", { name: "on" }).check();
+  for (const name of NAMES) {
+    await expect(marks(page, name)).not.toHaveAccessibleName(/lost|lacks|truncated/);
+    await expect(marks(page, name)).toBeInViewport({ ratio: 0.99 });
+  }
+});
