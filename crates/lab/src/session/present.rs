@@ -230,11 +230,11 @@ impl<'a> Present<'a> {
         let now = self.instant.at;
         match self.history.state(service, now) {
             ServiceState::Stopped(time) => Status {
-                counted: whole_seconds(time).map(|time| say!(text, LiveStoppedFor, time)),
+                counted: whole_seconds(time).map(|n| say!(text, LiveStoppedFor, n)),
                 ..Status::new(Severity::Warning, say!(text, LiveStopped))
             },
             ServiceState::Delayed(time) => Status {
-                note: whole_seconds(time).map(|time| say!(text, LiveWaited, time)),
+                note: whole_seconds(time).map(|n| say!(text, LiveWaited, n)),
                 ..Status::new(Severity::Warning, say!(text, LiveDelayed))
             },
             ServiceState::AtReplacedLeader(broker) => Status {
@@ -252,9 +252,9 @@ impl<'a> Present<'a> {
     }
 }
 
-/// Formats a growing time without its fraction, which would be too fast to read. `None` in the
+/// A growing time without its fraction, which would be too fast to read. `None` in the
 /// first second.
-fn whole_seconds(time: Millis) -> Option<String> {
-    let whole = time.0 - time.0 % 1_000;
-    (whole > 0).then(|| duration(Millis(whole)))
+fn whole_seconds(time: Millis) -> Option<u64> {
+    let seconds = time.0 / 1_000;
+    (seconds > 0).then_some(seconds)
 }

@@ -14,7 +14,7 @@ use super::{Present, PresentCause};
 const MAX_CAUSES: usize = 2;
 
 impl Present<'_> {
-    /// What holds the application up now and what will end that, then why records were lost. If
+    /// Why records were lost, then what holds the application up now and what will end that. If
     /// there is neither, it explains the last outage, or else what `acks` waits for.
     ///
     /// The line has no countdown, because screen readers hear every change.
@@ -28,8 +28,8 @@ impl Present<'_> {
         };
 
         let causes = PresentCause::all(self.result, now);
-        let mut sentences = wording.sentences(&causes);
-        sentences.extend(self.describe_losses(MAX_CAUSES.saturating_sub(causes.len()).max(1)));
+        let mut sentences = self.describe_losses(MAX_CAUSES.saturating_sub(causes.len()).max(1));
+        sentences.extend(wording.sentences(&causes));
 
         // In the first second of an outage, the line says nothing rather than that all is well.
         if sentences.is_empty() && self.is_running() {

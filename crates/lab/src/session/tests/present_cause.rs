@@ -25,14 +25,14 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "",
         PAUSED,
         22_800,
-        "Writes and reads wait for broker 3, which has stopped fetching: acks=all needs every in-sync replica. \
+        "Writes and reads wait for broker 3, which has stalled and no longer tells the leader what it has: acks=all needs every in-sync replica. \
          The leader removes it from the ISR after replica.lag.time.max.ms.",
     ),
     (
         "acks=1",
         PAUSED,
         22_800,
-        "Reads wait for broker 3, which has stopped fetching: a record becomes readable only when every in-sync replica has it. \
+        "Reads wait for broker 3, which has stalled and no longer tells the leader what it has: every in-sync replica must confirm a record first. \
          The leader removes it from the ISR after replica.lag.time.max.ms.",
     ),
     (
@@ -102,9 +102,9 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "acks=1",
         "at 5.2s isolate 1",
         22_000,
-        "Broker 2 leads now, but the consumer still waits for broker 1, which still acts as the leader. \
-         The consumer moves at its next metadata refresh (metadata.max.age.ms). \
-         Broker 1 does not know that it was replaced, and still acknowledges writes alone (acks=1). They are lost.",
+        "Broker 1 does not know that it was replaced, and still acknowledges writes alone (acks=1). They are lost. \
+         Broker 2 leads now, but the consumer still waits for broker 1, which still acts as the leader. \
+         The consumer moves at its next metadata refresh (metadata.max.age.ms).",
     ),
     (
         "acks=1",
