@@ -2,6 +2,7 @@
 
 mod buttons;
 
+use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::{Action, ElectionKind, Produce};
@@ -302,7 +303,9 @@ impl ControlSet {
         }
         self.add_button(say!(text, ControlCrash), Action::Kill(broker));
         if !replica.frozen {
-            self.add_menu_item(say!(text, ControlStop), Action::Stop(broker));
+            if replica.process != Process::ShuttingDown {
+                self.add_menu_item(say!(text, ControlStop), Action::Stop(broker));
+            }
             self.add_menu_item(say!(text, ControlFreeze), Action::Freeze(broker));
         }
 

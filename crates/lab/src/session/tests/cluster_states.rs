@@ -282,3 +282,15 @@ fn live_play_skips_only_snapshots_that_look_the_same() {
     instants.dedup();
     assert!(instants.len() < 150, "{} snapshots", instants.len());
 }
+
+#[test]
+fn a_broker_that_is_shutting_down_does_not_offer_that_again() {
+    let session = super::one_account::incident("", "at 3s stop 1");
+    let offers_shutdown = |ms| {
+        let snapshot = session.result().cluster_snapshot(super::at(ms), false);
+        assert!(snapshot.brokers[0].is_up());
+        let controls = Controls::All.node_controls(&Text::english(), &snapshot, broker(1));
+        controls.menu.iter().any(|item| item.label == "Shut down")
+    };
+    assert_eq!([2_900, 3_100].map(offers_shutdown), [true, false]);
+}
