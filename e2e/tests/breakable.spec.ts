@@ -134,7 +134,7 @@ test("an experiment loads below the last step, and Show me solves it @phone", as
   await expect(section).toHaveCount(0);
   await page.setViewportSize({ width: page.viewportSize()?.width ?? 0, height: 600 });
   await page.getByRole("list", { name: "Steps" }).getByRole("link").last().click();
-  await expect(section).toContainText("pause broker 2");
+  await expect(section).toContainText("Stall broker 2");
   await expect(broker(section, 1)).toHaveCount(0);
   const progress = () => page.evaluate(() => localStorage.getItem("highwater.lessons"));
   const before = await progress();

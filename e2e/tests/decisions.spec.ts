@@ -71,6 +71,7 @@ for (const viewport of [
     await fits(page);
     await expectAccessible(page);
 
+    await page.locator(".lesson-step").getByText("More", { exact: true }).click();
     await button(page, "Try it yourself").click();
     await expect(node(page, "Broker 1")).toContainText("m3");
     await button(page, "Back to the lesson's run").click();

@@ -207,17 +207,23 @@ test("the last step offers its sandbox in the open", async ({ page }) => {
   await expect(button(page, "Try it yourself")).toBeFocused();
 });
 
-test("the first lesson ends with a link to a running cluster", async ({ page }) => {
-  const link = page.getByRole("link", { name: "Break a running cluster" });
+test("the last step's main button leads to the experiment, and the next lesson's follows it", async ({ page }) => {
+  const experiment = page.getByRole("region", { name: /^Experiment/ });
+  const nextLesson = experiment.getByRole("link", { name: /^Next on the core path/ });
   await open(page, `${FIRST}?step=12&embed`);
-  await expect(link).toHaveAttribute("target", "_blank");
+  await expect(nextLesson).toHaveAttribute("target", "_blank");
 
   await open(page, `${FIRST}?step=12`);
-  await expect(link).toBeInViewport();
-  await link.click();
-  await expect(page.getByRole("switch", { name: "Keep sending" })).toBeChecked();
-  await expect(node(page, "Broker 1")).toContainText(/m\d/);
-  await expect(page.locator("#play")).toHaveAccessibleName("Pause");
+  const step = page.locator(".lesson-step");
+  await expect(step.getByRole("link", { name: /^(Next|Break a running cluster)/ })).toHaveCount(0);
+  await expect(button(page, "Try it yourself")).toHaveCount(0);
+  await expect(async () => {
+    await step.locator(".btn.main:visible").click();
+    await expect(experiment.getByRole("heading")).toBeFocused({ timeout: 1_000 });
+  }).toPass();
+  await expect(experiment.getByRole("listitem").first()).toBeInViewport();
+  await nextLesson.click();
+  await expect(page).not.toHaveURL(/first-ten-minutes/);
 });
 
 test.describe("without scripts", () => {

@@ -93,7 +93,7 @@ pub struct Lesson {
     pub next: Link,
     /// The following page of its chapter, if `next` skips it to stay on the core path.
     pub next_in_chapter: Option<Link>,
-    /// An introduction ends with a link to a running cluster in the lab.
+    /// An introduction without an experiment ends with a link to a running cluster in the lab.
     pub is_introduction: bool,
     /// Links to prerequisite lessons, and to recordings of real clusters that show the same
     /// behaviour.

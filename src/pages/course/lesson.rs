@@ -57,10 +57,13 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
 
     let shows_last_step = Memo::new(move |_| shown_steps().contains(&count));
     let experiment = move || {
-        let experiment = navigator.lesson.read_value().experiment.clone()?;
+        let lesson = navigator.lesson.read_value();
+        let experiment = lesson.experiment.clone()?;
+        let next = lesson.next.clone();
+        let next_in_chapter = lesson.next_in_chapter.clone();
         shows_last_step
             .get()
-            .then(|| view! { <ExperimentSection experiment /> })
+            .then(|| view! { <ExperimentSection experiment next next_in_chapter /> })
     };
 
     view! {

@@ -42,7 +42,7 @@ pub struct Lesson {
     pub title: BTreeMap<String, Translated>,
     #[serde(default)]
     pub claims: BTreeMap<String, Expression>,
-    /// An introduction has no misconception to quote, and ends with a link to a running cluster.
+    /// An introduction has no misconception to quote, and ends with a running cluster.
     #[serde(default)]
     pub introduction: bool,
     pub parts: Option<Expression>,

@@ -1,5 +1,5 @@
 //! The end of a lesson: the score, links to retry missed or unanswered questions, and links to the
-//! experiment, to the lab and to the chapter's next page.
+//! lab and to the chapter's next page.
 
 use highwater_i18n::say;
 use highwater_lab::link::RUNNING_CLUSTER_QUERY;
@@ -8,7 +8,6 @@ use highwater_lessons::content::QuestionSolution;
 use highwater_lessons::progress::Grade;
 use leptos::prelude::*;
 
-use super::experiment::ExperimentLink;
 use super::navigation::Navigator;
 use crate::i18n::use_text;
 use crate::pages::course::progress::use_progress;
@@ -19,6 +18,8 @@ use crate::route::{AUTOPLAY_FRAGMENT, use_route};
 pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
     let lesson = navigator.lesson.read_value();
     let is_scored = !lesson.entry.questions.is_empty();
+    // No link competes with the main button if that leads to an experiment.
+    let has_links = lesson.experiment.is_none();
     let next_in_chapter = lesson.next_in_chapter.clone().map(|link| {
         view! {
             <p class="lesson-ending" hidden=move || cfg!(target_arch = "wasm32") && !finished.get()>
@@ -28,12 +29,9 @@ pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
     });
 
     view! {
-        {lesson.experiment.as_ref().map(|experiment| view! {
-            <ExperimentLink heading=experiment.heading.clone() />
-        })}
-        {lesson.is_introduction.then(|| view! { <RunningClusterLink /> })}
+        {(has_links && lesson.is_introduction).then(|| view! { <RunningClusterLink /> })}
         {is_scored.then(|| view! { <ScoreSummary navigator finished /> })}
-        {next_in_chapter}
+        {has_links.then_some(next_in_chapter)}
     }
 }
 

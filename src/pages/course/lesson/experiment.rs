@@ -2,7 +2,7 @@
 
 use highwater_i18n::say;
 use highwater_lab::session::Command;
-use highwater_lessons::content::Experiment;
+use highwater_lessons::content::{Experiment, Link};
 use highwater_lessons::experiment::Setup;
 use leptos::context::Provider;
 use leptos::ev;
@@ -13,14 +13,19 @@ use crate::browser::observe::use_on_screen;
 use crate::browser::{focus, scroll};
 use crate::components::running_cluster::RunningCluster;
 use crate::i18n::use_text;
-use crate::pages::course::prose::{Fold, Prose, inline};
+use crate::pages::course::prose::{Fold, Prose, inline, link_target_attribute};
 use crate::route::use_route;
 use crate::store::Lab;
 
 const HEADING_ID: &str = "experiment";
 
 #[component]
-pub fn ExperimentSection(experiment: Experiment) -> impl IntoView {
+pub fn ExperimentSection(
+    experiment: Experiment,
+    /// The page after the lesson.
+    next: Link,
+    next_in_chapter: Option<Link>,
+) -> impl IntoView {
     let Experiment {
         heading,
         task_html,
@@ -42,8 +47,17 @@ pub fn ExperimentSection(experiment: Experiment) -> impl IntoView {
                 <Show when=move || was_seen.get()><ExperimentCluster setup /></Show>
             </div>
             <Fold label=say!(use_text(), ExperimentResult) needs_app=false>
+                <p class="quiet">{say!(use_text(), ExperimentResultNote)}</p>
                 <Prose html=result_html.clone() />
             </Fold>
+            <div class="lesson-buttons experiment-next">
+                <a class="btn main" href=next.href target=link_target_attribute()>
+                    <span>{inline(&next.label)}</span>
+                </a>
+                {next_in_chapter.map(|link| view! {
+                    <a href=link.href target=link_target_attribute()>{inline(&link.label)}</a>
+                })}
+            </div>
         </section>
     }
 }
@@ -80,23 +94,19 @@ fn ExperimentCluster(setup: StoredValue<Setup>) -> impl IntoView {
     }
 }
 
-/// Leads from the last step down to the experiment, which is usually below the screen.
-#[component]
-pub fn ExperimentLink(heading: String) -> impl IntoView {
-    let follow = |event: ev::MouseEvent| {
-        // The URL's fragment may name the step, so it must stay.
-        event.prevent_default();
-        focus::without_scrolling(HEADING_ID);
-        if let Some(heading) = document().get_element_by_id(HEADING_ID) {
-            heading.scroll_into_view();
-        }
-    };
+/// The link from the last step down to the experiment. Follow it with [`scroll_to_experiment`].
+pub fn link_to(experiment: &Experiment) -> Link {
+    Link {
+        label: experiment.heading.clone(),
+        href: format!("#{HEADING_ID}"),
+    }
+}
 
-    view! {
-        <p class="lesson-ending lesson-prose">
-            <a href=format!("#{HEADING_ID}") on:click=follow>
-                <b>{inline(&heading)}</b><span aria-hidden="true">"\u{a0}↓"</span>
-            </a>
-        </p>
+pub fn scroll_to_experiment(event: &ev::MouseEvent) {
+    // The URL's fragment may name the step, so it must stay.
+    event.prevent_default();
+    focus::without_scrolling(HEADING_ID);
+    if let Some(heading) = document().get_element_by_id(HEADING_ID) {
+        heading.scroll_into_view();
     }
 }

@@ -6,6 +6,7 @@ use highwater_lessons::content::Link;
 use leptos::ev;
 use leptos::prelude::*;
 
+use super::experiment::{link_to, scroll_to_experiment};
 use super::navigation::Navigator;
 use super::scroll_cue::{ScrollCue, ScrollCueTarget};
 use super::walkthrough::WalkthroughPlayer;
@@ -38,8 +39,16 @@ pub fn Pager(
     view! { <div class="lesson-pager" on:keydown=on_key>{back}{children()}</div> }
 }
 
-/// The link to the next step or page. It is hidden until the step is finished, unless `can_skip` is
-/// set.
+/// Where [`NextButton`] leads.
+#[derive(Clone, Copy)]
+enum Destination {
+    Step(usize),
+    Experiment,
+    OtherPage,
+}
+
+/// The link to the next step, the experiment or the next page. It is hidden until the step is
+/// finished, unless `can_skip` is set.
 #[component]
 pub fn NextButton(
     navigator: Navigator,
@@ -57,29 +66,31 @@ pub fn NextButton(
 
     let to_step = |step: usize, label| {
         let href = format!("#step-{step}");
-        (Link { label, href }, Some(step))
+        (Link { label, href }, Destination::Step(step))
     };
-    // `next_step` is `None` if the link leaves this lesson.
-    let (next, next_step) = match untrack(|| navigator.return_page()) {
+    let (next, destination) = match untrack(|| navigator.return_page()) {
         Some(ReturnPage::Recap(scope)) => {
             let label = say!(text, RecapBack);
             let href = format!("../{}/", scope.slug());
-            (Link { label, href }, None)
+            (Link { label, href }, Destination::OtherPage)
         }
-        _ if current == last => (lesson.next.clone(), None),
+        _ if current == last => match &lesson.experiment {
+            Some(experiment) => (link_to(experiment), Destination::Experiment),
+            None => (lesson.next.clone(), Destination::OtherPage),
+        },
         Some(ReturnPage::Lesson) => to_step(last, say!(text, LessonBackToScore)),
         None => to_step(current + 1, say!(text, LessonNext)),
     };
 
-    let target = if next_step.is_none() {
+    let target = if matches!(destination, Destination::OtherPage) {
         link_target_attribute()
     } else {
         None
     };
-    let advance = move |event: ev::MouseEvent| {
-        if let Some(step) = next_step {
-            navigator.follow_step_link(step, None, &event);
-        }
+    let advance = move |event: ev::MouseEvent| match destination {
+        Destination::Step(step) => navigator.follow_step_link(step, None, &event),
+        Destination::Experiment => scroll_to_experiment(&event),
+        Destination::OtherPage => {}
     };
 
     let read_label = if lesson.steps[current - 1].clip.walkthrough.is_some() {

@@ -155,6 +155,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     };
 
     let is_last = number == lesson.steps.len();
+    let offers_sandbox = is_last && lesson.experiment.is_none();
     view! {
         <section
             class="lesson-step"
@@ -189,7 +190,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                 played=under_picture
                 setting
                 in_sandbox
-                offers_sandbox=is_last
+                offers_sandbox
             >
                 {IS_IN_BROWSER.then(|| view! { " "<ShareStepButton navigator /> })}
                 {settings.as_deref().map(|settings| view! {
