@@ -2,10 +2,10 @@
 import { galleryFigure } from "./gallery.js";
 import { load, longRun, toggleInLab, toggleInWidget } from "./lab.js";
 import { checker, clusterImport, lesson, lessonLanes, walkthrough } from "./pages.js";
-import { runningCluster, runningClusterMemory } from "./traffic.js";
+import { runningCluster, runningClusterMemory, toggleInLongTraffic } from "./traffic.js";
 import { post } from "./widgets.js";
 
-const BENCHMARKS = [galleryFigure, load, toggleInLab, toggleInWidget, lesson, lessonLanes, walkthrough, longRun, post, checker, clusterImport];
+const BENCHMARKS = [galleryFigure, load, toggleInLab, toggleInWidget, toggleInLongTraffic, lesson, lessonLanes, walkthrough, longRun, post, checker, clusterImport];
 // A page has only one first click or first answer, so these open several pages in a round.
 const REPEATED = [toggleInLab, checker, clusterImport, toggleInLab];
 // Their budgets need no baseline, so `cargo xtask bench` runs these by name, on this build alone.

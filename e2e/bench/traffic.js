@@ -5,16 +5,19 @@ import { CLICKS, REST_MS, timeToPaint, toggle } from "./lab.js";
 /** @typedef {import("@playwright/test").Page} Page */
 
 const LINK = "./?script=set_client=java~0_traffic_every_500ms_for_60s&lang=en&v=1";
+/** The most traffic that the lab's buttons make, with a failover in it. */
+const LONG_LINK = "./?script=set_client=java~0_traffic_every_500ms_for_300s~5s_kill_1~20s_start_1&lang=en&v=1";
 /** How long frames are timed: about as long as a failover takes. */
 const TIMED_MS = 8000;
 
 /**
  * Opens the cluster and waits until the page is idle.
  * @param {Page} page
+ * @param {string} [link]
  * @returns {Promise<void>}
  */
-async function open(page) {
-  await page.goto(LINK);
+async function open(page, link = LINK) {
+  await page.goto(link);
   await page.locator("html[data-app=ready]").waitFor();
   await page.locator("input[type=range]").fill("0");
   await page.waitForTimeout(1000);
@@ -84,6 +87,16 @@ export function runningCluster() {
 
     for (const click of CLICKS) report("toggle to paint, traffic (ms)", (await toggle(page, click)).paint);
     await playedTo(page, 15);
+  });
+}
+
+/** @returns {Promise<void>} */
+export function toggleInLongTraffic() {
+  return withPage({}, async (page) => {
+    await open(page, LONG_LINK);
+    await page.getByRole("button", { name: /^Play/ }).click();
+    await playedTo(page, 1);
+    for (const click of CLICKS) report("toggle to paint, 600 sends (ms)", (await toggle(page, click)).paint);
   });
 }
 

@@ -32,6 +32,7 @@ const PAGE_BUDGETS: &[(&str, Budget)] = &[
     ("first toggle to paint, lab link (ms)", NO_REGRESSION),
     (LATER_TOGGLE, NO_REGRESSION),
     ("later toggle to paint, widget (ms)", NO_REGRESSION),
+    ("toggle to paint, 600 sends (ms)", NO_REGRESSION),
     ("main thread after a toggle (ms)", NO_REGRESSION),
     ("lab link to answer (ms)", NO_REGRESSION),
     ("widget to answer (ms)", NO_REGRESSION),
