@@ -1,4 +1,7 @@
 //! The lab: one scenario with its settings, verdict, cluster and timelines.
+//!
+//! `front` is the front page, and `viewport` scrolls to the effect of a click. `style/lab.css` and
+//! `style/phone.css` have the layout.
 
 mod address;
 mod comparison;

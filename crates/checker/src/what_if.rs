@@ -2,6 +2,8 @@
 //!
 //! The durations come from the worst of a few simulated runs, and the [`LossChecks`] decide what
 //! can be lost.
+//!
+//! `scripts` defines the failures, and `advice` tries other settings against them.
 
 mod advice;
 mod defaults;

@@ -3,6 +3,9 @@
 //!
 //! The format has its own types and defaults, so that published links keep their meaning when the
 //! model changes.
+//!
+//! `v1` has the parameters of a link, and `widget` the attributes of a widget, which
+//! `public/embed.js` passes on.
 
 pub mod frozen;
 #[cfg(test)]

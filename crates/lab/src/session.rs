@@ -5,6 +5,10 @@
 //! *Run A* is the run of the open script. In a comparison, *run B* is the same script with some
 //! settings overridden. The *playhead* is the instant that the views show, and a *scene* is the
 //! group of events in one row of the Story view.
+//!
+//! `command` lists the actions, and `editing` rewrites the script for them, with undo. `playback`
+//! moves the playhead, `present` describes an instant of live play, and `views` builds the
+//! diagrams.
 
 pub mod apply;
 pub mod checker_link;

@@ -2,6 +2,9 @@
 //! content.
 //!
 //! Start at [`Course::load`]. `lessons/README.md` describes the files.
+//!
+//! `spec` declares the keys of the format, `step` resolves them, and `decision` builds the decision
+//! lines.
 
 mod annotation;
 mod belief;

@@ -3,6 +3,19 @@
 //! [`Part`]s: data, copies, writes and reads.
 //!
 //! The facts come from `highwater-core`, and `highwater-i18n` puts the findings into words.
+//!
+//! | Question | Type |
+//! |---|---|
+//! | Who was elected, and how? | [`Election`], in a [`PartitionChange`] |
+//! | What is wrong with a broker? | [`BrokerFault`] |
+//! | When was each record lost, and why? | [`Losses`], [`losses::LossCauses`] |
+//! | What held writes or reads up at one moment? | [`Waits`], with a [`WaitReason`] for each period |
+//! | Why did a whole wait take so long? | [`WaitCause`] |
+//! | Which sentences explain the tiles? | [`Finding`] |
+//! | Which problem remains, and what prevents it? | [`prevention`] |
+//! | Is run B better or worse? | [`trial::AnswerDiff`] |
+//! | Which events matter, and where does a row of Story begin? | [`Prominence`], [`scenes`] |
+//! | What was true at an instant of live play? | [`History`] |
 
 pub mod answer;
 mod cause;
