@@ -23,6 +23,7 @@ mod tests;
 mod upcoming;
 mod values;
 mod waits;
+mod y_axes;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::Text;
@@ -30,6 +31,7 @@ use highwater_i18n::arg::millis;
 
 use crate::steps::labels::{clock_time, duration};
 use crate::view::{Panel, Source, TimelineOptions, all_brokers};
+pub use draw::ColumnSize;
 pub use drawing::ChartDrawing;
 use elections::{ElectionMark, election_marks};
 pub use incidents::IncidentKind;
@@ -42,6 +44,7 @@ pub use size::{ChartSize, LiveLayout, PlotSize};
 use strips::{Strip, strips};
 use upcoming::UpcomingStep;
 pub use values::{send_at, values_at};
+pub use y_axes::{Growth, YAxes};
 
 /// The latency and lag charts of one run, or of two compared runs on the same scales.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,6 +54,8 @@ pub struct Charts {
     form: Form,
     /// Whether the time axis has ticks and labels.
     has_scale: bool,
+    /// See [`Charts::hold_y_axes`].
+    held_y_axes: Option<YAxes>,
     /// Run A, then run B if there is one. Lanes may append further sides that only fix the layout.
     sides: Vec<RunCharts>,
 }
@@ -168,6 +173,7 @@ impl Charts {
             range,
             form,
             has_scale: true,
+            held_y_axes: None,
             sides: sources.iter().map(side).collect(),
         }
     }
@@ -192,6 +198,16 @@ impl Charts {
         self.sides
             .get(side)
             .map_or_else(String::new, |side| side.history.join("; "))
+    }
+
+    /// Like [`Charts::describe`], for one chart and without the incidents.
+    pub fn describe_panel(&self, side: usize, panel: Panel) -> &str {
+        self.chart(side, panel).map_or("", |chart| &chart.summary)
+    }
+
+    fn chart(&self, side: usize, panel: Panel) -> Option<&Chart> {
+        let charts = &self.sides.get(side)?.charts;
+        charts.iter().find(|chart| chart.panel == panel)
     }
 
     /// The time up to which a frame of live play is drawn. `None` for other charts.

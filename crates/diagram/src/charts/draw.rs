@@ -4,6 +4,7 @@
 //! axis. Its *peers* are the same chart in each compared run, including its own.
 
 mod bars;
+mod column;
 mod legend;
 mod placement;
 mod plot;
@@ -24,6 +25,7 @@ use super::{ChartSize, Charts, Form, PlotSize};
 use crate::picture::{Font, TextStyle};
 use crate::svg::escape;
 use crate::view::Panel;
+pub use column::ColumnSize;
 use placement::{PlacedLabel, Side};
 
 /// The margin left of the time axis if a chart is a plot. It holds the labels of the y axis.

@@ -13,6 +13,7 @@ use crate::timeline::{Span, SpanKind, Timeline};
 
 /// The number of colours for brokers, which are the CSS classes `chart-broker-N`.
 pub const BROKER_COLOUR_COUNT: usize = 6;
+pub const LEO_LINE_CLASS: &str = "chart-thin";
 /// A period is brief if the time axis is more than this many times as long.
 const BRIEF_PERIODS_PER_AXIS: u64 = 30;
 /// A healthy follower fetches a record within this time: a few round trips.
@@ -154,7 +155,7 @@ impl Chart {
             has_leo_line |= !leo.is_empty();
 
             let lines = [
-                ("chart-thin", leo),
+                (LEO_LINE_CLASS, leo),
                 ("chart-dashed", lags.hw_while_down.clone()),
                 ("", line(&lags.hw)),
             ];

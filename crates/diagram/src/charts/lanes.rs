@@ -61,6 +61,7 @@ impl Lanes {
             range,
             form,
             has_scale: true,
+            held_y_axes: None,
             sides: sources.iter().map(side).collect(),
         }
     }

@@ -24,6 +24,8 @@ pub struct Chart {
     pub title: String,
     /// What the plot's y axis measures.
     pub unit: String,
+    /// The same in a few words, for a column.
+    pub short_unit: String,
     /// What the lengths of [`Chart::rows`] measure.
     pub row_unit: String,
     /// The shaded periods: outages of writes or reads, or a follower's holds of the HW.
@@ -92,10 +94,10 @@ impl Chart {
         text: &Text,
     ) -> Chart {
         let timeline = source.timeline;
-        let unit = match panel {
-            Panel::Acks => say!(text, ChartAckUnit),
-            Panel::Lag => say!(text, ChartLagUnit),
-            Panel::Visibility => say!(text, ChartReadUnit),
+        let (unit, short_unit) = match panel {
+            Panel::Acks => (say!(text, ChartAckUnit), say!(text, ChartAckUnitShort)),
+            Panel::Lag => (say!(text, ChartLagUnit), say!(text, ChartLagUnitShort)),
+            Panel::Visibility => (say!(text, ChartReadUnit), say!(text, ChartReadUnitShort)),
         };
         let mut chart = Chart {
             panel,
@@ -106,6 +108,7 @@ impl Chart {
                 unit.clone()
             },
             unit,
+            short_unit,
             bands: outages::outage_bars(source, panel, range, form, text),
             series: Vec::new(),
             peaks: Vec::new(),

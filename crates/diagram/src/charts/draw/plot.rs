@@ -4,7 +4,6 @@ use std::fmt::Write;
 
 use super::placement::{LabelArea, PlacedLabel, Rect, Side};
 use super::{ChartWriter, LINE_HEIGHT, TextKind, broken_line, text_width, tick_step, time_tick};
-use crate::charts::Charts;
 use crate::charts::drawing::TEXT_HEIGHT;
 use crate::charts::notes::LegendEntry;
 use crate::charts::series::{Chart, Series, SeriesStyle};
@@ -17,17 +16,13 @@ const HEADROOM: i32 = LINE_HEIGHT + 2;
 const LINE_SHIFT: i32 = 2;
 /// The distance that a label keeps from the centre of a dot, a symbol or a line.
 const MARK_RADIUS: i32 = 5;
-/// The tops of the y axes when live play begins, in ms and in records. Each doubles when it is
-/// outgrown, because the run's own peak would reveal what is to come.
-const FIRST_LIVE_WAIT: u64 = 10_000;
-const FIRST_LIVE_LAG: u64 = 10;
 
 /// A y axis, which goes from 0 at `bottom` to `maximum`.
 #[derive(Clone, Copy)]
-struct Scale {
-    maximum: u64,
-    height: i32,
-    bottom: i32,
+pub(super) struct Scale {
+    pub maximum: u64,
+    pub height: i32,
+    pub bottom: i32,
 }
 
 impl Scale {
@@ -44,30 +39,12 @@ impl Scale {
     }
 }
 
-impl Charts {
-    /// The top of a panel's y axis. All plots with the same unit share it, so that a 2 ms wait for
-    /// an ack does not look as long as a 10 s wait for a read.
-    fn y_axis_maximum(&self, panel: Panel) -> u64 {
-        let counts_records = |panel| panel == Panel::Lag;
-        let peak = self
-            .sides
-            .iter()
-            .flat_map(|side| &side.charts)
-            .filter(|chart| counts_records(chart.panel) == counts_records(panel))
-            .map(Chart::maximum)
-            .max()
-            .unwrap_or(1);
-        if !self.form.is_live() {
-            return peak;
-        }
-
-        let first = if counts_records(panel) {
-            FIRST_LIVE_LAG
-        } else {
-            FIRST_LIVE_WAIT
-        };
-        first.saturating_mul(peak.div_ceil(first).next_power_of_two())
-    }
+/// The distance between the ticks of a y axis, which has at least one tick above zero.
+fn y_tick_step(scale: Scale) -> u64 {
+    let intervals = (scale.height / TEXT_HEIGHT).clamp(1, MAX_Y_INTERVALS);
+    let step = tick_step(scale.maximum, intervals.unsigned_abs().into());
+    let second_digit = 10_u64.pow(scale.maximum.ilog10().saturating_sub(1));
+    step.min(scale.maximum / second_digit * second_digit)
 }
 
 /// Formats a count for the y axis. From a million on, it keeps two digits and an exponent:
@@ -86,7 +63,7 @@ impl ChartWriter<'_> {
         let chart = peers[self.side];
         let height = self.charts.y_axis_height(self.size);
         let mut scale = Scale {
-            maximum: self.charts.y_axis_maximum(chart.panel),
+            maximum: self.charts.y_axes().top(chart.panel),
             height,
             bottom: HEADROOM + height,
         };
@@ -101,7 +78,7 @@ impl ChartWriter<'_> {
         self.draw_y_axis(chart.panel, scale, &labels[self.side], top);
         let bottom = self.draw_time_axis(scale.bottom);
         for series in &chart.series {
-            self.draw_series(series, scale.shifted_for(series));
+            self.draw_series(series, scale);
         }
         self.draw_labels(&labels[self.side], top);
         bottom
@@ -169,9 +146,14 @@ impl ChartWriter<'_> {
     }
 
     /// Draws the grid lines and their values. The lines break at `labels`, whose origin is at `top`.
-    fn draw_y_axis(&mut self, panel: Panel, scale: Scale, labels: &[PlacedLabel<'_>], top: i32) {
-        let intervals = (scale.height / TEXT_HEIGHT).clamp(1, MAX_Y_INTERVALS);
-        let step = tick_step(scale.maximum, intervals.unsigned_abs().into());
+    pub(super) fn draw_y_axis(
+        &mut self,
+        panel: Panel,
+        scale: Scale,
+        labels: &[PlacedLabel<'_>],
+        top: i32,
+    ) {
+        let step = y_tick_step(scale);
         let axis = self.drawing.axis.clone();
         for value in (0..=scale.maximum / step).map(|index| index * step) {
             let y = scale.y(value);
@@ -188,11 +170,18 @@ impl ChartWriter<'_> {
             } else {
                 time_tick(value)
             };
-            self.write_text(TextKind::Value, axis.start - 6, y + 3, &label);
+            // On the flattest axis, the upper label would touch the zero.
+            let y = if value == 0 {
+                y
+            } else {
+                y.min(scale.bottom - TEXT_HEIGHT)
+            };
+            self.write_text(TextKind::Value, axis.start - 5, y + 3, &label);
         }
     }
 
-    fn draw_series(&mut self, series: &Series, scale: Scale) {
+    pub(super) fn draw_series(&mut self, series: &Series, scale: Scale) {
+        let scale = scale.shifted_for(series);
         let mut stems = String::new();
         let mut path = String::new();
         let mut previous_end = None;

@@ -216,3 +216,66 @@ fn a_later_election_does_not_move_the_start_of_an_outage() {
     let [a, b] = [4_112, 6_002].map(|at| Finished::of(&format!("{past}at {at}ms kill 1")));
     assert_eq!(frame(&[&a, &b], 4_111), frame(&[&b, &a], 4_111));
 }
+
+#[test]
+fn columns_line_up_and_keep_their_layout_with_one_label_at_most() {
+    let finished = Finished::of(FRONT_PAGE);
+    for (width, height) in [
+        (200, 230),
+        (218, 125),
+        (218, 90),
+        (340, 72),
+        (340, 50),
+        (676, 300),
+    ] {
+        let size = ColumnSize { width, height };
+        let first = frame(&[&finished], 0).column(0, Panel::Acks, size);
+        assert!(first.bottom_axis() < height as i32);
+
+        for ms in (0..END.0).step_by(2_900) {
+            let charts = frame(&[&finished], ms);
+            for column in Panel::ALL.map(|panel| charts.column(0, panel, size)) {
+                assert_no_overlap(&column, &format!("{ms} ms, {size:?}"));
+                assert_eq!((&column.axis, &column.plots), (&first.axis, &first.plots));
+
+                let count = |class| column.markup.matches(class).count();
+                let words = column.texts.len() - count("chart-value") - count("chart-time");
+                assert!(words <= 3, "a title, a unit and a label: {}", column.markup);
+                assert_eq!(count("chart-segment"), 0);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_column_names_its_crosses_and_the_lagging_broker() {
+    let finished = Finished::of(FRONT_PAGE);
+    let size = ColumnSize {
+        width: 218,
+        height: 125,
+    };
+    for (ms, panel, label) in [
+        (12_000, Panel::Lag, "Broker 2: 11 records"),
+        (30_000, Panel::Acks, "lost</text>"),
+    ] {
+        let column = frame(&[&finished], ms).column(0, panel, size);
+        assert!(draws(&column, label), "{}", column.upper_labels());
+    }
+}
+
+#[test]
+fn every_y_axis_has_a_value_above_zero() {
+    let finished = Finished::of(FRONT_PAGE);
+    let frames = [0, 12_000, 39_000].map(|ms| frame(&[&finished], ms));
+    for charts in frames.into_iter().chain([charts(&finished.run)]) {
+        for drawing in drawings(&charts, 676) {
+            for plot in &drawing.plots {
+                let values = drawing.texts.iter().filter(|text| {
+                    plot.contains(&text.y.start)
+                        && drawing.markup[text.bytes.clone()].contains("chart-value")
+                });
+                assert!(values.count() >= 2, "{}", drawing.upper_labels());
+            }
+        }
+    }
+}

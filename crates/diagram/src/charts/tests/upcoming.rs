@@ -45,7 +45,7 @@ fn a_step_is_marked_on_its_strip_until_it_fires() {
     let text = Text::english();
     let all = [
         (6_000, "Broker 1", "crash"),
-        (12_000, "Broker 3", "pause"),
+        (12_000, "Broker 3", "stall"),
         (20_000, "Partition", "crash the controller"),
     ];
     for (ms, fired) in [(0, 0), (5_999, 0), (6_000, 1), (19_000, 2), (20_000, 3)] {
