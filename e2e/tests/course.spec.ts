@@ -448,7 +448,7 @@ test("try it yourself can be reset and does not affect grading", async ({ page }
 test("a challenge is solved after a near miss, and its link replays the solution @phone", async ({ page }) => {
   await open(page, "lessons/en/hide-a-record/?do=kill+1");
   await expect(page.getByRole("alert")).toContainText("found “kill 1”");
-  await broker(page, 3).getByRole("button", { name: "Pause" }).click();
+  await broker(page, 3).getByRole("button", { name: "Stall" }).click();
   await button(page, "Send a record").click();
   await expect(status(page)).toHaveText("Goals met: 0 of 1");
   await page.getByText("Hint", { exact: true }).click();

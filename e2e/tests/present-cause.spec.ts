@@ -85,7 +85,7 @@ test("dashes move on the connections that carry records, only while playing and 
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await expect.poll(moving).toBe(4);
   // With acks=1, the writes and broker 2's fetches go on.
-  await button(card(page, "Broker 3"), "Pause").click();
+  await button(card(page, "Broker 3"), "Stall").click();
   await expect.poll(moving).toBe(2);
   await button(card(page, "Playback"), "Pause").click();
   await expect.poll(moving).toBe(0);

@@ -30,8 +30,8 @@ test("a user can pause both followers, send and crash the leader before the ISR 
   // The toggle's remark lengthens the answer above the cluster.
   if (isMobile) await scrollToCluster(page);
   const controls = [
-    button(card(page, "Broker 2"), "Pause"),
-    button(card(page, "Broker 3"), "Pause"),
+    button(card(page, "Broker 2"), "Stall"),
+    button(card(page, "Broker 3"), "Stall"),
     button(page, "Send a record"),
     button(card(page, "Broker 1"), "Crash"),
   ];
@@ -54,7 +54,7 @@ test("a user can pause both followers, send and crash the leader before the ISR 
 
 test("a button lets the timeout pass", async ({ page, isMobile }) => {
   await openNewCluster(page, isMobile);
-  await clickAndWatch(page, button(card(page, "Broker 3"), "Pause"));
+  await clickAndWatch(page, button(card(page, "Broker 3"), "Stall"));
   await clickAndWatch(page, button(page, "Send a record"));
   await expect(card(page, "Producer")).toContainText("m1 waiting");
   await expect(verdict(page).getByText("Forecast for the end of the run")).toBeVisible();

@@ -11,12 +11,14 @@
 //! diagrams.
 
 pub mod apply;
+pub mod axes;
 pub mod checker_link;
 pub mod command;
 mod compared_run;
 pub mod comparison;
 pub mod describe;
 pub mod editing;
+mod flip;
 pub mod library;
 pub mod link;
 mod link_script;

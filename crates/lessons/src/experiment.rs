@@ -23,7 +23,7 @@ pub struct Setup {
 }
 
 impl Setup {
-    /// The session in which the reader tries the task. It is paused at its start.
+    /// The session in which the reader tries the task. It is paused a few seconds in.
     pub fn session(&self) -> Session {
         running_cluster(&self.script)
     }

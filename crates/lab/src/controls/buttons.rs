@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Button {
     Crash,
-    /// Stops a follower's fetches.
+    /// Stops a follower's fetches. Its label is Stall, because the clock's button is Pause.
     Pause,
     /// A controlled shutdown.
     Stop,
@@ -55,7 +55,7 @@ impl Buttons {
     }
 
     /// Whether `action` is one of these faults, or its repair.
-    pub(super) fn allow(self, action: &Action) -> bool {
+    pub fn allow(self, action: &Action) -> bool {
         match action {
             Action::Kill(_) => self.has(Button::Crash),
             Action::Stop(_) => self.has(Button::Stop),

@@ -117,6 +117,7 @@ impl Session {
             Command::CloseB | Command::ShowMessages(_) => {}
         }
         self.end_live_play_if_over();
+        self.grow_time_axis();
     }
 
     /// Run A, then run B if there is one.
@@ -218,6 +219,7 @@ impl Session {
     pub(super) fn open(&mut self, text: Arc<str>) {
         // The caller's `begin_edit` has advanced the revision, so no earlier script has this id.
         self.script_id = self.revision();
+        self.axes.reset();
         self.extends_traffic = false;
         self.compared = None;
         self.unfolded = Set::default();
@@ -232,6 +234,7 @@ impl Session {
     pub(super) fn begin_edit(&mut self) {
         self.history.push_undo_point(self.undo_point());
         self.remark = None;
+        self.before_flip = None;
         self.error = None;
     }
 
@@ -272,7 +275,11 @@ impl Session {
         let playhead = self.playhead;
         let was_sending = self.is_sending();
         let is_same_script = self.script_id == point.script_id;
+        if !is_same_script {
+            self.axes.reset();
+        }
         self.remark = None;
+        self.before_flip = None;
         self.error = None;
         self.origin = point.origin;
         self.script_id = point.script_id;

@@ -14,6 +14,7 @@ use highwater_core::scenario::{Script, names};
 use highwater_core::sim::Instant;
 use highwater_summary::trial::{InvalidSetting, SettingsChange, config_steps};
 
+use super::flip::BeforeFlip;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
 use super::{library, naming};
@@ -90,6 +91,14 @@ impl Session {
     fn load_changed_settings(&mut self, script: Script, text: Arc<str>, toggle: Option<Toggle>) {
         let before = self.result.clone();
         let playhead = self.playhead;
+        // In a comparison, the tiles already have a second value.
+        if self.plays_live() && self.compared.is_none() {
+            self.before_flip = toggle.map(|toggle| BeforeFlip {
+                toggle,
+                text: self.text.clone(),
+                result: before.clone(),
+            });
+        }
         self.load_script(script, text);
         self.move_to_matching_scene(&before, playhead);
 
@@ -156,6 +165,7 @@ impl Session {
             self.begin_edit();
         }
         self.history.is_typing = true;
+        self.axes.reset();
         // Playback must not overwrite a duration that the user has typed.
         self.extends_traffic = false;
         self.parse_and_load_script(Arc::from(text));

@@ -72,6 +72,20 @@ impl<'a> Present<'a> {
         }
     }
 
+    /// What sets a tile apart from another with the same value, such as "outage of 9 s".
+    pub(super) fn detail(self, part: Part) -> String {
+        let tile = self.tile(part);
+        let service = match (part, tile.severity) {
+            (Part::Writes, Severity::Good) => Service::Writes,
+            (Part::Reads, Severity::Good) => Service::Reads,
+            _ => return tile.note,
+        };
+        match self.history.last_outage(service, self.instant.at) {
+            Some(outage) => say!(self.text, LiveOutageOf, time = duration(outage.length())),
+            None => say!(self.text, LiveNoOutage),
+        }
+    }
+
     /// A tile for screen readers, such as "Writes: stopped". It changes only with the state.
     pub fn announcement(self, part: Part) -> String {
         let (name, status) = self.named_status(part);

@@ -26,7 +26,7 @@ impl Session {
             return None;
         }
 
-        let end = self.live_end();
+        let end = self.time_axis_end().unwrap_or(Millis(u64::MAX));
         let sends = self.runs().map(|result| {
             let records = &result.verdict.records;
             records.partition_point(|record| record.sent.at <= end) as u64

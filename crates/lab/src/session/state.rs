@@ -9,8 +9,10 @@ use highwater_core::scenario::error::{ScriptError, SettingError};
 use highwater_core::scenario::{Scenario, Script};
 use highwater_core::sim::Instant;
 
+use super::axes::Axes;
 use super::compared_run::ComparedRun;
 use super::editing::history::{History, UndoPoint};
+use super::flip::BeforeFlip;
 use super::library;
 use super::matrix::Matrix;
 use super::origin::Opened;
@@ -104,6 +106,9 @@ pub struct Session {
     pub(super) matrix: Option<Matrix>,
     /// The explanation of the last change of a setting.
     pub(super) remark: Option<ChangeRemark>,
+    /// Set while the last edit is the flip of a toggle in a script that plays live.
+    pub(super) before_flip: Option<BeforeFlip>,
+    pub(super) axes: Axes,
     /// Whether playback moves by event, because a scene is expanded or a lesson asks for it.
     pub(super) plays_by_event: bool,
     pub(super) history: History,
@@ -180,6 +185,8 @@ impl Session {
             compared: None,
             matrix: None,
             remark: None,
+            before_flip: None,
+            axes: Axes::default(),
             plays_by_event: false,
             history: History::default(),
             error: None,

@@ -1,6 +1,7 @@
 //! Tests of the commands and of undo.
 #![allow(clippy::unwrap_used)]
 
+mod axes_and_flips;
 mod buttons;
 mod clock;
 mod cluster;

@@ -153,7 +153,8 @@ pub fn live_charts(
     options: &TimelineOptions,
 ) -> Charts {
     let sources = sources(text, session, timelines);
-    Charts::live(&sources, options, session.live_end(), text).with_upcoming_steps(&sources, text)
+    let end = session.time_axis_end().unwrap_or(session.live_end());
+    Charts::live(&sources, options, end, text).with_upcoming_steps(&sources, text)
 }
 
 /// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no

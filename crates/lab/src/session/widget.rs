@@ -1,7 +1,7 @@
 //! Applies a widget's options and its host page's requests to a session.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::{Expected, names, nearest, time};
+use highwater_core::scenario::{Action, Expected, names, nearest, time};
 use highwater_core::sim::Instant;
 use highwater_diagram::messages::Retries;
 use highwater_diagram::part::FigurePart;
@@ -57,18 +57,34 @@ impl Session {
         }
     }
 
-    /// Prepares a script with traffic for a reader who will break it: live play waits at the start,
-    /// in Charts, and the traffic extends itself.
+    /// Prepares a script with traffic for a reader who will break it: live play waits a few
+    /// seconds in, in Charts, and the traffic extends itself.
     pub fn cue_running_cluster(&mut self) {
         self.messages = false;
         self.timeline_view = Some(TimelineView::Charts);
         self.extends_traffic = true;
         self.cue_live_play();
+
+        let opening = self.running_cluster_opening();
+        if opening > Millis(0) {
+            self.seek(self.instant_after_events_at(opening));
+        }
     }
 
-    /// Whether live play is paused at its start.
-    pub fn is_cued(&self) -> bool {
-        self.present() == Some(self.begin()) && !self.playing()
+    /// A time at which a few records have been sent, unless the script has a fault before that.
+    fn running_cluster_opening(&self) -> Millis {
+        const SENDING: Millis = Millis(2_000);
+        /// Lets the latest record arrive everywhere.
+        const SETTLING: Millis = Millis(400);
+        const BEFORE_STEP: Millis = Millis(100);
+
+        let steps = self.scenario.steps.iter().zip(&self.result.times);
+        let limits = steps.filter_map(|(step, at)| match (step.action.traffic(), &step.action) {
+            (Some(traffic), _) => Some(at.plus(SENDING.max(traffic.interval())).plus(SETTLING)),
+            (None, Action::Produce(_) | Action::Wait(_) | Action::Check) => None,
+            (None, _) => Some(at.since(BEFORE_STEP)),
+        });
+        limits.fold(self.live_end().since(BEFORE_STEP), Millis::min)
     }
 
     /// An instant at which the traffic has made a few sends, but before any other step has acted.

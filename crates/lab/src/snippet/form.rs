@@ -197,11 +197,9 @@ impl EmbedForm {
 
         let figure = &mut self.figure;
         figure.buttons = Buttons::of(&[Button::Crash, Button::Pause]);
-        figure.parts = Parts::ALL.only(PartView::IN_SHOW_ATTRIBUTE, FigureSpec::RUNNING_DIAGRAMS);
+        figure.parts = Parts::ALL.only(&[PartView::Diagrams], &[FigurePart::Cluster]);
         figure.answer = true;
-        if figure.controls.is_empty() {
-            figure.controls.push(Toggle::Acks);
-        }
+        figure.controls = Toggle::ALL.into();
     }
 
     fn clear_question_and_range(&mut self) {

@@ -62,6 +62,8 @@ pub fn resolve(
         return None;
     }
     let mut session = setup.session();
+    // A solution may begin before the instant at which the experiment opens.
+    session.apply(Command::First);
     for step in spec.solution.get_ref() {
         source.take(step, click(&setup, &mut session, step.get_ref()))?;
     }

@@ -156,7 +156,8 @@ fn each_experiment_has_a_tested_task_and_a_solution_that_plays() {
 
         if let Some(experiment) = &lesson.experiment {
             let solved = experiment.setup.solved_session();
-            assert!(solved.is_cued() && solved.scenario().steps.len() > 1);
+            assert!(solved.is_live() && !solved.playing());
+            assert!(solved.playhead().at < solved.result().times[1]);
             assert_no_warning(&solved);
         }
     }

@@ -5,6 +5,7 @@ use highwater_core::scenario::{Action, Script, Step, Traffic, When, print_action
 use highwater_diagram::view::TimelineView;
 
 use super::statements::StatementEdits;
+use crate::session::flip::BeforeFlip;
 use crate::session::state::Session;
 use crate::session::traffic::TrafficPeriod;
 
@@ -15,7 +16,7 @@ const CLICK_EXTENSION: Millis = Millis(30_000);
 /// Traffic that extends itself stays this far ahead of the playhead, which is more than one frame
 /// can play.
 const AHEAD_OF_PLAYHEAD: Millis = Millis(10_000);
-/// Each extension rescales the charts, so playback extends the traffic in few, long steps.
+/// Each extension reruns the script, so playback extends the traffic in few, long steps.
 const PLAYBACK_EXTENSION: Millis = Millis(60_000);
 const LONGEST_EXTENDED: Millis = Millis(300_000);
 
@@ -145,7 +146,23 @@ impl Session {
                 extended(&self.last_valid_script(), &self.text, period, duration)
         {
             self.load_script(script, text.into());
+            self.before_flip = self.extended_before_flip(period, duration);
         }
+    }
+
+    /// The run from before a flip needs the same traffic, or the tiles would compare unlike runs.
+    fn extended_before_flip(
+        &mut self,
+        period: TrafficPeriod,
+        duration: Millis,
+    ) -> Option<BeforeFlip> {
+        let BeforeFlip { toggle, text, .. } = self.before_flip.take()?;
+        let (script, text) = extended(&Script::parse(&text).ok()?, &text, period, duration)?;
+        Some(BeforeFlip {
+            toggle,
+            text: text.into(),
+            result: self.cache.get_or_run(&script),
+        })
     }
 }
 

@@ -45,12 +45,12 @@ fn cards(session: &Session, options: &WidgetOptions) -> Vec<String> {
 fn brokers_have_the_chosen_buttons_and_their_repairs() {
     for (list, leader, follower) in [
         ("crash", "Crash", "Crash"),
-        ("pause", "", "Pause"),
+        ("pause", "", "Stall"),
         ("stop", "Shut down", "Shut down"),
         (
             "Stop,%20pause,crash",
             "Shut down, Crash",
-            "Pause, Shut down, Crash",
+            "Stall, Shut down, Crash",
         ),
     ] {
         let (session, options) = open(&format!("buttons={list}"));
@@ -68,7 +68,7 @@ fn brokers_have_the_chosen_buttons_and_their_repairs() {
 }
 
 #[test]
-fn it_opens_paused_at_the_start_and_a_click_starts_it() {
+fn it_opens_paused_a_few_seconds_in_and_a_click_starts_it() {
     for extra in [
         "",
         "&at=end",
@@ -76,12 +76,29 @@ fn it_opens_paused_at_the_start_and_a_click_starts_it() {
         "&view=messages",
     ] {
         let (mut session, options) = open(&format!("buttons=crash{extra}"));
-        assert!(session.is_cued() && session.question().is_none(), "{extra}");
-        assert_eq!(session.playhead().at, Millis(0));
+        assert!(session.is_live() && !session.playing(), "{extra}");
+        assert!(session.question().is_none(), "{extra}");
+        assert_eq!(session.playhead().at, Millis(2_400));
         assert_eq!(options.collapsed_heights(), [860, 960]);
 
         session.apply(Command::Act(Action::Kill(BrokerId(1))));
         assert!(session.playing() && session.is_live(), "{extra}");
+    }
+}
+
+#[test]
+fn it_opens_after_some_sends_but_before_the_first_fault() {
+    for (script, ms) in [
+        ("at 0 traffic every 50ms for 9s", 2_400),
+        ("at 0 traffic every 5s for 60s", 5_400),
+        ("at 4s traffic every 500ms for 9s", 6_400),
+        ("at 0 traffic every 500ms for 1s", 900),
+        ("at 0 traffic every 500ms for 9s\nat 1200ms kill 1", 1_100),
+        ("at 0 kill 1\nat 0 traffic every 500ms for 9s", 0),
+    ] {
+        let mut session = Session::of_script(script);
+        session.cue_running_cluster();
+        assert_eq!(session.present().map(|now| now.at.0), Some(ms), "{script}");
     }
 }
 
@@ -180,6 +197,8 @@ fn every_snippet_format_keeps_the_buttons() {
             "{platform:?}"
         );
         assert_eq!(figure.buttons.attribute(), "crash,pause");
+        assert_eq!(figure.controls.len(), 4);
+        assert!(FigurePart::of(&[PartView::Timelines]).all(|part| figure.parts.has(part)));
     }
 }
 

@@ -132,7 +132,7 @@ fn traffic_extends_itself_by_the_minute_without_changing_the_past_or_the_history
     session.apply(Command::SetSpeed(8.0));
     let revision = session.revision();
 
-    let mut axis_ends = vec![session.live_end()];
+    let mut live_ends = vec![session.live_end()];
     while session.is_live() {
         assert!(session.is_sending());
         let (before, playhead) = (session.result().clone(), session.playhead());
@@ -146,12 +146,12 @@ fn traffic_extends_itself_by_the_minute_without_changing_the_past_or_the_history
                 .starts_with(&before.run.events[..seen])
         );
         assert!(!session.is_live() || session.playhead().at == playhead.at.plus(Millis(8_000)));
-        axis_ends.push(session.live_end());
+        live_ends.push(session.live_end());
     }
 
-    axis_ends.dedup();
+    live_ends.dedup();
     assert_eq!(
-        axis_ends,
+        live_ends,
         [1, 2, 3, 4, 5].map(|minutes| Millis(minutes * 60_000))
     );
     assert!(

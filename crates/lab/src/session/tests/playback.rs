@@ -320,7 +320,7 @@ fn pausing_the_followers_before_a_crash_loses_an_acknowledged_record() {
     click(&mut session, Node::Producer, "Send a record");
     finish(&mut session);
     for id in [2, 3] {
-        click(&mut session, Node::Broker(BrokerId(id)), "Pause");
+        click(&mut session, Node::Broker(BrokerId(id)), "Stall");
     }
     click(&mut session, Node::Producer, "Send a record");
     session.apply(Command::Seek(
@@ -406,7 +406,7 @@ fn steady_traffic_plays_in_about_a_minute() {
 #[test]
 fn a_paused_follower_of_an_idle_cluster_stays_in_the_isr() {
     let mut session = new_cluster();
-    click(&mut session, Node::Broker(BrokerId(3)), "Pause");
+    click(&mut session, Node::Broker(BrokerId(3)), "Stall");
     finish(&mut session);
     assert_eq!(view(&session).partition.isr.len(), 3);
 }

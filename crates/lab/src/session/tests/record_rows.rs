@@ -9,7 +9,7 @@ use highwater_i18n::{Text, every_language};
 use super::at;
 use super::cluster_marks::broker;
 use super::one_account::incident;
-use crate::session::Session;
+use crate::session::{Command, Session};
 
 const LOSS: &str = "at 3.2s pause-fetch 2 / at 10.2s kill 1";
 
@@ -144,6 +144,17 @@ fn narrow_columns_merge_into_bands_in_which_one_loss_stays_visible() {
     // A lost record is drawn with two strokes.
     assert_eq!([&dots, &bands].map(|it| it.matches('M').count()), [81, 4]);
     assert!(bands.split_once("rec-cross").unwrap().1.contains("h3.0v"));
+}
+
+#[test]
+fn the_scale_follows_the_time_axis() {
+    let mut session = Session::of_script("at 0 traffic every 500ms for 100s");
+    let columns = |it: &Session| it.row_context(it.result(), Parts::ALL).unwrap().columns;
+    assert_eq!(columns(&session), 200);
+    session.cue_live_play();
+    assert_eq!(columns(&session), 60);
+    session.apply(Command::Seek(at(40_000)));
+    assert_eq!(columns(&session), 120);
 }
 
 #[test]

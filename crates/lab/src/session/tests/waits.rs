@@ -14,7 +14,7 @@ const SEND: (Node, &str) = (Node::Producer, "Send a record");
 const CRASH_LEADER: (Node, &str) = (Node::Broker(BrokerId(1)), "Crash");
 
 fn pause(id: u32) -> (Node, &'static str) {
-    (Node::Broker(BrokerId(id)), "Pause")
+    (Node::Broker(BrokerId(id)), "Stall")
 }
 
 fn click_and_watch(session: &mut Session, clicks: &[(Node, &str)]) {

@@ -1,0 +1,177 @@
+//! The axes of live play, and what the tiles say after a flip.
+
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::scenario::Action;
+use highwater_diagram::charts::{Charts, YAxes};
+use highwater_diagram::part::Parts;
+use highwater_i18n::Text;
+use highwater_summary::Part;
+
+use super::{at, set};
+use crate::session::axes::HeldYAxes;
+use crate::session::present::Present;
+use crate::session::{Command, Session, views};
+
+fn running(script: &str) -> Session {
+    let mut session = Session::of_script(script);
+    session.cue_running_cluster();
+    session.apply(Command::PlayPause);
+    session
+}
+
+/// Broker 2 stalls at 3 s with `acks=1`, and the leader crashes at `crash` seconds.
+fn incident(crash: u64) -> Session {
+    running(&format!(
+        "set client=java acks=1\nat 0 traffic every 500ms for 60s\n\
+         at 3s pause-fetch 2\nat {crash}s kill 1"
+    ))
+}
+
+fn play_to(session: &mut Session, seconds: u64) {
+    while session.is_live() && session.playhead().at.0 < seconds * 1_000 {
+        session.apply(Command::Tick(200.0));
+    }
+}
+
+fn frame(session: &Session, held: &mut HeldYAxes) -> Charts {
+    let timelines = views::timelines_up_to(session, &views::timelines(session), session.playhead());
+    let options = views::timeline_options(session, Parts::ALL);
+    let mut charts = views::live_charts(&Text::english(), session, &timelines, &options);
+    held.apply(session, &mut charts);
+    charts
+}
+
+fn axis_seconds(session: &Session) -> Option<u64> {
+    session.time_axis_end().map(|end| end.0 / 1_000)
+}
+
+fn before_flip(session: &Session, part: Part) -> String {
+    session
+        .tile_before_flip(&Text::english(), part)
+        .unwrap_or_default()
+}
+
+#[test]
+fn the_time_axis_grows_only_as_the_playhead_nears_its_end() {
+    let mut session = running("at 0 traffic every 5s for 600s");
+    for (now, end) in [
+        (28, 30),
+        (30, 60),
+        (58, 60),
+        (60, 120),
+        (120, 180),
+        (180, 300),
+        (300, 600),
+    ] {
+        play_to(&mut session, now);
+        assert_eq!(axis_seconds(&session), Some(end), "at {now} s");
+    }
+
+    // It does not grow for the last second of the run.
+    while session.is_live() {
+        assert_eq!(axis_seconds(&session), Some(600));
+        session.apply(Command::Tick(500.0));
+    }
+    assert_eq!(axis_seconds(&session), None);
+}
+
+#[test]
+fn only_a_new_script_shrinks_the_axes() {
+    let mut session = incident(20);
+    let mut held = HeldYAxes::default();
+    session.apply(set("acks", "all"));
+    play_to(&mut session, 40);
+    let reached = frame(&session, &mut held);
+    assert_eq!(
+        (reached.range.1.0, reached.y_axes().wait_ms),
+        (60_000, 40_000)
+    );
+
+    for command in [
+        set("acks", "0"),
+        Command::Seek(at(2_000)),
+        Command::Act(Action::Kill(BrokerId(3))),
+        Command::Undo,
+    ] {
+        session.apply(command);
+        let charts = frame(&session, &mut held);
+        assert_eq!(
+            (charts.range, charts.y_axes()),
+            (reached.range, reached.y_axes())
+        );
+    }
+
+    session.apply(Command::LoadScenario("four-toggles-traffic".into()));
+    session.cue_live_play();
+    assert_eq!(axis_seconds(&session), Some(30));
+    assert_eq!(frame(&session, &mut held).y_axes(), YAxes::default());
+}
+
+#[test]
+fn a_flip_draws_a_longer_wait_higher() {
+    for crash in [8, 12, 16, 20] {
+        let mut session = incident(crash);
+        let mut held = HeldYAxes::default();
+        play_to(&mut session, 35);
+
+        let frames = ["1", "all", "0", "all", "1"].map(|acks| {
+            session.apply(set("acks", acks));
+            let charts = frame(&session, &mut held);
+            let wait = charts.peaks().wait_ms;
+            (wait, wait * 1_000_000 / charts.y_axes().wait_ms)
+        });
+        assert!(frames[0].0 < frames[1].0);
+        for ((wait, height), (next_wait, next_height)) in frames.iter().zip(&frames[1..]) {
+            assert_eq!(wait.cmp(next_wait), height.cmp(next_height), "{frames:?}");
+        }
+    }
+}
+
+#[test]
+fn tiles_give_the_other_settings_value_until_the_next_click() {
+    let mut session = incident(8);
+    play_to(&mut session, 20);
+    assert_eq!(before_flip(&session, Part::Data), "");
+
+    session.apply(set("acks", "all"));
+    assert_eq!(before_flip(&session, Part::Data), "acks=1: 9 records lost");
+    assert_eq!(before_flip(&session, Part::Copies), "acks=1: 1 of 3");
+    assert_eq!(
+        before_flip(&session, Part::Writes),
+        "acks=1: outage of 7.8 s"
+    );
+
+    session.apply(Command::Seek(at(6_000)));
+    assert_eq!(before_flip(&session, Part::Data), "", "nothing is lost yet");
+    assert_eq!(before_flip(&session, Part::Writes), "acks=1: running");
+
+    for command in [
+        Command::Act(Action::Kill(BrokerId(3))),
+        Command::Undo,
+        set("elr", "off"),
+    ] {
+        let mut session = session.clone();
+        session.apply(command);
+        assert_eq!(Part::ALL.map(|part| before_flip(&session, part)), [""; 4]);
+    }
+}
+
+#[test]
+fn the_other_value_follows_traffic_that_extends_itself() {
+    let mut unflipped = running(
+        "set client=java acks=1 min.isr=3\nat 0 traffic every 2s for 20s\nat 33s pause-fetch 2\nat 45s kill 1",
+    );
+    let mut flipped = unflipped.clone();
+    flipped.apply(set("acks", "all"));
+    for session in [&mut unflipped, &mut flipped] {
+        play_to(session, 65);
+    }
+
+    let text = Text::english();
+    let tile = Present::new(&text, unflipped.result(), unflipped.playhead()).tile(Part::Data);
+    assert!(tile.value.ends_with("records lost"), "{}", tile.value);
+    assert_eq!(
+        before_flip(&flipped, Part::Data),
+        format!("acks=1: {}", tile.value)
+    );
+}
