@@ -10,6 +10,7 @@ use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::Motion;
 use highwater_diagram::marks::LegendEntry;
+use highwater_lab::session::axes::HeldYAxes;
 use highwater_lab::session::comparison::ComparedRun;
 use highwater_lab::session::{Command, RunResult, Session};
 use leptos::prelude::*;
@@ -49,6 +50,8 @@ pub struct Lab {
     /// One list of legend entries for each view on screen. The first view merges all lists into a
     /// single legend.
     pub legends: RwSignal<Vec<Memo<Vec<LegendEntry>>>>,
+    /// Outlives the charts, which a change of view or language rebuilds.
+    pub y_axes: StoredValue<HeldYAxes>,
 }
 
 impl Lab {
@@ -86,6 +89,7 @@ impl Lab {
             is_live: Memo::new(move |_| read_tracking(mode_changed).is_live()),
             hovered: RwSignal::new(None),
             legends: RwSignal::new(Vec::new()),
+            y_axes: StoredValue::default(),
         }
     }
 
@@ -100,6 +104,12 @@ impl Lab {
     pub fn play_from_start(self) {
         self.dispatch(Command::First);
         self.dispatch(Command::PlayPause);
+    }
+
+    /// Replaces the session, and forgets the axes that its charts had reached.
+    pub fn reset_to(self, session: Session) {
+        self.y_axes.set_value(HeldYAxes::default());
+        self.update(|own| *own = session);
     }
 
     /// Changes or replaces the session directly.

@@ -8,6 +8,8 @@ import { openBuilder, snippetOf } from "../helpers/share";
 import { layoutShift, shiftOfLateLoad } from "../helpers/shift";
 
 const TRAFFIC = "?script=set_client=java~0_traffic_every_500ms_for_60s&v=1";
+/** The second at which a widget with that traffic opens. */
+const OPENING = 2.4;
 const COLUMN = { filler: 0, style: "body { max-width: 700px } main { padding-bottom: 200vh }" };
 
 type Scope = FrameLocator | Locator;
@@ -31,11 +33,11 @@ for (const [column, reserved] of [[700, 860], [358, 960]] as const) {
       expect(await broker(inside, 3).boundingBox()).toEqual(place);
     };
     await expect(cause(inside)).toContainText("Try crashing the leader");
-    expect(await seconds(inside)).toBe(0);
+    expect(await seconds(inside)).toBe(OPENING);
     await expectSteady();
 
-    await inside.locator(".running-play").click();
-    await expect.poll(() => seconds(inside)).toBeGreaterThan(1);
+    await button(inside, "Play").click();
+    await expect.poll(() => seconds(inside)).toBeGreaterThan(OPENING);
     await button(broker(inside, 1), "Crash").click();
     await expect(cause(inside)).toContainText(/wait for a new leader.*session/);
     await button(player(inside), "Pause").click();
@@ -64,7 +66,7 @@ for (const [column, reserved] of [[700, 860], [358, 960]] as const) {
     await button(inside, "Reset").click();
     await expect(toggle(inside, "acks", "all")).toBeChecked();
     await expect(button(broker(inside, 1), "Crash")).toBeVisible();
-    expect(await seconds(inside)).toBe(0);
+    expect(await seconds(inside)).toBe(OPENING);
     await expectSteady();
     expect(await layoutShift(page)).toBeLessThan(0.005);
   });
@@ -96,7 +98,7 @@ test("the clock stops while the widget is off screen", async ({ page, site }) =>
   await site.visit(site.lab(`buttons="stop" autoplay`, TRAFFIC), COLUMN);
   await fits(page);
   const inside = widget(page);
-  await expect.poll(() => seconds(inside)).toBeGreaterThan(0);
+  await expect.poll(() => seconds(inside)).toBeGreaterThan(OPENING);
 
   await page.evaluate(() => scrollTo(0, 1500));
   let stopped = 0;
@@ -123,8 +125,11 @@ test("Share makes a figure that readers can break, if its script has traffic", a
   await openBuilder(page, TRAFFIC);
   await dialog.getByLabel("Readers can break it").check();
   await expect(dialog.getByRole("textbox", { name: "Snippet" })).toHaveValue(/buttons="crash,pause"/);
+  expect(await snippetOf(dialog)).toContain('height="640,900"');
   expect(await shiftOfLateLoad(page, site, await snippetOf(dialog))).toBeLessThan(0.005);
-  await button(broker(widget(page), 3), "Pause").click();
+  await expect(widget(page).getByRole("radiogroup")).toHaveCount(4);
+  await expect(widget(page).getByRole("group", { name: "Timelines" }).getByRole("img")).toHaveCount(3);
+  await button(broker(widget(page), 3), "Stall").click();
   await expect(cause(widget(page))).toContainText("broker 3");
 });
 

@@ -11,21 +11,28 @@ use leptos::prelude::*;
 use super::playback::{PLAY_BUTTON_ID, name_differing_runs};
 use crate::browser::focus;
 use crate::i18n::use_text;
-use crate::store::use_lab;
+use crate::store::{Lab, use_lab};
 
-/// The line under the live tiles, which says what holds the application up now. Compared runs get a
-/// line each if their causes differ. Its height is fixed, so a long text scrolls.
-#[component]
-pub fn PresentCause(
-    /// The sentences that suggest what to try, until the first fault.
-    #[prop(optional)]
-    hints: &'static [Key],
-) -> impl IntoView {
+/// A cause, with the letter of its run if compared runs have different ones.
+pub type CauseOfRun = (Option<&'static str>, String);
+
+/// Describes run A (`false`), and run B (`true`) if there is one and it differs. Reactive.
+pub fn causes_of_runs(lab: Lab, describe: impl Fn(bool) -> String) -> Vec<CauseOfRun> {
+    let a = describe(false);
+    let is_comparing = lab.run_b.read().is_some();
+    match is_comparing.then(|| describe(true)) {
+        Some(b) if b != a => vec![(Some("A"), a), (Some("B"), b)],
+        _ => vec![(None, a)],
+    }
+}
+
+/// Derives the words of [`PresentCause`]. Outside live play there are none.
+pub fn use_present_causes(hints: &'static [Key]) -> Memo<Vec<CauseOfRun>> {
     let lab = use_lab();
     let text = use_text();
 
     // A memo, so that screen readers hear the line only when its words change.
-    let lines = Memo::new(move |_| {
+    Memo::new(move |_| {
         let Some(now) = lab.present.get() else {
             return Vec::new();
         };
@@ -40,14 +47,20 @@ pub fn PresentCause(
             let sentences = std::iter::once(present.cause()).chain(ending.or(suggestion));
             text.sentences(sentences.filter(|sentence| !sentence.is_empty()))
         };
+        causes_of_runs(lab, describe)
+    })
+}
 
-        let a = describe(false);
-        let is_comparing = lab.run_b.read().is_some();
-        match is_comparing.then(|| describe(true)) {
-            Some(b) if b != a => vec![(Some("A"), a), (Some("B"), b)],
-            _ => vec![(None, a)],
-        }
-    });
+/// The line under the live tiles, which says what holds the application up now. Compared runs get a
+/// line each if their causes differ. Its height is fixed, so a long text scrolls.
+#[component]
+pub fn PresentCause(
+    /// The sentences that suggest what to try, until the first fault.
+    #[prop(optional)]
+    hints: &'static [Key],
+) -> impl IntoView {
+    let text = use_text();
+    let lines = use_present_causes(hints);
 
     let node = NodeRef::<P>::new();
     Effect::new(move || {
@@ -57,7 +70,7 @@ pub fn PresentCause(
         }
     });
 
-    let line = |(letter, words): (Option<&'static str>, String)| {
+    let line = |(letter, words): CauseOfRun| {
         view! {
             <span>
                 {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}

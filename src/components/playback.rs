@@ -72,13 +72,10 @@ pub fn Playback(
     /// must handle the key.
     #[prop(optional)]
     space_key: bool,
-    /// Stops the clock while it is true.
-    #[prop(optional, into)]
-    is_suspended: Signal<bool>,
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    use_frame_loop(is_suspended);
+    use_frame_loop(Signal::stored(false));
 
     // Turn announcements off during playback, because captions change faster than a screen reader
     // can speak them.
@@ -93,6 +90,44 @@ pub fn Playback(
                 </Show>
             </p>
             <LetTimePassButton />
+        </div>
+    }
+}
+
+/// The controls of live play in one row, followed by `children`. Only screen readers get a caption.
+#[component]
+pub fn CompactPlayback(
+    /// Stops the clock while it is true.
+    is_suspended: Signal<bool>,
+    children: Children,
+) -> impl IntoView {
+    let lab = use_lab();
+    let text = use_text();
+    use_frame_loop(is_suspended);
+
+    let caption = lab.select(Session::caption);
+    let live = move || if lab.playing.get() { "off" } else { "polite" };
+    view! {
+        <div class="player" role="group" aria-label=say!(text, PlayerName)>
+            <div class="player-controls">
+                <PlayButton space_key=false />
+                <b class="player-clock">{move || clock_time(lab.playhead.get().at)}</b>
+                <Scrubber />
+                <SpeedMenu />
+                <button
+                    type="button"
+                    class="btn"
+                    aria-label=say!(text, LiveSkip)
+                    on:click=move |_| lab.dispatch(Command::Last)
+                >
+                    {say!(text, LiveSkipShort)}
+                </button>
+                {children()}
+            </div>
+            <Announcements />
+            <p class="unseen" aria-live=live aria-atomic="true">
+                {move || caption_text(text, lab, caption.get())}
+            </p>
         </div>
     }
 }
@@ -119,6 +154,51 @@ pub fn PlaybackControls(
     /// Whether the Play button declares Space as its shortcut and gets [`PLAY_BUTTON_ID`].
     space_key: bool,
 ) -> impl IntoView {
+    let text = use_text();
+    view! {
+        <div class="player-controls">
+            <StepButton
+                label=say!(text, PlayerPrevious)
+                icon=PREVIOUS_ICON
+                target=Session::previous_button_target
+            />
+            <PlayButton space_key />
+            <StepButton
+                label=say!(text, PlayerNext)
+                icon=NEXT_ICON
+                target=Session::next_button_target
+            />
+            <Scrubber />
+            <SpeedMenu />
+        </div>
+    }
+}
+
+#[component]
+fn PlayButton(space_key: bool) -> impl IntoView {
+    let lab = use_lab();
+    let text = use_text();
+    view! {
+        <button
+            type="button"
+            class="btn main player-toggle"
+            id=space_key.then_some(PLAY_BUTTON_ID)
+            aria-keyshortcuts=space_key.then_some("Space")
+            on:click=move |_| lab.dispatch(Command::PlayPause)
+        >
+            <svg viewBox="0 0 14 14" aria-hidden="true">
+                <path d=move || if lab.playing.get() { PAUSE_ICON } else { PLAY_ICON } />
+            </svg>
+            {move || if lab.playing.get() { say!(text, PlayerPause) } else { say!(text, PlayerPlay) }}
+            {space_key.then(|| view! {
+                <kbd aria-hidden="true">{say!(text, PlayerSpaceKey)}</kbd>
+            })}
+        </button>
+    }
+}
+
+#[component]
+fn SpeedMenu() -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
 
@@ -135,37 +215,9 @@ pub fn PlaybackControls(
     };
 
     view! {
-        <div class="player-controls">
-            <StepButton
-                label=say!(text, PlayerPrevious)
-                icon=PREVIOUS_ICON
-                target=Session::previous_button_target
-            />
-            <button
-                type="button"
-                class="btn main player-toggle"
-                id=space_key.then_some(PLAY_BUTTON_ID)
-                aria-keyshortcuts=space_key.then_some("Space")
-                on:click=move |_| lab.dispatch(Command::PlayPause)
-            >
-                <svg viewBox="0 0 14 14" aria-hidden="true">
-                    <path d=move || if lab.playing.get() { PAUSE_ICON } else { PLAY_ICON } />
-                </svg>
-                {move || if lab.playing.get() { say!(text, PlayerPause) } else { say!(text, PlayerPlay) }}
-                {space_key.then(|| view! {
-                    <kbd aria-hidden="true">{say!(text, PlayerSpaceKey)}</kbd>
-                })}
-            </button>
-            <StepButton
-                label=say!(text, PlayerNext)
-                icon=NEXT_ICON
-                target=Session::next_button_target
-            />
-            <Scrubber />
-            <select class="field" aria-label=say!(text, PlayerSpeed) on:change=set_speed>
-                {SPEEDS.into_iter().map(option).collect_view()}
-            </select>
-        </div>
+        <select class="field" aria-label=say!(text, PlayerSpeed) on:change=set_speed>
+            {SPEEDS.into_iter().map(option).collect_view()}
+        </select>
     }
 }
 

@@ -1,21 +1,24 @@
 //! A cluster under traffic that the reader of a post or a lesson can break. It only arranges the
 //! lab's own components.
 
+mod answer;
+
 use highwater_diagram::part::Parts;
+use highwater_diagram::view::Panel;
 use highwater_i18n::warnings::WarningSeverity;
 use highwater_i18n::{Key, say};
 use highwater_lab::controls::{Buttons, Controls};
-use highwater_lab::session::{Command, Session};
+use highwater_lab::session::Session;
 use highwater_lab::toggle::Toggle;
 use leptos::html::Div;
 use leptos::prelude::*;
 
+use self::answer::RunningAnswer;
 use super::cluster::ClusterView;
-use super::playback::{PLAY_ICON, Playback};
+use super::playback::CompactPlayback;
 use super::run_warnings::RunWarnings;
-use super::timelines::Timelines;
+use super::timelines::charts::columns::ChartColumns;
 use super::toggles::Toggles;
-use super::verdict::Verdict;
 use crate::browser::observe::use_on_screen;
 use crate::i18n::use_text;
 use crate::store::use_lab;
@@ -41,45 +44,35 @@ pub fn RunningCluster(
     let text = use_text();
     let node = NodeRef::<Div>::new();
     let is_on_screen = use_on_screen(node);
-    let reset = move |_| lab.update(|session| *session = original.get_value());
 
+    // The answer closes when play begins or ends, so that its new text cannot move the page.
+    let is_open = RwSignal::new(false);
+    Effect::watch(
+        move || lab.is_live.get(),
+        move |_, _, _| is_open.set(false),
+        false,
+    );
+    let reset = move |_| {
+        is_open.set(false);
+        lab.reset_to(original.get_value());
+    };
+
+    let charts = Panel::ALL.iter().filter(|it| parts.has(**it)).count();
+    let runs = original.read_value().runs().count();
     view! {
-        <div class="running" node_ref=node>
+        <div class="running" style=format!("--charts:{charts};--runs:{runs}") node_ref=node>
             {(!toggles.is_empty()).then(|| view! { <Toggles which=toggles /> })}
-            {has_answer.then(|| view! { <Verdict hints /> })}
+            {has_answer.then(|| view! { <RunningAnswer hints is_open /> })}
             <div class="running-stage">
                 <ClusterView controls=Controls::Only(buttons) parts=parts.with_rows_only() />
-                <div class="running-bar">
-                    <Playback is_suspended=Signal::derive(move || !is_on_screen.get()) />
+                <CompactPlayback is_suspended=Signal::derive(move || !is_on_screen.get())>
                     <button type="button" class="btn" on:click=reset>
                         {say!(text, LessonReset)}
                     </button>
-                </div>
-                <div class="running-charts">
-                    <RunWarnings only=WarningSeverity::Warning />
-                    <Timelines panels=parts compact=true has_switch=false />
-                    <LargePlayButton />
-                </div>
+                </CompactPlayback>
+                <ChartColumns panels=parts />
             </div>
-        </div>
-    }
-}
-
-/// Covers the charts while they are empty. It repeats the playback bar's button, so keyboards and
-/// screen readers skip it.
-#[component]
-fn LargePlayButton() -> impl IntoView {
-    let lab = use_lab();
-    let is_cued = lab.select(Session::is_cued);
-    view! {
-        <div
-            class="btn main running-play"
-            aria-hidden="true"
-            hidden=move || !is_cued.get()
-            on:click=move |_| lab.dispatch(Command::PlayPause)
-        >
-            <svg viewBox="0 0 14 14"><path d=PLAY_ICON /></svg>
-            {say!(use_text(), PlayerPlay)}
+            <RunWarnings only=WarningSeverity::Warning />
         </div>
     }
 }

@@ -81,27 +81,64 @@ pub fn severity_class(severity: Severity) -> &'static str {
     }
 }
 
-/// Shows the data, copies, writes or reads result of run A. During a comparison it adds run B's
-/// result, if that is better or worse. During live play it shows the present.
+/// The words of one tile.
+#[derive(Clone, Copy)]
+pub struct Tile {
+    a: Memo<PartText>,
+    /// Run B's result, if that is better or worse.
+    b: Memo<Option<PartText>>,
+    before_flip: Memo<Option<String>>,
+}
+
+impl Tile {
+    /// Derives the tile of `part`. While `shows_flip`, it also has its value before a flip.
+    pub fn new(part: Part, shows_flip: Signal<bool>) -> Tile {
+        let lab = use_lab();
+        let text = use_text();
+
+        let a = Memo::new(move |_| match lab.present.get() {
+            Some(now) => Present::new(text, &lab.run.get(), now).tile(part),
+            None => answer::format_part(text, lab.run.read().answer(), part),
+        });
+        let b = Memo::new(move |_| {
+            let compared = lab.run_b.get()?;
+            if let Some(now) = lab.present.get() {
+                let b = Present::new(text, &compared.result, now).tile(part);
+                return (b != a.get()).then_some(b);
+            }
+            let b = compared.result.answer();
+            b.differs(lab.run.read().answer(), part)
+                .then(|| answer::format_part(text, b, part))
+        });
+
+        let before_flip = Memo::new(move |_| {
+            if !shows_flip.get() {
+                return None;
+            }
+            lab.with(|session| session.tile_before_flip(text, part))
+        });
+        Tile { a, b, before_flip }
+    }
+
+    /// Subscribes to all of its words.
+    pub fn track(self) {
+        let _ = (self.a.get(), self.b.get(), self.before_flip.get());
+    }
+}
+
+/// Shows the data, copies, writes or reads result of run A, and of run B during a comparison.
+/// During live play it shows the present, and what a flip has changed.
 #[component]
 pub fn AnswerTile(part: Part) -> impl IntoView {
+    let tile = Tile::new(part, use_lab().is_live.into());
+    view! { <TileView tile /> }
+}
+
+#[component]
+pub fn TileView(tile: Tile) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-
-    let a = Memo::new(move |_| match lab.present.get() {
-        Some(now) => Present::new(text, &lab.run.get(), now).tile(part),
-        None => answer::format_part(text, lab.run.read().answer(), part),
-    });
-    let b = Memo::new(move |_| {
-        let compared = lab.run_b.get()?;
-        if let Some(now) = lab.present.get() {
-            let b = Present::new(text, &compared.result, now).tile(part);
-            return (b != a.get()).then_some(b);
-        }
-        let b = compared.result.answer();
-        b.differs(lab.run.read().answer(), part)
-            .then(|| answer::format_part(text, b, part))
-    });
+    let Tile { a, b, before_flip } = tile;
 
     let value = move |words: PartText, letter: Option<&'static str>| {
         view! {
@@ -118,6 +155,7 @@ pub fn AnswerTile(part: Part) -> impl IntoView {
     view! {
         <div
             class=move || if differs() { "differs" } else { severity_class(a.read().severity) }
+            data-flipped=move || before_flip.read().is_some()
             // `Announcements` speaks for a tile that counts up.
             aria-live=move || lab.is_live.get().then_some("off")
         >
@@ -128,6 +166,9 @@ pub fn AnswerTile(part: Part) -> impl IntoView {
             </dt>
             {move || value(a.get(), differs().then_some("A"))}
             {move || b.get().map(|b| value(b, Some("B")))}
+            {move || before_flip.get().map(|words| view! {
+                <dd class="answer-before">{with_non_breaking_durations(&words)}</dd>
+            })}
         </div>
     }
 }
@@ -158,11 +199,11 @@ fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
     }
 }
 
+/// Every finding of run A, and of run B during a comparison.
 #[component]
-fn ExpandableVerdict() -> impl IntoView {
+pub fn FullVerdict() -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let open = RwSignal::new(false);
 
     let verdict = move |is_b: bool| {
         let headline = lab.result(is_b).headline(text);
@@ -181,6 +222,17 @@ fn ExpandableVerdict() -> impl IntoView {
     };
 
     view! {
+        {move || verdict(false)}
+        {move || lab.run_b.read().is_some().then(|| verdict(true))}
+    }
+}
+
+#[component]
+fn ExpandableVerdict() -> impl IntoView {
+    let text = use_text();
+    let open = RwSignal::new(false);
+
+    view! {
         <button
             type="button"
             class="link"
@@ -189,9 +241,6 @@ fn ExpandableVerdict() -> impl IntoView {
         >
             {move || if open.get() { say!(text, VerdictCollapse) } else { say!(text, VerdictExpand) }}
         </button>
-        <div class="verdict-full" hidden=move || !open.get()>
-            {move || verdict(false)}
-            {move || lab.run_b.read().is_some().then(|| verdict(true))}
-        </div>
+        <div class="verdict-full" hidden=move || !open.get()><FullVerdict /></div>
     }
 }

@@ -61,19 +61,29 @@ pub fn EmbedPage(
 
     let [wide, narrow] = widget.collapsed_heights();
     let content = move || {
+        let heading = view! { <h1>{title}<ReleaseLabel /></h1> };
+        if has_buttons {
+            // The caption says what to press, so it comes first.
+            return view! {
+                <div class="widget-head">{heading}<Footer widget can_expand=false /></div>
+                <Caption widget />
+                <RunningContent widget />
+            }
+            .into_any();
+        }
+
         let body = if is_table {
             view! { <OutcomeTableView widget /> }.into_any()
-        } else if has_buttons {
-            view! { <RunningContent widget /> }.into_any()
         } else {
             view! { <Content widget /> }.into_any()
         };
         view! {
-            <h1>{title}<ReleaseLabel /></h1>
+            {heading}
             {body}
-            <Footer widget can_expand=!is_table && !has_buttons />
+            <Footer widget can_expand=!is_table />
             <Caption widget />
         }
+        .into_any()
     };
 
     view! {

@@ -1,6 +1,7 @@
 //! The Charts view. The lines for the playhead and the pointer are elements outside the SVG, so
 //! moving them does not redraw it.
 
+pub mod columns;
 mod input;
 
 use std::sync::Arc;
@@ -9,7 +10,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{self, ChartDrawing, ChartSize, Charts, PlotSize};
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::{Text, say};
-use highwater_lab::session::views;
+use highwater_lab::session::{Session, views};
 use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::Element;
@@ -25,6 +26,40 @@ use crate::store::{shared_memo, use_lab};
 /// The width of the drawing in a static page, which scales it to fit.
 const STATIC_WIDTH: u32 = 480;
 
+/// Derives the charts, and the part of `timelines` that they draw. During live play both end at the
+/// present, so nothing can reveal the future.
+fn use_charts(
+    timelines: RunTimelines,
+    options: Memo<TimelineOptions>,
+    holds_y_axes: Signal<bool>,
+) -> (RunTimelines, Memo<Arc<Charts>>) {
+    let lab = use_lab();
+    let text = use_text();
+    let timelines: RunTimelines = shared_memo(move || {
+        let whole = timelines.get();
+        match lab.present.get() {
+            Some(now) => lab.peek(|session| views::timelines_up_to(session, &whole, now).into()),
+            None => whole,
+        }
+    });
+
+    let axis_end = lab.select(Session::time_axis_end);
+    let charts = shared_memo(move || {
+        let timelines = timelines.get();
+        let options = options.get();
+        let build = match axis_end.get() {
+            Some(_) => views::live_charts,
+            None => views::charts_from_timelines,
+        };
+        let mut charts = lab.peek(|session| build(text, session, &timelines, &options));
+        if holds_y_axes.get() {
+            lab.peek(|session| lab.y_axes.write_value().apply(session, &mut charts));
+        }
+        Arc::new(charts)
+    });
+    (timelines, charts)
+}
+
 #[component]
 pub fn ChartsView(
     timelines: RunTimelines,
@@ -34,24 +69,7 @@ pub fn ChartsView(
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    // Everything below sees only the present during live play, so nothing can reveal the future.
-    let timelines: RunTimelines = shared_memo(move || {
-        let whole = timelines.get();
-        match lab.present.get() {
-            Some(now) => lab.peek(|session| views::timelines_up_to(session, &whole, now).into()),
-            None => whole,
-        }
-    });
-    let charts = shared_memo(move || {
-        let timelines = timelines.get();
-        let options = options.get();
-        let build = if lab.is_live.get() {
-            views::live_charts
-        } else {
-            views::charts_from_timelines
-        };
-        Arc::new(lab.peek(|session| build(text, session, &timelines, &options)))
-    });
+    let (timelines, charts) = use_charts(timelines, options, lab.is_live.into());
     let live_layout = Memo::new(move |_| charts.read().live_layout());
     let run_count = Memo::new(move |_| 1 + usize::from(lab.run_b.read().is_some()));
 

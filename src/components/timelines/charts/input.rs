@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{self, ChartDrawing, Charts};
-use highwater_lab::session::Command;
+use highwater_lab::session::{Command, Session};
 use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -66,7 +66,11 @@ impl ChartInput {
         }
 
         let timelines = self.timelines.get();
-        let (from, to) = self.charts.get().range;
+        let (from, mut to) = self.charts.get().range;
+        if self.lab.is_live.get() {
+            // The time axis grows with the playhead, so the keys may go beyond it.
+            to = self.lab.peek(Session::live_end);
+        }
         let stops = timelines
             .get(self.side)
             .into_iter()

@@ -70,9 +70,9 @@ fn ExperimentCluster(setup: StoredValue<Setup>) -> impl IntoView {
     let lab = Lab::new(original.get_value());
 
     let show_solution = move |_| {
-        lab.update(|session| *session = setup.read_value().solved_session());
+        lab.reset_to(setup.read_value().solved_session());
         lab.dispatch(Command::PlayPause);
-        scroll::to_each(&[".running .verdict"]);
+        scroll::to_each(&[".running .player", ".running .verdict"]);
     };
     let href = move || {
         let query = lab.with_content(|session| session.link(Some(text.locale().folder())));

@@ -1,0 +1,125 @@
+//! The tiles and their cause, in a fixed height. What does not fit is behind one disclosure.
+
+use highwater_diagram::with_non_breaking_durations;
+use highwater_i18n::answer::{self, Part};
+use highwater_i18n::{Key, say};
+use leptos::html::Div;
+use leptos::prelude::*;
+use web_sys::Element;
+
+use crate::browser::fit::{select_all, shrink_to_fit};
+use crate::components::live::{CauseOfRun, causes_of_runs, use_present_causes};
+use crate::components::prevention::PreventedByLine;
+use crate::components::remark::SettingChangeRemark;
+use crate::components::verdict::{FullVerdict, Tile, TileView};
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+/// The parts that may be folded, least important first. Those of one kind fold from the end.
+const FOLDING_ORDER: [&str; 4] = [
+    ".running-sentence ~ .running-sentence",
+    ".answer small:not(:empty)",
+    ".running-sentence",
+    ".answer-before",
+];
+/// Hides a part, except from screen readers.
+const FOLDED_CLASS: &str = "unseen";
+
+#[component]
+pub fn RunningAnswer(
+    /// The sentences that suggest what to try, until the first fault.
+    hints: &'static [Key],
+    /// Whether the reader has opened the disclosure.
+    is_open: RwSignal<bool>,
+) -> impl IntoView {
+    let lab = use_lab();
+    let text = use_text();
+    let tiles = Part::ALL.map(|part| Tile::new(part, Signal::stored(true)));
+    let present_causes = use_present_causes(hints);
+    let causes = Memo::new(move |_| {
+        if lab.is_live.get() {
+            return present_causes.get();
+        }
+        causes_of_runs(lab, |is_b| {
+            let (first, rest) = answer::split_cause(text, lab.result(is_b).answer());
+            first + &rest
+        })
+    });
+
+    let node = NodeRef::<Div>::new();
+    let has_folded = RwSignal::new(false);
+    let overflows = RwSignal::new(false);
+    let restore = move || {
+        tiles.into_iter().for_each(Tile::track);
+        let _ = (causes.get(), lab.is_live.get());
+
+        let parts = node
+            .get()
+            .map(|node| select_all(&node, &format!(".{FOLDED_CLASS}")));
+        for part in parts.unwrap_or_default() {
+            let _ = part.class_list().remove_1(FOLDED_CLASS);
+        }
+        has_folded.set(false);
+        overflows.set(false);
+        !is_open.get()
+    };
+    let fold_next = move |answer: &Element, _| {
+        let last_shown = |kind| select_all(answer, &format!("{kind}:not(.{FOLDED_CLASS})")).pop();
+        let next = FOLDING_ORDER.into_iter().find_map(last_shown);
+        has_folded.set(true);
+        overflows.set(next.is_none());
+        next.is_some_and(|part| part.class_list().add_1(FOLDED_CLASS).is_ok())
+    };
+    shrink_to_fit(node, restore, fold_next);
+
+    let label = move || match (is_open.get(), lab.is_live.get()) {
+        (true, _) => say!(text, VerdictCollapse),
+        (false, true) => say!(text, LiveMore),
+        (false, false) => say!(text, VerdictExpand),
+    };
+
+    view! {
+        <div
+            class="verdict"
+            class:running-open=move || is_open.get() || overflows.get()
+            role="status"
+            aria-label=say!(text, VerdictLabel)
+            node_ref=node
+        >
+            <dl class="answer">{tiles.map(|tile| view! { <TileView tile /> })}</dl>
+            <p class="running-cause">
+                <span role="status" aria-live="polite" aria-label=say!(text, LiveCauseLabel)>
+                    {move || causes.get().into_iter().map(cause_by_sentence).collect_view()}
+                </span>
+                <button
+                    type="button"
+                    class="link"
+                    hidden=move || lab.is_live.get() && !has_folded.get() && !is_open.get()
+                    aria-expanded=move || is_open.get().to_string()
+                    on:click=move |_| is_open.update(|open| *open = !*open)
+                >
+                    {label}
+                </button>
+            </p>
+            <Show when=move || is_open.get() && !lab.is_live.get()>
+                <SettingChangeRemark />
+                <PreventedByLine />
+                <div class="verdict-full"><FullVerdict /></div>
+            </Show>
+        </div>
+    }
+}
+
+fn cause_by_sentence((mut letter, words): CauseOfRun) -> impl IntoView {
+    let sentences = words
+        .split_inclusive(". ")
+        .flat_map(|part| part.split_inclusive('。'))
+        .map(|sentence| {
+            let letter = letter
+                .take()
+                .map(|letter| view! { <b class="run-letter">{letter}</b>" " });
+            let sentence = with_non_breaking_durations(sentence);
+            view! { <span class="running-sentence">{letter}{sentence}</span> }
+        });
+    view! { <span>{sentences.collect_view()}" "</span> }
+}
