@@ -4,8 +4,11 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::scenario::Action;
 use highwater_i18n::Text;
 use highwater_i18n::answer::Part;
+use highwater_lab::controls::Buttons;
 use highwater_lab::figure::{FigureSpec, TableEntry};
 use highwater_lab::link::{query, script};
 use highwater_lab::session::outcomes::Outcomes;
@@ -217,6 +220,45 @@ fn check_settings_in_caption(text: &Text, session: &Session, figure: &FigureSpec
     Ok(())
 }
 
+/// `session`, and the same after each click of a reader who takes its brokers out one by one.
+fn with_readers_faults(session: &Session, buttons: Buttons) -> Vec<Session> {
+    /// Long enough for a stalled follower to leave the ISR.
+    const BETWEEN_CLICKS: Millis = Millis(46_000);
+
+    let [one, two, three] = [1, 2, 3].map(BrokerId);
+    let faults = [
+        Action::PauseFetch(two),
+        Action::PauseFetch(three),
+        Action::Kill(one),
+        Action::Kill(three),
+    ];
+
+    let mut sessions = vec![session.clone()];
+    let mut broken = session.clone();
+    broken.cue_running_cluster();
+    for fault in faults.into_iter().filter(|fault| buttons.allow(fault)) {
+        broken.apply(Command::Act(fault));
+        let next = broken.playhead().at.plus(BETWEEN_CLICKS);
+        broken.apply(Command::Seek(broken.instant_after_events_at(next)));
+        sessions.push(broken.clone());
+    }
+    sessions
+}
+
+fn changes_answer(toggle: Toggle, session: &Session) -> bool {
+    let before = session.result().answer();
+    let values = toggle.values(&session.scenario().settings);
+    values.into_iter().any(|value| {
+        let name = toggle.name().to_owned();
+        let mut flipped = session.clone();
+        flipped.apply(Command::SetSetting { name, value });
+        let after = flipped.result().answer();
+        Part::ALL
+            .into_iter()
+            .any(|part| after.differs(before, part))
+    })
+}
+
 /// Fails if the figure offers a toggle with which the reader cannot change its answer.
 fn check_toggles(session: &Session, figure: &FigureSpec) -> Result<()> {
     // A table shows no toggles.
@@ -224,24 +266,12 @@ fn check_toggles(session: &Session, figure: &FigureSpec) -> Result<()> {
         return Ok(());
     }
 
-    let before = session.result().answer();
-    for toggle in &figure.controls {
-        let name = toggle.name();
-        let changes_answer = |value| {
-            let mut flipped = session.clone();
-            flipped.apply(Command::SetSetting {
-                name: name.to_owned(),
-                value,
-            });
-            let after = flipped.result().answer();
-            Part::ALL
-                .into_iter()
-                .any(|part| after.differs(before, part))
-        };
-        let values = toggle.values(&session.scenario().settings);
+    let sessions = with_readers_faults(session, figure.buttons);
+    for &toggle in &figure.controls {
         ensure!(
-            values.into_iter().any(changes_answer),
-            "found one answer for every value of {name}, expected a toggle that changes it"
+            sessions.iter().any(|it| changes_answer(toggle, it)),
+            "found one answer for every value of {}, expected a toggle that changes it",
+            toggle.name()
         );
     }
     Ok(())
