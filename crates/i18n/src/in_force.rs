@@ -1,5 +1,7 @@
 //! Notes on settings that have no effect, or whose effect differs from their configured value.
 
+use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::record::Payload;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::{Action, Produce, Scenario};
 use highwater_core::sim::{self, Run};
@@ -19,11 +21,10 @@ pub fn not_in_force(text: &Text, run: &Run) -> Vec<String> {
     // Idempotence is on and the release has it, but `acks`, `retries` or the limit of requests in
     // flight conflicts with it.
     if settings.idempotence && settings.rules.idempotence && !settings.idempotence_in_force() {
-        let has_duplicate = || sim::verdict(run).records.iter().any(|r| r.duplicated);
         if settings.acks == Acks::All && settings.retries > 0 {
             let limit = settings.idempotent_in_flight_limit();
             sentences.push(say!(text, NoteIdempotenceInFlight, limit));
-        } else if !settings.idempotence_by_default || has_duplicate() {
+        } else if !settings.idempotence_by_default || has_duplicate(run) {
             // A user who tries acks=1 needs to hear of this default only if its absence caused a
             // problem.
             sentences.push(say!(text, NoteIdempotence));
@@ -39,6 +40,23 @@ pub fn not_in_force(text: &Text, run: &Run) -> Vec<String> {
         sentences.push(say!(text, NoteMinIsr, min));
     }
     sentences
+}
+
+fn has_duplicate(run: &Run) -> bool {
+    // A log in the order sent has none, which saves judging the run a second time.
+    let is_in_order = |broker: &Broker| {
+        let firsts = broker
+            .log
+            .batches()
+            .iter()
+            .filter_map(|it| match it.payload {
+                Payload::Records { first } => Some(first),
+                _ => None,
+            });
+        firsts.is_sorted_by(|a, b| a < b)
+    };
+    !run.last().cluster().brokers.iter().all(is_in_order)
+        && sim::verdict(run).records.iter().any(|r| r.duplicated)
 }
 
 /// Whether the script has produce steps and each sets its own `acks`. Resends inherit `acks`, so

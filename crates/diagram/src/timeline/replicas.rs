@@ -20,6 +20,8 @@ struct ReplicaLog {
     id: BrokerId,
     leo: Offset,
     hw: Offset,
+    /// The worst fault, which is derived only when the cluster's status changes.
+    fault: Option<BrokerFault>,
     /// The batches that were appended during the run and are still in the log.
     log: Vec<Batch>,
     /// The batches in the last response to the consumer, saved because the log may be truncated
@@ -39,6 +41,8 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
     let mut replicas = init_replica_logs(timeline, visible_run);
     let mut open = vec![OpenSpans::default(); replicas.len()];
     let mut last_leader_hw = Offset(0);
+    let mut status = visible_run.index.status_after_events(0);
+    update_faults(&mut replicas, status);
 
     // The initial state's spans begin at time 0, even if no event happens then.
     if visible_run
@@ -46,7 +50,6 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
         .first()
         .is_none_or(|event| event.at > Millis(0))
     {
-        let status = visible_run.index.status_after_events(0);
         update_spans(
             &replicas,
             status,
@@ -67,7 +70,11 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
         }
 
         let last = &events[events.len() - 1];
-        let status = visible_run.index.status_after_events(last.id.0 + 1);
+        let latest = visible_run.index.status_after_events(last.id.0 + 1);
+        if !std::ptr::eq(latest, status) {
+            status = latest;
+            update_faults(&mut replicas, status);
+        }
         update_spans(
             &replicas,
             status,
@@ -76,6 +83,12 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
             &mut last_leader_hw,
             events,
         );
+    }
+}
+
+fn update_faults(replicas: &mut [ReplicaLog], status: &ClusterStatus) {
+    for replica in replicas {
+        replica.fault = status.fault_of(replica.id);
     }
 }
 
@@ -238,8 +251,8 @@ fn current_span_kinds(
             .stopping
             .contains(replica.id)
             .then_some(SpanKind::ShuttingDown),
-        status
-            .fault_of(replica.id)
+        replica
+            .fault
             .filter(|fault| !fault.is_slowdown())
             .map(SpanKind::Fault),
         hw_lag,
