@@ -70,7 +70,7 @@ pub fn RecordRow(
     on_window(ev::pointerdown, move |_| hover(None));
 
     let pointed_column = move || {
-        let record = lab.hovered.get().or(lab.selected.get())?;
+        let record = lab.hovered.get()?;
         let snapshot = board.snapshot.read();
         let strip = RowStrip::new(text, &snapshot, node, board.parts.get(), width())?;
         let x = strip.centre_of(record);

@@ -34,7 +34,7 @@ const INCIDENTS: &[(&str, &str, &str)] = &[
     ),
     (
         "enable.idempotence=false",
-        "at 3.2s pause-fetch 3 / at 6.2s kill 1",
+        "at 3.2s pause-fetch 3 / at 6.2s kill 1 / at 7s resume-fetch 3",
         "duplicated",
     ),
     (

@@ -51,7 +51,7 @@ impl Shapes {
         match mark {
             Acked | Waiting | Read | Unreadable => {
                 let arc = format!("a{r:.1} {r:.1} 0 1 0 .1 0z");
-                let _ = write!(path, "M{x:.1} {:.1}{arc}", y + r);
+                let _ = write!(path, "M{x:.1} {:.1}{arc}", y - r);
             }
             Failed | Unread => rectangle(path, slot.with_height(size)),
             Unknown => polygon(path, &[(x, y - r), (x + r, y), (x, y + r), (x - r, y)]),

@@ -1,6 +1,8 @@
 //! The record rows: when they replace the cells, their words, and their drawing.
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
+use highwater_core::sim::Instant;
 use highwater_diagram::cluster::records::{RowStrip, words};
 use highwater_diagram::cluster::{ClusterSnapshot, draw_snapshot, labels};
 use highwater_diagram::part::{FigurePart, Parts};
@@ -15,7 +17,8 @@ const LOSS: &str = "at 3.2s pause-fetch 2 / at 10.2s kill 1";
 
 fn rows_at(session: &Session, ms: u64) -> ClusterSnapshot {
     let result = session.result();
-    result.record_snapshot(at(ms), &result.row_context(at(ms).at, 60))
+    let now = Instant::end_of(Millis(ms));
+    result.record_snapshot(now, &result.row_context(now.at, 60))
 }
 
 fn sentence(snapshot: &ClusterSnapshot, node: Node) -> String {
@@ -165,7 +168,8 @@ fn a_picture_has_a_row_for_each_replica_and_ignores_the_parts_of_cells() {
         let snapshot = rows_at(&incident(&settings, "at 30s kill 1"), 5_200);
         for text in every_language() {
             let draw = |hidden: &[FigurePart]| {
-                let parts = Parts::ALL.without([Legend]).without(hidden.iter().copied());
+                let parts = Parts::ALL.without([Legend, Controller]);
+                let parts = parts.without(hidden.iter().copied());
                 draw_snapshot(&text, snapshot.clone(), parts, false, 700)
                     .0
                     .markup
