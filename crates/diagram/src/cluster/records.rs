@@ -110,6 +110,10 @@ impl RecordRow {
         marked.map(Span::count).sum()
     }
 
+    fn lost_count(&self) -> u64 {
+        self.lost_spans().map(Span::count).sum()
+    }
+
     fn lost_spans(&self) -> impl Iterator<Item = &Span> {
         self.spans.iter().filter(|span| span.is_lost)
     }

@@ -54,7 +54,7 @@ impl Shapes {
                 let _ = write!(path, "M{x:.1} {:.1}{arc}", y - r);
             }
             Failed | Unread => rectangle(path, slot.with_height(size)),
-            Unknown => polygon(path, &[(x, y - r), (x + r, y), (x, y + r), (x - r, y)]),
+            Unknown => polygon(path, &[(x, y - 4.5), (x + r, y), (x, y + 4.5), (x - r, y)]),
             LostAtClient => {
                 polygon(path, &[(x - r, y - 3.5), (x + r, y + 3.5)]);
                 polygon(path, &[(x - r, y + 3.5), (x + r, y - 3.5)]);
@@ -134,10 +134,10 @@ impl RowMark {
         match self {
             RowMark::Acked => "rec-acked",
             RowMark::Unconfirmed => "rec-unconfirmed",
-            RowMark::Waiting | RowMark::Unknown | RowMark::Unread | RowMark::Unreadable => {
-                "rec-pending"
+            RowMark::Waiting | RowMark::Unread | RowMark::Unreadable => "rec-pending",
+            RowMark::Failed | RowMark::Unknown | RowMark::Duplicated | RowMark::Reordered => {
+                "rec-warning"
             }
-            RowMark::Failed | RowMark::Duplicated | RowMark::Reordered => "rec-warning",
             RowMark::Read => "rec-read",
             RowMark::LostAtClient => "rec-cross",
             RowMark::BelowHw => "rec-below-hw",

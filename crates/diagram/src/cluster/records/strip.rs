@@ -101,10 +101,19 @@ impl<'a> RowStrip<'a> {
         let mut out = self.shapes().markup();
         for (join, label) in self.join_labels().unwrap_or_default() {
             let Slot { x, y, .. } = self.slot(&join.records);
-            write_text(&mut out, "rec-gap-label", x, y - 3.0, &label);
+            write_text(
+                &mut out,
+                "rec-note rec-loss-note rec-middle",
+                x,
+                y - 3.0,
+                &label,
+            );
         }
         for join in &self.row.joins {
             self.write_offsets(&mut out, join);
+        }
+        if self.is_broker() {
+            self.write_lost_count(&mut out);
         }
         if self.has_axis() {
             self.write_axis(&mut out);
@@ -207,6 +216,24 @@ impl<'a> RowStrip<'a> {
         }
     }
 
+    /// Counts a broker's red bars after its last bar, if there is room.
+    fn write_lost_count(&self, out: &mut String) {
+        let n = self.row.lost_count();
+        let Some(last) = self.row.spans.last().filter(|_| n > 0) else {
+            return;
+        };
+
+        let Slot { x, y, width, .. } = self.slot(&last.records);
+        let left = x + width / 2.0 + 5.0;
+        let labels = [
+            say!(self.text, RowHoldsLost, n),
+            say!(self.text, RowLost, n),
+        ];
+        if let Some(label) = labels.iter().find(|it| left + text_width(it) <= self.width) {
+            write_text(out, "rec-note rec-loss-note", left, y + 4.0, label);
+        }
+    }
+
     fn write_axis(&self, out: &mut String) {
         let mut steps = (1..9).flat_map(|power| [1, 2, 5].map(|it| it * 10_u64.pow(power)));
         let Some(step) = steps.find(|it| *it as f64 * self.column_width >= MIN_TICK_DISTANCE)
@@ -225,7 +252,13 @@ impl<'a> RowStrip<'a> {
             let name = format!("m{record}");
             let half = text_width(&name) / 2.0;
             let middle = x.min(self.width - half).max(half);
-            write_text(out, "rec-note rec-tick", middle, f64::from(top + 12), &name);
+            write_text(
+                out,
+                "rec-note rec-middle",
+                middle,
+                f64::from(top + 12),
+                &name,
+            );
             let _ = write!(ticks, "M{x:.1} {top}v3");
         }
         let _ = write!(out, r#"<path class="rec-axis" d="{ticks}"/>"#);

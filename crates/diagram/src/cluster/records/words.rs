@@ -84,7 +84,7 @@ pub fn counts(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts)
 
 /// Says "13 of them lost" after the count that includes all lost records, or else "13 lost".
 fn insert_loss(text: &Text, row: &RecordRow, counts: &mut Vec<Count>) {
-    let n: u64 = row.lost_spans().map(Span::count).sum();
+    let n = row.lost_count();
     if n == 0 {
         return;
     }
@@ -181,7 +181,7 @@ pub fn describe(
     if let Some(replica) = snapshot.replica(node) {
         let n: u64 = row.spans.iter().map(Span::count).sum();
         clauses.push(say!(text, RowHolds, n));
-        let n: u64 = row.lost_spans().map(Span::count).sum();
+        let n = row.lost_count();
         clauses.extend((n > 0).then(|| say!(text, RowOfThemLost, n)));
         clauses.extend(offset_marks(replica, parts).iter().map(OffsetMark::label));
     }

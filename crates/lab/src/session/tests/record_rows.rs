@@ -121,6 +121,9 @@ fn a_truncation_is_named_once_at_any_width() {
         assert_eq!(all.matches("truncated 13").count(), 1, "{width}");
     }
 
+    let crashed = RowStrip::new(&text, &snapshot, broker(1), Parts::ALL, 660).unwrap();
+    assert!(crashed.markup().contains("has 13 of the lost records"));
+
     let wide = strip(660);
     assert!(wide.markup().contains(">offset 6<") && wide.markup().contains(">offset 7<"));
     assert_eq!(wide.record_at(wide.centre_of(21)), Some(21));
