@@ -12,19 +12,22 @@ const readDocs = (path: string) => readFileSync(new URL(`../../docs/${path}`, im
 const group = (page: Page, name: string) => page.getByRole("group", { name, exact: true });
 const playbackEnds = (page: Page) => expect(button(group(page, "Playback"), "Play")).toBeVisible(SLOW);
 
+function outputFolder(): string {
+  const folder = process.env.HIGHWATER_SCREENSHOTS;
+  if (!folder) throw new Error("HIGHWATER_SCREENSHOTS is not set; run `cargo xtask screenshots`");
+  return folder;
+}
+
 /** Declares a picture. `prepare` returns the page or the element to capture. */
 function picture(name: string, height: number, prepare: (page: Page) => Promise<Page | Locator>) {
   test(name, async ({ page }) => {
-    const folder = process.env.HIGHWATER_SCREENSHOTS;
-    if (!folder) throw new Error("HIGHWATER_SCREENSHOTS is not set; run `cargo xtask screenshots`");
-
     await page.setViewportSize({ width: 1280, height });
     const subject = await prepare(page);
 
     // Leave out hover effects, and let the search for fixes and the layout finish.
     await page.mouse.move(0, 0);
     await page.waitForTimeout(1_000);
-    await subject.screenshot({ path: `${folder}/${name}.png`, animations: "disabled" });
+    await subject.screenshot({ path: `${outputFolder()}/${name}.png`, animations: "disabled" });
   });
 }
 
@@ -86,6 +89,12 @@ picture("comparison", 900, async (page) => {
 
 picture("cluster", 800, async (page) => {
   await open(page, "?scenario=leo-6-4-5&view=steps&v=1");
+  return group(page, "Cluster");
+});
+
+picture("record-rows", 640, async (page) => {
+  await page.setViewportSize({ width: 720, height: 640 });
+  await open(page, "embed.html?script=set_client=java_acks=1~0_traffic_every_500ms_for_25s~3.2s_pause-fetch_2~10.2s_kill_1&show=cluster&hide=controller,messages&at=end&v=1");
   return group(page, "Cluster");
 });
 
@@ -160,4 +169,53 @@ picture("widget", 800, async (page) => {
   const widget = await openPost(page, readDocs("guide.md"), "https://lab.example/");
   await widget.getByRole("radio", { name: "3" }).check();
   return page.locator("highwater-lab");
+});
+
+/** Opens the manual's running cluster on a stopped clock, so that every frame is at an exact time. */
+async function openRunningCluster(page: Page) {
+  await page.clock.install();
+  const widget = await openPost(page, readDocs("sharing.md").split("### A cluster that")[1], "https://HOST/");
+  await widget.getByRole("radiogroup", { name: "acks" }).getByRole("radio", { name: "1" }).check();
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 10_000);
+  return widget;
+}
+
+// A folder of frames becomes an animation. Each frame's name ends with its duration in ms.
+test("demo", async ({ page }) => {
+  test.slow();
+  const widget = await openRunningCluster(page);
+  const control = (owner: string, name: string) => button(widget.getByRole("group", { name: owner, exact: true }), name);
+
+  let count = 0;
+  const frame = (ms: number) => {
+    const name = `${String(count++).padStart(3, "0")}-${ms}.png`;
+    return page.locator("highwater-lab").screenshot({ path: `${outputFolder()}/demo/${name}`, animations: "disabled" });
+  };
+  const play = async (seconds: number) => {
+    for (let played = 0; played < seconds; played += 0.5) {
+      await page.clock.runFor(500);
+      await frame(220);
+    }
+  };
+  // The focus ring shows which control is pressed next.
+  const press = async (target: Locator) => {
+    await target.press("Shift");
+    await frame(1_000);
+    await target.dispatchEvent("click");
+  };
+
+  await page.mouse.move(0, 0);
+  await control("Playback", "Play").dispatchEvent("click");
+  await play(1);
+  await press(control("Broker 2", "Stall"));
+  await play(7);
+  await press(control("Broker 1", "Crash"));
+  await play(12);
+  await expect(widget.getByText(/^\d+ records lost/).first()).toBeVisible();
+  await frame(3_000);
+
+  await press(widget.getByRole("radio", { name: "all" }));
+  await play(2);
+  await expect(widget.getByText("no loss up to now").first()).toBeVisible();
+  await frame(4_000);
 });
