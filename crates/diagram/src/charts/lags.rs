@@ -79,7 +79,11 @@ impl Lags {
 fn peak_note(peak: Point, brokers: Vec<BrokerId>, colour: &str, text: &Text) -> Note {
     let value = say!(text, SomeRecords, n = peak.value);
     if let [broker] = brokers[..] {
-        return Note::at(peak, of_broker(text, broker, &value), colour);
+        let mut note = Note::at(peak, of_broker(text, broker, &value), colour);
+        // A bare number of records could be taken for a count of lost ones.
+        let behind = say!(text, ChartPeakBehind, n = peak.value);
+        note.wordings.insert(0, of_broker(text, broker, &behind));
+        return note;
     }
 
     let mut note = Note::at(peak, value.clone(), "");

@@ -133,7 +133,7 @@ fn a_followers_lag_goes_on_while_it_is_down() {
     ));
     let expected: Vec<u64> = (0..=10).collect();
     assert_eq!(lag_line(&charts, "chart-dashed chart-broker-3"), expected);
-    assert!(draws(&charts.svg(0, 640), "Broker 3: 10 records"));
+    assert!(draws(&charts.svg(0, 640), "Broker 3: HW 10 behind"));
 }
 
 #[test]

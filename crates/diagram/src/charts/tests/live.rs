@@ -255,7 +255,7 @@ fn a_column_names_its_crosses_and_the_lagging_broker() {
         height: 125,
     };
     for (ms, panel, label) in [
-        (12_000, Panel::Lag, "Broker 2: 11 records"),
+        (12_000, Panel::Lag, "Broker 2: HW 11 behind"),
         (30_000, Panel::Acks, "lost</text>"),
     ] {
         let column = frame(&[&finished], ms).column(0, panel, size);
@@ -277,5 +277,27 @@ fn every_y_axis_has_a_value_above_zero() {
                 assert!(values.count() >= 2, "{}", drawing.upper_labels());
             }
         }
+    }
+}
+
+#[test]
+fn the_acks_column_marks_a_handover_once_it_has_happened() {
+    let size = ColumnSize {
+        width: 340,
+        height: 66,
+    };
+    for (fault, ms, is_marked) in [
+        ("stop 1", 2_900, false),
+        ("stop 1", 5_000, true),
+        ("stop 2", 5_000, false),
+        ("kill 1", 19_000, false),
+    ] {
+        let script = format!("set client=java\nat 0 traffic every 500ms for 20s\nat 3s {fault}");
+        let column = frame(&[&Finished::of(&script)], ms).column(0, Panel::Acks, size);
+        assert_eq!(
+            draws(&column, "clean handover"),
+            is_marked,
+            "{fault}, {ms} ms"
+        );
     }
 }
