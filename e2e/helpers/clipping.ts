@@ -21,6 +21,8 @@ export const clippedText = (scope: Page | FrameLocator): Promise<string[]> =>
       for (let box: Element | null = parent; box && box !== document.body; box = box.parentElement) {
         const [style, edges] = [getComputedStyle(box), box.getBoundingClientRect()];
         if (style.clipPath !== "none" || mayHideRows(box)) return;
+        // In a narrow record row, a fault and its countdown displace HW and LEO, but never a part of them.
+        if (box.matches(".rec-words") && parent.closest(".rec-offsets") && line.top >= edges.bottom) return;
         const name = box.getAttribute("class") ?? box.tagName;
         if (style.overflowY !== "visible" && (top < edges.top || bottom > edges.bottom)) return `cut by ${name}`;
         if (style.overflowX !== "visible" && (line.left < edges.left - 1 || line.right > edges.right + 1)) return `cut by ${name}`;

@@ -133,6 +133,17 @@ test("Share makes a figure that readers can break, if its script has traffic", a
   await expect(cause(widget(page))).toContainText("broker 3");
 });
 
+test("Share measures the charts of a figure that readers can break", async ({ page }) => {
+  const dialog = await openBuilder(page, TRAFFIC);
+  await dialog.getByLabel("Readers can break it").check();
+  const snippet = dialog.getByRole("textbox", { name: "Snippet" });
+  await expect(snippet).toHaveValue(/height="640,900"/);
+
+  await dialog.getByText("More options").click();
+  await dialog.getByLabel("Follower HW lag").uncheck();
+  await expect(snippet).toHaveValue(/height="640,8[45]0"/);
+});
+
 test("an experiment loads below the last step, and Show me solves it @phone", async ({ page }) => {
   await open(page, "lessons/en/acks-on-one-script/");
   const section = experiment(page);
@@ -144,8 +155,8 @@ test("an experiment loads below the last step, and Show me solves it @phone", as
   const progress = () => page.evaluate(() => localStorage.getItem("highwater.lessons"));
   const before = await progress();
 
-  await page.getByRole("link", { name: /^Experiment/ }).click();
-  await expect(section.getByRole("heading")).toBeInViewport();
+  await section.getByRole("heading").evaluate((heading) => heading.scrollIntoView());
+  await expect(button(player(section), "Play")).toBeInViewport({ ratio: 1 });
   await button(section, "Show me").click();
   const tiles = section.getByRole("status", { name: "Verdict" });
   await expect(tiles).toBeInViewport();
@@ -154,6 +165,7 @@ test("an experiment loads below the last step, and Show me solves it @phone", as
   await button(player(section), "Pause").click();
   await section.getByRole("radio", { name: "all" }).check();
   await expect(tiles).toContainText("no loss");
+  await expect(tiles).toContainText("acks=1: 9 records lost");
 
   await section.getByText("What it shows").click();
   await expect(section).toContainText("9 acknowledged records are lost");

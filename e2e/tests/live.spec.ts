@@ -46,7 +46,7 @@ test("a visitor crashes a leader under load in two clicks, and shares the incide
 test("with reduced motion it waits for Play, and no view tells of the later loss", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await open(page, `${LOSS}#autoplay`);
-  await expect(verdict(page)).toContainText("no ack up to now");
+  await expect(verdict(page)).toContainText("no ack yet");
   await expect(button(page, "Play")).toBeVisible();
   await playhead(page).fill("3000");
   await expect(playhead(page)).toHaveAttribute("aria-valuetext", "12 s");

@@ -102,3 +102,25 @@ for (const [lang, words] of Object.entries(WORDS)) {
     });
   }
 }
+
+// Every broker fails and a stale one is elected, which gives the tiles and their cause their longest texts.
+const LONG_INCIDENT =
+  "?script=set_client=java_acks=1_elr=off~0_traffic_every_500ms_for_60s~3000_kill_2~6000_kill_3~18000_kill_1~30000_start_2~45000_start_1&v=1";
+
+for (const lang of Object.keys(WORDS)) {
+  for (const { viewport, reserved, tag } of SCREENS) {
+    test(`no text of a long incident is cut at ${viewport.width} px, in ${lang}${tag}`, async ({ page, site }) => {
+      await page.setViewportSize(viewport);
+      await site.visit(site.lab(FIGURE, LONG_INCIDENT), { lang, filler: 0, style: "body { max-width: 700px }" });
+      await fits(page);
+      const inside = widget(page);
+      await inside.getByRole("radiogroup", { name: /unclean/i }).getByRole("radio").last().check();
+
+      for (let position = 0; position <= 10_000; position += 1_000) {
+        await inside.getByRole("slider").fill(String(position));
+        expect.soft(await clippedText(inside), `at ${position}`).toEqual([]);
+        await expect(inside.getByRole("main")).toHaveJSProperty("offsetHeight", reserved);
+      }
+    });
+  }
+}

@@ -15,7 +15,7 @@ const card = (page: Page, name: string) => page.getByRole("group", { name, exact
 async function cue(page: Page, query: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await open(page, `${query}#autoplay`);
-  await expect(verdict(page)).toContainText("no ack up to now");
+  await expect(verdict(page)).toContainText("no ack yet");
 }
 
 /** Moves the playhead of a run whose traffic lasts a minute. */
@@ -26,7 +26,7 @@ async function seek(page: Page, seconds: number): Promise<void> {
 test("the line suggests a fault and then explains it, and the charts stay in place @phone", async ({ page }) => {
   await cue(page, PAUSED_FOLLOWER);
   await seek(page, 2);
-  await expect(presentCause(page)).toContainText("Try crashing the leader, or pausing a follower.");
+  await expect(presentCause(page)).toContainText("Try crashing the leader, or stalling a follower.");
   const distance = async () => (await box(timelines(page))).y - (await box(card(page, "Producer"))).y;
   const before = await distance();
 

@@ -111,7 +111,7 @@ test("paused Charts reveal no later loss, and hold their layout when it happens"
     expect(await timelines(page).innerHTML()).not.toMatch(/lost|leads without|Unclean|acked at/);
   }
 
-  await charts.click(at(0.8));
+  await charts.click(at(0.9));
   await expect(charts).toContainText("m9–m18 acked, then lost");
   expect(await box(lastTitle)).toEqual(before);
   const now = Number(await charts.getAttribute("aria-valuenow"));

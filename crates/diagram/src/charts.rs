@@ -26,14 +26,14 @@ mod waits;
 mod y_axes;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_i18n::Text;
 use highwater_i18n::arg::millis;
+use highwater_i18n::{Text, say};
 
 use crate::steps::labels::{clock_time, duration};
 use crate::view::{Panel, Source, TimelineOptions, all_brokers};
 pub use draw::ColumnSize;
 pub use drawing::ChartDrawing;
-use elections::{ElectionMark, election_marks};
+use elections::{ElectionMark, election_marks, handover_times};
 pub use incidents::IncidentKind;
 use incidents::{LabelledBar, incident_bars};
 pub(crate) use lags::BROKER_COLOUR_COUNT;
@@ -102,6 +102,9 @@ struct RunCharts {
     /// The brokers' strips, then the partition's. Lanes have none.
     strips: Vec<Strip>,
     elections: Vec<ElectionMark>,
+    /// The clean handovers and their name. Only columns mark them, because they have no strips.
+    handovers: Vec<Millis>,
+    handover_label: String,
     upcoming: Vec<UpcomingStep>,
     /// Explains the terms in the strips and elections, where their legend has room.
     key: Vec<LegendEntry>,
@@ -160,6 +163,8 @@ impl Charts {
                 key: key::entries(&strips, &elections, text),
                 strips,
                 elections,
+                handovers: handover_times(source),
+                handover_label: say!(text, ChartHandover),
                 upcoming: Vec::new(),
                 incidents: incident_bars(source, form, range, &has_no_strip, text),
                 history,

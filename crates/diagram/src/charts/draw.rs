@@ -304,9 +304,14 @@ impl ChartWriter<'_> {
     /// Draws a time axis at `y`, and returns its bottom edge.
     fn draw_time_axis(&mut self, y: i32) -> i32 {
         let (from, to) = self.charts.range;
-        let origin = self.charts.origin();
         let intervals = self.width.unsigned_abs() / WIDTH_PER_TIME_TICK;
-        let step = tick_step(to.since(from).0, u64::from(intervals));
+        self.draw_time_ticks(y, tick_step(to.since(from).0, u64::from(intervals)))
+    }
+
+    /// Like [`ChartWriter::draw_time_axis`], with a tick every `step` ms.
+    fn draw_time_ticks(&mut self, y: i32, step: u64) -> i32 {
+        let (from, to) = self.charts.range;
+        let origin = self.charts.origin();
         let mut path = format!("M{} {y}H{}", self.drawing.axis.start, self.drawing.axis.end);
 
         if self.charts.has_scale {

@@ -12,7 +12,7 @@ use crate::timeline::{Lane, SendLatency, Timeline};
 use crate::view::Source;
 
 const TRIANGLE: &str = "m0-5l5.5 10h-11z";
-const DIAMOND: &str = "m0-5.5l5.5 5.5l-5.5 5.5l-5.5-5.5z";
+pub const DIAMOND: &str = "m0-5.5l5.5 5.5l-5.5 5.5l-5.5-5.5z";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ElectionMark {
@@ -86,6 +86,18 @@ pub fn election_marks(
         .partition(ElectionMark::is_loss);
     losses.extend(others);
     losses
+}
+
+/// The times of the clean handovers, which are too brief to show in a plot.
+pub fn handover_times(source: &Source<'_>) -> Vec<Millis> {
+    let marks = source.timeline.marks.iter();
+    marks
+        .filter(|mark| mark.lane == Lane::Story)
+        .filter_map(|mark| {
+            let election = source.index.partition_change(mark.event?)?.election?;
+            (election.kind == ElectionKind::Handover).then_some(mark.at)
+        })
+        .collect()
 }
 
 fn describe_election(

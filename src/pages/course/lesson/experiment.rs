@@ -72,7 +72,7 @@ fn ExperimentCluster(setup: StoredValue<Setup>) -> impl IntoView {
     let show_solution = move |_| {
         lab.reset_to(setup.read_value().solved_session());
         lab.dispatch(Command::PlayPause);
-        scroll::to_each(&[".running .player", ".running .verdict"]);
+        scroll::to_each(&[".running .player", ".running > :first-child"]);
     };
     let href = move || {
         let query = lab.with_content(|session| session.link(Some(text.locale().folder())));

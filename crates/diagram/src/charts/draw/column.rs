@@ -5,14 +5,18 @@ use highwater_core::kafka::ids::Millis;
 
 use super::legend::entry_width;
 use super::plot::Scale;
-use super::{ChartWriter, LINE_HEIGHT, MARGIN, TextKind, Y_AXIS_WIDTH, text_width, title_width};
+use super::{
+    ChartWriter, LINE_HEIGHT, MARGIN, TextKind, Y_AXIS_WIDTH, text_width, tick_step, title_width,
+};
 use crate::charts::drawing::TEXT_HEIGHT;
+use crate::charts::elections::DIAMOND;
 use crate::charts::lags::LEO_LINE_CLASS;
 use crate::charts::notes::{LegendEntry, Note, Sample};
 use crate::charts::series::Chart;
 use crate::charts::{ChartDrawing, ChartSize, Charts};
 use crate::view::Panel;
 
+const HANDOVER_CLASS: &str = "chart-marker chart-readable";
 const MIN_WIDTH: u32 = 140;
 /// The gap between a title and what follows it on its line.
 const TITLE_GAP: i32 = 8;
@@ -20,8 +24,10 @@ const TITLE_GAP: i32 = 8;
 const HEADROOM: i32 = 12;
 /// The room below the time axis, for its ticks.
 const TICK_ROOM: i32 = 7;
+/// The least distance between two ticks of the time axis.
+const MIN_TICK_DISTANCE: u64 = 46;
 /// A heading takes a further line only if the y axis keeps this height.
-const READABLE_HEIGHT: i32 = 45;
+const READABLE_HEIGHT: i32 = 40;
 
 /// The size of a column in px.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,7 +70,10 @@ impl Charts {
 
         writer.register_and_shade_plot(chart, top..scale.bottom);
         writer.draw_y_axis(panel, scale, &[], top);
-        let bottom = writer.draw_time_axis(scale.bottom);
+        let axis_width = writer.drawing.axis.len() as u64;
+        let least_step = self.range.1.since(self.range.0).0 * MIN_TICK_DISTANCE / axis_width;
+        let bottom = writer.draw_time_ticks(scale.bottom, tick_step(least_step, 1));
+
         // The LEO lag would need a legend.
         for series in chart
             .series
@@ -72,6 +81,11 @@ impl Charts {
             .filter(|it| !it.class.contains(LEO_LINE_CLASS))
         {
             writer.draw_series(series, scale);
+        }
+        if panel == Panel::Acks {
+            for &at in &self.sides[side].handovers {
+                writer.draw_shape(DIAMOND, HANDOVER_CLASS, writer.x(at), top + height / 2);
+            }
         }
 
         ChartDrawing {
@@ -104,6 +118,12 @@ impl ChartWriter<'_> {
 
         let unit = Sample::None.named(&chart.short_unit);
         let mut labels = column_labels(chart, charts.present());
+        let run = &charts.sides[side];
+        if chart.panel == Panel::Acks && !run.handovers.is_empty() {
+            let sample = Sample::Shape(DIAMOND, HANDOVER_CLASS.to_owned());
+            labels.push(sample.named(&run.handover_label));
+        }
+
         let last_line = if unit_line + 1 < max_lines {
             self.draw_first_that_fits(vec![unit], unit_x, unit_line);
             self.draw_first_that_fits(labels, 0, unit_line + 1);

@@ -203,7 +203,7 @@ fn the_tiles_follow_the_run() {
 
     let present = |ms| Present::new(&text, session.result(), at(ms));
     for (ms, part, expected) in [
-        (100, Part::Copies, "no ack up to now"),
+        (100, Part::Copies, "no ack yet"),
         (4_000, Part::Copies, "3 of 3"),
         (8_000, Part::Copies, "2 of 3"),
         (8_000, Part::Writes, "running"),

@@ -85,7 +85,7 @@ fn assert_shows_no_future(session: &Session, now: Instant) {
     {
         assert_eq!(data.severity, Severity::Loss, "{context}");
     }
-    let shows_ack = present.tile(Part::Copies).value != "no ack up to now";
+    let shows_ack = present.tile(Part::Copies).value != "no ack yet";
     assert_eq!(shows_ack, (1..=sent).any(is_acked), "{context}");
     assert_eq!(session.selected(), None);
 
