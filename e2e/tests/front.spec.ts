@@ -101,7 +101,7 @@ test("the keyboard flips a toggle, whose cost is given in either view", async ({
   await toggle(page, "min.insync.replicas", "2").press("ArrowRight");
   await expect(page.getByText(/The cost: writes stop for 28.5\ss instead of 15.5\ss/)).toBeVisible();
   await expect(frontCharts(page)).not.toContainText("lost");
-  await expect(page.getByText("too few healthy replicas were left for min.insync.replicas=3")).toBeInViewport();
+  await expect(page.getByText("too few healthy replicas for min.insync.replicas=3")).toBeInViewport();
 
   await page.getByRole("radio", { name: "Over time" }).press("ArrowRight");
   await expect(stepByStep(page)).toBeFocused();

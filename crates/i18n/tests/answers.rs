@@ -108,7 +108,7 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         // expires.
         (
             "at 1s kill 3 / at 2s start 3",
-            "Writes: unavailable for 9 s … Broker 3 crashed … until it was removed … broker.session.timeout.ms",
+            "Writes: unavailable for 9 s … Broker 3 crashed … to leave the ISR … broker.session.timeout.ms",
         ),
         (
             "endless-stop",
@@ -287,7 +287,7 @@ fn the_cause_names_what_caused_the_problem() {
         ),
         (
             "set client=java min.insync.replicas=3 / at 2.8s kill 1 / at 12.2s produce / at 13.6s start 1",
-            "stopped for 11.9 s … Broker 1 crashed … left for min.insync.replicas=3. Reads waited for the controller",
+            "stopped for 11.9 s … Broker 1 crashed … replicas for min.insync.replicas=3. Reads waited for the controller",
         ),
     ] {
         assert_answer(script, "", phrases);

@@ -73,7 +73,7 @@ fn two_failovers_in_one_outage_are_one_cause() {
     assert_cause(
         "set client=java min.isr=1 / at 1s kill 1 / at 2s produce / at 9s kill 2",
         "Brokers 1 and 2 crashed at 1 s and 9 s, and writes and reads waited for the controller \
-         to notice that each leader was gone (broker.session.timeout.ms = 9 s).",
+         to notice (broker.session.timeout.ms = 9 s).",
     );
 }
 
@@ -119,8 +119,8 @@ fn a_member_of_the_elr_cannot_win_while_it_is_down() {
         "set unclean=true min.isr=2 / then stop 3 / then produce / then stop 2 / then stop 1 / then start 3 / then \
          start 2",
         "Unclean election made broker 3 the leader although it did not have m1. Broker 1 had m1, \
-         but it was down. Brokers 3, 2 and 1 shut down at 0 ms, 2.1 s and 2.9 s, and too few \
-         healthy replicas were left for min.insync.replicas=2.",
+         but it was down. Brokers 3, 2 and 1 shut down at 0 ms, 2.1 s and 2.9 s, and the \
+         partition had too few healthy replicas for min.insync.replicas=2.",
     );
 }
 
@@ -128,8 +128,8 @@ fn a_member_of_the_elr_cannot_win_while_it_is_down() {
 fn a_dead_follower_delays_only_the_consumer_with_acks_1() {
     assert_cause(
         "set acks=1 / at 1s kill 3 / at 2s produce",
-        "Broker 3 crashed, and reads waited for it until it was removed from the ISR \
-         (broker.session.timeout.ms = 9 s).",
+        "Broker 3 crashed, and reads waited for it to leave the ISR (broker.session.timeout.ms = \
+         9 s).",
     );
 }
 
@@ -149,10 +149,10 @@ fn a_replica_that_never_joined_the_isr_is_not_said_to_be_removed() {
         "set rule.leader.epoch.bump.on.isr.shrink=on brokers=1,2,3,4 settle=100ms / after 6.659s kill 1 / after 11ms \
          start 1 / then kill 3 / then produce 3 seq=3 / then pause-fetch 1 / after 1ms produce 2 / after 10.499s \
          reassign 2,1,3,4",
-        "Broker 1 crashed at 6.7 s, and the partition waited for the controller to notice that \
-         the leader was gone (broker.session.timeout.ms = 9 s). Broker 3 crashed at 16.8 s, and \
-         broker 1 stalled at 17 s. Writes were held up: too few healthy replicas were left for \
-         min.insync.replicas=2. m1–m3 failed (NOT_LEADER_OR_FOLLOWER).",
+        "Broker 1 crashed at 6.7 s, and the partition waited for the controller to notice \
+         (broker.session.timeout.ms = 9 s). Broker 3 crashed at 16.8 s, and broker 1 stalled at \
+         17 s. Writes had too few healthy replicas for min.insync.replicas=2. m1–m3 failed \
+         (NOT_LEADER_OR_FOLLOWER).",
     );
 }
 
@@ -174,12 +174,12 @@ fn a_leader_that_had_the_records_until_its_disk_was_wiped_did_not_lack_them() {
          after 0 hold 4 controller / after 1.674s power-loss 3 keep=0 / \
          after 207ms begin-transaction / after 318ms produce 2 acks=0 transactional / \
          after 10ms kill 2 / then start 2 / after 15s wipe 2",
-        "Broker 2 lost its disk, and no replica that can be elected still has a copy. Once the \
-         ELR was empty, broker 2 was elected as the last known leader, which Kafka counts as \
-         unclean even with unclean election off. Broker 1 crashed at 0 ms, messages between \
-         broker 4 and the controller got stuck at 0 ms, broker 3 lost power at 1.7 s, and broker \
-         2 lost its disk at 19.1 s. Writes and reads have been stopped since 19.1 s: no leader \
-         can now be elected without broker 2 from the ELR.",
+        "Broker 2 lost its disk, and no replica that can be elected still has a copy. Broker 2 \
+         was elected as the last known leader, which Kafka counts as unclean even with unclean \
+         election off. Broker 1 crashed at 0 ms, messages between broker 4 and the controller got \
+         stuck at 0 ms, broker 3 lost power at 1.7 s, and broker 2 lost its disk at 19.1 s. \
+         Writes and reads have been stopped since 19.1 s: no leader can now be elected without \
+         broker 2 from the ELR.",
     );
 }
 
@@ -198,7 +198,7 @@ fn reordering_does_not_displace_the_cause_of_the_outage() {
         "set client=librdkafka rf=2 / at 0 stop 2 / repeat 12 after 5s produce / after 1s start 2",
         "Without enable.idempotence, and with max.in.flight.requests.per.connection=5, a later \
          batch was appended before the retry of an earlier one. Broker 2 shut down, and writes \
-         were held up: too few healthy replicas were left for min.insync.replicas=2.",
+         had too few healthy replicas for min.insync.replicas=2.",
     );
 }
 
@@ -227,9 +227,8 @@ fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
         "set defaults=kafka rf=2 / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 280s config \
          unclean.leader.election.enable=true / at 305s produce",
         "Broker 1 crashed at 5 s, and no leader could be elected without broker 1 from the ELR \
-         (unclean.leader.election.enable=false); broker 2 was passed over because it was not in \
-         the ELR (the ISR had met min.insync.replicas=1 without it). Unclean election let broker \
-         2 take over from outside the ISR.",
+         (unclean.leader.election.enable=false). Unclean election let broker 2 take over from \
+         outside the ISR.",
     );
 }
 
@@ -260,9 +259,9 @@ fn a_read_replica_that_was_cut_off_explains_the_wait_after_its_removal() {
     assert_cause(
         "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s cut 1 3 / at 2s \
          produce / at 100s heal-link 1 3",
-        "Broker 1 was cut off from broker 3, and reads waited for broker 3 until it was removed \
-         from the ISR. Reads were held up: the consumer was reading from follower 3, which had \
-         stopped fetching from the leader.",
+        "Broker 1 was cut off from broker 3, and reads waited for broker 3 to leave the ISR. \
+         Reads were held up: the consumer was reading from follower 3, which had stopped fetching \
+         from the leader.",
     );
 }
 
@@ -306,10 +305,10 @@ const LEADER_RETURNS_LAST: &str = "set client=java min.isr=3 / at 0 traffic ever
 fn an_election_gets_no_share_of_an_outage_that_min_isr_decides() {
     assert_cause(
         &format!("set elr=on / {LEADER_RETURNS_LAST}"),
-        "Brokers 2 and 3 shut down at 2.5 s and 5.5 s, and broker 1 crashed at 8.5 s. Writes were \
-         held up: too few healthy replicas were left for min.insync.replicas=3. Reads waited for \
-         the controller to notice that leader 1 was gone (broker.session.timeout.ms = 9 s). ELR \
-         let broker 2 take over with every committed record.",
+        "Brokers 2 and 3 shut down at 2.5 s and 5.5 s, and broker 1 crashed at 8.5 s. Writes had \
+         too few healthy replicas for min.insync.replicas=3. Reads waited for the controller to \
+         notice that leader 1 was gone (broker.session.timeout.ms = 9 s). ELR let broker 2 take \
+         over with every committed record.",
     );
 }
 
@@ -317,9 +316,9 @@ fn an_election_gets_no_share_of_an_outage_that_min_isr_decides() {
 fn elr_is_not_blamed_where_it_would_have_lost_records() {
     assert_cause(
         &format!("set elr=off acks=1 / {LEADER_RETURNS_LAST}"),
-        "Brokers 2 and 3 shut down at 2.5 s and 5.5 s, and reads were held up: too few healthy \
-         replicas were left for min.insync.replicas=3. Broker 1 crashed at 8.5 s, and writes and \
-         reads were held up: no leader could be elected without broker 1, the last in the ISR \
+        "Brokers 2 and 3 shut down at 2.5 s and 5.5 s, and reads had too few healthy replicas for \
+         min.insync.replicas=3. Broker 1 crashed at 8.5 s, and writes and reads were held up: no \
+         leader could be elected without broker 1, the last in the ISR \
          (unclean.leader.election.enable=false).",
     );
 }
@@ -392,8 +391,8 @@ fn a_request_timeout_is_no_cause_if_a_follower_outlasts_it() {
 fn a_registration_after_the_session_has_waited_for_it() {
     assert_cause(
         include_str!("reports/session-unnamed.hw"),
-        "Broker 1 crashed, and writes and reads waited for the controller to notice that the \
-         leader was gone (broker.session.timeout.ms = 9 s).",
+        "Broker 1 crashed, and writes and reads waited for the controller to notice \
+         (broker.session.timeout.ms = 9 s).",
     );
 }
 
@@ -401,9 +400,9 @@ fn a_registration_after_the_session_has_waited_for_it() {
 fn a_session_that_outlasts_the_first_request_is_named() {
     assert_cause(
         include_str!("reports/session-timeout-unnamed.hw"),
-        "Broker 1 went silent, and writes waited for the controller to notice that the leader was \
-         gone (zookeeper.session.timeout.ms = 18 s). The consumer waited for broker 1 until its \
-         fetch timed out (the consumer's request.timeout.ms = 30 s).",
+        "Broker 1 went silent, and writes waited for the controller to notice \
+         (zookeeper.session.timeout.ms = 18 s). The consumer waited for broker 1 until its fetch \
+         timed out (the consumer's request.timeout.ms = 30 s).",
     );
 }
 
@@ -424,11 +423,9 @@ fn a_dead_leader_that_had_a_successor_waited_for_the_controller() {
         "set client=java\nat 9.3s kill 1\nat 13.3s kill 2\nat 19s kill 3\nat 25.5s start 2 no-wait\n\
          at 35.3s start 3 no-wait",
         "Brokers 1 and 2 crashed at 9.3 s and 13.3 s, and the partition waited for the controller \
-         to notice that each leader was gone. Broker 3 crashed at 19 s, and no leader could be \
-         elected without broker 3 from the ELR (unclean.leader.election.enable=false); broker 2 \
-         was passed over because its unclean shutdown barred it from the ELR. Once the ELR was \
-         empty, broker 3 was elected as the last known leader, which Kafka counts as unclean even \
-         with unclean election off.",
+         to notice. Broker 3 crashed at 19 s, and no leader could be elected without broker 3 \
+         from the ELR (unclean.leader.election.enable=false). Broker 3 was elected as the last \
+         known leader, which Kafka counts as unclean even with unclean election off.",
     );
 }
 
@@ -468,10 +465,8 @@ fn a_leader_stays_replaced_while_its_successor_is_down() {
         "The new leader lacked m1–m10, which were never committed because leader 1 was cut off \
          from its followers. With acks=0, the producer does not wait for a commit. Broker 1 \
          appended m11–m30 after it had been replaced as leader. Broker 1 was cut off from the \
-         cluster at 500 ms, and broker 3 shut down at 12 s. Reads have been stopped since 10.1 s: \
-         the consumer keeps polling former leader 1, which has nothing new (metadata.max.age.ms, \
-         by default 300 s). Reads need at least 1 of brokers 1 and 3 to recover \
-         (min.insync.replicas=2).",
+         cluster at 500 ms. Reads have been stopped since 10.1 s: the consumer keeps polling \
+         former leader 1, which has nothing new (metadata.max.age.ms, by default 300 s).",
     );
 }
 
@@ -479,9 +474,9 @@ fn a_leader_stays_replaced_while_its_successor_is_down() {
 fn a_restarted_broker_waits_for_its_old_session() {
     assert_cause(
         "set replicas=1,2 replica.lag.time.max.ms=2000 / after 1ms kill 2 / after 2.761s start 2",
-        "Broker 2 crashed, and the partition waited for it until it was removed from the ISR. The \
-         ISR lacked broker 2, which left it below min.insync.replicas=2; a restarted broker could \
-         rejoin only after its old session had expired (broker.session.timeout.ms = 9 s).",
+        "Broker 2 crashed, and the partition waited for it to leave the ISR. The ISR lacked \
+         broker 2, which left it below min.insync.replicas=2; a restarted broker could rejoin \
+         only after its old session had expired (broker.session.timeout.ms = 9 s).",
     );
 }
 
@@ -490,8 +485,8 @@ fn a_wait_that_no_tile_shows_gets_no_cause() {
     assert_cause(
         "set client=java min.isr=3 / at 0 traffic every 500ms for 40s / at 3s pause-fetch 3 / \
          at 6s resume-fetch 3 / at 10.2s stop 2 / at 30s start 2",
-        "Broker 2 shut down at 10.2 s, and writes were held up: too few healthy replicas were \
-         left for min.insync.replicas=3.",
+        "Broker 2 shut down at 10.2 s, and writes had too few healthy replicas for \
+         min.insync.replicas=3.",
     );
 }
 
@@ -613,7 +608,7 @@ fn an_ineligible_broker_that_is_elected_in_the_end_is_said_to_be() {
                  at 33.4s start 2 no-wait";
     let line = cause_under_traffic("", steps);
     assert!(
-        line.contains("broker 1 was elected as the last known leader"),
+        line.contains("Broker 1 was elected as the last known leader"),
         "{line}"
     );
 }
@@ -791,7 +786,10 @@ fn a_second_election_is_told_although_writes_also_lacked_replicas() {
         "",
         "at 2.1s kill 1 / at 10.4s kill 2 / at 22.8s start 2 no-wait",
     );
-    assert!(line.contains("each leader was gone"), "{line}");
+    assert!(
+        line.contains("10.4 s, and reads waited for the controller"),
+        "{line}"
+    );
 }
 
 #[test]

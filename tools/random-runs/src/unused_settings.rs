@@ -10,6 +10,9 @@ use crate::{Case, SummarizedRun};
 /// Reruns the scenario with a higher value of each back-off and timeout. Returns the number of
 /// reruns that had the same events.
 ///
+/// The lag limit is not among them. On an idle partition it changes no event, but decides how long a
+/// send would have waited, which the Writes tile reports.
+///
 /// # Errors
 ///
 /// Fails if such a rerun has another outage, wait or period of a cause.
@@ -30,7 +33,6 @@ pub fn check_unused_settings(case: &Case) -> Result<u64, String> {
             settings.consumer_request_timeout,
         ),
         ("replica.fetch.backoff.ms", settings.replica_fetch_backoff),
-        ("replica.lag.time.max.ms", settings.replica_lag_time_max),
         ("transaction.timeout.ms", settings.transaction_timeout),
     ] {
         let mut changed = Scenario::clone(case);

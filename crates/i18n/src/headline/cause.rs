@@ -30,27 +30,26 @@ pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
 
 /// Like [`cause_clause`], for a line that has other things to say.
 pub fn brief_cause_clause(text: &Text, found: &WaitCause) -> String {
-    let timeout = found.timeout.map(briefly);
-    cause_clause(
-        text,
-        &WaitCause {
-            timeout,
-            ..found.clone()
-        },
-    )
+    cause_clause(text, &briefly(found))
 }
 
-/// Leaves how a session is counted to the full verdict. Other timeouts keep their periodic check,
-/// which can add half as much again.
-pub fn briefly(timeout: Timeout) -> Timeout {
-    if !timeout.from_heartbeat {
-        return timeout;
+/// Leaves to the full verdict how a session is counted, and the ELR's ordinary reasons to pass a
+/// broker over. Other timeouts keep their periodic check, which can add half as much again.
+pub fn briefly(found: &WaitCause) -> WaitCause {
+    let mut brief = found.clone();
+    if let Some(session) = brief.timeout.as_mut().filter(|it| it.from_heartbeat) {
+        session.checked_every = None;
+        session.from_heartbeat = false;
     }
-    Timeout {
-        checked_every: None,
-        from_heartbeat: false,
-        ..timeout
+    if let WaitReason::NoCandidate { excluded, .. } = &mut brief.cause {
+        excluded.take_if(|it| {
+            matches!(
+                it.reason,
+                ExclusionReason::IsrMetMinimum(_) | ExclusionReason::UncleanShutdown
+            )
+        });
     }
+    brief
 }
 
 pub fn with_timeout(text: &Text, cause: String, timeout: Option<Timeout>) -> String {

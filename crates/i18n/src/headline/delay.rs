@@ -53,14 +53,10 @@ fn wait_clause(
 
     let name_one = |broker| name(&[broker].into_iter().collect());
     let traffic = clients.map_or(Arg::Said(Key::ThePartition), traffic_name);
-    let held_up = |cause: String| match clients {
-        Some(_) => say!(text, WaitedBecause, traffic, cause),
-        None => cause,
-    };
 
     let clause = match &found.cause {
         WaitReason::LeaderSession { brokers, .. } if is_named(brokers) => {
-            say!(text, WaitedForController, traffic, n = brokers.len())
+            say!(text, WaitedForController, traffic)
         }
         WaitReason::LeaderSession { brokers, .. } => say!(
             text,
@@ -71,10 +67,9 @@ fn wait_clause(
         WaitReason::Followers {
             brokers, removed, ..
         } => {
-            let n = brokers.len();
             let who = name(brokers);
             if *removed {
-                say!(text, WaitedForRemoval, traffic, who, n)
+                say!(text, WaitedForRemoval, traffic, who)
             } else {
                 say!(text, WaitedForFollowers, traffic, who)
             }
@@ -92,12 +87,21 @@ fn wait_clause(
         WaitReason::SmallIsr { min, .. } | WaitReason::HwFrozen { min, .. }
             if found.timeout.is_none() && named != Some(BrokerSet::new()) =>
         {
-            held_up(say!(text, CauseTooFewReplicas, min))
+            say!(text, CauseTooFewReplicas, traffic, min)
         }
-        reason if names_its_client(reason) => return brief_cause_clause(text, found),
-        _ => return held_up(brief_cause_clause(text, found)),
+        reason if clients.is_none() || names_its_client(reason) => {
+            return brief_cause_clause(text, found);
+        }
+        _ => {
+            return say!(
+                text,
+                WaitedBecause,
+                traffic,
+                cause = brief_cause_clause(text, found)
+            );
+        }
     };
-    with_timeout(text, clause, found.timeout.map(briefly))
+    with_timeout(text, clause, briefly(found).timeout)
 }
 
 fn names_its_client(reason: &WaitReason) -> bool {
@@ -118,8 +122,9 @@ pub fn still_blocked(
     reads: Option<Millis>,
     found: &WaitCause,
 ) -> String {
+    let found = briefly(found);
     let reason = describe_reason(text, &found.cause, Tense::Present);
-    let cause = with_timeout(text, reason, found.timeout.map(briefly));
+    let cause = with_timeout(text, reason, found.timeout);
     let (traffic, since) = match (writes, reads) {
         (None, None) => return say!(text, CauseOfHidden, cause),
         (Some(at), None) => (Traffic::Writes, at),

@@ -131,7 +131,7 @@ fn traffic_of(service: &ServiceDelays<'_>) -> Traffic {
     }
 }
 
-/// The causes to tell, in time order. After a harm to records, each must explain a tile.
+/// The causes to tell, in time order. After a harm to records, each must explain a tile's value.
 fn choose(facts: Facts<'_>, delays: &Delays<'_>, said: &[Finding]) -> Vec<Candidate> {
     let mut all = Candidate::all(&delays.writes);
     all.extend(Candidate::all(&delays.reads));
@@ -171,7 +171,12 @@ fn choose(facts: Facts<'_>, delays: &Delays<'_>, said: &[Finding]) -> Vec<Candid
     }
 
     chosen.sort_by_key(|it| (!it.is_lasting(), it.rank, Reverse(it.cause.duration())));
-    chosen.retain(|it| it.rank != Rank::Other || said.is_empty());
+    if !said.is_empty() {
+        let has_outage = chosen.iter().any(|it| it.is_outage);
+        chosen.retain(|it| {
+            it.rank != Rank::Other && (it.is_outage || it.is_lasting() || !has_outage)
+        });
+    }
     chosen.truncate(MAX_CAUSES);
     chosen.sort_by_key(|it| {
         (

@@ -20,7 +20,12 @@ pub(super) fn find(facts: Facts<'_>, delays: &Delays<'_>) -> Option<Repair> {
     let reads = delays.reads.availability;
     let cause = match outage {
         Some(outage) => Some(&outage.causes.first()?.cause),
-        None if reads.frozen_hw.is_some() && reads.delay() == FOREVER => None,
+        None if reads.frozen_hw.is_some()
+            && reads.delay() == FOREVER
+            && !reads.has_ongoing_outage() =>
+        {
+            None
+        }
         None => return None,
     };
     let is_below_min_isr = cause.is_none_or(|it| it.unmet_min_isr().is_some());
@@ -64,7 +69,7 @@ pub(super) fn find(facts: Facts<'_>, delays: &Delays<'_>) -> Option<Repair> {
         all_of,
         needed,
         some_of,
-        min: (!is_below_min_isr || (outage.is_none() && reads.has_ongoing_outage())).then_some(min),
+        min: (!is_below_min_isr).then_some(min),
     })
 }
 
