@@ -9,7 +9,7 @@ use super::{PerRecord, RecordRow, RowMark};
 use crate::cluster::clients::{SendState, all_sends};
 
 pub(super) fn producer_row(events: &[Event], lost: &PerRecord<bool>) -> RecordRow {
-    let mut marks = PerRecord::new(lost.count());
+    let mut marks: PerRecord<Option<RowMark>> = PerRecord::new(lost.count());
     for sent in all_sends(events).values() {
         let mark = match sent.state {
             SendState::Waiting | SendState::Retrying => RowMark::Waiting,
@@ -21,8 +21,8 @@ pub(super) fn producer_row(events: &[Event], lost: &PerRecord<bool>) -> RecordRo
 
         let first = sent.records.first.unwrap_or_default();
         for record in first..first + sent.records.count {
-            // A script can send a record again, which does not take back its ack.
-            if marks.get(record) != Some(RowMark::Acked) {
+            // A script can send a record again, but the tiles and the acks chart follow its first send.
+            if marks.get(record).is_none() {
                 marks.set(record, Some(mark));
             }
         }

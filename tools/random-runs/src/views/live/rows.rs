@@ -149,10 +149,10 @@ fn send_results(events: &[Event]) -> Marks {
         Some(_) if in_doubt.get(&send).is_none_or(BTreeSet::is_empty) => RowMark::Failed,
         Some(_) => RowMark::Unknown,
     };
-    // Of a record's sends, an acknowledged one counts, or else the last.
-    calls.sort_by_key(|(_, send)| mark(*send) == RowMark::Acked);
+    // Of a record's sends, the first counts.
     calls
         .into_iter()
+        .rev()
         .map(|(record, send)| (record, mark(send)))
         .collect()
 }
