@@ -25,10 +25,15 @@ impl History<'_> {
                 EventKind::LinkChanged { from, to, state }
                     if [(peer, broker), (broker, peer)].contains(&(from, to)) =>
                 {
+                    // Proposals of a new ISR are held and released apart from other messages.
+                    let is_proposal = matches!(
+                        action,
+                        Some(Action::HoldAlterPartition(_) | Action::ReleaseAlterPartition(_))
+                    );
                     match (state, action) {
                         (LinkState::Cut, _) => is_cut = true,
                         (LinkState::Held, _) => {
-                            held_senders.insert(from);
+                            held_senders.insert((from, is_proposal));
                         }
                         // A `release` step heals no cut, and with a count it ends no hold either.
                         (LinkState::Open, Some(Action::Release { count: Some(_), .. })) => {}
@@ -36,7 +41,7 @@ impl History<'_> {
                             LinkState::Open,
                             Some(Action::Release { .. } | Action::ReleaseAlterPartition(_)),
                         ) => {
-                            held_senders.remove(&from);
+                            held_senders.remove(&(from, is_proposal));
                         }
                         (LinkState::Open, _) => is_cut = false,
                         _ => {}

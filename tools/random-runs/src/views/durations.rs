@@ -13,7 +13,7 @@ use highwater_core::sim::Run;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::steps::{Label, Steps};
 use highwater_diagram::story::Story;
-use highwater_diagram::timeline::Lane;
+use highwater_diagram::timeline::{Lane, SpanKind};
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
@@ -42,7 +42,7 @@ pub fn check_durations(case: &Case) -> Result<u64, String> {
         + check_story_lags(&views.story(), &views.run, &lags.waits)?
         + check_story_acks(&views.story(), &views.run)?
         + check_steps(&steps, &views.run, &lags.periods)?
-        + check_charts(&whole_charts, &steps, &lags)?
+        + check_charts(&views, &whole_charts, &steps, &lags)?
         + check_outages(&whole_charts, &views)?;
 
     // Crop in the middle of the longest lag, or of the run if it has none.
@@ -53,7 +53,7 @@ pub fn check_durations(case: &Case) -> Result<u64, String> {
     for range in [(Millis(0), Millis(middle)), (Millis(middle), views.run.end)] {
         check_cropped_story(&views.cropped_story(Some(range)), &lags.waits)?;
         check_cropped_steps(&steps_of(&views, Some(range)), &steps)?;
-        checked += check_charts(&chart_labels(&views, Some(range)), &steps, &lags)?;
+        checked += check_charts(&views, &chart_labels(&views, Some(range)), &steps, &lags)?;
     }
     Ok(checked)
 }
@@ -352,7 +352,12 @@ fn without_count(label: &str) -> &str {
 
 /// Checks each broker's HW lags against `lags`, and the lengths of its faults against those in the
 /// uncropped `steps`.
-fn check_charts(labels: &[String], steps: &Steps, lags: &Lags) -> Result<u64, String> {
+fn check_charts(
+    views: &ViewInputs,
+    labels: &[String],
+    steps: &Steps,
+    lags: &Lags,
+) -> Result<u64, String> {
     let mut checked = 0;
     for label in labels {
         let parts = without_count(label)
@@ -362,7 +367,18 @@ fn check_charts(labels: &[String], steps: &Steps, lags: &Lags) -> Result<u64, St
         let broker = BrokerId(id.parse().map_err(|_| format!("no broker in {label:?}"))?);
         let state = state.trim_start_matches("crashed, ");
 
-        if state.starts_with("HW ") {
+        let peak = state
+            .strip_prefix("HW ")
+            .and_then(|rest| rest.strip_suffix(" behind")?.parse().ok());
+        if let Some(records) = peak {
+            let kinds = [SpanKind::HwLag(records), SpanKind::HwLagWhileDown(records)];
+            let mut spans = views.timeline.spans.iter();
+            if !spans.any(|span| span.lane == Lane::Broker(broker) && kinds.contains(&span.kind)) {
+                return Err(format!(
+                    "Charts has a peak that its timeline lacks: {label:?}"
+                ));
+            }
+        } else if state.starts_with("HW ") {
             let own = lags.periods.iter().filter(|lag| lag.broker == broker);
             check_lag_label(
                 state,
