@@ -301,6 +301,9 @@ fn seeds_that_once_refuted_a_claim_pass() {
         2_701_029_422,
         2_701_029_870,
         1_274_266,
+        3_303_000_261,
+        3_303_000_500,
+        3_303_002_802,
     ] {
         run_seed(seed, &mut tally);
     }

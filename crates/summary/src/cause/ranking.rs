@@ -115,7 +115,9 @@ fn merge(mut causes: Vec<WaitCause>) -> Vec<WaitCause> {
 /// Whether the wait went on until the repair of faults that were there long before the timeout of
 /// `found` ran out. Another value of that timeout would then have changed nothing.
 fn awaited_repair_anyway(facts: Facts<'_>, found: &WaitCause, all: &[WaitCause]) -> bool {
-    let last = &found.periods[found.periods.len() - 1];
+    // A follower holds the HW again for a moment when it rejoins.
+    let noticeable = found.periods.iter().rfind(|it| it.length() >= NOTICEABLE);
+    let last = noticeable.unwrap_or(&found.periods[0]);
     all.iter().any(|later| {
         let end = later.periods[later.periods.len() - 1].end_or_forever();
         let repairs = last.end_or_forever().plus(NOTICEABLE)..=end;
