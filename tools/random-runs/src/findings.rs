@@ -18,6 +18,7 @@ mod window;
 use highwater_core::kafka::event::{ChangeReason, Election, EventKind, Outcome};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::Action;
 use highwater_summary::answer::{Data, Period};
 use highwater_summary::{Analysis, Finding, Part, Summary};
 
@@ -410,7 +411,9 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::MustRecover(repair) => history.must_recover(repair),
         Finding::ShutdownBlocked(brokers) => brokers.iter().all(|id| history.awaits_shutdown(id)),
         &Finding::StartIgnored { broker, at } => {
-            let mut later = history.run.events.iter().filter(|event| event.at >= at);
+            let events = &history.run.events;
+            let step = events.iter().rposition(|event| event.at == at && matches!(history.action_of(event), Some(Action::Start { broker: id, .. }) if *id == broker));
+            let mut later = events[step.unwrap_or(events.len())..].iter();
             let mut has =
                 |matches: &dyn Fn(&EventKind) -> bool| later.any(|event| matches(&event.kind));
             has(

@@ -304,6 +304,8 @@ fn seeds_that_once_refuted_a_claim_pass() {
         3_303_000_261,
         3_303_000_500,
         3_303_002_802,
+        3_304_005_106,
+        3_304_005_204,
     ] {
         run_seed(seed, &mut tally);
     }

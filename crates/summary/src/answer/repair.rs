@@ -41,6 +41,11 @@ pub(super) fn find(facts: Facts<'_>, delays: &Delays<'_>) -> Option<Repair> {
         }) if awaited.len() <= 1 => awaited.union(crashed_elr),
         _ => BrokerSet::new(),
     };
+    // The controller can overlook a healthy candidate, which has nothing to recover from.
+    all_of = all_of
+        .iter()
+        .filter(|id| !status.can_replicate(*id))
+        .collect();
     let awaits_any = all_of.is_empty() && cause.is_some_and(WaitReason::lacks_candidate);
     let broken = status.broken_replicas();
     let mut some_of = broken.minus(&all_of);

@@ -23,7 +23,7 @@ impl Window<'_> {
 }
 
 impl History<'_> {
-    fn action_of(&self, event: &Event) -> Option<&Action> {
+    pub fn action_of(&self, event: &Event) -> Option<&Action> {
         match event.kind {
             EventKind::Step { step } => Some(&self.run.scenario.steps[step as usize].action),
             _ => None,
