@@ -8,7 +8,7 @@ mod finding;
 
 use highwater_summary::Answer;
 
-pub use cause::{brief_cause_clause, cause_clause, describe_timeout};
+pub use cause::{cause_clause, describe_timeout};
 pub use finding::describe_simulation_limit;
 pub(crate) use finding::rejected_marker;
 pub use finding::sentence;

@@ -29,6 +29,7 @@ use highwater_core::sim::{Recovery, Run};
 pub use crate::interval::Period;
 pub use copies::Copies;
 pub use data::Data;
+pub(crate) use delays::explain_outage;
 pub use details::Details;
 pub use json::AnswerJson;
 pub(crate) use loss::explain_each_loss;

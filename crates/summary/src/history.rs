@@ -5,12 +5,14 @@ use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{Impact, Run, Verdict};
 
-use crate::answer::{Copies, explain_each_loss};
+use crate::answer::{Copies, explain_each_loss, explain_outage};
 use crate::facts::{Facts, LONG_WAIT};
+use crate::finding::Finding;
 use crate::index::{ClusterStatus, ReplicaRole};
 use crate::interval::Period;
 use crate::losses::{LossCauses, Losses};
 use crate::outages::{Service, ServiceOutage};
+use crate::prevention::Traffic;
 use crate::send_failure::SendFailure;
 use crate::{Summary, read_delay};
 
@@ -46,6 +48,8 @@ pub enum ServiceState {
 #[derive(Clone, Debug)]
 struct ServiceHistory {
     outages: Vec<Period>,
+    /// The outages that lasted at least [`LONG_WAIT`] and ended, with their causes.
+    explained: Vec<(Period, Vec<Finding>)>,
     waits: Vec<Period>,
 }
 
@@ -81,8 +85,8 @@ impl History {
             copies: Copies::at_each_ack(run, verdict, impact, &summary.index),
             failed: failed.collect(),
             stale_writes: stale_writes(facts, &summary.losses),
-            writes: ServiceHistory::new(&summary.outages.writes, unacked),
-            reads: ServiceHistory::new(&summary.outages.reads, unread),
+            writes: ServiceHistory::new(facts, Traffic::Writes, &summary.outages.writes, unacked),
+            reads: ServiceHistory::new(facts, Traffic::Reads, &summary.outages.reads, unread),
         }
     }
 
@@ -113,6 +117,19 @@ impl History {
         outages.rfind(|outage| outage.end_or_forever() <= now)
     }
 
+    /// The causes of the latest long outage that has ended by `now`. Of two that overlap, that of
+    /// writes is told.
+    pub fn causes_of_last_outage(&self, now: Millis) -> &[Finding] {
+        let last = |service| {
+            let mut outages = self.of(service).explained.iter();
+            outages.rfind(|(period, _)| period.end_or_forever() <= now)
+        };
+        let writes = last(Service::Writes);
+        let reads = last(Service::Reads)
+            .filter(|(reads, _)| writes.is_none_or(|(writes, _)| writes.end < Some(reads.start)));
+        reads.or(writes).map_or(&[], |(_, causes)| causes)
+    }
+
     /// The number of records whose send has failed by `now`, and how many of those a broker may
     /// have appended nevertheless.
     pub fn failed_records(&self, now: Millis) -> (u64, u64) {
@@ -130,9 +147,20 @@ impl History {
 }
 
 impl ServiceHistory {
-    fn new(outages: &[ServiceOutage], waits: impl IntoIterator<Item = Period>) -> ServiceHistory {
+    fn new(
+        facts: Facts<'_>,
+        traffic: Traffic,
+        outages: &[ServiceOutage],
+        waits: impl IntoIterator<Item = Period>,
+    ) -> ServiceHistory {
         let is_long = |wait: &Period| wait.length() >= LONG_WAIT;
+        let ended = outages
+            .iter()
+            .filter(|it| it.period.end.is_some() && is_long(&it.period));
         ServiceHistory {
+            explained: ended
+                .map(|it| (it.period, explain_outage(facts, it, traffic)))
+                .collect(),
             outages: outages.iter().map(|outage| outage.period).collect(),
             waits: waits.into_iter().filter(is_long).collect(),
         }

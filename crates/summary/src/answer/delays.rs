@@ -11,6 +11,7 @@ use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, NamedFault};
 use crate::index::Fault;
 use crate::interval::{Interval, subtract_intervals, total_length};
+use crate::outages::ServiceOutage;
 use crate::prevention::Traffic;
 
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
@@ -189,6 +190,33 @@ fn choose(facts: Facts<'_>, delays: &Delays<'_>, said: &[Finding]) -> Vec<Candid
         )
     });
     chosen
+}
+
+/// Tells the main causes of one outage that has ended, in time order. Every fault has its time,
+/// because live play must not reveal whether others follow.
+pub(crate) fn explain_outage(
+    facts: Facts<'_>,
+    outage: &ServiceOutage,
+    traffic: Traffic,
+) -> Vec<Finding> {
+    let mut causes: Vec<_> = outage.causes.iter().take(MAX_CAUSES).collect();
+    causes.sort_by_key(|cause| cause.start());
+
+    let mut unnamed: Vec<&Interval<Fault>> = facts.index.faults.iter().collect();
+    let tell = |cause: &WaitCause| {
+        let faults = faults_behind(facts, cause);
+        let new = unnamed.extract_if(.., |it| faults.contains(it));
+        let named = new.map(|it| NamedFault {
+            fault: it.by,
+            at: Some(it.start),
+        });
+        Finding::Delayed {
+            faults: named.collect(),
+            traffic: (!outage.is_idle).then_some(traffic),
+            cause: cause.clone(),
+        }
+    };
+    causes.into_iter().map(tell).collect()
 }
 
 /// Tells the chosen causes and the `elections` in time order, and last what is still blocked. `said`

@@ -2,8 +2,7 @@
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::kafka::settings::Acks;
-use highwater_i18n::headline::{brief_cause_clause, sentence};
-use highwater_i18n::impact::duration;
+use highwater_i18n::headline::sentence;
 use highwater_i18n::say;
 use highwater_summary::{Service, ServiceState};
 
@@ -33,10 +32,10 @@ impl Present<'_> {
 
         // In the first second of an outage, the line says nothing rather than that all is well.
         if sentences.is_empty() && self.is_running() {
-            sentences.push(
-                self.describe_last_outage()
-                    .unwrap_or_else(|| self.describe_acks()),
-            );
+            match self.history.causes_of_last_outage(now) {
+                [] => sentences.push(self.describe_acks()),
+                causes => sentences.extend(causes.iter().map(|cause| sentence(text, cause))),
+            }
         }
         text.sentences(sentences)
     }
@@ -88,32 +87,6 @@ impl Present<'_> {
         [Service::Writes, Service::Reads]
             .iter()
             .all(|service| self.history.state(*service, self.instant.at) == ServiceState::Running)
-    }
-
-    /// Of two outages that overlap, that of writes is told.
-    fn describe_last_outage(self) -> Option<String> {
-        let text = self.text;
-        let last = |service| {
-            let outages = self.result.summary.outages.long_outages(service);
-            let ended =
-                outages.filter(|it| it.period.end.is_some_and(|end| end <= self.instant.at));
-            ended.last()
-        };
-        let writes = last(Service::Writes);
-        let reads = last(Service::Reads)
-            .filter(|reads| writes.is_none_or(|it| it.period.end < Some(reads.period.start)));
-
-        let outage = reads.or(writes)?;
-        let time = duration(outage.length());
-        let length = match reads {
-            Some(_) => say!(text, OutageReads, time),
-            None => say!(text, OutageWrites, name = say!(text, AnswerWrites), time),
-        };
-        let cause = outage.causes.first().map(|cause| {
-            let clause = brief_cause_clause(text, cause);
-            say!(text, CauseWhole, cause = clause)
-        });
-        Some(text.sentences(std::iter::once(length).chain(cause)))
     }
 
     fn describe_acks(self) -> String {

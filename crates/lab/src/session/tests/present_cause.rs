@@ -59,8 +59,14 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "",
         "at 5.2s kill 1",
         20_000,
-        "Writes stopped for 8.4 s. \
-         The election had to wait until the controller noticed that broker 1 was dead (broker.session.timeout.ms = 9 s).",
+        "Broker 1 crashed at 5.2 s, and writes waited for the controller to notice (broker.session.timeout.ms = 9 s).",
+    ),
+    (
+        "",
+        "at 3.2s pause-fetch 2 / at 10.2s kill 1",
+        24_000,
+        "Broker 2 stalled at 3.2 s, and writes waited for it. \
+         Broker 1 crashed at 10.2 s, and writes waited for the controller to notice (broker.session.timeout.ms = 9 s).",
     ),
     (
         "",
