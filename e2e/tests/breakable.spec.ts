@@ -139,7 +139,7 @@ test("Share measures the charts of a figure that readers can break", async ({ pa
   const snippet = dialog.getByRole("textbox", { name: "Snippet" });
   await expect(snippet).toHaveValue(/height="640,900"/);
 
-  await dialog.getByText("More options").click();
+  await dialog.getByText("More", { exact: true }).click();
   await dialog.getByLabel("Follower HW lag").uncheck();
   await expect(snippet).toHaveValue(/height="640,8[45]0"/);
 });
