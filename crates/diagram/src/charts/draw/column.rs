@@ -84,7 +84,7 @@ impl Charts {
         }
         if panel == Panel::Acks {
             for &at in &self.sides[side].handovers {
-                writer.draw_shape(DIAMOND, HANDOVER_CLASS, writer.x(at), top + height / 2);
+                writer.draw_shape(DIAMOND, HANDOVER_CLASS, writer.x(at), scale.bottom);
             }
         }
 
