@@ -176,7 +176,8 @@ impl ChartWriter<'_> {
             } else {
                 y.min(scale.bottom - TEXT_HEIGHT)
             };
-            self.write_text(TextKind::Value, axis.start - 5, y + 3, &label);
+            let right = (axis.start - 6).max(text_width(&label));
+            self.write_text(TextKind::Value, right, y + 3, &label);
         }
     }
 
