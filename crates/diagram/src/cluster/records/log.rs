@@ -1,6 +1,7 @@
 //! A broker's row: its log, rearranged from the order of offsets into the order sent.
 
 use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::kafka::record::{Batch, Payload};
@@ -103,7 +104,7 @@ fn truncated_records(id: BrokerId, events: &[Event], count: usize) -> PerRecord<
             }
             EventKind::Truncated {
                 broker, from, to, ..
-            } if broker == id => {
+            } if broker == id && event.cause.rule != Rule::LogDeleted => {
                 for (record, _) in log.iter().filter(|(_, at)| (to..from).contains(at)) {
                     truncated.set(*record, true);
                 }

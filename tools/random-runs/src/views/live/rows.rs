@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Offset, SendId};
@@ -304,7 +305,7 @@ fn truncated_by(id: BrokerId, events: &[Event]) -> BTreeSet<u64> {
             }
             EventKind::Truncated {
                 broker, from, to, ..
-            } if broker == id && to < from => {
+            } if broker == id && to < from && event.cause.rule != Rule::LogDeleted => {
                 truncated.extend(log.range(to..from).map(|(_, record)| *record));
             }
             _ => {}
