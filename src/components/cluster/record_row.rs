@@ -86,8 +86,8 @@ pub fn RecordRow(
             <span class="rec-state">
                 <Badges labels=status focusable=true />
                 <TimeoutCountdown board node />
-                {move || drawing.read().counts.iter().map(count_view).collect_view()}
             </span>
+            {move || drawing.read().counts.iter().map(count_view).collect_view()}
             {offsets}
         </div>
         <div
