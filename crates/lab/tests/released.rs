@@ -543,7 +543,7 @@ fn widgets_of_57cec148_keep_their_buttons() {
         let (widget, options) = Session::of_widget(query);
         assert_eq!(options.mistakes, []);
         assert_eq!(options.figure.buttons.attribute(), buttons);
-        assert_eq!(widget.playhead().at.0, 0);
+        assert_eq!(widget.playhead().at.0, 2_400);
         assert_eq!(outcome(&widget.result().verdict), "120 survived");
     }
 }

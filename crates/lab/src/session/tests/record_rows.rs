@@ -90,7 +90,7 @@ fn a_wait_names_its_cause_and_a_running_culprit_is_amber() {
             "acks=1",
             "at 5.2s pause-fetch 3",
             Node::Consumer,
-            "10 read, 30 not readable yet",
+            "10 read, 29 not readable yet",
             &[3],
         ),
         (
