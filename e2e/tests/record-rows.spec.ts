@@ -4,7 +4,7 @@ import { expectAccessible } from "../helpers/axe";
 import { box } from "../helpers/lab";
 import { expect, fits, open, test } from "../helpers/page";
 
-const LOSS = "?script=set_client=java_acks=1~0_traffic_every_500ms_for_30s~3.2s_pause-fetch_2~10.2s_kill_1&v=1";
+const LOSS = "?script=set_client=java_acks=1~0_traffic_every_500ms_for_30s~3.2s_pause-fetch_2~10.2s_kill_1&at=end&v=1";
 const NAMES = ["Producer", "Broker 1", "Broker 2", "Broker 3", "Consumer"];
 
 const row = (page: Page, name: string) => page.getByRole("group", { name, exact: true });
