@@ -51,7 +51,7 @@ pub fn ExperimentSection(
                 <Prose html=result_html.clone() />
             </Fold>
             <div class="lesson-buttons experiment-next">
-                <a class="btn main" href=next.href target=link_target_attribute()>
+                <a class="btn" href=next.href target=link_target_attribute()>
                     <span>{inline(&next.label)}</span>
                 </a>
                 {next_in_chapter.map(|link| view! {
