@@ -60,8 +60,8 @@ enum Command {
         #[arg(long)]
         as_tested: bool,
     },
-    /// Take the manual's screenshots and write them to docs/images (needs Node.js, Chromium and
-    /// pngquant)
+    /// Take the manual's screenshots and write them to docs/images (needs Node.js, Chromium,
+    /// pngquant and img2webp)
     Screenshots(screenshots::Options),
     /// Check or preview the lessons
     #[command(subcommand)]
