@@ -1,7 +1,8 @@
 //! Checks that a setting which changes no event changes no duration in the answer.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::{Scenario, names};
+use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
+use highwater_core::sim;
 use highwater_summary::answer::Period;
 use highwater_summary::{Finding, Service, Summary};
 
@@ -48,6 +49,13 @@ pub fn check_unused_settings(case: &Case) -> Result<u64, String> {
 
         let [old, new] = [&before.summary, &SummarizedRun::new(run).summary].map(periods);
         if old != new {
+            // An outage that outlasts the run is a claim about the next send, which the setting may
+            // decide.
+            if before.summary.answer.writes.has_ongoing_outage()
+                && changes_next_send(case, &changed)
+            {
+                continue;
+            }
             return Err(format!(
                 "{name} changes no event, but turns {old:?} into {new:?}"
             ));
@@ -55,6 +63,23 @@ pub fn check_unused_settings(case: &Case) -> Result<u64, String> {
         compared += 1;
     }
     Ok(compared)
+}
+
+/// Whether one more send is acknowledged with only one of the two settings.
+fn changes_next_send(case: &Case, changed: &Scenario) -> bool {
+    let is_acked = |scenario: &Scenario| {
+        let mut scenario = scenario.clone();
+        scenario.steps.push(Step {
+            when: When::Settled,
+            action: Action::Produce(Produce {
+                records: 1,
+                ..Produce::default()
+            }),
+        });
+        let records = sim::verdict(&case.run_variant(&scenario, 2)).records;
+        records.last().is_some_and(|it| it.acknowledged.is_some())
+    };
+    is_acked(case) != is_acked(changed)
 }
 
 /// The periods behind the tiles, the live line and the causes.
