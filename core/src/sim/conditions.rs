@@ -256,7 +256,9 @@ fn read_replica(simulation: &Simulation) -> Option<ReadReplica> {
     let waiting = if settings.release().follower_hw_completes_consumer_fetch() {
         None
     } else {
-        follower.parked_fetches.first()
+        // A fetch from an earlier position stays parked, but the consumer no longer waits for it.
+        let mut parked = follower.parked_fetches.iter();
+        parked.find(|it| it.fetch.fetch_offset == cluster.consumer.position)
     };
     Some(ReadReplica {
         broker: id,
