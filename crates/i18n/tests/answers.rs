@@ -666,6 +666,8 @@ fn reads_says_that_min_isr_holds_the_hw_although_no_record_waits() {
 
     for script in [
         format!("set version=3.6 / {SCRIPT}"),
+        // The clients still use the former leader, which is alone in its ISR and commits.
+        "set acks=1 unclean=true replicas=1 brokers=1,2,3 / then cut-controller 1 / then reassign 1,2".to_owned(),
         format!("{SCRIPT} / then start 2"),
     ] {
         assert_answer(&script, "", "Reads: never stopped");

@@ -16,7 +16,9 @@ use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
 
 pub use slow_acks::SlowAck;
-pub(crate) use stale_leader::{last_leader_before_outage, sending_to_unresponsive_broker};
+pub(crate) use stale_leader::{
+    last_leader_before_outage, next_record_bypasses_leader, sending_to_unresponsive_broker,
+};
 
 use crate::cause::{
     WaitCause, WaitReason, causes_of, conclude, read_outage_reason, refine, send_reason,

@@ -63,10 +63,14 @@ impl FrozenHw {
 
         let hold = facts.impact.outages.last()?.wait.holds.last()?;
         match &hold.by {
-            Blocker::BelowMinIsr { isr, min, .. } if hold.end.is_none() => Some(FrozenHw {
-                in_sync: isr.len(),
-                min: *min,
-            }),
+            Blocker::BelowMinIsr { isr, min, .. }
+                if hold.end.is_none() && !outages::next_record_bypasses_leader(facts) =>
+            {
+                Some(FrozenHw {
+                    in_sync: isr.len(),
+                    min: *min,
+                })
+            }
             _ => None,
         }
     }

@@ -98,6 +98,13 @@ pub fn last_leader_before_outage(facts: Facts<'_>, service: Service) -> Option<B
     (will_leave && service.recovery(facts) == Recovery::NeedsRepair).then_some(broker)
 }
 
+/// Whether a send after the run would go to a stale leader that still makes its records readable.
+pub fn next_record_bypasses_leader(facts: Facts<'_>) -> bool {
+    let target = cached_leader(facts.final_cluster(), Service::Writes).map(Blocker::WrongLeader);
+    let lasting = serving_reads(facts).pop().filter(|it| it.end.is_none());
+    lasting.is_some_and(|term| Some(term.by) == target)
+}
+
 /// The longest time in which a response counts as immediate.
 fn max_response_time(facts: Facts<'_>) -> Millis {
     let latency = facts.settings().link_latency;
