@@ -7,12 +7,12 @@
 mod tests;
 
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
 
-use crate::cause::{WaitReason, hidden_record_reason, refine, send_reason};
+use crate::cause::{WaitReason, hidden_record_reason, read_outage_reason, refine, send_reason};
 use crate::delay::read_waits;
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{
@@ -209,7 +209,7 @@ fn read_periods(
         }
     }
 
-    // Whether a cut link makes an outage depends on when it heals, but its reason must not.
+    // Whether a fault makes an outage depends on when it ends, but its reason must not.
     let cut_off = consumer_cut_off_periods(facts);
     let waits = oldest.intervals.iter();
     let blocked: Vec<_> = waits.flat_map(|it| within(&cut_off, it.period())).collect();
@@ -229,10 +229,13 @@ fn read_periods(
     remove_overlaps(periods)
 }
 
-/// The periods in which a consumer that reads from the leader cannot reach it.
+/// The periods in which the consumer cannot reach the leader, or the replica that the script names.
 fn consumer_cut_off_periods(facts: Facts<'_>) -> Vec<WaitPeriod> {
     let settings = facts.settings();
-    if settings.consumer_reads_from.is_some() || !settings.client_rack.is_empty() {
+    if let Some(replica) = settings.consumer_reads_from {
+        return silent_replica_periods(facts, replica);
+    }
+    if !settings.client_rack.is_empty() {
         return Vec::new();
     }
     facts.index.spans(|status| {
@@ -240,6 +243,21 @@ fn consumer_cut_off_periods(facts: Facts<'_>) -> Vec<WaitPeriod> {
         (status.leaders.contains(leader) && status.is_link_blocked(Node::Consumer, leader))
             .then_some(WaitReason::ConsumerCutOff(leader))
     })
+}
+
+/// The periods in which `replica` is unresponsive, if the consumer was fetching from it.
+fn silent_replica_periods(facts: Facts<'_>, replica: BrokerId) -> Vec<WaitPeriod> {
+    let mut silences = facts.index.spans(|status| {
+        let is_silent = status.is_unresponsive_for(Node::Consumer, replica);
+        is_silent.then_some(Blocker::Unreachable(replica))
+    });
+    silences.retain(|silence| {
+        let mut messages = facts.run.messages.iter();
+        let request =
+            messages.rfind(|it| it.message.from == Node::Consumer && it.sent_at <= silence.start);
+        request.is_some_and(|it| it.message.to == Node::Broker(replica))
+    });
+    refine(facts, silences, read_outage_reason)
 }
 
 /// What kept `write` from the consumer during `period`. The blocker is `NotInLog` before the
