@@ -353,6 +353,16 @@ impl<'a> Losses<'a> {
     fn destruction(&self, record: &RecordVerdict) -> Option<Finding> {
         let append = record.appended.last()?;
         let events = self.facts.events_until(record.lost?.at);
+
+        // A fetch response in transit can still bring the record to a follower.
+        let loss = events.last()?.id;
+        if self
+            .holdings
+            .of(record.record)
+            .any(|it| it.during.start > loss)
+        {
+            return None;
+        }
         takeover::without_any_copy(
             self.facts,
             events.get(append.since.event.0 as usize..)?,
