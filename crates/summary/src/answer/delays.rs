@@ -192,6 +192,30 @@ fn choose(facts: Facts<'_>, delays: &Delays<'_>, said: &[Finding]) -> Vec<Candid
     chosen
 }
 
+/// The faults that no sentence has named yet.
+struct UnnamedFaults<'a> {
+    faults: Vec<&'a Interval<Fault>>,
+    /// Whether a fault is named with its time.
+    is_timed: bool,
+}
+
+impl<'a> UnnamedFaults<'a> {
+    fn new(facts: Facts<'a>, is_timed: bool) -> Self {
+        let faults = facts.index.faults.iter().collect();
+        UnnamedFaults { faults, is_timed }
+    }
+
+    /// Names those of `wanted` that are still unnamed, in time order.
+    fn take(&mut self, wanted: &[&Interval<Fault>]) -> Vec<NamedFault> {
+        let new = self.faults.extract_if(.., |it| wanted.contains(it));
+        new.map(|it| NamedFault {
+            fault: it.by,
+            at: self.is_timed.then_some(it.start),
+        })
+        .collect()
+    }
+}
+
 /// Tells the main causes of one outage that has ended, in time order. Every fault has its time,
 /// because live play must not reveal whether others follow.
 pub(crate) fn explain_outage(
@@ -202,19 +226,11 @@ pub(crate) fn explain_outage(
     let mut causes: Vec<_> = outage.causes.iter().take(MAX_CAUSES).collect();
     causes.sort_by_key(|cause| cause.start());
 
-    let mut unnamed: Vec<&Interval<Fault>> = facts.index.faults.iter().collect();
-    let tell = |cause: &WaitCause| {
-        let faults = faults_behind(facts, cause);
-        let new = unnamed.extract_if(.., |it| faults.contains(it));
-        let named = new.map(|it| NamedFault {
-            fault: it.by,
-            at: Some(it.start),
-        });
-        Finding::Delayed {
-            faults: named.collect(),
-            traffic: (!outage.is_idle).then_some(traffic),
-            cause: cause.clone(),
-        }
+    let mut unnamed = UnnamedFaults::new(facts, true);
+    let tell = |cause: &WaitCause| Finding::Delayed {
+        faults: unnamed.take(&faults_behind(facts, cause)),
+        traffic: (!outage.is_idle).then_some(traffic),
+        cause: cause.clone(),
     };
     causes.into_iter().map(tell).collect()
 }
@@ -228,15 +244,7 @@ pub(super) fn explain_delays(
     elections: Vec<(Millis, Finding)>,
 ) -> Vec<Finding> {
     let is_timed = !facts.index.faults.is_sorted_by(|a, b| a.start == b.start);
-    let mut unnamed: Vec<&Interval<Fault>> = facts.index.faults.iter().collect();
-    let mut name = |faults: Vec<&Interval<Fault>>| -> Vec<NamedFault> {
-        let new = unnamed.extract_if(.., |it| faults.contains(it));
-        new.map(|it| NamedFault {
-            fault: it.by,
-            at: is_timed.then_some(it.start),
-        })
-        .collect()
-    };
+    let mut unnamed = UnnamedFaults::new(facts, is_timed);
 
     let mut past = elections;
     let mut lasting = Vec::new();
@@ -257,7 +265,7 @@ pub(super) fn explain_delays(
         } else {
             let start = chosen.cause.start();
             let finding = Finding::Delayed {
-                faults: name(faults),
+                faults: unnamed.take(&faults),
                 traffic: (!chosen.is_idle).then_some(chosen.traffic),
                 cause: chosen.cause,
             };
@@ -266,7 +274,7 @@ pub(super) fn explain_delays(
     }
 
     past.sort_by_key(|(at, _)| *at);
-    let broken = name(broken);
+    let broken = unnamed.take(&broken);
     let broken = (!broken.is_empty()).then_some(Finding::LastingFaults(broken));
     past.into_iter()
         .map(|(_, finding)| finding)
@@ -309,6 +317,11 @@ mod tests {
                 "",
                 "at 2s pause-fetch 1 / at 3s cut 2 3 / at 5s freeze 3",
                 "Freeze 3",
+            ),
+            (
+                "min.isr=3",
+                "at 2s pause-fetch 2 / at 6s stop 1 / at 20s start 1",
+                "Stall 2 + Shutdown 1",
             ),
             (
                 "acks=1 min.isr=1",

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 
 use super::{WaitCause, WaitReason};
-use crate::facts::{Facts, NOTICEABLE};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::index::{ClusterStatus, Fault, FaultKind};
 use crate::interval::Interval;
 use crate::waits::WaitPeriod;
@@ -20,8 +20,10 @@ pub fn faults_behind<'a>(facts: Facts<'a>, found: &WaitCause) -> Vec<&'a Interva
         match (period.end, shared.end) {
             (None, end) => end.is_none() && is_blamed_at(facts.run.end),
             _ => {
+                // A fault can stop mattering before it ends, as when a stalled follower is elected.
+                let early = shared.middle().min(shared.start.plus(LONG_WAIT));
                 shared.length() >= NOTICEABLE.min(Millis(found.duration().0 / 2))
-                    && is_blamed_at(shared.middle())
+                    && (is_blamed_at(early) || is_blamed_at(shared.middle()))
             }
         }
     };
