@@ -193,19 +193,19 @@ impl Frame<'_> {
                     record.record
                 ));
             }
-            lost += i32::from(is_shown);
+            lost += u64::from(is_shown);
         }
 
         let chart = self.acks_chart();
         let acked_then_lost = chart.split(", ").zip(chart.split(", ").skip(1));
-        let counted: i32 = acked_then_lost
+        let counted: u64 = acked_then_lost
             .filter(|(count, rest)| count.ends_with(" acked") && *rest == "then lost")
-            .map(|(count, _)| number_after(count, ""))
+            .map(|(count, _)| number_after::<u64>(count, ""))
             .sum();
-        let in_chart = counted + number_after(&chart, ", lost: ");
+        let in_chart = counted + number_after::<u64>(&chart, ", lost: ");
 
         let data = self.tile(Part::Data);
-        let in_tile = number_after(&data.value, "");
+        let in_tile: u64 = number_after(&data.value, "");
         let has_unnamed = !self.result.verdict.lost_initial.is_empty();
         if in_chart != lost || in_tile < lost || (in_tile > lost && !has_unnamed) {
             return Err(format!("{lost} are lost, beside {data:?} and {chart:?}"));
@@ -256,7 +256,7 @@ impl Frame<'_> {
         } else {
             0
         };
-        if number_after(&chart, "still waiting: ") as usize != expected {
+        if number_after::<usize>(&chart, "still waiting: ") != expected {
             return Err(format!("{expected} records wait, beside {chart:?}"));
         }
 

@@ -5,6 +5,7 @@ pub(super) mod model;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::str::FromStr;
 
 use highwater_core::kafka::event::{Election, EventKind};
 use highwater_core::kafka::ids::Millis;
@@ -218,7 +219,7 @@ fn check_losses(views: &ViewInputs, markup: &str) -> Result<(), String> {
                 && (record.acknowledged.is_some() || !label.contains("acked"))
                 && lost.contains(&record.record)
         });
-        if !(1..=records.count()).contains(&(number_after(label, "without ") as usize)) {
+        if !(1..=records.count()).contains(&number_after::<usize>(label, "without ")) {
             return Err(format!("an election lost other records: {label:?}"));
         }
     }
@@ -239,14 +240,14 @@ fn read_segments(markup: &str) -> Vec<Segment> {
     let mut names = Vec::new();
     let mut segments: Vec<Segment> = Vec::new();
     for (tag, text) in elements(markup) {
-        let y = number_after(tag, " y=\"");
+        let y: i32 = number_after(tag, " y=\"");
         match segments.last_mut() {
             _ if tag.contains("chart-segment") => {
-                let left = number_after(tag, " x=\"");
+                let left: i32 = number_after(tag, " x=\"");
                 segments.push(Segment {
                     strip: names.partition_point(|baseline| *baseline < y),
                     // The outline adds one px.
-                    x: left..left + number_after(tag, "width=\"") + 1,
+                    x: left..left + number_after::<i32>(tag, "width=\"") + 1,
                     tags: tag.to_owned(),
                     words: Vec::new(),
                 });
@@ -282,8 +283,10 @@ fn words(text: &str) -> impl Iterator<Item = String> {
         })
 }
 
-pub(super) fn number_after(text: &str, prefix: &str) -> i32 {
+pub(super) fn number_after<T: FromStr + Default>(text: &str, prefix: &str) -> T {
     let (_, rest) = text.split_once(prefix).unwrap_or_default();
     let digits = rest.split(|c: char| !c.is_ascii_digit()).next();
-    digits.and_then(|digits| digits.parse().ok()).unwrap_or(0)
+    digits
+        .and_then(|digits| digits.parse().ok())
+        .unwrap_or_default()
 }
