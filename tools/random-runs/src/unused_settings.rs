@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
-use highwater_core::sim;
+use highwater_core::sim::{self, impact::Blocker};
 use highwater_summary::answer::Period;
 use highwater_summary::{Finding, Service, Summary};
 
@@ -10,9 +10,6 @@ use crate::{Case, SummarizedRun};
 
 /// Reruns the scenario with a higher value of each back-off and timeout. Returns the number of
 /// reruns that had the same events.
-///
-/// The lag limit is not among them. On an idle partition it changes no event, but decides how long a
-/// send would have waited, which the Writes tile reports.
 ///
 /// # Errors
 ///
@@ -34,6 +31,7 @@ pub fn check_unused_settings(case: &Case) -> Result<u64, String> {
             settings.consumer_request_timeout,
         ),
         ("replica.fetch.backoff.ms", settings.replica_fetch_backoff),
+        ("replica.lag.time.max.ms", settings.replica_lag_time_max),
         ("transaction.timeout.ms", settings.transaction_timeout),
     ] {
         let mut changed = Scenario::clone(case);
@@ -47,22 +45,48 @@ pub fn check_unused_settings(case: &Case) -> Result<u64, String> {
             continue;
         }
 
-        let [old, new] = [&before.summary, &SummarizedRun::new(run).summary].map(periods);
-        if old != new {
-            // An outage that outlasts the run is a claim about the next send, which the setting may
-            // decide.
-            if before.summary.answer.writes.has_ongoing_outage()
-                && changes_next_send(case, &changed)
-            {
-                continue;
+        let after = SummarizedRun::new(run);
+        let runs = [&before, &after];
+        let compare = |periods: fn(&Summary) -> Vec<Period>| {
+            let [old, new] = runs.map(|it| periods(&it.summary));
+            let same = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
+            match (old.get(same), new.get(same)) {
+                (None, None) => Ok(()),
+                (old, new) => Err(format!(
+                    "{name} changes no event, but turns {old:?} into {new:?}"
+                )),
             }
-            return Err(format!(
-                "{name} changes no event, but turns {old:?} into {new:?}"
-            ));
+        };
+        compare(measured_periods)?;
+        if let Err(difference) = compare(derived_periods)
+            && !acts_without_event(case, runs)
+        {
+            return Err(difference);
         }
         compared += 1;
     }
     Ok(compared)
+}
+
+/// Whether the changed setting has an effect that the answer reports and no event records.
+fn acts_without_event(case: &Case, runs @ [before, after]: [&SummarizedRun; 2]) -> bool {
+    // The lag limit decides how long a send to an idle partition would have waited.
+    let [old_limit, new_limit] = runs.map(|it| it.run.scenario.settings.replica_lag_time_max);
+    // An outage that outlasts the run is a claim about the next send.
+    let is_stopped = before.summary.answer.writes.has_ongoing_outage();
+
+    old_limit != new_limit
+        || waits_for_connection(before).ne(waits_for_connection(after))
+        || (is_stopped && changes_next_send(case, &after.run.scenario))
+}
+
+/// When the simulator's producer was connecting to a broker that did not answer.
+fn waits_for_connection(run: &SummarizedRun) -> impl Iterator<Item = (Millis, Option<Millis>)> {
+    let waits = run.impact.writes.iter().flat_map(|write| &write.ack);
+    waits
+        .flat_map(|wait| &wait.holds)
+        .filter(|hold| matches!(hold.by, Blocker::Connecting(_)))
+        .map(|hold| (hold.start, hold.end))
 }
 
 /// Whether one more send is acknowledged with only one of the two settings.
@@ -82,14 +106,23 @@ fn changes_next_send(case: &Case, changed: &Scenario) -> bool {
     is_acked(case) != is_acked(changed)
 }
 
-/// The periods behind the tiles, the live line and the causes.
-fn periods(summary: &Summary) -> Vec<Period> {
+/// The waits of the run's own records, and the consumer's outage.
+fn measured_periods(summary: &Summary) -> Vec<Period> {
     let answer = &summary.answer;
-    let tiles = [answer.writes, answer.reads, answer.reads_since_send()];
-    let tiles = tiles
-        .iter()
-        .flat_map(|it| [it.longest_outage, it.longest_wait]);
+    let periods = [
+        answer.writes.longest_wait,
+        answer.reads.longest_wait,
+        answer.reads_since_send().longest_wait,
+        answer.reads.longest_outage,
+    ];
+    periods.into_iter().flatten().collect()
+}
+
+/// The periods that include sends which were never made, and those of the live line and the causes.
+fn derived_periods(summary: &Summary) -> Vec<Period> {
+    let answer = &summary.answer;
     let pause = answer.read_pause.map(|pause| pause.period);
+    let tiles = [answer.writes.longest_outage, pause].into_iter().flatten();
 
     let live = [Service::Writes, Service::Reads].map(|service| summary.waits.periods(service));
     let findings = answer.reasons.iter().chain(&answer.full.details);
@@ -97,9 +130,5 @@ fn periods(summary: &Summary) -> Vec<Period> {
         .filter_map(Finding::wait_cause)
         .flat_map(|it| &it.periods);
     let waits = live.into_iter().flatten().chain(causes);
-    tiles
-        .flatten()
-        .chain(pause)
-        .chain(waits.map(|it| it.period()))
-        .collect()
+    tiles.chain(waits.map(|it| it.period())).collect()
 }
