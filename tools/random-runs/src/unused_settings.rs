@@ -1,11 +1,12 @@
 //! Checks that a setting which changes no event changes no duration in the answer.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
+use highwater_core::scenario::{Scenario, When, names};
 use highwater_core::sim::{self, impact::Blocker};
 use highwater_summary::answer::Period;
 use highwater_summary::{Finding, Service, Summary};
 
+use crate::claims::send_step;
 use crate::{Case, SummarizedRun};
 
 /// Reruns the scenario with a higher value of each back-off and timeout. Returns the number of
@@ -58,8 +59,14 @@ pub fn check_unused_settings(case: &Case) -> Result<u64, String> {
             }
         };
         compare(measured_periods)?;
-        if let Err(difference) = compare(derived_periods)
-            && !acts_without_event(case, runs)
+
+        let mut derived = compare(derived_tile_periods);
+        // A back-off moves the producer's connection attempts, which are causes but not events.
+        if waits_for_connection(&before).eq(waits_for_connection(&after)) {
+            derived = derived.and_then(|()| compare(cause_periods));
+        }
+        if let Err(difference) = derived
+            && !changes_unmade_send(case, runs)
         {
             return Err(difference);
         }
@@ -68,16 +75,14 @@ pub fn check_unused_settings(case: &Case) -> Result<u64, String> {
     Ok(compared)
 }
 
-/// Whether the changed setting has an effect that the answer reports and no event records.
-fn acts_without_event(case: &Case, runs @ [before, after]: [&SummarizedRun; 2]) -> bool {
+/// Whether the changed setting affects a send that the run never made, but the answer covers.
+fn changes_unmade_send(case: &Case, runs @ [before, after]: [&SummarizedRun; 2]) -> bool {
     // The lag limit decides how long a send to an idle partition would have waited.
     let [old_limit, new_limit] = runs.map(|it| it.run.scenario.settings.replica_lag_time_max);
     // An outage that outlasts the run is a claim about the next send.
     let is_stopped = before.summary.answer.writes.has_ongoing_outage();
 
-    old_limit != new_limit
-        || waits_for_connection(before).ne(waits_for_connection(after))
-        || (is_stopped && changes_next_send(case, &after.run.scenario))
+    old_limit != new_limit || (is_stopped && changes_next_send(case, &after.run.scenario))
 }
 
 /// When the simulator's producer was connecting to a broker that did not answer.
@@ -93,13 +98,7 @@ fn waits_for_connection(run: &SummarizedRun) -> impl Iterator<Item = (Millis, Op
 fn changes_next_send(case: &Case, changed: &Scenario) -> bool {
     let is_acked = |scenario: &Scenario| {
         let mut scenario = scenario.clone();
-        scenario.steps.push(Step {
-            when: When::Settled,
-            action: Action::Produce(Produce {
-                records: 1,
-                ..Produce::default()
-            }),
-        });
+        scenario.steps.push(send_step(When::Settled, None));
         let records = sim::verdict(&case.run_variant(&scenario, 2)).records;
         records.last().is_some_and(|it| it.acknowledged.is_some())
     };
@@ -118,17 +117,22 @@ fn measured_periods(summary: &Summary) -> Vec<Period> {
     periods.into_iter().flatten().collect()
 }
 
-/// The periods that include sends which were never made, and those of the live line and the causes.
-fn derived_periods(summary: &Summary) -> Vec<Period> {
+/// The tiles' periods that can include sends which were never made.
+fn derived_tile_periods(summary: &Summary) -> Vec<Period> {
     let answer = &summary.answer;
     let pause = answer.read_pause.map(|pause| pause.period);
-    let tiles = [answer.writes.longest_outage, pause].into_iter().flatten();
+    let periods = [answer.writes.longest_outage, pause];
+    periods.into_iter().flatten().collect()
+}
 
+/// The periods of the live line and of the answer's causes.
+fn cause_periods(summary: &Summary) -> Vec<Period> {
+    let answer = &summary.answer;
     let live = [Service::Writes, Service::Reads].map(|service| summary.waits.periods(service));
     let findings = answer.reasons.iter().chain(&answer.full.details);
     let causes = findings
         .filter_map(Finding::wait_cause)
         .flat_map(|it| &it.periods);
     let waits = live.into_iter().flatten().chain(causes);
-    tiles.chain(waits.map(|it| it.period())).collect()
+    waits.map(|it| it.period()).collect()
 }
