@@ -885,3 +885,27 @@ fn a_misdirected_send_stops_writes_only_until_a_later_one_is_acknowledged() {
         "Writes: stopped for 2 s",
     );
 }
+
+#[test]
+fn a_skipped_record_is_not_late_behind_an_abandoned_fetch() {
+    let answer = words(
+        "set replicas=2,1 / at 3236ms produce / after 18ms restart-consumer 1",
+        "version=2.5 replica.fetch.min.bytes=1000 fetch.max.wait.ms=5000 consumer.reads.from=1",
+    );
+    assert_phrases(&answer, "m1 never read … Reads: up to 280 ms late");
+    assert!(!answer.contains("fetch.max.wait.ms"), "{answer}");
+}
+
+#[test]
+fn a_copy_in_transit_outlasts_the_leaders_power_failure() {
+    let answer = words(
+        "set replicas=2,1 min.isr=1 / then produce 3 to=2 / then produce 3 / after 0ms kill 1 \
+        / after 18ms start 1 / after 0ms power-loss 2 keep=5",
+        "",
+    );
+    assert_phrases(
+        &answer,
+        "m6 lost after its ack (a copy remains on broker 1)",
+    );
+    assert!(!answer.contains("no copy on any broker"), "{answer}");
+}

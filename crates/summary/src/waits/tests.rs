@@ -131,6 +131,21 @@ fn an_acks_0_send_has_a_reason_until_its_append() {
 }
 
 #[test]
+fn a_silent_read_replica_is_blamed_whether_or_not_it_recovers() {
+    const SCRIPT: &str = "set replicas=2,1 acks=0 consumer.reads.from=1 fetch=manual \
+        / at 0 traffic every 1ms for 1ms / at 4485ms blackhole 1";
+    let unanswered = WaitReason::ConsumerUnanswered {
+        broker: BrokerId(1),
+        timed_out: false,
+    };
+    for repair in ["", " / then heal 1"] {
+        let (_, analysis) = analyze(&format!("{SCRIPT}{repair}"));
+        let period = analysis.summary.waits.at(Service::Reads, Millis(5_000));
+        assert_eq!(period.unwrap().by, unanswered, "{repair}");
+    }
+}
+
+#[test]
 fn the_periods_cover_every_outage() {
     for seed in 100..100 + u64::from(test_sample::count(12)) {
         let (opening, steps) = random_incident(seed);
