@@ -54,7 +54,7 @@ picture("elr-on", 820, async (page) => {
   return page;
 });
 
-picture("lesson", 560, async (page) => {
+picture("lesson", 580, async (page) => {
   await open(page, "lessons/en/min-isr-is-a-threshold/");
   await expect(async () => {
     await continueButton(page).click();
@@ -201,6 +201,7 @@ test("demo", async ({ page }) => {
   const press = async (target: Locator) => {
     await target.press("Shift");
     await frame(1_000);
+    await target.blur();
     await target.dispatchEvent("click");
   };
 
