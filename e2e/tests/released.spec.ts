@@ -1,6 +1,7 @@
 // Links and storage saved by earlier releases. Their files and other links are in crates/lab/tests/released.rs.
 import { readFileSync } from "node:fs";
-import { expect, open, test } from "../helpers/page";
+import { expect, fits, height, test, widget } from "../helpers/blog";
+import { open } from "../helpers/page";
 
 const fixture = (path: string): string => readFileSync(`${test.info().project.testDir}/../../crates/${path}`, "utf8");
 
@@ -66,4 +67,24 @@ test("the walkthrough link of 13d9045a shows one step, a sentence at a time", as
   await page.getByRole("button", { name: "Watch it happen" }).click();
   await expect(page.getByRole("button", { name: "Continue" })).toBeVisible();
   await expect(page.locator("#step-2")).toBeHidden();
+});
+
+test("storage of 7b64aeda opens a finished lesson as answered", async ({ page }) => {
+  const storage = JSON.parse(fixture("lessons/tests/lessons/released/storage-7b64aeda.json"));
+  await page.addInitScript((items) => Object.assign(localStorage, items), storage);
+  await open(page, "lessons/en/hw-is-the-lowest-leo/#step-1");
+  await expect(page.getByText("Correct.")).toBeVisible();
+});
+
+test("the snippet of 7b64aeda keeps its heading, its buttons and its heights @phone", async ({ page, site, isMobile }) => {
+  const snippet = fixture("lab/tests/released/7b64aeda/snippet.html").replaceAll("https://example.org/", site.at("./"));
+  await site.visit(snippet, { head: "", filler: 0, style: "body { max-width: 700px }" });
+  await fits(page);
+
+  const inside = widget(page);
+  await expect(inside.getByText("亲手弄坏一个集群")).toBeVisible();
+  await expect(inside.getByRole("radiogroup")).toHaveCount(4);
+  await expect(inside.getByRole("button", { name: "崩溃", exact: true })).toHaveCount(3);
+  await expect(inside.getByRole("button", { name: "停止拉取", exact: true })).toHaveCount(2);
+  expect(await height(page)).toBe(isMobile ? 900 : 640);
 });

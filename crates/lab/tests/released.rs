@@ -6,8 +6,12 @@ use std::ops::RangeInclusive;
 use std::path::Path;
 
 use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::verdict::Verdict;
+use highwater_diagram::cluster::records::words;
+use highwater_diagram::part::Parts;
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::{Locale, Text};
 use highwater_lab::figure::fragment;
@@ -26,6 +30,7 @@ const R13D9045A: &str = include_str!("released/13d9045a/links.txt");
 const C8D69F6C: &str = include_str!("released/c8d69f6c/links.txt");
 const A9B5A6AE: &str = include_str!("released/a9b5a6ae/links.txt");
 const R57CEC148: &str = include_str!("released/57cec148/links.txt");
+const R7B64AEDA: &str = include_str!("released/7b64aeda/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as
 /// the application experiences it, and the full verdict gives the answer's figure. The other
@@ -556,4 +561,79 @@ fn files_of_57cec148_open() {
         saved.scenario()
     );
     assert_only_run_a_loses(&open_saved_file("57cec148/comparison.svg"), 7..=12);
+}
+
+/// What a node's record row says at the playhead.
+fn row_sentence(session: &Session, node: Node) -> String {
+    let result = session.result();
+    let context = session.row_context(result, Parts::ALL).unwrap();
+    let snapshot = result.record_snapshot(session.playhead(), &context);
+    words::describe(&Text::english(), &snapshot, node, Parts::ALL).unwrap()
+}
+
+#[test]
+fn the_incident_link_of_7b64aeda_keeps_its_outcome_and_its_rows() {
+    let name =
+        "a reader's incident: Stall on broker 2, Crash on the leader, then acks flipped to 1";
+    let incident = Session::from_link(link(R7B64AEDA, name));
+    assert_eq!(
+        incident.scenario(),
+        open_saved_file("7b64aeda/saved.hw").scenario()
+    );
+    assert_eq!(views::timeline_view(&incident), TimelineView::Charts);
+    assert_eq!(incident.playhead().at.0, 20_200);
+
+    let answer = incident.result().answer();
+    assert_eq!(answer.data.lost_records(), [10, 11, 12, 13, 14]);
+    assert_eq!((answer.writes.delay().0 + 50) / 100, 85);
+    let broker = |id| row_sentence(&incident, Node::Broker(BrokerId(id)));
+    assert!(broker(2).ends_with("lacks 5 records"));
+    assert!(broker(3).ends_with("truncated 5 records"));
+}
+
+#[test]
+fn widgets_of_7b64aeda_keep_their_outcome() {
+    let (cluster, options) = open_listed(R7B64AEDA, "the widget of snippet.html, with its height");
+    assert_eq!(options.figure.buttons.attribute(), "crash,pause");
+    assert_eq!(attribute(&options, "height"), "640,900");
+    assert_eq!(cluster.playhead().at.0, 2_400);
+    assert_eq!(outcome(&cluster.result().verdict), "120 survived");
+
+    let (late, options) = open_listed(R7B64AEDA, "a follower's HW, one fetch round late");
+    assert_eq!(attribute(&options, "show"), "messages");
+    let events = late.result().run.events.iter();
+    let rises = events.filter_map(|event| match event.kind {
+        EventKind::HwChanged { broker, .. } => Some((broker.0, event.at.0)),
+        _ => None,
+    });
+    assert_eq!(rises.collect::<Vec<_>>(), [(1, 13), (2, 514)]);
+
+    let (shrunk, _) = open_listed(R7B64AEDA, "the ISR shrinks from 3 to 1");
+    assert_eq!(views::timeline_view(&shrunk), TimelineView::Charts);
+    assert_eq!(shrunk.result().summary.outages.writes.len(), 2);
+    let records = shrunk.result().verdict.records.iter();
+    assert_eq!(records.clone().filter(|it| it.is_refused()).count(), 61);
+    let unknown = records.filter(|it| it.unknown).map(|it| it.record);
+    assert_eq!(unknown.collect::<Vec<_>>(), [55, 56, 57, 58, 59]);
+}
+
+#[test]
+fn pictures_of_7b64aeda_open_at_their_time() {
+    let after_loss = open_saved_file("7b64aeda/rows.png");
+    assert_eq!(
+        after_loss.scenario(),
+        open_saved_file("7b64aeda/saved.hw").scenario()
+    );
+    assert_eq!(after_loss.playhead().at.0, 20_200);
+    assert_eq!(
+        row_sentence(&after_loss, Node::Producer),
+        "40 acked, 5 of them lost"
+    );
+
+    let stalled = open_saved_file("7b64aeda/rows.svg");
+    assert_eq!(stalled.playhead().at.0, 7_000);
+    assert_eq!(
+        row_sentence(&stalled, Node::Producer),
+        "8 acked, 6 waiting for broker 2"
+    );
 }

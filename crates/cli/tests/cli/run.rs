@@ -163,6 +163,10 @@ fn the_answer_keeps_its_released_keys_and_types() {
             "crates/lab/tests/released/57cec148/saved.hw",
             include_str!("answer-57cec148.json"),
         ),
+        (
+            "crates/lab/tests/released/7b64aeda/saved.hw",
+            include_str!("answer-7b64aeda.json"),
+        ),
     ] {
         let script = crate::support::repository().join(scenario);
         let run: serde_json::Value =

@@ -317,6 +317,21 @@ fn a_folder_of_57cec148_keeps_its_experiment() {
 }
 
 #[test]
+fn a_folder_of_7b64aeda_keeps_its_questions_and_its_experiment() {
+    let recordings = ["hw-is-min-leo-6-4-5", "alter-partition-delayed-shrink"];
+    let course = load_released("7b64aeda", "hw-is-the-lowest-leo", &recordings);
+    let pages = course.pages(&Text::english());
+    let lesson = lessons(&pages).next().unwrap();
+    assert_eq!(lesson.steps.len(), 4);
+    assert!(lesson.steps[..2].iter().all(|it| it.prediction.is_some()));
+
+    let setup = &lesson.experiment.as_ref().unwrap().setup;
+    assert_eq!(setup.buttons.attribute(), "pause");
+    let solved = setup.solved_session();
+    assert!(solved.result().answer().reads.delay().0 > 40_000);
+}
+
+#[test]
 fn a_folder_of_653ca528_loads_without_warnings() {
     let recordings = [
         "retry-with-idempotence",

@@ -179,6 +179,15 @@ fn progress_of_57cec148_opens_whole() {
 }
 
 #[test]
+fn progress_of_7b64aeda_opens_whole() {
+    let storage = include_str!("released/storage-7b64aeda.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert!(progress.is_done(HW));
+    assert_answers(&progress, [(HW, 1, "HW 4", true), (HW, 2, "HW 6", false)]);
+}
+
+#[test]
 fn the_lesson_link_of_57cec148_leads_to_its_experiment() {
     let lesson = lesson("unclean-election");
     let address = Address::read("?step=6", "", &lesson.steps, &Text::english());
