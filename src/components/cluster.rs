@@ -70,7 +70,9 @@ pub fn ClusterView(
     let text = use_text();
     let is_comparing = Memo::new(move |_| lab.run_b.read().is_some());
     let shows_messages = lab.select(Session::shows_messages_in_transit);
-    let has_record_rows = move || lab.with_content(|it| it.has_record_rows(parts.get()));
+    let has_record_rows =
+        Memo::new(move |_| lab.with_content(|it| it.has_record_rows(parts.get())));
+    record_row::clear_column_on_outside_tap(has_record_rows);
     let extras = StoredValue::new(extras);
 
     let board = move |is_b: bool, hw_guess| {

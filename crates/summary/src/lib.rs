@@ -24,6 +24,7 @@ mod delay;
 mod facts;
 mod finding;
 mod history;
+mod in_sync;
 mod index;
 mod interval;
 pub mod losses;
@@ -51,6 +52,7 @@ pub use finding::{
     CommitObstacle, Expiry, Finding, IsrShortfall, NamedFault, Records, Repair, SendLimit, Severity,
 };
 pub use history::{History, ServiceState};
+pub use in_sync::in_sync_without;
 pub use index::{
     BrokerFault, ClusterStatus, Election, ElectionKind, Fault, FaultKind, PartitionChange,
     ReplicaRole, RunIndex,

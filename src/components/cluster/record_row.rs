@@ -14,10 +14,27 @@ use super::timer::TimeoutCountdown;
 use crate::browser::observe::{on_window, use_width};
 use crate::components::legend::row_mark_sample;
 use crate::i18n::use_text;
-use crate::store::use_lab;
+use crate::store::{Lab, use_lab};
 
 /// The width of a row in static HTML, where it cannot be measured. The browser stretches it.
 const UNMEASURED_WIDTH: u32 = 370;
+
+/// Clears the pointed column on a tap outside the rows, while `has_rows` is true. One listener
+/// serves all rows of a view.
+pub fn clear_column_on_outside_tap(has_rows: Memo<bool>) {
+    let lab = use_lab();
+    Effect::new(move |_| {
+        if has_rows.get() {
+            on_window(ev::pointerdown, move |_| point_at(lab, None));
+        }
+    });
+}
+
+fn point_at(lab: Lab, record: Option<u64>) {
+    if lab.hovered.get_untracked() != record {
+        lab.hovered.set(record);
+    }
+}
 
 /// A node's status and counts, and under them a mark for each of its records.
 #[component]
@@ -50,24 +67,19 @@ pub fn RecordRow(
         Some(view! { <span class="rec-offsets">{marks.collect_view()}</span> })
     };
 
-    let hover = move |record| {
-        if lab.hovered.get_untracked() != record {
-            lab.hovered.set(record);
-        }
-    };
     let point = move |event: PointerEvent| {
         event.stop_propagation();
         let snapshot = board.snapshot.read();
         let strip = RowStrip::new(text, &snapshot, node, board.parts.get(), width());
-        hover(strip.and_then(|strip| strip.record_at(f64::from(event.offset_x()))));
+        let x = f64::from(event.offset_x());
+        point_at(lab, strip.and_then(|strip| strip.record_at(x)));
     };
     // A finger leaves as soon as it lifts, so a tapped column stays until a tap elsewhere.
     let leave = move |event: PointerEvent| {
         if event.pointer_type() != "touch" {
-            hover(None);
+            point_at(lab, None);
         }
     };
-    on_window(ev::pointerdown, move |_| hover(None));
 
     let pointed_column = move || {
         let record = lab.hovered.get()?;

@@ -17,7 +17,7 @@ use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::{BrokerSet, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::record::Batch;
-use highwater_core::sim::{Instant, Run, Verdict};
+use highwater_core::sim::{Impact, Instant, Run, Verdict};
 use highwater_summary::losses::Losses;
 use highwater_summary::{NOTICEABLE, WaitReason};
 
@@ -37,9 +37,10 @@ pub enum RowMark {
     Unknown,
 
     Read,
-    /// Below the leader's HW, but the consumer has not received it.
+    /// Readable, but the consumer has not received it.
     Unread,
-    /// On the leader, above its HW.
+    /// Sent, and neither readable yet, nor failed, dropped or lost. The consumer's chart counts the
+    /// same records as waiting.
     Unreadable,
     /// Drawn in place of a client's mark, for a lost record.
     LostAtClient,
@@ -134,6 +135,7 @@ pub struct RowContext {
 #[derive(Clone, Copy, Debug)]
 pub struct RowSource<'a> {
     pub verdict: &'a Verdict,
+    pub impact: &'a Impact,
     pub losses: &'a Losses,
     pub context: &'a RowContext,
 }
@@ -168,10 +170,9 @@ impl RecordRows {
             lost.set(record, (event.0 as usize) < next_event);
         }
 
-        let mut rows = vec![
-            (Node::Producer, clients::producer_row(events, &lost)),
-            (Node::Consumer, clients::consumer_row(cluster, &lost)),
-        ];
+        let producer = clients::producer_row(events, &lost);
+        let consumer = clients::consumer_row(source, instant.at, cluster, events, &producer, &lost);
+        let mut rows = vec![(Node::Producer, producer), (Node::Consumer, consumer)];
         let replicas = run.scenario.all_replicas().into_iter();
         for broker in replicas.filter_map(|id| cluster.broker(id)) {
             let row = log::broker_row(broker, events, &lost);

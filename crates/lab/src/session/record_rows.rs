@@ -73,6 +73,7 @@ impl RunResult {
     pub fn record_snapshot(&self, instant: Instant, context: &RowContext) -> ClusterSnapshot {
         let source = RowSource {
             verdict: &self.verdict,
+            impact: &self.impact,
             losses: &self.summary.losses,
             context,
         };

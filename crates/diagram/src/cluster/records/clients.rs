@@ -2,10 +2,12 @@
 
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::Event;
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::RecordVerdict;
 use highwater_summary::SendFailure;
+use highwater_summary::losses::dropped_at;
 
-use super::log::entries;
-use super::{PerRecord, RecordRow, RowMark};
+use super::{PerRecord, RecordRow, RowMark, RowSource};
 use crate::cluster::clients::{SendState, all_sends};
 
 pub(super) fn producer_row(events: &[Event], lost: &PerRecord<bool>) -> RecordRow {
@@ -34,24 +36,40 @@ pub(super) fn producer_row(events: &[Event], lost: &PerRecord<bool>) -> RecordRo
     }
 }
 
-pub(super) fn consumer_row(cluster: &Cluster, lost: &PerRecord<bool>) -> RecordRow {
-    let mut marks = PerRecord::new(lost.count());
-    for record in cluster.consumer.received() {
-        marks.set(record, Some(RowMark::Read));
-    }
+/// Marks each record of the `producer`'s row that the consumer has read, can read or waits for.
+pub(super) fn consumer_row(
+    source: RowSource<'_>,
+    now: Millis,
+    cluster: &Cluster,
+    events: &[Event],
+    producer: &RecordRow,
+    lost: &PerRecord<bool>,
+) -> RecordRow {
+    let is_readable = |record: &RecordVerdict| {
+        let since = record.visible.map(|since| since.event.0 as usize);
+        since.is_some_and(|event| event < events.len())
+    };
+    let is_dropped = |record: &RecordVerdict| {
+        let write = source.impact.record(record.record);
+        let dropped = write.and_then(|write| dropped_at(write, record));
+        dropped.is_some_and(|at| at <= now)
+    };
 
-    let leader = cluster.controller.partition.leader;
-    if let Some(leader) = leader.and_then(|id| cluster.broker(id)) {
-        for (record, offset) in leader.log.batches().iter().flat_map(entries) {
-            let mark = if offset < leader.hw() {
-                RowMark::Unread
-            } else {
-                RowMark::Unreadable
-            };
-            if marks.get(record).is_none() && !lost.get(record) {
-                marks.set(record, Some(mark));
+    let mut marks = PerRecord::new(lost.count());
+    for span in producer.spans.iter().filter(|span| !span.is_lost) {
+        let has_failed = matches!(span.mark, RowMark::Failed | RowMark::Unknown);
+        let records = source.verdict.records.iter();
+        let records = records.skip(span.records.start as usize - 1);
+        for record in records.take(span.count() as usize) {
+            if is_readable(record) {
+                marks.set(record.record, Some(RowMark::Unread));
+            } else if !has_failed && !is_dropped(record) {
+                marks.set(record.record, Some(RowMark::Unreadable));
             }
         }
+    }
+    for record in cluster.consumer.received() {
+        marks.set(record, Some(RowMark::Read));
     }
 
     RecordRow {

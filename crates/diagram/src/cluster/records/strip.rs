@@ -192,27 +192,19 @@ impl<'a> RowStrip<'a> {
             .collect()
     }
 
-    /// Writes the adjacent offsets under the ends of a join, which shows that the log has no hole.
+    /// Writes the adjacent offsets under the ends of a join, if they fit. They show that the log
+    /// has no hole.
     fn write_offsets(&self, out: &mut String, join: &Join) {
         let Some(next) = join.next_offset else { return };
         let named = |offset: u64| say!(self.text, RowOffset, offset);
-        let bare = |offset: u64| offset.to_string();
-        let previous = next.0.checked_sub(1);
-        let wordings = [
-            (previous.map(named), named(next.0)),
-            (previous.map(named), bare(next.0)),
-            (previous.map(bare), bare(next.0)),
-        ];
+        let left = next.0.checked_sub(1).map(named).unwrap_or_default();
+        let right = named(next.0);
 
         let Slot { x, y, width, .. } = self.slot(&join.records);
-        let reach = width / 2.0 - 2.0;
-        for (left, right) in wordings {
-            let left = left.unwrap_or_default();
-            if text_width(&left) + text_width(&right) + 12.0 <= width {
-                write_text(out, "rec-note", x - reach, y + 10.5, &left);
-                write_text(out, "rec-note rec-end", x + reach, y + 10.5, &right);
-                return;
-            }
+        if text_width(&left) + text_width(&right) + 12.0 <= width {
+            let reach = width / 2.0 - 2.0;
+            write_text(out, "rec-note", x - reach, y + 10.5, &left);
+            write_text(out, "rec-note rec-end", x + reach, y + 10.5, &right);
         }
     }
 

@@ -3,7 +3,7 @@
 use highwater_core::kafka::message::Node;
 use highwater_i18n::arg::{broker_list, record_range};
 use highwater_i18n::{Key, Text, say};
-use highwater_summary::WaitReason;
+use highwater_summary::{WaitReason, in_sync_without};
 
 use super::log::entries;
 use super::{Join, RecordRow, RecordRows, RowMark, Span};
@@ -104,9 +104,8 @@ fn waiting(text: &Text, snapshot: &ClusterSnapshot, rows: &RecordRows, n: u64) -
             say!(text, RowWaitingFor, n, brokers = broker_list(brokers))
         }
         Some(WaitReason::SmallIsr { missing, min } | WaitReason::HwFrozen { missing, min }) => {
-            let replicas = snapshot.partition.replicas.iter();
-            let in_sync = replicas.filter(|id| !missing.contains(**id)).count();
-            say!(text, RowWaitingBelowMinIsr, n, have = in_sync, min)
+            let have = in_sync_without(&snapshot.partition, missing);
+            say!(text, RowWaitingBelowMinIsr, n, have, min)
         }
         _ => say!(text, RowWaiting, n),
     }
@@ -203,7 +202,6 @@ pub fn legend_entries(text: &Text, parts: Parts) -> Vec<LegendEntry> {
         (shows_hw, Row(RowMark::AboveHw), Key::RowKeyAboveHw),
         (true, Row(RowMark::LostInLog), Key::RowKeyLost),
         (shows_hw, Row(RowMark::HwLine), Key::RowKeyHw),
-        (true, Row(RowMark::JoinLine), Key::RowKeyJoin),
         (true, Notation, Key::RowKeyColumn),
     ];
     LegendEntry::for_drawn_samples(text, &candidates)

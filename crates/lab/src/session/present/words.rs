@@ -7,7 +7,9 @@ use highwater_i18n::headline::cause_clause;
 use highwater_i18n::prevention::traffic_name;
 use highwater_i18n::{Text, kafka_names, say};
 use highwater_summary::prevention::Traffic;
-use highwater_summary::{BrokerFault, ClusterStatus, ReplicaRole, Timeout, WaitReason};
+use highwater_summary::{
+    BrokerFault, ClusterStatus, ReplicaRole, Timeout, WaitReason, in_sync_without,
+};
 
 use super::cause::{Ending, PresentCause};
 
@@ -73,14 +75,15 @@ impl Wording<'_> {
             }
             WaitReason::NoReplicaUp => say!(text, NowNoReplicaUp, traffic),
             WaitReason::SmallIsr { ref missing, min } if let Some(broker) = leader => {
-                let n = self.in_sync_without(missing);
+                let n = in_sync_without(&self.status.partition, missing);
                 match cause.traffic {
                     Traffic::Writes => say!(text, NowRejected, broker, n, min),
                     _ => say!(text, NowRejectedAndUnread, broker, n, min),
                 }
             }
             WaitReason::HwFrozen { ref missing, min } => {
-                say!(text, NowHwFrozen, n = self.in_sync_without(missing), min)
+                let n = in_sync_without(&self.status.partition, missing);
+                say!(text, NowHwFrozen, n, min)
             }
             WaitReason::Followers { ref brokers, .. } => self.held_hw(cause.traffic, brokers),
             WaitReason::RemovalNeededController(ref brokers) => {
@@ -290,11 +293,6 @@ impl Wording<'_> {
             }
             (None, _) => say!(text, StateBehind, n),
         }
-    }
-
-    fn in_sync_without(self, missing: &BrokerSet) -> usize {
-        let replicas = self.status.partition.replicas.iter();
-        replicas.filter(|id| !missing.contains(**id)).count()
     }
 
     /// For example, "2 or 3".

@@ -90,7 +90,7 @@ fn a_wait_names_its_cause_and_a_running_culprit_is_amber() {
             "acks=1",
             "at 5.2s pause-fetch 3",
             Node::Consumer,
-            "10 read, 29 not readable yet",
+            "10 read, 30 not readable yet",
             &[3],
         ),
         (
@@ -112,6 +112,27 @@ fn a_wait_names_its_cause_and_a_running_culprit_is_amber() {
 }
 
 #[test]
+fn the_consumer_waits_for_each_sent_record_until_it_fails_or_is_lost() {
+    const NO_RETRIES: &str = "retries=0 enable.idempotence=false min.isr=3";
+    for (settings, steps, ms, words) in [
+        // All but the first of these records are still in the producer's buffer.
+        (
+            "",
+            "at 5.2s pause-fetch 2",
+            8_200,
+            "10 read, 6 not readable yet",
+        ),
+        ("", "at 5.2s kill 1", 8_200, "10 read, 6 not readable yet"),
+        (NO_RETRIES, "at 5.2s stop 3", 8_200, "10 read"),
+        ("acks=1", LOSS, 10_100, "6 read, 14 not readable yet"),
+        ("acks=1", LOSS, 24_200, "35 read"),
+    ] {
+        let snapshot = rows_at(&incident(settings, steps), ms);
+        assert_eq!(sentence(&snapshot, Node::Consumer), words, "{steps}");
+    }
+}
+
+#[test]
 fn a_truncation_is_named_once_at_any_width() {
     let text = Text::english();
     let snapshot = rows_at(&incident("acks=1", LOSS), 24_200);
@@ -119,6 +140,7 @@ fn a_truncation_is_named_once_at_any_width() {
     for width in (0..900).step_by(30) {
         let all = format!("{} {:?}", strip(width).markup(), strip(width).counts());
         assert_eq!(all.matches("truncated 13").count(), 1, "{width}");
+        assert!(!all.contains(">6<") && !all.contains(">7<"), "{width}");
     }
 
     let crashed = RowStrip::new(&text, &snapshot, broker(1), Parts::ALL, 660).unwrap();

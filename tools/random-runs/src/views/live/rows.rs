@@ -18,6 +18,7 @@ use highwater_i18n::Text;
 use highwater_lab::session::RunResult;
 use highwater_lab::session::present::Present;
 use highwater_summary::Part;
+use highwater_summary::losses::dropped_at;
 
 type Marks = BTreeMap<u64, RowMark>;
 
@@ -59,7 +60,7 @@ pub fn check_rows(result: &RunResult, now: Instant) -> Result<(), String> {
     same(
         "the consumer's marks",
         marks(&consumer.spans),
-        reads(cluster, &lost),
+        reads(result, now, cluster, send_results(events), &lost),
     )?;
     check_red_marks(consumer, &lost)?;
 
@@ -194,18 +195,35 @@ fn check_counts(
     Ok(())
 }
 
-fn reads(cluster: &Cluster, lost: &BTreeSet<u64>) -> Marks {
+/// The consumer's marks. A record waits from its send until it is readable, fails or is dropped.
+fn reads(
+    result: &RunResult,
+    now: Instant,
+    cluster: &Cluster,
+    sends: Marks,
+    lost: &BTreeSet<u64>,
+) -> Marks {
     let mut marks = Marks::new();
+    for record in &result.verdict.records {
+        let may_arrive = matches!(
+            sends.get(&record.record),
+            Some(RowMark::Waiting | RowMark::Acked | RowMark::Unconfirmed)
+        );
+        let write = result.impact.record(record.record);
+        let dropped = write.and_then(|write| dropped_at(write, record));
+        if record.visible.is_some_and(|since| since.at <= now.at) {
+            marks.insert(record.record, RowMark::Unread);
+        } else if may_arrive && dropped.is_none_or(|at| at > now.at) {
+            marks.insert(record.record, RowMark::Unreadable);
+        }
+    }
+
+    // Whatever the verdict says, the records below the leader's HW are readable.
     let leader = cluster.controller.partition.leader;
     if let Some(leader) = leader.and_then(|id| cluster.broker(id)) {
-        for (offset, record) in records_in(leader.log.batches()) {
-            let mark = if offset < leader.hw() {
-                RowMark::Unread
-            } else {
-                RowMark::Unreadable
-            };
-            marks.entry(record).or_insert(mark);
-        }
+        let log = records_in(leader.log.batches());
+        let readable = log.range(..leader.hw());
+        marks.extend(readable.map(|(_, record)| (*record, RowMark::Unread)));
     }
 
     marks.retain(|record, _| !lost.contains(record));
