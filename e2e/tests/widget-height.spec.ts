@@ -53,7 +53,7 @@ test("a tree fits the default height with the toggles and the answer @phone", as
   await site.visit(site.lab(`show="cluster" layout="tree"`, "?scenario=input-late-follower&at=200&v=1"), COLUMN);
   await fits(page);
   expect(await height(page)).toBe(640);
-  await expect(widget(page).getByText("fetch paused")).toBeInViewport({ ratio: 0.99 });
+  await expect(widget(page).getByText("stalled", { exact: true }).first()).toBeInViewport({ ratio: 0.99 });
   await expect(widget(page).getByText("End result")).toBeVisible();
 });
 

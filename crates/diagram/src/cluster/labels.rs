@@ -148,7 +148,7 @@ pub fn link_class(state: LinkState) -> &'static str {
     }
 }
 
-/// The label of a connection, such as "fetch", "✕ fetch" (broken) or "paused".
+/// The label of a connection, such as "fetch", "✕ fetch" (broken) or "stalled".
 pub fn link_label(text: &Text, link: &Link) -> String {
     let request = match link.from {
         Node::Producer => say!(text, ClusterWrite),

@@ -486,7 +486,7 @@ fn a_state_that_something_else_cuts_short_has_no_duration() {
     let stall = "set acks=1 / at 0 pause-fetch 3 / at 1s produce";
     for (script, state, end, interruption) in [
         ("at 1s freeze 3", "frozen", "thaw 3", "kill 3"),
-        (stall, "not fetching", "resume-fetch 3", "stop 3"),
+        (stall, "stalled", "resume-fetch 3", "stop 3"),
         (stall, "holds the HW back", "resume-fetch 3", "kill 1,2"),
         (
             "at 1s cut 3 1",

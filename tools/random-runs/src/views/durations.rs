@@ -266,7 +266,7 @@ fn ends_fault(state: &str, id: BrokerId, event: &Event) -> bool {
         } => {
             [from, to].contains(&Node::Broker(id))
                 && match link {
-                    LinkState::FetchResumed => state == "not fetching",
+                    LinkState::FetchResumed => state == "stalled",
                     LinkState::Open => state.starts_with("cut off") || state.ends_with(" held"),
                     _ => false,
                 }

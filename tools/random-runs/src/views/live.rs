@@ -44,7 +44,7 @@ const CARD_LABELS: [(&str, &[&str]); 13] = [
     ("frozen", &["frozen"]),
     ("cut off", &["cut off", "cannot reach", "network silent"]),
     ("link held", &["held"]),
-    ("not fetching", &["fetch paused"]),
+    ("stalled", &["stalled"]),
     ("slow", &["slow"]),
 ];
 

@@ -40,7 +40,7 @@ const PATTERNS: [(&str, &[&str]); 7] = [
     ("0h4", &["shut down"]),
     ("0h5m", &["frozen"]),
     ("l5 8", &["cut off"]),
-    ("4v8", &["not fetching", "link held"]),
+    ("4v8", &["stalled", "link held"]),
     ("l3 3l", &["shutting down"]),
     ("l3.5-3", &["slow"]),
 ];

@@ -175,6 +175,6 @@ fn a_paused_follower_is_never_named_by_its_role_alone() {
             .map(|it| &drawing.markup[it.bytes.clone()]);
         let on_strip = texts.find(|it| it.contains("chart-in-sync") && it.contains(">in sync<"));
         assert_eq!(on_strip, None, "{width}");
-        assert!(draws(&drawing, "not fetching"), "{width}");
+        assert!(draws(&drawing, "stalled"), "{width}");
     }
 }

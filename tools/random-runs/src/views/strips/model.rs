@@ -171,7 +171,7 @@ fn worst_fault(
         (simulation.is_frozen(id), "frozen"),
         (is_cut_off, "cut off"),
         (has_link(&|a, b| network.is_held(a, b)), "link held"),
-        (follows && is_paused, "not fetching"),
+        (follows && is_paused, "stalled"),
         (broker.process == Process::ShuttingDown, "shutting down"),
         (
             has_slow_link || (follows && broker.fetch_delay > Millis(0)),

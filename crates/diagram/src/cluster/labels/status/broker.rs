@@ -86,7 +86,7 @@ pub(super) fn broker_status_labels(
     if has_row {
         labels.retain(|label| !is_about_membership(label));
     }
-    labels.extend(fault_labels(text, replica, has_row));
+    labels.extend(fault_labels(text, replica));
 
     if replica.leading.is_some() {
         if snapshot.partition.leader != Some(replica.id) {
@@ -206,7 +206,7 @@ fn acks_all_labels(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
 }
 
 /// The grey labels of a broker's faults. [`state_labels`] says how it went down.
-fn fault_labels(text: &Text, replica: &Replica, has_row: bool) -> Vec<Label> {
+fn fault_labels(text: &Text, replica: &Replica) -> Vec<Label> {
     let mut labels = Vec::new();
     let mut unreachable = Vec::new();
     for &fault in &replica.faults {
@@ -222,8 +222,7 @@ fn fault_labels(text: &Text, replica: &Replica, has_row: bool) -> Vec<Label> {
             BrokerFault::Isolated => grey(say!(text, ClusterIsolated)),
             BrokerFault::CutFromFollowers => grey(say!(text, TimelineCutFromFollowers)),
             BrokerFault::HeldLink(node) => grey(say!(text, TimelineHeldLink, node)),
-            BrokerFault::Paused if has_row => grey(say!(text, RowStalled)).term("fetch"),
-            BrokerFault::Paused => grey(say!(text, ClusterPaused)).term("fetch"),
+            BrokerFault::Paused => grey(say!(text, TimelinePaused)).term("fetch"),
             BrokerFault::SlowLink(_) => grey(say!(text, ClusterSlowLink)),
             BrokerFault::SlowFetch => grey(say!(text, ClusterSlow)).term("fetch"),
         });
