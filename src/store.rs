@@ -10,7 +10,7 @@ use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::Motion;
 use highwater_diagram::marks::LegendEntry;
-use highwater_lab::session::axes::HeldYAxes;
+use highwater_lab::session::axes::HeldAxes;
 use highwater_lab::session::comparison::ComparedRun;
 use highwater_lab::session::{Command, RunResult, Session};
 use leptos::prelude::*;
@@ -51,7 +51,7 @@ pub struct Lab {
     /// single legend.
     pub legends: RwSignal<Vec<Memo<Vec<LegendEntry>>>>,
     /// Outlives the charts, which a change of view or language rebuilds.
-    pub y_axes: StoredValue<HeldYAxes>,
+    pub axes: StoredValue<HeldAxes>,
 }
 
 impl Lab {
@@ -89,7 +89,7 @@ impl Lab {
             is_live: Memo::new(move |_| read_tracking(mode_changed).is_live()),
             hovered: RwSignal::new(None),
             legends: RwSignal::new(Vec::new()),
-            y_axes: StoredValue::default(),
+            axes: StoredValue::default(),
         }
     }
 
@@ -108,7 +108,7 @@ impl Lab {
 
     /// Replaces the session, and forgets the axes that its charts had reached.
     pub fn reset_to(self, session: Session) {
-        self.y_axes.set_value(HeldYAxes::default());
+        self.axes.set_value(HeldAxes::default());
         self.update(|own| *own = session);
     }
 

@@ -128,7 +128,7 @@ test("Share makes a figure that readers can break, if its script has traffic", a
   expect(await snippetOf(dialog)).toContain('height="640,900"');
   expect(await shiftOfLateLoad(page, site, await snippetOf(dialog))).toBeLessThan(0.005);
   await expect(widget(page).getByRole("radiogroup")).toHaveCount(4);
-  await expect(widget(page).getByRole("group", { name: "Timelines" }).getByRole("img")).toHaveCount(3);
+  await expect(widget(page).getByRole("group", { name: "Timelines" }).getByRole("img")).toHaveAccessibleName(/Producer acks.*Follower HW lag.*Consumer visibility/);
   await button(broker(widget(page), 3), "Stall").click();
   await expect(cause(widget(page))).toContainText("broker 3");
 });

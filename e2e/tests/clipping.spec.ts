@@ -90,7 +90,7 @@ test("Charts folds the strips that do not fit, and a button shows them", async (
   await page.setViewportSize({ width: 1366, height: 540 });
   await open(page, "?script=set_replicas=1,2,3,4,5,6~0_produce~1s_kill_1,2,3,4,5,6&view=charts&v=1");
   const unfold = button(page, "Show the brokers' states");
-  const strip = timelines(page).getByText("Partition", { exact: true });
+  const strip = timelines(page).getByText("HW", { exact: true });
   await expect(unfold).toBeVisible();
   await expect(strip).toHaveCount(0);
   await unfold.click();

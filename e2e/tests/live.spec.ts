@@ -156,7 +156,7 @@ test("a rewind shows the clicks that will still fire", async ({ page }) => {
   await expect(mark).toHaveCount(0);
   await playhead(page).press("Home");
   await expect(mark).toBeInViewport();
-  await expect(timelines(page)).not.toContainText(/crashed|no working leader/);
+  await expect(timelines(page)).not.toContainText(/crashed|no leader/);
 
   await playhead(page).fill("2000");
   await expect(mark).toHaveCount(0);

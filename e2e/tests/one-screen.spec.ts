@@ -46,7 +46,8 @@ for (const [lang, words] of Object.entries(WORDS)) {
       const answer = inside.getByRole("status", { name: words.verdict, exact: true });
       const toggles = await inside.getByRole("radiogroup").all();
       const charts = await group(words.timelines).getByRole("img").all();
-      expect([toggles.length, charts.length]).toEqual([4, 3]);
+      expect([toggles.length, charts.length]).toEqual([4, 1]);
+      await expect(charts[0].locator(".chart-title")).toHaveCount(3);
 
       const parts = [...toggles, answer, inside.locator(".cluster-view"), broker(1), broker(2), broker(3), player];
       const places = () => Promise.all([...parts, ...charts].map((part) => part.boundingBox()));

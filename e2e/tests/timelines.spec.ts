@@ -78,8 +78,8 @@ test("a row explains itself, and only its controls edit the script @phone", asyn
 test("traffic opens in Charts, and a link keeps the choice of view", async ({ page }) => {
   await open(page, "?scenario=stalled-follower&b.acks=1&v=1");
   const [a, b] = [timelines(page).getByRole("slider").first(), timelines(page).getByRole("slider").last()];
-  await expect(a).toHaveAccessibleName(/Producer acks: peak [\d.]+\ss/);
-  await expect(b).toHaveAccessibleName(/Producer acks: peak 2\sms.*Consumer visibility: peak [\d.]+\ss/);
+  await expect(a).toHaveAccessibleName(/Producer acks: waited up to [\d.]+\ss/);
+  await expect(b).toHaveAccessibleName(/Producer acks: acked in 2\sms.*Consumer visibility: waited up to [\d.]+\ss/);
   await b.press("Home");
   await b.press("ArrowRight");
   await expect(b).toHaveAttribute("aria-valuetext", /m\d: ack 2\sms/);
@@ -100,30 +100,41 @@ test("paused Charts reveal no later loss, and hold their layout when it happens"
   const charts = timelines(page).getByRole("slider");
   const lastTitle = charts.getByText("Consumer visibility");
   const before = await box(lastTitle);
-  const { width } = await box(charts);
-  const at = (fraction: number) => ({ position: { x: width * fraction, y: 10 } });
+  const axis = await box(charts.locator(".chart-axis").first());
+  const left = axis.x - (await box(charts)).x;
+  const at = (fraction: number) => ({ position: { x: left + axis.width * fraction, y: 100 } });
 
   await charts.click(at(0.5));
-  await expect(charts).toContainText("writes still stopped");
+  await expect(charts).toContainText(/\d+ waiting/);
   for (const fraction of [0.25, 0.4, 0.9]) {
     await charts.hover(at(fraction));
     await expect(charts).toHaveAttribute("aria-valuetext", fraction < 0.3 ? /ack 4/ : /still waiting/);
-    expect(await timelines(page).innerHTML()).not.toMatch(/lost|leads without|Unclean|acked at/);
+    expect(await timelines(page).innerHTML()).not.toMatch(/lost|lacks|unclean|waited/i);
   }
 
   await charts.click(at(0.9));
-  await expect(charts).toContainText("m9–m18 acked, then lost");
+  await expect(charts).toContainText(/10 of these \d+ were lost/);
+  await expect(charts).toContainText("lacks 10");
   expect(await box(lastTitle)).toEqual(before);
   const now = Number(await charts.getAttribute("aria-valuenow"));
   await page.keyboard.press("ArrowRight");
   await expect(charts).toHaveAttribute("aria-valuenow", String(now + 500));
 });
 
-test("Charts has a strip for each broker, and fills the height of its panel", async ({ page }) => {
-  await open(page, "?scenario=rolling-restart-traffic&v=1");
-  for (const name of ["Broker 1", "Broker 2", "Broker 3", "Partition"]) await expect(timelines(page).getByText(name, { exact: true })).toBeInViewport();
+test("Charts has a lane for each broker, and pointing at the lanes gives their values", async ({ page }) => {
+  await open(page, "?scenario=four-toggles-traffic&v=1");
+  for (const name of [/^HW$/, /^B(roker )?1$/, /^B(roker )?2$/, /^B(roker )?3$/]) await expect(timelines(page).getByText(name)).toBeInViewport();
+  const charts = timelines(page).getByRole("slider");
+  const lag = await box(charts.getByText("11 behind"));
+  await page.mouse.move(lag.x + lag.width - 2, lag.y);
+  await expect(charts).toHaveAttribute("aria-valuetext", /Broker 2: shut down, HW lag 11/);
+  await expect(charts.locator(".tl-playhead:has(b)")).toHaveCount(3);
+});
+
+test("stacked Charts fill the height of their panel", async ({ page }) => {
+  await open(page, "?scenario=rolling-restart-traffic&b.acks=1&v=1");
   const misfit = async () => {
-    const [view, charts] = [await box(timelines(page)), await box(timelines(page).getByRole("slider"))];
+    const [view, charts] = [await box(timelines(page)), await box(timelines(page).getByRole("slider").first())];
     return Math.abs(view.y + view.height - charts.y - charts.height);
   };
   for (const height of [900, 1100, 760]) {

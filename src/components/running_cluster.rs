@@ -17,7 +17,7 @@ use self::answer::RunningAnswer;
 use super::cluster::ClusterView;
 use super::playback::CompactPlayback;
 use super::run_warnings::RunWarnings;
-use super::timelines::charts::columns::ChartColumns;
+use super::timelines::charts::boxed::BoxedCharts;
 use super::toggles::Toggles;
 use crate::browser::observe::use_on_screen;
 use crate::i18n::use_text;
@@ -59,8 +59,10 @@ pub fn RunningCluster(
 
     let charts = Panel::ALL.iter().filter(|it| parts.has(**it)).count();
     let runs = original.read_value().runs().count();
+    let replicas = original.read_value().scenario().all_replicas().len();
+    let counts = format!("--charts:{charts};--runs:{runs};--replicas:{replicas}");
     view! {
-        <div class="running" style=format!("--charts:{charts};--runs:{runs}") node_ref=node>
+        <div class="running" style=counts node_ref=node>
             {(!toggles.is_empty()).then(|| view! { <Toggles which=toggles /> })}
             {has_answer.then(|| view! { <RunningAnswer hints is_open /> })}
             <div class="running-stage">
@@ -70,7 +72,7 @@ pub fn RunningCluster(
                         {say!(text, LessonReset)}
                     </button>
                 </CompactPlayback>
-                <ChartColumns panels=parts />
+                <BoxedCharts panels=parts />
             </div>
             <RunWarnings only=WarningSeverity::Warning />
         </div>

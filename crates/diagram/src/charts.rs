@@ -1,52 +1,52 @@
-//! The Charts view: the brokers' states, ack latency, follower lag and read latency on one linear
-//! time axis.
+//! The Charts view: the records acked so far, what the HW and each broker do, and the records
+//! readable so far, over linear time. A run with few sends has a labelled bar for each instead.
 //!
-//! The page and export both show [`Charts::svg`], which `style/charts.css` styles.
+//! [`Counts`] and [`Strip`] are the model. The page and export both show its drawing
+//! ([`Charts::svg`]), which `style/charts.css` styles.
 
+mod axes;
+mod chart;
+mod counts;
 mod draw;
 mod drawing;
-mod elections;
 mod incidents;
-mod key;
+mod labels;
 mod lags;
 mod lanes;
-mod notes;
+mod legend;
 mod outages;
 mod rows;
-mod sends;
-mod series;
 mod size;
 mod strips;
-mod terms;
 #[cfg(test)]
 mod tests;
 mod upcoming;
 mod values;
 mod waits;
-mod y_axes;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 
 use crate::steps::labels::{clock_time, duration};
+use crate::timeline::Pace;
 use crate::view::{Panel, Source, TimelineOptions, all_brokers};
-pub use draw::ColumnSize;
-pub use drawing::ChartDrawing;
-use elections::{ElectionMark, election_marks, handover_times};
+pub use axes::{Axes, live_axis_length};
+use chart::{Chart, MAX_SENDS_DRAWN_AS_BARS};
+pub use counts::{Counts, Level, Loss};
+pub use drawing::{ChartDrawing, Plot};
 pub use incidents::IncidentKind;
 use incidents::{LabelledBar, incident_bars};
-pub(crate) use lags::BROKER_COLOUR_COUNT;
+pub use labels::Label;
+pub use lags::{Lag, Lags};
 pub use lanes::Lanes;
-use notes::LegendEntry;
-use series::Chart;
 pub use size::{ChartSize, LiveLayout, PlotSize};
-use strips::{Strip, strips};
+pub(crate) use strips::BROKER_COLOUR_COUNT;
+pub use strips::{BrokerState, HwState, Lack, Segment, State, Strip, Trouble};
 use upcoming::UpcomingStep;
-pub use values::{send_at, values_at};
-pub use y_axes::{Growth, YAxes};
+pub use values::send_at;
 
-/// The latency and lag charts of one run, or of two compared runs on the same scales.
+/// The three charts of one run, or of two compared runs on the same scales.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Charts {
     /// The first and the last millisecond of the time axis.
@@ -54,10 +54,35 @@ pub struct Charts {
     form: Form,
     /// Whether the time axis has ticks and labels.
     has_scale: bool,
-    /// See [`Charts::hold_y_axes`].
-    held_y_axes: Option<YAxes>,
+    /// Whether `range` follows the incident. Otherwise it was given, or is the whole run.
+    is_cropped: bool,
+    /// See [`Charts::hold_axes`].
+    held_axes: Option<Axes>,
+    words: Words,
     /// Run A, then run B if there is one. Lanes may append further sides that only fix the layout.
     sides: Vec<RunCharts>,
+}
+
+/// The words that every drawing can have.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Words {
+    waiting: String,
+    lost: String,
+    /// Each abbreviation in the strips, and its explanation for their legend.
+    terms: [(&'static str, String); 2],
+}
+
+impl Words {
+    fn new(text: &Text) -> Words {
+        Words {
+            waiting: say!(text, TimelineKeyWait),
+            lost: say!(text, ChartLost),
+            terms: [
+                ("ISR", say!(text, StoryKeyIsr)),
+                ("ELR", say!(text, StoryKeyElr)),
+            ],
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,18 +124,15 @@ impl Form {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct RunCharts {
     name: String,
-    /// The brokers' strips, then the partition's. Lanes have none.
+    /// The time up to which the run is drawn.
+    end: Millis,
+    pace: Pace,
+    /// The HW's strip, then the brokers'.
     strips: Vec<Strip>,
-    elections: Vec<ElectionMark>,
-    /// The clean handovers and their name. Only columns mark them, because they have no strips.
-    handovers: Vec<Millis>,
-    handover_label: String,
     upcoming: Vec<UpcomingStep>,
-    /// Explains the terms in the strips and elections, where their legend has room.
-    key: Vec<LegendEntry>,
     /// The incidents that no strip shows.
     incidents: Vec<LabelledBar>,
-    /// The strips, elections and incidents as phrases, for screen readers.
+    /// The strips and incidents as phrases, for screen readers.
     history: Vec<String>,
     charts: Vec<Chart>,
 }
@@ -118,11 +140,18 @@ struct RunCharts {
 impl Charts {
     /// Builds the charts of one run, or of two compared runs.
     pub fn new(sources: &[Source<'_>], options: &TimelineOptions, text: &Text) -> Charts {
-        Charts::with_strips(sources, options, Form::Full, last_end(sources), text)
+        let end = last_end(sources);
+        let mut charts = Charts::with_strips(sources, options, Form::Full, end, text);
+
+        let has_many_sends = |it: &Source<'_>| it.timeline.sends.len() > MAX_SENDS_DRAWN_AS_BARS;
+        if options.range.is_none() && sources.iter().any(has_many_sends) {
+            charts.crop(axes::incident_range(sources, end));
+        }
+        charts
     }
 
-    /// Builds a frame of live play, on a time axis that reaches to `end`. The timelines of `sources`
-    /// come from [`Timeline::up_to`](crate::timeline::Timeline::up_to).
+    /// Builds a frame of live play, on a time axis that reaches to `end` unless it starts late. The
+    /// timelines of `sources` come from [`Timeline::up_to`](crate::timeline::Timeline::up_to).
     pub fn live(
         sources: &[Source<'_>],
         options: &TimelineOptions,
@@ -130,7 +159,17 @@ impl Charts {
         text: &Text,
     ) -> Charts {
         let now = last_end(sources);
-        Charts::with_strips(sources, options, Form::Live { now }, end, text)
+        let mut charts = Charts::with_strips(sources, options, Form::Live { now }, end, text);
+        if options.range.is_none() {
+            charts.crop(axes::live_range(sources, now, end));
+        }
+        charts
+    }
+
+    /// Narrows the time axis. The labels still count the whole run.
+    fn crop(&mut self, range: (Millis, Millis)) {
+        self.range = time_axis(range);
+        self.is_cropped = true;
     }
 
     fn with_strips(
@@ -140,19 +179,18 @@ impl Charts {
         end: Millis,
         text: &Text,
     ) -> Charts {
-        let (from, to) = options.range.unwrap_or((Millis(0), end));
-        // The axis is at least 1 ms long, because `fraction` divides by its length.
-        let range = (from, to.max(from.plus(Millis(1))));
-
+        let range = time_axis(options.range.unwrap_or((Millis(0), end)));
         let brokers = all_brokers(sources.iter().map(|source| source.timeline));
         let side = |source: &Source<'_>| {
-            let strips = strips(source, &brokers, range, text);
-            let elections = election_marks(source, range, text);
+            let strips = strips::strips(source, &brokers, range, text);
 
             let incidents = incident_bars(source, form, range, &|_| true, text);
             let mut history: Vec<String> = incidents.into_iter().map(|bar| bar.label).collect();
-            history.extend(strips.iter().flat_map(|strip| strip.describe(text)));
-            history.extend(elections.iter().map(|mark| mark.wordings[0].clone()));
+            history.extend(
+                strips
+                    .iter()
+                    .filter_map(|strip| strip.describe(range, text)),
+            );
 
             let has_no_strip = |kind| kind == IncidentKind::Duplicate;
             let panels = Panel::ALL
@@ -160,17 +198,15 @@ impl Charts {
                 .filter(|panel| options.panels.has(*panel));
             RunCharts {
                 name: source.name.clone(),
-                key: key::entries(&strips, &elections, text),
-                strips,
-                elections,
-                handovers: handover_times(source),
-                handover_label: say!(text, ChartHandover),
+                end: source.timeline.end,
+                pace: source.timeline.progress.pace,
                 upcoming: Vec::new(),
                 incidents: incident_bars(source, form, range, &has_no_strip, text),
                 history,
                 charts: panels
-                    .map(|panel| Chart::new(panel, source, &brokers, range, form, text))
+                    .map(|panel| Chart::new(panel, source, &strips, range, form, text))
                     .collect(),
+                strips,
             }
         };
 
@@ -178,9 +214,26 @@ impl Charts {
             range,
             form,
             has_scale: true,
-            held_y_axes: None,
+            is_cropped: false,
+            held_axes: None,
+            words: Words::new(text),
             sides: sources.iter().map(side).collect(),
         }
+    }
+
+    /// The HW's strip and then the brokers', in run A (`side` 0) or B (1).
+    pub fn strips(&self, side: usize) -> &[Strip] {
+        self.sides.get(side).map_or(&[], |side| &side.strips)
+    }
+
+    /// The data of the producer's or the consumer's chart, if it is shown.
+    pub fn counts(&self, side: usize, panel: Panel) -> Option<&Counts> {
+        self.chart(side, panel).map(|chart| &chart.counts)
+    }
+
+    /// All labels of that chart, the worst first. Two at most are drawn.
+    pub fn labels(&self, side: usize, panel: Panel) -> &[Label] {
+        self.chart(side, panel).map_or(&[], |chart| &chart.labels)
     }
 
     /// The name of run A (0) or B (1). It is empty outside a comparison.
@@ -188,8 +241,8 @@ impl Charts {
         self.sides.get(side).map_or("", |side| &side.name)
     }
 
-    /// Describes the charts of run A (`side` 0) or B (1) for screen readers: the incidents, peaks
-    /// and failures.
+    /// Describes the charts of run A (`side` 0) or B (1) for screen readers: the incidents, and
+    /// each chart's labels.
     pub fn describe(&self, side: usize) -> String {
         let parts = self.sides.get(side).into_iter().flat_map(|side| {
             let history = side.history.iter().map(String::as_str);
@@ -205,9 +258,10 @@ impl Charts {
             .map_or_else(String::new, |side| side.history.join("; "))
     }
 
-    /// Like [`Charts::describe`], for one chart and without the incidents.
-    pub fn describe_panel(&self, side: usize, panel: Panel) -> &str {
-        self.chart(side, panel).map_or("", |chart| &chart.summary)
+    /// The labels of all outages of that chart, whether or not they are shaded.
+    pub fn outage_labels(&self, side: usize, panel: Panel) -> impl Iterator<Item = &str> {
+        let bands = self.chart(side, panel).into_iter().flat_map(|it| &it.bands);
+        bands.map(|band| band.label.as_str())
     }
 
     fn chart(&self, side: usize, panel: Panel) -> Option<&Chart> {
@@ -262,4 +316,9 @@ impl Charts {
 fn last_end(sources: &[Source<'_>]) -> Millis {
     let ends = sources.iter().map(|source| source.timeline.end);
     ends.max().unwrap_or_default()
+}
+
+/// Makes an axis at least 1 ms long, because [`Charts::fraction`] divides by its length.
+fn time_axis((from, to): (Millis, Millis)) -> (Millis, Millis) {
+    (from, to.max(from.plus(Millis(1))))
 }

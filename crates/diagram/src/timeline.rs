@@ -8,6 +8,7 @@ mod events;
 mod lateness;
 mod present;
 mod producer;
+mod progress;
 mod replicas;
 mod stalls;
 #[cfg(test)]
@@ -21,6 +22,9 @@ use highwater_summary::losses::{Losses, UnnamedLoss};
 use highwater_summary::{
     BrokerFault, Prominence, RunIndex, ServiceOutages, Summary, WaitPeriod, Waits,
 };
+
+pub use progress::RecordProblem;
+pub(crate) use progress::{Pace, Progress};
 
 /// A run as point events ([`Mark`]) and intervals ([`Span`]), each assigned to a column ([`Lane`]).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -41,6 +45,7 @@ pub struct Timeline {
     pub outages: ServiceOutages,
     /// See [`Waits::unreadable`].
     pub(crate) unreadable: Vec<WaitPeriod>,
+    pub(crate) progress: Progress,
     /// The end of the run, or the `until` time if the timeline was built to stop earlier.
     pub end: Millis,
     /// The number of the run's events that the timeline shows.
@@ -200,8 +205,7 @@ impl Span {
     }
 }
 
-/// The kinds of [`Span`]. `HwLag` and `LeoLag` exist only while the follower is running and the
-/// partition has a leader.
+/// The kinds of [`Span`]. The lags exist only while the partition has a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SpanKind {
     /// A write is waiting for its result, or an appended record is not yet readable.
@@ -225,7 +229,7 @@ pub enum SpanKind {
     HwLag(u64),
     /// The replica is down, and its last HW is this many records behind the leader's.
     HwLagWhileDown(u64),
-    /// The follower's LEO is this many records behind the leader's, possibly none.
+    /// The replica's LEO is this many records behind the leader's, possibly none. It may be down.
     LeoLag(u64),
 }
 
@@ -246,8 +250,6 @@ pub struct SendLatency {
     pub ended_without_ack: Option<Millis>,
     /// When the batch was dropped or aborted, if it had not become readable.
     pub discarded: Option<Millis>,
-    /// When a broker first appended the batch.
-    pub appended: Option<Millis>,
     /// The event in which the batch's records were lost from the log.
     pub loss: Option<EventId>,
 }
@@ -343,6 +345,8 @@ impl Timeline {
         replicas::add_replica_lanes(&mut timeline, &visible_run);
         timeline.add_outages(&visible_run);
         stalls::add_hw_stalls(&mut timeline, &visible_run);
+        let read_pause = summary.answer.read_pause.map(|pause| pause.period);
+        timeline.progress = Progress::new(&visible_run, &timeline.sends, read_pause);
 
         timeline.marks.sort_by_key(|mark| {
             // Among events with the same timestamp, sort only those of the `Story` column by event

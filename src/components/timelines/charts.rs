@@ -1,21 +1,21 @@
 //! The Charts view. The lines for the playhead and the pointer are elements outside the SVG, so
 //! moving them does not redraw it.
 
-pub mod columns;
-mod input;
+pub mod boxed;
+pub mod input;
 
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_diagram::charts::{self, ChartDrawing, ChartSize, Charts, PlotSize};
-use highwater_diagram::view::TimelineOptions;
+use highwater_diagram::charts::{ChartDrawing, ChartSize, Charts, PlotSize};
+use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::{Text, say};
 use highwater_lab::session::{Session, views};
 use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::Element;
 
-use self::input::ChartInput;
+use self::input::{ChartInput, Pointer};
 use super::RunTimelines;
 use super::run_choice::RunChoice;
 use crate::browser::fit::{fit, spare_height};
@@ -31,7 +31,7 @@ const STATIC_WIDTH: u32 = 480;
 fn use_charts(
     timelines: RunTimelines,
     options: Memo<TimelineOptions>,
-    holds_y_axes: Signal<bool>,
+    holds_axes: Signal<bool>,
 ) -> (RunTimelines, Memo<Arc<Charts>>) {
     let lab = use_lab();
     let text = use_text();
@@ -52,8 +52,8 @@ fn use_charts(
             None => views::charts_from_timelines,
         };
         let mut charts = lab.peek(|session| build(text, session, &timelines, &options));
-        if holds_y_axes.get() {
-            lab.peek(|session| lab.y_axes.write_value().apply(session, &mut charts));
+        if holds_axes.get() {
+            lab.peek(|session| lab.axes.write_value().apply(session, &mut charts));
         }
         Arc::new(charts)
     });
@@ -142,9 +142,8 @@ pub fn RunCharts(
     charts: Memo<Arc<Charts>>,
     size: Memo<ChartSize>,
     timelines: RunTimelines,
-    /// The simulated time at the pointer's position, shared so that the charts of both runs mark
-    /// it.
-    pointer: RwSignal<Option<Millis>>,
+    /// Shared, so that the charts of both runs mark it.
+    pointer: RwSignal<Option<Pointer>>,
     /// Notified when the width changes, because labels then wrap differently.
     #[prop(default = Trigger::new())]
     resized: Trigger,
@@ -175,26 +174,6 @@ pub fn RunCharts(
     );
     let drawing = Memo::new(move |_| charts.get().svg_at_size(side, width(), size.get()));
 
-    let playhead = move || lab.playhead.get().at;
-    // Values that change ten times a second can be neither read nor listened to.
-    let is_running = Memo::new(move |_| lab.is_live.get() && lab.playing.get());
-    let values = Memo::new(move |_| {
-        let at = match pointer.get() {
-            Some(at) => charts.read().present().map_or(at, |now| at.min(now)),
-            None if is_running.get() => return String::new(),
-            None => playhead(),
-        };
-        let values = timelines
-            .get()
-            .get(side)
-            .map(|timeline| charts::values_at(timeline, at, text));
-        format!(
-            "{} · {}",
-            charts.read().time_label(at),
-            values.unwrap_or_default()
-        )
-    });
-
     let input = ChartInput {
         lab,
         side,
@@ -205,19 +184,32 @@ pub fn RunCharts(
         pointer,
         is_still,
     };
-    let x_of = move |at| drawing.read().x(charts.read().fraction(at));
-    let playhead_x = Memo::new(move |_| {
-        (measured_width.get() != 0 && !is_still.get()).then(|| x_of(playhead()))
+    let playhead = move || lab.playhead.get().at;
+    // Values that change ten times a second can be neither read nor listened to.
+    let is_running = Memo::new(move |_| lab.is_live.get() && lab.playing.get());
+    let values = Memo::new(move |_| match pointer.get() {
+        Some(pointer) => input.values_at(pointer, text),
+        None if is_running.get() => String::new(),
+        None => input.values_at(
+            Pointer {
+                at: playhead(),
+                panel: None,
+            },
+            text,
+        ),
     });
-    let pointer_x = Memo::new(move |_| {
-        let at = pointer.get().or_else(|| input.highlighted_send_time())?;
-        (!is_still.get()).then(|| x_of(at))
+    let playhead_fraction = Memo::new(move |_| {
+        let is_shown = measured_width.get() != 0 && !is_still.get();
+        is_shown.then(|| charts.read().fraction(playhead()))
     });
 
     // The handle shows the playhead's time on the bottom axis, whose labels make room for it.
     let time = Memo::new(move |_| charts.read().time_label(playhead()));
-    let handle =
-        Memo::new(move |_| Some(drawing.read().handle_at(playhead_x.get()?, &time.read())));
+    let handle = Memo::new(move |_| {
+        drawing
+            .read()
+            .handle_at(playhead_fraction.get()?, &time.read())
+    });
     let handle_style = move || {
         let x = handle.get().unwrap_or_default();
         let top = drawing.read().bottom_axis();
@@ -280,8 +272,8 @@ pub fn RunCharts(
                     <g inner_html=move || upper_labels.get() />
                     <g inner_html=move || bottom_labels.get() />
                 </svg>
-                <VerticalLine class="tl-pointer" x=pointer_x drawing />
-                <VerticalLine class="tl-playhead" x=playhead_x drawing />
+                <VerticalLines class="tl-pointer" fraction=input.marked_fraction() drawing />
+                <VerticalLines class="tl-playhead" fraction=playhead_fraction drawing />
                 <Show when=move || handle.read().is_some()>
                     <span class="tl-handle" aria-hidden="true" style=handle_style>{time}</span>
                 </Show>
@@ -305,24 +297,27 @@ fn accessible_label(text: &Text, charts: &Charts, side: usize, is_running: bool)
     )
 }
 
-/// A line across the charts at `x`, which breaks at every text.
+/// A line across the charts of each time axis, at `fraction` of it. It breaks at every text.
 #[component]
-fn VerticalLine(
+fn VerticalLines(
     class: &'static str,
-    x: Memo<Option<i32>>,
+    fraction: Memo<Option<f64>>,
     drawing: Memo<ChartDrawing>,
 ) -> impl IntoView {
-    let pieces = Memo::new(move |_| x.get().map_or_else(Vec::new, |x| drawing.read().line_at(x)));
-    let elements = move || {
-        let styles = pieces
-            .get()
-            .into_iter()
-            .map(|y| format!("top:{}px;height:{}px", y.start, y.len()));
-        styles
-            .map(|style| view! { <b style=style /> })
-            .collect_view()
+    let line_of = |axis| {
+        let line = Memo::new(move |_| drawing.read().line_at(axis, fraction.get()?));
+        let x = Memo::new(move |_| line.read().as_ref().map_or(0, |(x, _)| *x));
+        let pieces = Memo::new(move |_| line.get().map_or_else(Vec::new, |(_, pieces)| pieces));
+        let elements = move || {
+            let styles = pieces
+                .get()
+                .into_iter()
+                .map(|y| format!("top:{}px;height:{}px", y.start, y.len()));
+            styles
+                .map(|style| view! { <b style=style /> })
+                .collect_view()
+        };
+        view! { <i class=class style=move || format!("translate:{}px", x.get())>{elements}</i> }
     };
-    view! {
-        <i class=class style=move || format!("translate:{}px", x.get().unwrap_or(0))>{elements}</i>
-    }
+    (0..Panel::ALL.len()).map(line_of).collect_view()
 }

@@ -217,6 +217,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
         generators::occasional_sends,
         views::strips::check_strips,
     ),
+    experiment("counts", 7, generators::random, views::counts::check_counts),
     experiment("bars", 5, generators::random, views::bars::check_bars),
     experiment(
         "bars in incidents",
@@ -284,6 +285,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
         views::durations::check_durations,
     ),
     under_traffic("strips under traffic", 43, views::strips::check_strips),
+    under_traffic("counts under traffic", 37, views::counts::check_counts),
     under_traffic("live screens", 11, views::live::check_live_screen),
     under_traffic("present causes", 19, views::live::check_present_causes),
     under_traffic("bars under traffic", 29, views::bars::check_bars),

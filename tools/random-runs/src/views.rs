@@ -2,8 +2,10 @@
 //! the run's summary.
 //!
 //! The checks read what a user sees: each cell's line style and background, and its English text.
+//! The counts and strips of Charts are checked in their model instead.
 
 pub mod bars;
+pub mod counts;
 pub mod durations;
 mod lags;
 pub mod live;

@@ -4,14 +4,16 @@
 use std::ops::Range;
 
 use crate::picture::Font;
+use crate::view::Panel;
 
-pub(super) const TEXT_HEIGHT: i32 = 15;
 const HANDLE_FONT: Font = Font {
     size: 12,
     bold: true,
 };
 /// The width of the playhead's handle without its text. It holds an arrow on each side.
 const HANDLE_PADDING: i32 = 28;
+/// The distance from the last time axis to the bottom of the handle.
+const HANDLE_DEPTH: i32 = 22;
 /// The least distance between the playhead and a text.
 const CLEARANCE: i32 = 2;
 /// A shorter piece of the playhead's line would look like a speck.
@@ -24,15 +26,21 @@ pub struct ChartDrawing {
     pub markup: String,
     pub width: u32,
     pub height: u32,
-    /// The x at which the time axis begins, and the x at which it ends.
-    pub axis: Range<i32>,
-    /// The top and bottom of each plot, without its title and the labels of its time axis.
-    pub plots: Vec<Range<i32>>,
+    pub plots: Vec<Plot>,
     /// Whether the strips are left out. The first row then stays empty, for a button.
     pub is_folded: bool,
-    /// The top of the strips, if there are any.
+    /// The top of the strips above the charts, if there are any.
     pub(super) strips_top: Option<i32>,
     pub(super) texts: Vec<TextBox>,
+}
+
+/// The area of one chart, without its heading and the labels of its axes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Plot {
+    pub panel: Panel,
+    /// The x at which its time axis begins, and the x at which it ends.
+    pub x: Range<i32>,
+    pub y: Range<i32>,
 }
 
 /// The area that a text takes in the drawing.
@@ -50,34 +58,41 @@ impl TextBox {
     }
 }
 
-impl ChartDrawing {
+impl Plot {
     /// The x of a position on the time axis, which goes from 0 (start) to 1 (end).
-    pub fn x(&self, fraction: f64) -> i32 {
-        self.axis.start + (fraction * self.axis.len() as f64).round() as i32
+    pub fn x_of(&self, fraction: f64) -> i32 {
+        self.x.start + (fraction * self.x.len() as f64).round() as i32
     }
 
-    /// The inverse of [`ChartDrawing::x`].
+    /// The inverse of [`Plot::x_of`].
     pub fn fraction(&self, x: f64) -> f64 {
-        (x - f64::from(self.axis.start)) / self.axis.len() as f64
+        (x - f64::from(self.x.start)) / self.x.len() as f64
+    }
+}
+
+impl ChartDrawing {
+    /// The plot that is nearest to a point.
+    pub fn plot_near(&self, x: i32, y: i32) -> Option<&Plot> {
+        let distance = |range: &Range<i32>, at: i32| (range.start - at).max(at - range.end).max(0);
+        let plots = self.plots.iter();
+        plots.min_by_key(|plot| distance(&plot.x, x) + distance(&plot.y, y))
     }
 
     /// The y of the last time axis. The playhead's handle is below it, among its labels.
     pub fn bottom_axis(&self) -> i32 {
-        self.plots.last().map_or(0, |plot| plot.end)
+        self.plots.last().map_or(0, |plot| plot.y.end)
     }
 
-    /// The top and bottom of each piece of a vertical line at `x`. The line crosses the strips and
-    /// every plot, and breaks at every text.
-    pub fn line_at(&self, x: i32) -> Vec<Range<i32>> {
-        let mut gaps: Vec<_> = self
-            .texts
-            .iter()
-            .filter(|text| text.is_near(x, x))
-            .collect();
+    /// The x of a vertical line at `fraction` of a time axis, and the top and bottom of each of its
+    /// pieces. Stacked charts have one `axis`, and charts side by side one each. The line crosses
+    /// the strips and the plots, and breaks at every text.
+    pub fn line_at(&self, axis: usize, fraction: f64) -> Option<(i32, Vec<Range<i32>>)> {
+        let plots = self.plots.chunk_by(|a, b| a.x == b.x).nth(axis)?;
+        let x = plots[0].x_of(fraction);
+        let mut gaps: Vec<_> = self.texts.iter().filter(|it| it.is_near(x, x)).collect();
         gaps.sort_by_key(|text| text.y.start);
 
-        let plots_top = self.plots.first().map_or(0, |plot| plot.start);
-        let mut top = self.strips_top.unwrap_or(plots_top);
+        let mut top = self.strips_top.unwrap_or(plots[0].y.start);
         let bottom = self.bottom_axis();
         let mut pieces = Vec::new();
         for gap in gaps {
@@ -87,15 +102,16 @@ impl ChartDrawing {
         pieces.push(top..bottom);
 
         pieces.retain(|piece| piece.end - piece.start >= MIN_LINE_PIECE);
-        pieces
+        Some((x, pieces))
     }
 
-    /// The left and right edge of the playhead's handle at `x`, with the text `label`. It stays
-    /// inside the drawing.
-    pub fn handle_at(&self, x: i32, label: &str) -> Range<i32> {
+    /// The left and right edge of the playhead's handle at `fraction` of the middle time axis, with
+    /// the text `label`. It stays inside the drawing.
+    pub fn handle_at(&self, fraction: f64, label: &str) -> Option<Range<i32>> {
+        let x = self.plots.get(self.plots.len() / 2)?.x_of(fraction);
         let width = HANDLE_FONT.width(label) as i32 + HANDLE_PADDING;
         let left = (x - width / 2).min(self.width as i32 - width).max(0);
-        left..left + width
+        Some(left..left + width)
     }
 
     /// The markup without its texts. The page keeps those in layers of their own, because they are
@@ -110,7 +126,7 @@ impl ChartDrawing {
         shapes + &self.markup[reached..]
     }
 
-    /// The markup of the texts above the last time axis, which the playhead's handle never covers.
+    /// The markup of the texts that the playhead's handle never covers.
     pub fn upper_labels(&self) -> String {
         let upper = self.texts.iter().filter(|text| !self.is_at_bottom(text));
         upper.map(|text| &self.markup[text.bytes.clone()]).collect()
@@ -126,7 +142,18 @@ impl ChartDrawing {
             .collect()
     }
 
+    /// Moves the texts to the end of the markup, so that no shape covers one.
+    pub(super) fn raise_texts(&mut self) {
+        let mut markup = self.shapes();
+        for text in &mut self.texts {
+            let start = markup.len();
+            markup.push_str(&self.markup[text.bytes.clone()]);
+            text.bytes = start..markup.len();
+        }
+        self.markup = markup;
+    }
+
     fn is_at_bottom(&self, text: &TextBox) -> bool {
-        text.y.start > self.bottom_axis()
+        (1..HANDLE_DEPTH).contains(&(text.y.start - self.bottom_axis()))
     }
 }

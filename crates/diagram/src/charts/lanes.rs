@@ -5,11 +5,12 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
 use serde::{Deserialize, Serialize};
 
+use super::chart::Chart;
 use super::incidents::{IncidentKind, incident_bars};
-use super::series::Chart;
-use super::{Charts, Form, RunCharts};
+use super::strips::{Strip, strips};
+use super::{Charts, Form, RunCharts, Words, time_axis};
 use crate::part::Parts;
-use crate::view::{Panel, Source};
+use crate::view::{Panel, Source, all_brokers};
 
 /// The timelines, incidents and time range that a lesson step draws.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,16 +25,17 @@ impl Lanes {
     /// Builds the lanes up to `now`. The timelines of `sources` must not go beyond that time.
     pub fn charts(&self, sources: &[Source<'_>], now: Millis, text: &Text) -> Charts {
         let (from, to) = (Millis(self.range.0), Millis(self.range.1));
-        let range = (from, to.max(from.plus(Millis(1))));
+        let range = time_axis((from, to));
         let now = now.min(to);
         let is_growing = now < to;
         let form = Form::Lanes { now, is_growing };
 
         let is_chosen = |kind| self.incidents.contains(&kind);
-        let lane = |panel, source: &Source<'_>| {
-            let mut chart = Chart::new(panel, source, &source.timeline.brokers, range, form, text);
+        let lane = |panel, source: &Source<'_>, strips: &[Strip]| {
+            let mut chart = Chart::new(panel, source, strips, range, form, text);
             if !is_chosen(IncidentKind::Outages) {
                 chart.bands.clear();
+                chart.shaded.clear();
             }
             if !chart.rows.is_empty() {
                 let bars = chart.rows.iter().chain(&chart.bands);
@@ -42,17 +44,21 @@ impl Lanes {
             }
             chart
         };
+        let brokers = all_brokers(sources.iter().map(|source| source.timeline));
         let side = |source: &Source<'_>| {
             let incidents = incident_bars(source, form, (from, now), &is_chosen, text);
+            let strips = strips(source, &brokers, range, text);
             RunCharts {
                 name: source.name.clone(),
+                end: form.now(source),
                 history: incidents.iter().map(|bar| bar.label.clone()).collect(),
                 incidents,
                 charts: Panel::ALL
                     .into_iter()
                     .filter(|panel| self.panels.has(*panel))
-                    .map(|panel| lane(panel, source))
+                    .map(|panel| lane(panel, source, &strips))
                     .collect(),
+                strips,
                 ..RunCharts::default()
             }
         };
@@ -61,7 +67,9 @@ impl Lanes {
             range,
             form,
             has_scale: true,
-            held_y_axes: None,
+            is_cropped: false,
+            held_axes: None,
+            words: Words::new(text),
             sides: sources.iter().map(side).collect(),
         }
     }

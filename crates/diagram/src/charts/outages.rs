@@ -10,11 +10,13 @@ use crate::steps::labels::duration;
 use crate::view::{Panel, Source};
 
 /// Returns the run's outages between `from` and `to` that belong to `panel`, labelled as in Story.
+/// `is_wanted` selects them by their interval.
 pub(super) fn outage_bars(
     source: &Source<'_>,
     panel: Panel,
     (from, to): (Millis, Millis),
     form: Form,
+    is_wanted: &dyn Fn((Millis, Millis)) -> bool,
     text: &Text,
 ) -> Vec<LabelledBar> {
     let timeline = source.timeline;
@@ -33,13 +35,15 @@ pub(super) fn outage_bars(
         let shows_whole_run = timeline.end == source.run.end;
         is_in_range && (end <= timeline.end || shows_whole_run || form.is_live())
     };
-    let outages: Vec<&ServiceOutage> = outages.iter().filter(is_shown).collect();
-
     let open_end = if form.is_live() { timeline.end } else { to };
+    let interval = |outage: &ServiceOutage| (start(outage), outage.period.end.unwrap_or(open_end));
+    let shown = outages.iter().filter(is_shown);
+    let outages: Vec<&ServiceOutage> = shown.filter(|it| is_wanted(interval(it))).collect();
+
     let occurrences: Vec<Occurrence> = outages
         .iter()
         .map(|outage| Occurrence {
-            interval: (start(outage), outage.period.end.unwrap_or(open_end)),
+            interval: interval(outage),
             duration: outage.period.duration(),
         })
         .collect();

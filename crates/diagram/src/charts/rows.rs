@@ -1,4 +1,4 @@
-//! The labelled bars that a chart shows instead of a plot when its time range has few sends.
+//! The labelled bars that a chart shows instead of counts when its time range has few sends.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::record_range;

@@ -1,28 +1,22 @@
 //! The sizes at which the charts can be drawn, to fill a view whose height is given.
 
-use super::series::MAX_SENDS_DRAWN_AS_BARS;
-use super::{ChartDrawing, Charts};
+use super::Charts;
+use super::chart::MAX_SENDS_DRAWN_AS_BARS;
+use crate::view::Panel;
 
-/// The smaller limit that compact plots use instead of [`MAX_SENDS_DRAWN_AS_BARS`].
+/// The smaller limit that compact charts use instead of [`MAX_SENDS_DRAWN_AS_BARS`].
 const COMPACT_MAX_SENDS_DRAWN_AS_BARS: usize = 3;
-/// The heights in px of a plot's y axis at [`PlotSize::Full`]: without stretch, and at least.
-const FULL_HEIGHT: i32 = 88;
-const MIN_FULL_HEIGHT: i32 = 48;
-/// The height that a run's y axes divide equally at [`PlotSize::Compact`].
-const COMPACT_TOTAL_HEIGHT: i32 = 90;
-/// The limits of a y axis at any size. The lower one leaves room for two labels.
-const MIN_HEIGHT: i32 = 15;
-const MAX_HEIGHT: i32 = 320;
 
 /// How much height the charts take. The default draws everything at full size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ChartSize {
     pub plots: PlotSize,
-    /// The px that are added to the height of each plot, or taken from it.
+    /// The px that are added to the plots' total height, or taken from it, within their limits.
     pub(super) stretch: i32,
     pub(super) strips: ShownStrips,
 }
 
+/// The strips that are drawn above the charts. The lag chart always has all of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum ShownStrips {
     #[default]
@@ -51,7 +45,8 @@ pub enum PlotSize {
     Full,
     /// Thinner strips without a time axis of their own, and flatter plots.
     Compact,
-    /// The flattest plots, or thinner bars. A heading has its unit only if that takes no line.
+    /// The flattest plots without a legend, or thinner bars. The heading of bars has its unit only
+    /// if that takes no line.
     Tight,
     /// The flattest plots, also in place of bars.
     Minimal,
@@ -71,51 +66,26 @@ impl From<PlotSize> for ChartSize {
 pub struct LiveLayout {
     names: Vec<String>,
     strips: usize,
-    charts: u32,
+    panels: Vec<Panel>,
 }
 
 impl Charts {
     /// While this stays the same, a size that fitted an earlier frame still fits. `None` outside
     /// live play.
     pub fn live_layout(&self) -> Option<LiveLayout> {
-        self.form.is_live().then(|| LiveLayout {
+        let first = self.sides.first().filter(|_| self.form.is_live())?;
+        Some(LiveLayout {
             names: self.sides.iter().map(|side| side.name.clone()).collect(),
-            strips: self.sides.first().map_or(0, |side| side.strips.len()),
-            charts: self.chart_count(),
+            strips: first.strips.len(),
+            panels: first.charts.iter().map(|chart| chart.panel).collect(),
         })
-    }
-
-    /// Draws the charts of run A (`side` 0) or B (1) as tall as `height` allows, or else at their
-    /// smallest size.
-    pub fn svg_within(&self, side: usize, width: u32, height: u32) -> ChartDrawing {
-        let shrink = |mut size| loop {
-            let drawing = self.svg_at_size(side, width, size);
-            let excess = drawing.height.saturating_sub(height);
-            match self.smaller_size(size, excess) {
-                Some(smaller) if excess > 0 => size = smaller,
-                _ => return (size, drawing),
-            }
-        };
-
-        let (size, drawing) = shrink(ChartSize::default());
-        let stretched = self.stretched_size(size, height.saturating_sub(drawing.height));
-        if stretched == size {
-            drawing
-        } else {
-            shrink(stretched).1
-        }
     }
 
     /// The next size to try if the charts are `excess` px too tall at `size`, or `None` after the
     /// smallest. The strips are folded last, and a timeline never is.
     pub fn smaller_size(&self, size: ChartSize, excess: u32) -> Option<ChartSize> {
-        let least = match size.plots {
-            PlotSize::Full if !self.has_bars(size) => MIN_FULL_HEIGHT - FULL_HEIGHT,
-            _ => 0,
-        };
-        if size.stretch > least {
-            let share = excess.div_ceil(self.chart_count()).max(1);
-            let stretch = size.stretch.saturating_sub_unsigned(share).max(least);
+        if size.stretch >= 0 && !self.has_bars(size) {
+            let stretch = size.stretch.saturating_sub_unsigned(excess.max(1));
             return Some(ChartSize { stretch, ..size });
         }
 
@@ -135,13 +105,12 @@ impl Charts {
         if self.has_bars(size) {
             return size;
         }
-        let most = (MAX_HEIGHT - self.y_axis_height(size)).unsigned_abs();
-        let stretch = size.stretch + (spare / self.chart_count()).min(most) as i32;
+        let stretch = size.stretch.saturating_add_unsigned(spare);
         ChartSize { stretch, ..size }
     }
 
-    /// Whether each send is a labelled bar. Otherwise the charts are plots.
-    pub(super) fn has_bars(&self, size: ChartSize) -> bool {
+    /// Whether each send is a labelled bar at `size`. Otherwise the charts count them.
+    pub fn has_bars(&self, size: ChartSize) -> bool {
         let most = match size.plots {
             PlotSize::Full => MAX_SENDS_DRAWN_AS_BARS,
             PlotSize::Compact | PlotSize::Tight => COMPACT_MAX_SENDS_DRAWN_AS_BARS,
@@ -151,34 +120,15 @@ impl Charts {
         !self.form.is_live() && charts.all(|chart| chart.send_count <= most)
     }
 
-    /// The indexes of the strips that are drawn, which compared runs share.
+    /// The indexes of the strips that are drawn above the charts, which compared runs share.
     pub(super) fn shown_strips(&self, size: ChartSize) -> Vec<usize> {
         let count = self.sides.first().map_or(0, |side| side.strips.len());
         let is_shown = |&index: &usize| match size.strips {
             ShownStrips::All => true,
             ShownStrips::Eventful if self.form.is_live() => true,
-            ShownStrips::Eventful => self.sides.iter().any(|side| {
-                let has_elections = index + 1 == count && !side.elections.is_empty();
-                has_elections || side.strips[index].is_eventful()
-            }),
+            ShownStrips::Eventful => self.sides.iter().any(|it| it.strips[index].is_eventful()),
             ShownStrips::Folded => false,
         };
         (0..count).filter(is_shown).collect()
-    }
-
-    pub(super) fn y_axis_height(&self, size: ChartSize) -> i32 {
-        let unstretched = match size.plots {
-            PlotSize::Full => FULL_HEIGHT,
-            PlotSize::Compact => COMPACT_TOTAL_HEIGHT / self.chart_count() as i32,
-            PlotSize::Tight | PlotSize::Minimal => MIN_HEIGHT,
-        };
-        unstretched + size.stretch
-    }
-
-    /// The number of charts of a run, but at least one.
-    fn chart_count(&self) -> u32 {
-        self.sides
-            .first()
-            .map_or(1, |side| side.charts.len().max(1)) as u32
     }
 }

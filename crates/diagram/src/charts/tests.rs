@@ -1,4 +1,5 @@
-mod labels;
+mod incidents;
+mod layout;
 mod live;
 mod upcoming;
 
@@ -10,6 +11,8 @@ use highwater_summary::Analysis;
 use super::*;
 use crate::part::Parts;
 use crate::timeline::Timeline;
+
+const FRONT_PAGE: &str = include_str!("../../../../scenarios/four-toggles-traffic.hw");
 
 /// m2 waits for two paused followers, the leader crashes, and the producer gives up two minutes
 /// later.
@@ -51,9 +54,15 @@ fn drawings(charts: &Charts, width: u32) -> impl Iterator<Item = ChartDrawing> {
 
 /// The drawing that the page ends with in a view of this size.
 fn fitted(charts: &Charts, width: u32, height: u32) -> ChartDrawing {
-    let drawing = charts.svg_within(0, width, height);
-    assert!(drawing.height <= height, "no size fits {width}×{height}");
-    drawing
+    let shrink = |mut size| loop {
+        let drawing = charts.svg_at_size(0, width, size);
+        match drawing.height.saturating_sub(height) {
+            0 => return (size, drawing),
+            excess => size = charts.smaller_size(size, excess).expect("a size that fits"),
+        }
+    };
+    let (size, drawing) = shrink(ChartSize::default());
+    shrink(charts.stretched_size(size, height - drawing.height)).1
 }
 
 fn assert_no_overlap(drawing: &ChartDrawing, context: &str) {
@@ -77,26 +86,22 @@ fn assert_no_overlap(drawing: &ChartDrawing, context: &str) {
     }
 }
 
-/// The values of the lag plot's line with this CSS class.
-fn lag_line(charts: &Charts, class: &str) -> Vec<u64> {
-    let all = charts.sides[0].charts[1].series.iter();
-    let own = all.filter(|series| series.class.trim() == class);
-    own.flat_map(|series| &series.points)
-        .map(|point| point.value)
-        .collect()
-}
-
 fn draws(drawing: &ChartDrawing, label: &str) -> bool {
     drawing.markup.replace('\u{a0}', " ").contains(label)
 }
 
 #[test]
-fn a_wait_that_fails_or_stays_open_has_its_length_at_every_size() {
+fn a_wait_that_fails_or_stays_open_is_named_at_every_size() {
     for drawing in drawings(&charts(&run(LONG_WAIT)), 640) {
-        for label in [
-            "result unknown after 120 s",
-            "still not readable after 120 s",
-        ] {
+        let labels = if draws(&drawing, "chart-row") {
+            [
+                "result unknown after 120 s",
+                "still not readable after 120 s",
+            ]
+        } else {
+            ["1 failed", "1 waiting"]
+        };
+        for label in labels {
             assert!(draws(&drawing, label), "{label}: {}", drawing.markup);
         }
     }
@@ -111,7 +116,8 @@ fn the_strips_fold_last_and_every_timeline_stays() {
         assert!(draws(drawing, "chart-time"));
         assert_eq!(draws(drawing, "crashed"), !drawing.is_folded);
     }
-    assert!(drawings.is_sorted_by_key(|drawing| drawing.is_folded));
+    let with_bars = drawings.iter().filter(|it| draws(it, "chart-row"));
+    assert!(with_bars.is_sorted_by_key(|drawing| drawing.is_folded));
 
     // Published widgets may leave only this much.
     assert!(drawings.last().unwrap().height <= 228);
@@ -120,54 +126,44 @@ fn the_strips_fold_last_and_every_timeline_stays() {
 #[test]
 fn strips_in_which_nothing_happens_are_the_first_to_go() {
     let charts = charts(&run("at 1s pause-fetch 3\nat 2s produce"));
-    let names = |drawing| [">Broker 1<", ">Broker 3<", ">Partition<"].map(|it| draws(&drawing, it));
+    let names = |drawing| [">Broker 1<", ">Broker 3<", ">HW<"].map(|it| draws(&drawing, it));
     let mut shown: Vec<_> = drawings(&charts, 640).map(names).collect();
     shown.dedup();
-    assert_eq!(shown, [[true; 3], [false, true, false], [false; 3]]);
+    assert_eq!(shown, [[true; 3], [false, true, true], [false; 3]]);
+}
+
+/// The values of a broker's drawn HW lag.
+fn hw_lags(charts: &Charts, broker: usize) -> Vec<u64> {
+    let changes = charts.strips(0)[broker].lags.hw.changes().iter();
+    changes.map(|(_, value)| *value).collect()
 }
 
 #[test]
 fn a_followers_lag_goes_on_while_it_is_down() {
     let charts = charts(&run(
-        "produce\nat 2s stop 3\nat 9s produce\nrepeat 9 after 1s produce",
+        "produce\nat 2s stop 3\nat 9s produce\nrepeat 9 after 1s produce\nafter 1s check",
     ));
-    let expected: Vec<u64> = (0..=10).collect();
-    assert_eq!(lag_line(&charts, "chart-dashed chart-broker-3"), expected);
-    assert!(draws(&charts.svg(0, 640), "Broker 3: HW 10 behind"));
+    assert!(hw_lags(&charts, 3).ends_with(&[0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]));
+    assert!(draws(&charts.svg(0, 640), "10 behind"));
 }
 
 #[test]
-fn a_steady_lag_of_one_record_is_a_line() {
-    for interval in ["250ms", "600ms", "1s"] {
+fn a_steady_lag_of_one_record_is_level() {
+    for interval in ["250ms", "400ms", "500ms"] {
         let charts = charts(&run(&format!("repeat 40 after {interval} produce")));
-        assert_eq!(lag_line(&charts, "chart-broker-2"), [0, 1, 0], "{interval}");
-        assert!(lag_line(&charts, "chart-thin chart-broker-2").is_empty());
+        assert_eq!(hw_lags(&charts, 2).iter().sum::<u64>(), 1, "{interval}");
     }
 }
 
 #[test]
-fn the_lag_plot_names_a_follower_that_holds_the_hw_for_a_second() {
+fn a_follower_is_amber_if_it_holds_the_hw_for_a_second() {
     for (delay, is_named) in [("3s", true), ("200ms", false)] {
         let script = format!("set acks=1\nslow-fetch 3 {delay}\nrepeat 20 after 500ms produce");
-        let drawing = charts(&run(&script)).svg(0, 640);
-        assert!(draws(&drawing, "in sync · slow"));
-        assert_eq!(draws(&drawing, "HW waited for broker 3"), is_named);
+        let drawing = charts(&run(&script)).svg(0, 1_000);
+        assert!(draws(&drawing, "slow"));
+        assert_eq!(draws(&drawing, "waits for broker 3"), is_named);
+        assert_eq!(draws(&drawing, "blocks the HW"), is_named);
     }
-}
-
-#[test]
-fn late_acks_have_one_time_only_if_they_came_together() {
-    let drawing = |fault| {
-        let script = format!(
-            "set client=java\n{fault}\nrepeat 12 after 250ms produce\nat 5s resume-fetch 3"
-        );
-        charts(&run(&script)).svg(0, 900)
-    };
-    assert!(draws(&drawing("pause-fetch 3"), "waited, acked at 5 s"));
-    assert!(draws(
-        &drawing("pause-fetch 3\nslow 1 3 100ms"),
-        "waited, acked by"
-    ));
 }
 
 #[test]
@@ -204,11 +200,16 @@ fn no_text_touches_another_or_the_playhead() {
             });
             assert_eq!(layered, whole);
             for fraction in (0..=20).map(|step| f64::from(step) / 20.0) {
-                let x = drawing.x(fraction);
-                let line = drawing.line_at(x);
-                assert!(!line.is_empty(), "seed {seed}");
-                let handle = drawing.handle_at(x, &charts.time_label(charts.time(fraction)));
-                assert!(handle.contains(&x) && handle.end <= drawing.width as i32);
+                let lines: Vec<_> = (0..3)
+                    .filter_map(|axis| drawing.line_at(axis, fraction))
+                    .collect();
+                assert!(!lines[0].1.is_empty(), "seed {seed}");
+                let label = charts.time_label(charts.time(fraction));
+                let handle = drawing.handle_at(fraction, &label).unwrap();
+                assert!(
+                    handle.contains(&lines[lines.len() / 2].0)
+                        && handle.end <= drawing.width as i32
+                );
                 let labels = drawing.bottom_labels_beside(Some(&handle));
                 for text in &drawing.texts {
                     let element = &drawing.markup[text.bytes.clone()];
@@ -217,11 +218,12 @@ fn no_text_touches_another_or_the_playhead() {
                         hidden_labels += 1;
                         continue;
                     }
-                    let is_struck = text.x.contains(&x)
-                        && line
-                            .iter()
-                            .any(|y| y.start < text.y.end && text.y.start < y.end);
-                    let is_covered = text.y.start > drawing.bottom_axis()
+                    let is_struck = lines.iter().any(|(x, pieces)| {
+                        let crosses =
+                            |y: &std::ops::Range<i32>| y.start < text.y.end && text.y.start < y.end;
+                        text.x.contains(x) && pieces.iter().any(crosses)
+                    });
+                    let is_covered = (1..22).contains(&(text.y.start - drawing.bottom_axis()))
                         && handle.start < text.x.end
                         && text.x.start < handle.end;
                     assert!(!is_struck && !is_covered, "seed {seed}: {element}");
@@ -233,22 +235,17 @@ fn no_text_touches_another_or_the_playhead() {
 }
 
 #[test]
-fn the_producers_and_the_consumers_waits_share_a_scale() {
-    let script = "set acks=1 replica.lag.time.max.ms=10000\nat 0 pause-fetch 3\n\
-        repeat 20 after 250ms produce";
-    let drawing = charts(&run(script)).svg(0, 640);
-
-    // The labels of a y axis end left of the plot. The two scales have the same ones.
-    let labels_of = |plot: &std::ops::Range<i32>| -> Vec<_> {
-        let labels = drawing
-            .texts
-            .iter()
-            .filter(|text| text.x.end < drawing.axis.start && plot.contains(&text.y.start));
-        labels
-            .map(|text| (text.x.clone(), plot.end - text.y.start))
-            .collect()
-    };
-    let [acks, lag, visibility] = [0, 1, 2].map(|index| labels_of(&drawing.plots[index]));
-    assert_eq!(acks, visibility);
-    assert_ne!(acks, lag);
+fn the_producers_and_the_consumers_counts_share_a_scale() {
+    let script = "set acks=1\ntraffic every 500ms for 40s\nat 6.2s isolate 1\nat 28.2s heal 1";
+    let drawing = charts(&run(script)).svg(0, 900);
+    let values = drawing.texts.iter().filter_map(|text| {
+        let element = &drawing.markup[text.bytes.clone()];
+        let (_, value) = element
+            .split_once('>')
+            .filter(|_| element.contains("chart-value"))?;
+        Some((value, text.y.start))
+    });
+    let values: Vec<_> = values.collect();
+    assert_eq!(values.len(), 6);
+    assert_eq!(values[..3], values[3..]);
 }

@@ -7,12 +7,12 @@ use highwater_i18n::step::describe_action;
 use highwater_i18n::{Text, say};
 
 use super::Charts;
-use crate::view::{Source, all_brokers};
+use crate::view::Source;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UpcomingStep {
     pub at: Millis,
-    /// The index of the strip of the step's broker, or else of the partition's.
+    /// The index of the strip of the step's broker, or else of the HW's.
     pub strip: usize,
     pub label: String,
 }
@@ -24,18 +24,16 @@ impl Charts {
         let Some(now) = self.present() else {
             return self;
         };
-        let brokers = all_brokers(sources.iter().map(|source| source.timeline));
-        let end = self.range.1;
 
         for (side, source) in self.sides.iter_mut().zip(sources) {
             let steps = source.run.scenario.steps.iter().zip(&source.run.steps);
             let upcoming = steps.filter_map(|(step, record)| {
-                let at = record.began.filter(|at| now < *at && *at <= end)?;
+                let at = record.began.filter(|at| now < *at)?;
                 let (broker, label) = describe(&step.action, text)?;
-                let strip = brokers.iter().position(|own| Some(*own) == broker);
+                let strip = side.strips.iter().position(|it| it.broker == broker);
                 Some(UpcomingStep {
                     at,
-                    strip: strip.unwrap_or(brokers.len()),
+                    strip: strip.unwrap_or(0),
                     label,
                 })
             });

@@ -1,73 +1,108 @@
 //! The exact values at one time, which the page shows for the pointer or the playhead.
 
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
 
-use super::series;
-use crate::steps::labels::{duration, of_broker};
-use crate::timeline::{SendLatency, SpanKind, Timeline};
+use super::lags::Lags;
+use super::strips::Strip;
+use super::waits::missing_latency_label;
+use super::{Charts, RunCharts};
+use crate::steps::labels::duration;
+use crate::timeline::{SendLatency, Timeline};
+use crate::view::Panel;
 
 /// The last send at or before a time.
 pub fn send_at(timeline: &Timeline, at: Millis) -> Option<&SendLatency> {
     timeline.sends[..timeline.sends.partition_point(|send| send.at <= at)].last()
 }
 
-/// Describes the plotted values at time `at` as text.
-pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
-    let mut parts = Vec::new();
-    if let Some(send) = send_at(timeline, at) {
-        let missing_latency_label = |why| series::missing_latency_label(text, why);
-        let mut values = vec![
-            send.ack.map_or_else(missing_latency_label, |wait| {
-                say!(text, ChartAckValue, wait = duration(wait))
-            }),
-            send.readable.map_or_else(missing_latency_label, |wait| {
-                say!(text, ChartReadValue, wait = duration(wait))
-            }),
-        ];
-        values.dedup();
+impl Charts {
+    /// Describes the values of run A (`side` 0) or B (1) at time `at`: those of the chart that is
+    /// `pointed` at, or else all. `timeline` is that run's.
+    pub fn values_at(
+        &self,
+        side: usize,
+        timeline: &Timeline,
+        at: Millis,
+        pointed: Option<Panel>,
+        text: &Text,
+    ) -> String {
+        let Some(run) = self.sides.get(side) else {
+            return String::new();
+        };
+        let at = at.min(run.end);
 
-        let records = record_range(send.records.first, send.records.count);
-        parts.push(say!(
-            text,
-            TimelineDetail,
-            a = records,
-            b = values.join(", ")
-        ));
-        parts.extend(send.loss.map(|_| say!(text, TimelineLost, records)));
+        let mut parts = Vec::new();
+        if pointed != Some(Panel::Lag) {
+            parts.extend(describe_send(timeline, at, text));
+            parts.extend(pointed.and_then(|panel| describe_counts(run, panel, at, text)));
+        }
+        if pointed.is_none_or(|panel| panel == Panel::Lag) {
+            let strips = run.strips.iter();
+            parts.extend(strips.filter_map(|strip| describe_strip(strip, timeline, at, text)));
+        }
+        parts.join(" · ")
     }
-
-    for &broker in &timeline.brokers {
-        parts.extend(describe_lags_at(timeline, broker, at, text));
-    }
-    parts.join(" · ")
 }
 
-/// Describes a broker's HW lag and LEO lag. Returns `None` if it has no line at `at`.
-fn describe_lags_at(
-    timeline: &Timeline,
-    broker: BrokerId,
-    at: Millis,
-    text: &Text,
-) -> Option<String> {
-    let (mut hw, mut leo) = (None, None);
-    let spans = timeline.spans_of(broker);
-    for span in spans.filter(|span| span.overlaps(at, at)) {
-        match span.kind {
-            SpanKind::HwLag(n) => hw = Some(n),
-            SpanKind::LeoLag(n) => leo = Some(n),
-            SpanKind::HwLagWhileDown(hw) => {
-                return Some(of_broker(text, broker, &say!(text, ChartLagWhileDown, hw)));
-            }
-            _ => {}
+fn describe_send(timeline: &Timeline, at: Millis, text: &Text) -> Vec<String> {
+    let Some(send) = send_at(timeline, at) else {
+        return Vec::new();
+    };
+    let missing = |why| missing_latency_label(text, why);
+    let mut values = vec![
+        send.ack.map_or_else(missing, |wait| {
+            say!(text, ChartAckValue, wait = duration(wait))
+        }),
+        send.readable.map_or_else(missing, |wait| {
+            say!(text, ChartReadValue, wait = duration(wait))
+        }),
+    ];
+    values.dedup();
+
+    let records = record_range(send.records.first, send.records.count);
+    let mut parts = vec![say!(
+        text,
+        TimelineDetail,
+        a = records,
+        b = values.join(", ")
+    )];
+    parts.extend(send.loss.map(|_| say!(text, TimelineLost, records)));
+    parts
+}
+
+fn describe_counts(run: &RunCharts, panel: Panel, at: Millis, text: &Text) -> Option<String> {
+    let chart = run.charts.iter().find(|chart| chart.panel == panel)?;
+    let level = chart.counts.at(at);
+    let counted = say!(
+        text,
+        TimelineDetail,
+        a = chart.subtitles[0],
+        b = level.counted
+    );
+    Some(match level.waiting + level.lost_waiting {
+        0 => counted,
+        n => format!("{counted}, {}", say!(text, RowWaiting, n)),
+    })
+}
+
+fn describe_strip(strip: &Strip, timeline: &Timeline, at: Millis, text: &Text) -> Option<String> {
+    let segment = strip.segment_at(at)?;
+    let mut words: Vec<String> = segment
+        .facts
+        .iter()
+        .map(|it| it.in_full().to_owned())
+        .collect();
+
+    if let Some(broker) = strip.broker
+        && strip.lag_in(segment).is_some()
+    {
+        let lags = Lags::exact(timeline, broker);
+        let (hw, leo) = (lags.hw.at(at), lags.leo.at(at));
+        if hw > 0 || leo > 0 {
+            words.push(say!(text, ChartLagValues, hw, leo));
         }
     }
-
-    let (hw, leo) = (hw?, leo?);
-    Some(of_broker(
-        text,
-        broker,
-        &say!(text, ChartLagValues, hw, leo),
-    ))
+    (!words.is_empty()).then(|| say!(text, TimelineDetail, a = strip.name, b = words.join(", ")))
 }

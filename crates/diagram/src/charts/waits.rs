@@ -4,10 +4,21 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
 
 use super::Form;
-use super::series::missing_latency_label;
 use crate::steps::labels::duration;
 use crate::timeline::{NoLatency, SendLatency};
 use crate::view::{Panel, Source};
+
+/// Returns a short label that says why a latency could not be measured.
+pub(super) fn missing_latency_label(text: &Text, why: NoLatency) -> String {
+    match why {
+        NoLatency::Pending => say!(text, ChartPending),
+        NoLatency::NotRequested => say!(text, TimelineNoAck),
+        NoLatency::NotDelivered => say!(text, ChartNotDelivered),
+        NoLatency::Rejected => say!(text, ChartRejected),
+        NoLatency::Unknown => say!(text, ChartUnknown),
+        NoLatency::NeverReadable => say!(text, TimelineNeverReadable),
+    }
+}
 
 /// One send's wait in the producer's or the consumer's chart.
 pub(super) struct Wait {

@@ -24,6 +24,18 @@ impl Font {
             .sum();
         hundredths.saturating_mul(self.size).div_ceil(100)
     }
+
+    /// The width of `text` in a usual font, such as Arial. Full-width characters are the same in all.
+    pub fn usual_width(self, text: &str) -> u32 {
+        let widths = text.chars().map(|c| {
+            let share = if c < '\u{1100}' { 85 } else { 100 };
+            glyph_widths(c)[usize::from(self.bold)] * share
+        });
+        widths
+            .sum::<u32>()
+            .saturating_mul(self.size)
+            .div_ceil(10_000)
+    }
 }
 
 /// The regular and the bold width of a character, in hundredths of an em.

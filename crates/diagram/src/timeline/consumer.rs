@@ -80,10 +80,6 @@ pub(super) fn add_record_visibility(
             ended_without_ack: call.ended_without_ack,
             discarded: dropped_at(write, record)
                 .filter(|at| readable == Err(NoLatency::NeverReadable) && visible_run.covers(*at)),
-            appended: record
-                .appended
-                .first()
-                .and_then(|append| Some(visible_run.event(append.since.event)?.at)),
             loss: loss.map(|event| event.id),
         });
     }

@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::{Instant, Run};
-use highwater_summary::{LONG_WAIT, ServiceOutage, ServiceOutages};
+use highwater_summary::{LONG_WAIT, ServiceOutage, ServiceOutages, WaitPeriod};
 
 use super::stalls::MIN_HW_STALL;
 use super::{Lane, NoLatency, SendLatency, Span, SpanKind, Timeline, first_hidden_time};
@@ -39,7 +39,12 @@ impl Timeline {
             marks: marks.cloned().collect(),
             spans: self.spans.iter().filter_map(|it| cut.span(it)).collect(),
             hw_waits: Vec::new(),
-            unreadable: Vec::new(),
+            unreadable: self
+                .unreadable
+                .iter()
+                .filter_map(|it| cut.wait(it))
+                .collect(),
+            progress: self.progress.up_to(|at| cut.covers(at)),
             sends,
             outages: ServiceOutages {
                 writes: outages(&self.outages.writes),
@@ -91,6 +96,13 @@ impl Cut {
         })
     }
 
+    fn wait(self, wait: &WaitPeriod) -> Option<WaitPeriod> {
+        self.covers(wait.start).then(|| WaitPeriod {
+            end: self.past(wait.end),
+            ..wait.clone()
+        })
+    }
+
     fn outage(self, outage: &ServiceOutage) -> Option<ServiceOutage> {
         let mut period = outage.period;
         period.end = self.past(period.end);
@@ -126,7 +138,6 @@ impl Cut {
             readable,
             ended_without_ack: self.past(send.ended_without_ack),
             discarded: self.past(given_up.and(send.discarded)),
-            appended: self.past(send.appended),
             loss: send.loss.filter(|event| self.includes(*event)),
             ..*send
         })

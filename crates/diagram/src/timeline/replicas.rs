@@ -239,9 +239,10 @@ fn current_span_kinds(
     let leo_lag = leader.map(|leader| leader.leo.since(replica.leo));
     let (hw_lag, leo_lag) = match role {
         Some(SpanKind::Follower(_)) => (hw_lag.map(SpanKind::HwLag), leo_lag.map(SpanKind::LeoLag)),
-        None if status.partition.replicas.contains(&replica.id) => {
-            (hw_lag.map(SpanKind::HwLagWhileDown), None)
-        }
+        None if status.partition.replicas.contains(&replica.id) => (
+            hw_lag.map(SpanKind::HwLagWhileDown),
+            leo_lag.map(SpanKind::LeoLag),
+        ),
         _ => (None, None),
     };
 

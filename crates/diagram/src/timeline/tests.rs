@@ -142,6 +142,10 @@ fn lags_and_faults_match_the_simulators_states() {
                         .iter()
                         .find(|kind| matches!(kind, SpanKind::HwLagWhileDown(_)));
                     expected.push(*lag.expect("a lag while the replica is down"));
+                    let lag = found
+                        .iter()
+                        .find(|kind| matches!(kind, SpanKind::LeoLag(_)));
+                    expected.push(*lag.expect("an LEO lag while the replica is down"));
                 }
                 if found.contains(&SpanKind::HoldsHw) {
                     assert!(
@@ -354,9 +358,12 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
         all.contains("Broker 3: holds the HW back for 10.7 s"),
         "{all}"
     );
-    assert!(all.contains("Producer acks: peak 10.7 s"), "{all}");
-    assert!(one.contains("Producer acks: peak 2 ms"), "{one}");
-    assert!(one.contains("Consumer visibility: peak 10.7 s"), "{one}");
+    assert!(all.contains("Producer acks: waited up to 10.7 s"), "{all}");
+    assert!(one.contains("Producer acks: acked in 2 ms"), "{one}");
+    assert!(
+        one.contains("Consumer visibility: waited up to 10.7 s"),
+        "{one}"
+    );
     assert_eq!(charts.svg(0, 440).height, charts.svg(1, 440).height);
 }
 
@@ -374,9 +381,9 @@ fn charts_name_incidents_and_the_records_that_have_no_value() {
     for fact in [
         "Broker 2 shuts down",
         "Broker 1: crashed",
-        "1 acked, then lost",
-        "rejected: 1 record",
-        "never readable: 1 record",
+        "1 of these 2 was lost",
+        "1 rejected",
+        "1 never readable",
     ] {
         assert!(summary.contains(fact), "{summary}");
     }
@@ -419,21 +426,24 @@ fn charts_mark_both_leaving_and_rejoining_the_isr() {
 }
 
 #[test]
-fn charts_show_a_duplicate_and_do_not_give_a_shared_lag_to_one_broker() {
+fn charts_show_a_duplicate_and_each_followers_lag() {
     let run = run(include_str!("../../../../scenarios/input-lost-response.hw"));
     let summary = views(&[&run], None).1.describe(0).replace('\u{a0}', " ");
     assert!(summary.contains("appended again"), "{summary}");
     assert!(
-        summary.contains("Follower HW lag: peak 1 record"),
+        summary.contains("Follower HW lag: Broker 2: 1 behind, Broker 3: 1 behind"),
         "{summary}"
     );
 }
 
 #[test]
 fn chart_values_give_a_reason_in_place_of_a_missing_latency() {
-    let timeline = timeline(&run(FOUR_TOGGLES), None);
+    let run = run(FOUR_TOGGLES);
+    let (timeline, charts) = (timeline(&run, None), views(&[&run], None).1);
     let values = |at| {
-        crate::charts::values_at(&timeline, Millis(at), &Text::english()).replace('\u{a0}', " ")
+        charts
+            .values_at(0, &timeline, Millis(at), None, &Text::english())
+            .replace('\u{a0}', " ")
     };
     assert!(
         values(0).starts_with("m1: ack 4 ms, readable 3 ms"),

@@ -201,17 +201,3 @@ fn the_charts_fill_a_given_height() {
         }
     }
 }
-
-#[test]
-fn the_charts_mark_their_terms_in_every_language() {
-    for text in highwater_i18n::every_language() {
-        let drawing = views::charts(&text, &front_page(), Parts::ALL).svg_within(0, 900, 570);
-        let mut marked = drawing.markup_with_terms(&text).replace("</tspan>", "");
-        for id in ["hw", "leo"] {
-            let tag = format!(r#"<tspan class="term" data-term="{id}">"#);
-            assert!(marked.contains(&tag), "{id} in {}", text.locale().tag());
-            marked = marked.replace(&tag, "");
-        }
-        assert_eq!(marked, drawing.markup);
-    }
-}

@@ -2,14 +2,10 @@
 //! a flip leaves the picture where it was.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_diagram::charts::{Charts, Growth, YAxes};
+use highwater_diagram::charts::{self, Charts, live_axis_length};
 
 use super::state::Session;
 
-/// The first lengths of the time axis, in ms.
-const SHORT_AXES: [u64; 4] = [30_000, 60_000, 120_000, 180_000];
-/// The next length, which then doubles.
-const LONG_AXIS: u64 = 300_000;
 /// Playback extends the time axis this long before its end.
 const LOOKAHEAD: Millis = Millis(1_000);
 
@@ -29,12 +25,13 @@ impl Axes {
 }
 
 impl Session {
-    /// The end of the time axis during live play, and otherwise `None`.
+    /// The end of the time axis during live play, and otherwise `None`. After a late first fault,
+    /// the charts show only a part of it.
     pub fn time_axis_end(&self) -> Option<Millis> {
         let now = self.present()?.at;
         Some(match self.shown() {
             Some((_, end)) => end,
-            None => self.axes.time_end.max(axis_covering(now)),
+            None => self.axes.time_end.max(live_axis_length(now)),
         })
     }
 
@@ -48,46 +45,27 @@ impl Session {
         } else {
             now.at
         };
-        self.axes.time_end = self.axes.time_end.max(axis_covering(needed));
+        self.axes.time_end = self.axes.time_end.max(live_axis_length(needed));
     }
 }
 
-fn axis_covering(time: Millis) -> Millis {
-    let short = SHORT_AXES.into_iter().find(|end| time.0 <= *end);
-    let long = LONG_AXIS.saturating_mul(time.0.div_ceil(LONG_AXIS).next_power_of_two());
-    Millis(short.unwrap_or(long))
-}
-
-/// The y axes that a session's charts have reached. They depend on what was drawn, so the view
-/// keeps them.
+/// The axes that a session's charts have reached. They depend on what was drawn, so the view keeps
+/// them.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct HeldYAxes {
-    axes: YAxes,
+pub struct HeldAxes {
+    axes: charts::Axes,
     resets: u64,
-    /// The session's revision at the previous frame.
-    revision: Option<u64>,
 }
 
-impl HeldYAxes {
+impl HeldAxes {
     /// Gives these axes to the next frame of `session`, and grows them where it needs more.
     pub fn apply(&mut self, session: &Session, charts: &mut Charts) {
-        if self.resets != session.axes.resets {
-            *self = HeldYAxes::default();
+        if self.resets == session.axes.resets {
+            charts.hold_axes(self.axes);
         }
-
-        // If a flip doubled an axis, a longer wait could be drawn lower than the shorter one was.
-        let is_rerun = self.revision.is_some_and(|it| it != session.revision());
-        let growth = if is_rerun {
-            Growth::ToPeak
-        } else {
-            Growth::Doubling
-        };
-        charts.hold_y_axes(self.axes, growth);
-
-        *self = HeldYAxes {
-            axes: charts.y_axes(),
+        *self = HeldAxes {
+            axes: charts.axes(),
             resets: session.axes.resets,
-            revision: Some(session.revision()),
         };
     }
 }

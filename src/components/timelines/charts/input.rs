@@ -4,6 +4,8 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{self, ChartDrawing, Charts};
+use highwater_diagram::view::Panel;
+use highwater_i18n::Text;
 use highwater_lab::session::{Command, Session};
 use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
 use leptos::html::Div;
@@ -18,6 +20,14 @@ const PRIMARY_BUTTON: u16 = 1;
 /// How far an arrow key advances live play, whose charts have no later send to go to.
 const LIVE_STEP: Millis = Millis(500);
 
+/// A place on the charts.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Pointer {
+    pub at: Millis,
+    /// The chart whose values are wanted, or `None` for all.
+    pub panel: Option<Panel>,
+}
+
 /// The state of a [`RunCharts`](super::RunCharts) that its event handlers share.
 #[derive(Clone, Copy)]
 pub struct ChartInput {
@@ -28,8 +38,7 @@ pub struct ChartInput {
     pub timelines: RunTimelines,
     pub drawing: Memo<ChartDrawing>,
     pub plot: NodeRef<Div>,
-    /// The simulated time at the pointer's position.
-    pub pointer: RwSignal<Option<Millis>>,
+    pub pointer: RwSignal<Option<Pointer>>,
     /// Whether the charts are a plain picture, which ignores the pointer.
     pub is_still: Signal<bool>,
 }
@@ -44,9 +53,9 @@ impl ChartInput {
 
     /// Marks the time under the pointer. A drag also moves the playhead there.
     pub fn handle_pointer_move(self, event: &PointerEvent) {
-        let at = self.time_under_pointer(event);
-        self.point_at(at);
-        if let Some(at) = at
+        let pointer = self.under_pointer(event);
+        self.point_at(pointer);
+        if let Some(Pointer { at, .. }) = pointer
             && event.buttons() == PRIMARY_BUTTON
         {
             self.seek(at);
@@ -54,7 +63,9 @@ impl ChartInput {
     }
 
     pub fn handle_click(self, event: &MouseEvent) {
-        if let Some(at) = self.time_under_pointer(event) {
+        // The click that ends a drag can be on another chart.
+        let pointer = self.pointer.get_untracked();
+        if let Some(Pointer { at, .. }) = pointer.or_else(|| self.under_pointer(event)) {
             self.seek(at);
         }
     }
@@ -95,9 +106,27 @@ impl ChartInput {
         self.seek(at);
     }
 
-    pub fn point_at(self, at: Option<Millis>) {
-        self.pointer.set(at);
-        self.highlight_send_at(at);
+    pub fn point_at(self, pointer: Option<Pointer>) {
+        self.pointer.set(pointer);
+        self.highlight_send_at(pointer.map(|it| it.at));
+    }
+
+    /// The time of a place, and the exact values there. Reactive.
+    pub fn values_at(self, Pointer { at, panel }: Pointer, text: &Text) -> String {
+        let (charts, timelines) = (self.charts.get(), self.timelines.get());
+        let at = charts.present().map_or(at, |now| at.min(now));
+        let timeline = timelines.get(self.side);
+        let values = timeline.map(|it| charts.values_at(self.side, it, at, panel, text));
+        format!("{} · {}", charts.time_label(at), values.unwrap_or_default())
+    }
+
+    /// The position on the time axis of the pointer, or else of the highlighted send.
+    pub fn marked_fraction(self) -> Memo<Option<f64>> {
+        Memo::new(move |_| {
+            let pointed = self.pointer.get().map(|pointer| pointer.at);
+            let at = pointed.or_else(|| self.highlighted_send_time())?;
+            (!self.is_still.get()).then(|| self.charts.read().fraction(at))
+        })
     }
 
     /// Highlights the first record of the send at `at` in every view, or clears the highlight.
@@ -113,7 +142,7 @@ impl ChartInput {
     }
 
     /// The time at which the hovered record, or else the selected one, was sent. Reactive.
-    pub fn highlighted_send_time(self) -> Option<Millis> {
+    fn highlighted_send_time(self) -> Option<Millis> {
         let record = self.lab.hovered.get().or(self.lab.selected.get())?;
         let timelines = self.timelines.get();
         let sends = &timelines.get(self.side)?.sends;
@@ -126,14 +155,26 @@ impl ChartInput {
         (!self.is_still.get_untracked()).then_some(plot)
     }
 
-    fn time_under_pointer(self, event: &MouseEvent) -> Option<Millis> {
+    fn under_pointer(self, event: &MouseEvent) -> Option<Pointer> {
         let area = self.interactive_plot()?.get_bounding_client_rect();
         let drawing = self.drawing.read_untracked();
 
         // A lesson enlarges its charts with CSS, so the area can be wider than the drawing.
-        let share_of_width = (f64::from(event.client_x()) - area.left()) / area.width();
-        let x = share_of_width * f64::from(drawing.width);
-        Some(self.charts.read_untracked().time(drawing.fraction(x)))
+        let scale = f64::from(drawing.width) / area.width();
+        let x = (f64::from(event.client_x()) - area.left()) * scale;
+        let y = (f64::from(event.client_y()) - area.top()) * scale;
+
+        // A drag stays on its chart. Otherwise it would jump to the start of the next one.
+        let is_dragging = event.buttons() == PRIMARY_BUTTON;
+        let dragged = self.pointer.get_untracked().filter(|_| is_dragging);
+        let mut plots = drawing.plots.iter();
+        let plot = plots
+            .find(|plot| dragged.is_some_and(|it| it.panel == Some(plot.panel)))
+            .or_else(|| drawing.plot_near(x as i32, y as i32))?;
+        Some(Pointer {
+            at: self.charts.read_untracked().time(plot.fraction(x)),
+            panel: Some(plot.panel),
+        })
     }
 
     fn seek(self, at: Millis) {

@@ -47,15 +47,13 @@ pub fn StillCharts() -> impl IntoView {
 
 #[component]
 fn Frame(charts: Memo<Arc<Charts>>, name: &'static str, width: u32, height: u32) -> impl IntoView {
-    let text = use_text();
     let node = NodeRef::<Div>::new();
     let shown_width = use_width(node);
     // The app draws only the frame that is shown.
     let is_drawn = Memo::new(move |_| !cfg!(target_arch = "wasm32") || shown_width.get() > 0);
     let markup = move || {
         if is_drawn.get() {
-            let drawing = charts.read().svg_within(0, width, height);
-            drawing.markup_with_terms(text)
+            charts.read().svg_within(0, width, height).markup
         } else {
             String::new()
         }

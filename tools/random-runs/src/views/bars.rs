@@ -4,7 +4,7 @@
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::RecordVerdict;
-use highwater_diagram::charts::{ChartDrawing, Charts, IncidentKind, Lanes};
+use highwater_diagram::charts::{ChartDrawing, ChartSize, Charts, IncidentKind, Lanes};
 use highwater_diagram::part::Parts;
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::Text;
@@ -51,8 +51,8 @@ pub fn check_bars(case: &Case) -> Result<u64, String> {
     let is_drawn_as = matcher(&charts, &drawing);
 
     let mut checked = check_downtime_bars(&views)?;
-    // With many sends, the charts are plots and have no rows of bars.
-    if drawing.markup.contains("chart-row") {
+    // With many sends, the charts count them and have no rows of bars.
+    if charts.has_bars(ChartSize::default()) {
         checked += check_lag_bars(&views, &lags, &bars, &is_drawn_as)?;
         checked += check_send_bars(&views, &bars, &is_drawn_as)?;
     }
@@ -65,7 +65,7 @@ fn matcher(
     drawing: &ChartDrawing,
 ) -> impl Fn((Millis, Millis), &(i32, i32)) -> bool {
     move |(from, to), &(left, width)| {
-        let [start, end] = [from, to].map(|at| drawing.x(charts.fraction(at)));
+        let [start, end] = [from, to].map(|at| drawing.plots[0].x_of(charts.fraction(at)));
         left == start && (end - start..=(end - start).max(MIN_WIDTH)).contains(&width)
     }
 }

@@ -13,8 +13,8 @@ use highwater_core::sim::Run;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::steps::{Label, Steps};
 use highwater_diagram::story::Story;
-use highwater_diagram::timeline::{Lane, SpanKind};
-use highwater_diagram::view::TimelineOptions;
+use highwater_diagram::timeline::Lane;
+use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
 
@@ -42,7 +42,7 @@ pub fn check_durations(case: &Case) -> Result<u64, String> {
         + check_story_lags(&views.story(), &views.run, &lags.waits)?
         + check_story_acks(&views.story(), &views.run)?
         + check_steps(&steps, &views.run, &lags.periods)?
-        + check_charts(&views, &whole_charts, &steps, &lags)?
+        + check_charts(&whole_charts, &steps, &lags)?
         + check_outages(&whole_charts, &views)?;
 
     // Crop in the middle of the longest lag, or of the run if it has none.
@@ -53,7 +53,7 @@ pub fn check_durations(case: &Case) -> Result<u64, String> {
     for range in [(Millis(0), Millis(middle)), (Millis(middle), views.run.end)] {
         check_cropped_story(&views.cropped_story(Some(range)), &lags.waits)?;
         check_cropped_steps(&steps_of(&views, Some(range)), &steps)?;
-        checked += check_charts(&views, &chart_labels(&views, Some(range)), &steps, &lags)?;
+        checked += check_charts(&chart_labels(&views, Some(range)), &steps, &lags)?;
     }
     Ok(checked)
 }
@@ -315,7 +315,7 @@ fn check_steps(steps: &Steps, run: &Run, lags: &[Lag]) -> Result<u64, String> {
     Ok(checked)
 }
 
-/// Every text in the drawing of Charts, and its phrases about brokers for screen readers.
+/// The phrases of Charts for screen readers, and the labels of any bars that it draws.
 fn chart_labels(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Vec<String> {
     let options = TimelineOptions {
         range,
@@ -324,24 +324,25 @@ fn chart_labels(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Vec<Stri
     let charts = Charts::new(&[views.source()], &options, &Text::english());
     let markup = charts.svg(0, 1_000).markup;
     let elements = markup.split_terminator("</text>");
-    let texts = elements.filter_map(|element| element.rsplit_once('>'));
-    let description = charts.describe(0);
-    let phrases = description
-        .split("; ")
-        .filter(|phrase| phrase.starts_with("Broker "));
+    let rows = elements.filter(|element| element.contains("chart-row"));
+    let texts = rows.filter_map(|element| Some(element.rsplit_once('>')?.1));
+
+    let incidents = charts.describe_incidents(0);
+    let phrases = incidents.split("; ").filter(|it| it.starts_with("Broker "));
+    let outages = Panel::ALL
+        .into_iter()
+        .flat_map(|panel| charts.outage_labels(0, panel));
     texts
-        .map(|(_, text)| text)
         .chain(phrases)
+        .chain(outages)
         .map(with_plain_spaces)
         .collect()
 }
 
 /// Whether a broker's label in Charts is one like "down for 9 s", which Steps must have too.
 fn is_fault_with_duration(state: &str) -> bool {
-    // A duration ends in "s" or "ms", but so does a count of records. "holds the HW back" and
-    // "shutting down" are not counted as faults.
-    state.ends_with('s')
-        && !state.ends_with("records")
+    // "holds the HW back" and "shutting down" are not counted as faults.
+    (state.ends_with(" s") || state.ends_with(" ms"))
         && !state.starts_with("holds")
         && !state.starts_with("shutting")
 }
@@ -352,12 +353,7 @@ fn without_count(label: &str) -> &str {
 
 /// Checks each broker's HW lags against `lags`, and the lengths of its faults against those in the
 /// uncropped `steps`.
-fn check_charts(
-    views: &ViewInputs,
-    labels: &[String],
-    steps: &Steps,
-    lags: &Lags,
-) -> Result<u64, String> {
+fn check_charts(labels: &[String], steps: &Steps, lags: &Lags) -> Result<u64, String> {
     let mut checked = 0;
     for label in labels {
         let parts = without_count(label)
@@ -367,18 +363,7 @@ fn check_charts(
         let broker = BrokerId(id.parse().map_err(|_| format!("no broker in {label:?}"))?);
         let state = state.trim_start_matches("crashed, ");
 
-        let peak = state
-            .strip_prefix("HW ")
-            .and_then(|rest| rest.strip_suffix(" behind")?.parse().ok());
-        if let Some(records) = peak {
-            let kinds = [SpanKind::HwLag(records), SpanKind::HwLagWhileDown(records)];
-            let mut spans = views.timeline.spans.iter();
-            if !spans.any(|span| span.lane == Lane::Broker(broker) && kinds.contains(&span.kind)) {
-                return Err(format!(
-                    "Charts has a peak that its timeline lacks: {label:?}"
-                ));
-            }
-        } else if state.starts_with("HW ") {
+        if state.starts_with("HW ") {
             let own = lags.periods.iter().filter(|lag| lag.broker == broker);
             check_lag_label(
                 state,

@@ -10,42 +10,43 @@ use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{Millis, SendId};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::{Instant, RecordVerdict};
-use highwater_diagram::charts::Charts;
+use highwater_diagram::charts::{Charts, Counts};
 use highwater_diagram::cluster::labels::{role_labels, status_labels};
+use highwater_diagram::cluster::records::RowMark;
 use highwater_diagram::cluster::{ClusterSnapshot, SendState};
 use highwater_diagram::part::Parts;
 use highwater_diagram::timeline::{NoLatency, Timeline};
-use highwater_diagram::view::{Source, TimelineOptions};
+use highwater_diagram::view::{Panel, Source, TimelineOptions};
 use highwater_i18n::Text;
 use highwater_i18n::answer::PartText;
 use highwater_lab::session::RunResult;
 use highwater_lab::session::present::Present;
-use highwater_summary::{LONG_WAIT, NOTICEABLE, Part, Severity};
+use highwater_summary::{LONG_WAIT, Part, Severity};
 
 pub use cause::check_present_causes;
 pub use rows::check_rows;
 
-use super::strips::model::{Words, run_with_strips};
-use super::strips::{number_after, words_of_strips};
+use super::strips::model::{Changes, Tag, run_with_strips, tags_at};
+use super::strips::{broker_state, tags_of};
 use crate::Case;
 
 const SAMPLES: u64 = 5;
 
-/// A strip's word for a state, with the labels by which a broker's card can show that state.
-const CARD_LABELS: [(&str, &[&str]); 13] = [
-    ("leader", &["leader"]),
-    ("in sync", &["ISR"]),
-    ("starting", &["starting"]),
-    ("out of sync", &["not in ISR", "fenced", "declared dead"]),
-    ("in ELR", &["ELR"]),
-    ("crashed", &["crashed", "lost power"]),
-    ("shut down", &["down"]),
-    ("down", &["down"]),
-    ("frozen", &["frozen"]),
-    ("cut off", &["cut off", "cannot reach", "network silent"]),
-    ("link held", &["held"]),
-    ("stalled", &["stalled"]),
-    ("slow", &["slow"]),
+/// A broker's states, with the labels by which its card can show each.
+const CARD_LABELS: [(Tag, &[&str]); 13] = [
+    (Tag::Leader, &["leader"]),
+    (Tag::InSync, &["ISR"]),
+    (Tag::Starting, &["starting"]),
+    (Tag::OutOfSync, &["not in ISR", "fenced", "declared dead"]),
+    (Tag::InElr, &["ELR"]),
+    (Tag::Crashed, &["crashed", "lost power"]),
+    (Tag::ShutDown, &["down"]),
+    (Tag::Down, &["down"]),
+    (Tag::Frozen, &["frozen"]),
+    (Tag::CutOff, &["cut off", "cannot reach", "network silent"]),
+    (Tag::LinkHeld, &["held"]),
+    (Tag::Stalled, &["stalled"]),
+    (Tag::Slow, &["slow"]),
 ];
 
 /// Checks the frames at [`SAMPLES`] instants. Returns their number, or 0 if the run hit its limit.
@@ -63,10 +64,19 @@ pub fn check_live_screen(case: &Case) -> Result<u64, String> {
     let whole = result.timeline(None);
     for at in sampled_times(&result) {
         let now = Instant::end_of(at);
+        let timeline = whole.up_to(&result.run, now);
+        let source = Source {
+            run: &result.run,
+            index: result.index(),
+            timeline: &timeline,
+            name: String::new(),
+        };
+        let options = TimelineOptions::default();
         let frame = Frame {
+            charts: Charts::live(&[source], &options, result.run.end, &Text::english()),
             result: &result,
             now,
-            timeline: whole.up_to(&result.run, now),
+            timeline,
             snapshot: result.cluster_snapshot(now, false),
             text: Text::english(),
         };
@@ -77,7 +87,7 @@ pub fn check_live_screen(case: &Case) -> Result<u64, String> {
             .and_then(|()| frame.check_reads())
             .and_then(|()| {
                 if result.suits_record_rows() {
-                    check_rows(&result, now)
+                    check_rows(&result, now).and_then(|()| frame.check_counts_against_rows())
                 } else {
                     Ok(())
                 }
@@ -103,6 +113,7 @@ struct Frame<'a> {
     result: &'a RunResult,
     now: Instant,
     timeline: Timeline,
+    charts: Charts,
     snapshot: ClusterSnapshot,
     text: Text,
 }
@@ -112,25 +123,14 @@ impl Frame<'_> {
         Present::new(&self.text, self.result, self.now).tile(part)
     }
 
-    fn charts(&self, range: Option<(Millis, Millis)>) -> Charts {
-        let source = Source {
-            run: &self.result.run,
-            index: self.result.index(),
-            timeline: &self.timeline,
-            name: String::new(),
-        };
-        let options = TimelineOptions {
-            range,
-            ..TimelineOptions::default()
-        };
-        Charts::live(&[source], &options, self.result.run.end, &self.text)
+    fn counts(&self, panel: Panel) -> Result<&Counts, String> {
+        let counts = self.charts.counts(0, panel);
+        counts.ok_or_else(|| format!("{panel:?} has no chart"))
     }
 
-    /// The description of the producer's chart.
-    fn acks_chart(&self) -> String {
-        let all = self.charts(None).describe(0);
-        let own = all.split("; ").find(|it| it.starts_with("Producer acks"));
-        own.unwrap_or_default().to_owned()
+    /// The number of records that a chart draws as lost.
+    fn lost_in(&self, panel: Panel) -> Result<u64, String> {
+        Ok(self.counts(panel)?.losses.iter().map(|it| it.records).sum())
     }
 
     fn is_lost(&self, record: u64) -> bool {
@@ -144,20 +144,15 @@ impl Frame<'_> {
     }
 
     /// Compares the roles and faults on the strips and the cards with the simulator's `strips`.
-    fn check_brokers(&self, strips: &[Vec<(Millis, Words)>]) -> Result<(), String> {
-        let recently = self.now.at.since(Millis(50));
-        let drawn = words_of_strips(&self.charts(Some((recently, self.now.at))));
-
-        let brokers = self.timeline.brokers.iter().zip(strips).enumerate();
-        for (row, (&id, changes)) in brokers {
-            let Some((since, states)) = changes.iter().rfind(|(at, _)| *at <= self.now.at) else {
+    fn check_brokers(&self, strips: &[Changes]) -> Result<(), String> {
+        for (strip, changes) in self.charts.strips(0)[1..].iter().zip(strips) {
+            let (Some(id), Some(states)) = (strip.broker, tags_at(changes, self.now.at)) else {
                 continue;
             };
-            // A state that has just begun is too narrow for its words.
-            let strip = drawn.get(&row).cloned().unwrap_or_default();
-            if *since < recently && strip != *states {
+            let drawn = broker_state(strip, self.now.at).map(tags_of);
+            if drawn.as_ref() != Some(states) {
                 return Err(format!(
-                    "broker {id} has the strip {strip:?}, not {states:?}"
+                    "broker {id} has the strip {drawn:?}, not {states:?}"
                 ));
             }
 
@@ -171,7 +166,7 @@ impl Frame<'_> {
             };
             for (state, words) in CARD_LABELS {
                 // A worse fault hides the others on a strip, and only these two have none.
-                let is_worst = ["crashed", "frozen"].contains(&state);
+                let is_worst = [Tag::Crashed, Tag::Frozen].contains(&state);
                 if (states.contains(&state) || is_worst) && states.contains(&state) != has(words) {
                     return Err(format!(
                         "broker {id} has the card {card:?}, but is {states:?}"
@@ -196,19 +191,61 @@ impl Frame<'_> {
             lost += u64::from(is_shown);
         }
 
-        let chart = self.acks_chart();
-        let acked_then_lost = chart.split(", ").zip(chart.split(", ").skip(1));
-        let counted: u64 = acked_then_lost
-            .filter(|(count, rest)| count.ends_with(" acked") && *rest == "then lost")
-            .map(|(count, _)| number_after::<u64>(count, ""))
-            .sum();
-        let in_chart = counted + number_after::<u64>(&chart, ", lost: ");
-
+        let in_charts = [self.lost_in(Panel::Acks)?, self.lost_in(Panel::Visibility)?];
         let data = self.tile(Part::Data);
-        let in_tile: u64 = number_after(&data.value, "");
+        let number = data.value.split(' ').next().and_then(|it| it.parse().ok());
+        let in_tile: u64 = number.unwrap_or(0);
         let has_unnamed = !self.result.verdict.lost_initial.is_empty();
-        if in_chart != lost || in_tile < lost || (in_tile > lost && !has_unnamed) {
-            return Err(format!("{lost} are lost, beside {data:?} and {chart:?}"));
+        if in_charts != [lost; 2] || in_tile < lost || (in_tile > lost && !has_unnamed) {
+            return Err(format!(
+                "{lost} are lost, beside {data:?} and {in_charts:?}"
+            ));
+        }
+        Ok(())
+    }
+
+    /// Compares each client's line, backlog and loss with the marks of its row.
+    fn check_counts_against_rows(&self) -> Result<(), String> {
+        let context = self.result.row_context(self.now.at, 0);
+        let snapshot = self.result.record_snapshot(self.now, &context);
+        let rows = snapshot.records.ok_or("there are no rows")?;
+        let count = |node, is_wanted: &dyn Fn(RowMark, bool) -> bool| -> u64 {
+            let spans = rows.row(node).into_iter().flat_map(|row| &row.spans);
+            let wanted = spans.filter(|span| is_wanted(span.mark, span.is_lost));
+            wanted.map(|span| span.count()).sum()
+        };
+        let lost = count(Node::Producer, &|_, is_lost| is_lost);
+
+        // The consumer's row leaves out a lost record that was readable, but never read.
+        let readable_and_lost = self.sent().filter(|record| {
+            self.is_lost(record.record) && record.visible.is_some_and(|it| it.at <= self.now.at)
+        });
+        let readable = count(Node::Consumer, &|mark, is_lost| {
+            mark != RowMark::Unreadable && !is_lost
+        });
+        let of_consumer = [
+            readable + readable_and_lost.count() as u64,
+            count(Node::Consumer, &|mark, _| mark == RowMark::Unreadable),
+            lost,
+        ];
+        let of_producer = [
+            count(Node::Producer, &|mark, _| {
+                matches!(mark, RowMark::Acked | RowMark::Unconfirmed)
+            }),
+            count(Node::Producer, &|mark, is_lost| {
+                mark == RowMark::Waiting && !is_lost
+            }),
+            lost,
+        ];
+
+        for (panel, in_row) in [(Panel::Acks, of_producer), (Panel::Visibility, of_consumer)] {
+            let level = self.counts(panel)?.at(self.now.at);
+            let in_chart = [level.counted, level.waiting, self.lost_in(panel)?];
+            if in_chart != in_row {
+                return Err(format!(
+                    "{panel:?} counts {in_chart:?}, and its row {in_row:?}"
+                ));
+            }
         }
         Ok(())
     }
@@ -250,14 +287,10 @@ impl Frame<'_> {
         }
 
         let age = |record: &&RecordVerdict| self.now.at.since(record.sent.at);
-        let chart = self.acks_chart();
-        let expected = if waiting.iter().any(|record| age(record) >= NOTICEABLE) {
-            waiting.iter().filter(|it| !self.is_lost(it.record)).count()
-        } else {
-            0
-        };
-        if number_after::<usize>(&chart, "still waiting: ") != expected {
-            return Err(format!("{expected} records wait, beside {chart:?}"));
+        let expected = waiting.iter().filter(|it| !self.is_lost(it.record)).count();
+        let level = self.counts(Panel::Acks)?.at(self.now.at);
+        if level.waiting != expected as u64 {
+            return Err(format!("{expected} records wait, beside {level:?}"));
         }
 
         // Nobody waits for the ack of an `acks=0` send.

@@ -1,292 +1,277 @@
-//! Checks the place, look and words of the strips that Charts draws against the simulator's states,
-//! and the elections that they mark against its events.
+//! Checks the strips of Charts against the simulator's states and events: the brokers' states, their
+//! elections and lags, and what the HW is said to do.
 
 pub(super) mod model;
 
-use std::collections::BTreeMap;
-use std::ops::Range;
-use std::str::FromStr;
-
 use highwater_core::kafka::event::{Election, EventKind};
-use highwater_core::kafka::ids::Millis;
-use highwater_diagram::charts::Charts;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::sim::{Instant, Run};
+use highwater_diagram::charts::{BrokerState, Charts, HwState, Segment, State, Strip, Trouble};
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::Text;
+use highwater_summary::{BrokerFault, ElectionKind, LONG_WAIT, NOTICEABLE, ReplicaRole};
 
 use super::ViewInputs;
 use crate::Case;
-use model::{Words, run_with_strips};
+use model::{Changes, Tag, Tags, run_with_strips, tags_at};
 
-/// A segment's edge may be this many px off, because a brief failure is widened.
-const TOLERANCE: i32 = 4;
-/// A segment needs this many px.
-const MIN_SEGMENT_WIDTH: usize = 3;
-/// A pattern needs this many px.
-const MIN_PATTERN_WIDTH: i32 = 7;
+/// The number of times in each strip at which the cluster is rebuilt, which is slow.
+const SAMPLES: usize = 3;
 
-/// The CSS classes of the fills and the ELR's line, each with the states that have it.
-const CLASSES: [(&str, &[&str]); 7] = [
-    ("chart-leader", &["leader"]),
-    ("chart-stale", &["thinks it still leads"]),
-    ("chart-in-sync", &["in sync"]),
-    ("chart-out-of-sync", &["out of sync", "starting"]),
-    ("chart-down", &["down", "shut down", "crashed"]),
-    ("chart-outage", &["below min ISR", "no working leader"]),
-    ("chart-elr", &["in ELR"]),
-];
-/// The path data of each pattern, with the states that have it.
-const PATTERNS: [(&str, &[&str]); 7] = [
-    ("l5-8", &["crashed", "no working leader"]),
-    ("0h4", &["shut down"]),
-    ("0h5m", &["frozen"]),
-    ("l5 8", &["cut off"]),
-    ("4v8", &["stalled", "link held"]),
-    ("l3 3l", &["shutting down"]),
-    ("l3.5-3", &["slow"]),
-];
-
-/// A segment of a strip, as read from the SVG.
-#[derive(Debug)]
-struct Segment {
-    strip: usize,
-    x: Range<i32>,
-    /// The tags that paint it.
-    tags: String,
-    words: Vec<String>,
-}
-
-impl Segment {
-    fn shows(&self, states: &Words, legend: &[String]) -> bool {
-        let is_right = |(sign, owners): &(&str, &[&str])| {
-            self.tags.contains(sign) == owners.iter().any(|owner| states.contains(owner))
-        };
-        let has_room = self.words.is_empty() && self.x.end - self.x.start >= MIN_PATTERN_WIDTH;
-        let needs_pattern = has_room || self.tags.contains("chart-pattern");
-        let is_named = |state: &&str| self.words.iter().chain(legend).any(|word| word == state);
-
-        CLASSES.iter().all(is_right)
-            && (!needs_pattern || PATTERNS.iter().all(is_right))
-            && self
-                .words
-                .iter()
-                .all(|word| states.contains(&word.as_str()))
-            && states.iter().all(is_named)
-    }
-}
-
-/// Checks the strips and the elections. Returns the number of segments, or 0 if the run hit the
-/// simulation limit.
+/// Checks every segment of every strip. Returns their number, or 0 if the run hit the simulation
+/// limit.
 ///
 /// # Errors
 ///
-/// Fails at the first segment or election that differs from the run, or is missing.
+/// Fails at the first segment that differs from the run.
 pub fn check_strips(case: &Case) -> Result<u64, String> {
-    let (run, strips) = run_with_strips(case);
+    let (run, expected) = run_with_strips(case);
     if run.cut_off {
         return Ok(0);
     }
 
     let views = ViewInputs::of(run);
-    let charts = Charts::new(
-        &[views.source()],
-        &TimelineOptions::default(),
-        &Text::english(),
-    );
-    let drawing = charts.svg(0, 4_000);
-    let x = |at| drawing.x(charts.fraction(at));
+    let options = TimelineOptions::default();
+    let charts = Charts::new(&[views.source()], &options, &Text::english());
+    let strips = charts.strips(0);
+    let differs = |why| format!("a strip differs: {why}");
 
-    // The strips end at their time axis, and their legend at the first chart's title.
-    let (head, _) = drawing.markup.split_once("chart-title").unwrap_or_default();
-    let (markup, legend) = head.split_once("chart-axis").unwrap_or_default();
-    let legend: Vec<String> = elements(legend).flat_map(|(_, text)| words(text)).collect();
-    let segments = read_segments(markup);
-
-    for (strip, changes) in strips.iter().enumerate() {
-        let ends = changes
-            .iter()
-            .skip(1)
-            .map(|(at, _)| *at)
-            .chain([views.run.end]);
-        let periods = changes.iter().zip(ends);
-        let periods: Vec<_> = periods
-            .map(|((from, states), to)| (x(*from)..x(to), states))
-            .collect();
-        let own: Vec<_> = segments.iter().filter(|it| it.strip == strip).collect();
-        check_strip(&own, &without_brief_elr(periods), &legend)
-            .map_err(|why| format!("a strip differs: in strip {strip}, {why}"))?;
+    for (strip, changes) in strips[1..].iter().zip(&expected) {
+        check_states(strip, changes, views.run.end)
+            .and_then(|()| check_terms(strip, &views))
+            .and_then(|()| check_lags(strip, &views.run))
+            .map_err(|why| differs(format!("on broker {:?}, {why}", strip.broker)))?;
     }
-    check_markers(&views, markup, &x)?;
-    check_losses(&views, head)?;
-    Ok(segments.len() as u64)
-}
-
-/// Joins two equal periods if the only change between them is a stay in the ELR too brief to draw.
-fn without_brief_elr(periods: Vec<(Range<i32>, &Words)>) -> Vec<(Range<i32>, &Words)> {
-    let mut joined: Vec<(Range<i32>, &Words)> = Vec::new();
-    for (x, states) in periods {
-        if let [.., before, middle] = &mut joined[..]
-            && before.1 == states
-            && middle
-                .1
-                .iter()
-                .filter(|word| **word != "in ELR")
-                .eq(states.iter())
-            && middle.0.len() < MIN_SEGMENT_WIDTH
-        {
-            before.0.end = x.end;
-            joined.pop();
-        } else {
-            joined.push((x, states));
+    for segment in &strips[0].segments {
+        if !is_hw_state_true(segment, strips, &expected, &views.run) {
+            return Err(differs(format!("the HW's is not {segment:?}")));
         }
     }
-    joined
+    Ok(strips.iter().map(|strip| strip.segments.len() as u64).sum())
 }
 
-fn check_strip(
-    segments: &[&Segment],
-    periods: &[(Range<i32>, &Words)],
-    legend: &[String],
-) -> Result<(), String> {
-    let is_drawn_as = |(x, states): &(Range<i32>, &Words), segment: &Segment| {
-        x.start <= segment.x.start
-            && segment.x.end <= x.end + TOLERANCE
-            && segment.shows(states, legend)
+pub(super) fn broker_state(strip: &Strip, at: Millis) -> Option<BrokerState> {
+    match strip.segment_at(at)?.state {
+        State::Broker(state) => Some(state),
+        State::Hw(_) => None,
+    }
+}
+
+/// The tags that the model must give a broker in this state.
+pub(super) fn tags_of(state: BrokerState) -> Tags {
+    let role = match state.role {
+        ReplicaRole::Leader => Some(Tag::Leader),
+        ReplicaRole::StaleLeader => Some(Tag::StaleLeader),
+        ReplicaRole::InSync => Some(Tag::InSync),
+        ReplicaRole::Starting => Some(Tag::Starting),
+        ReplicaRole::OutOfSync => Some(Tag::OutOfSync),
+        ReplicaRole::Down | ReplicaRole::Unassigned => None,
     };
+    let trouble = state.trouble.map(|trouble| match trouble {
+        Trouble::ShutDown => Tag::ShutDown,
+        Trouble::Crashed => Tag::Crashed,
+        Trouble::ShuttingDown => Tag::ShuttingDown,
+        Trouble::Fault(fault) => match fault {
+            BrokerFault::Down => Tag::Down,
+            BrokerFault::Frozen => Tag::Frozen,
+            BrokerFault::Blackholed
+            | BrokerFault::Isolated
+            | BrokerFault::CutFromFollowers
+            | BrokerFault::CutFrom(_) => Tag::CutOff,
+            BrokerFault::HeldLink(_) => Tag::LinkHeld,
+            BrokerFault::Paused => Tag::Stalled,
+            BrokerFault::SlowLink(_) | BrokerFault::SlowFetch => Tag::Slow,
+        },
+    });
+    let elr = state.is_in_elr.then_some(Tag::InElr);
+    [role, trouble, elr].into_iter().flatten().collect()
+}
 
-    for segment in segments {
-        if !periods.iter().any(|period| is_drawn_as(period, segment)) {
-            return Err(format!(
-                "{:?} at {:?} is none of {periods:?}",
-                segment.words, segment.x
-            ));
-        }
-    }
-
-    // A period has several segments if the broker is cut off from one node, then from another.
-    for period @ (x, states) in periods.iter().filter(|(_, states)| !states.is_empty()) {
-        let mut reached = x.start;
-        for segment in segments.iter().filter(|it| is_drawn_as(period, it)) {
-            if segment.x.start <= reached + 2 * TOLERANCE {
-                reached = segment.x.end;
-            }
-        }
-        if reached + 2 * TOLERANCE < x.end {
-            return Err(format!("{states:?} at {x:?} is drawn only up to {reached}"));
+/// Compares the strip with the model wherever either of them changes.
+fn check_states(strip: &Strip, changes: &Changes, end: Millis) -> Result<(), String> {
+    let starts = strip.segments.iter().map(|segment| segment.from);
+    for at in starts.chain(changes.iter().map(|(at, _)| *at)) {
+        let drawn = broker_state(strip, at).map(tags_of);
+        let expected = tags_at(changes, at).filter(|_| at <= end);
+        if expected.is_some() && drawn.as_ref() != expected {
+            return Err(format!("{drawn:?} at {at} is not {expected:?}"));
         }
     }
     Ok(())
 }
 
-/// Checks that exactly the unclean and the ELR elections have their markers.
-fn check_markers(
-    views: &ViewInputs,
-    markup: &str,
-    x: &dyn Fn(Millis) -> i32,
-) -> Result<(), String> {
-    for (class, kinds) in [
-        (
-            "chart-marker chart-warning",
-            &[Election::Unclean, Election::LastKnownLeader][..],
-        ),
-        ("chart-marker chart-readable", &[Election::FromElr]),
-    ] {
-        let elections = views.run.events.iter().filter(|event| {
-            matches!(&event.kind, EventKind::PartitionChanged { election, .. } if kinds.contains(election))
+/// Checks each leader's kind of election, and that it lacks the records that it is said to lack.
+fn check_terms(strip: &Strip, views: &ViewInputs) -> Result<(), String> {
+    let run = &views.run;
+    for segment in &strip.segments {
+        let State::Broker(
+            state @ BrokerState {
+                role: ReplicaRole::Leader,
+                ..
+            },
+        ) = segment.state
+        else {
+            continue;
+        };
+        let past = &run.events[..run.events_before(Instant::end_of(segment.from))];
+        let election = past.iter().rev().find_map(|event| match &event.kind {
+            EventKind::PartitionChanged {
+                after, election, ..
+            } if after.leader == strip.broker && *election != Election::None => Some(*election),
+            _ => None,
         });
-        let expected: Vec<i32> = elections.map(|event| x(event.at)).collect();
-        let markers =
-            elements(markup).filter(|(tag, _)| tag.starts_with("path") && tag.contains(class));
-        let drawn: Vec<i32> = markers.map(|(tag, _)| number_after(tag, "d=\"M")).collect();
-        if drawn != expected {
-            return Err(format!(
-                "elections differ: {kinds:?} at {drawn:?}, not {expected:?}"
-            ));
+        let is_unclean = matches!(
+            election,
+            Some(Election::Unclean | Election::LastKnownLeader)
+        );
+        if state.election.is_some_and(ElectionKind::is_unclean) != is_unclean
+            || (state.election == Some(ElectionKind::FromElr))
+                != (election == Some(Election::FromElr))
+        {
+            return Err(format!("{segment:?} follows {election:?}"));
         }
-    }
-    Ok(())
-}
 
-/// Checks each "Broker 2 leads without 10 acked records": at least that many such records are lost
-/// and were sent before that broker became leader.
-fn check_losses(views: &ViewInputs, markup: &str) -> Result<(), String> {
-    let lost = views.summary.answer.data.lost_records();
-    for (_, label) in elements(markup).filter(|(_, text)| text.contains("leads without")) {
-        let election = views.run.events.iter().rfind(|event| {
-            matches!(event.kind, EventKind::BecameLeader { broker, .. } if label.starts_with(&format!("Broker {broker} ")))
-        });
-        let records = views.verdict.records.iter().filter(|record| {
-            election.is_some_and(|election| record.sent.at <= election.at)
-                && (record.acknowledged.is_some() || !label.contains("acked"))
+        let Some(lack) = state.lack else { continue };
+        let lost = views.summary.answer.data.lost_records();
+        let candidates = views.verdict.records.iter().filter(|record| {
+            record.sent.at <= segment.from
+                && (record.acknowledged.is_some() || !lack.are_all_acked)
                 && lost.contains(&record.record)
         });
-        if !(1..=records.count()).contains(&number_after::<usize>(label, "without ")) {
-            return Err(format!("an election lost other records: {label:?}"));
+        if lack.records > candidates.count() as u64
+            || lack.is_whole_loss != (lack.records == lost.len() as u64)
+        {
+            return Err(format!("{lack:?} is no part of the loss of {lost:?}"));
         }
     }
     Ok(())
 }
 
-/// The last words on each strip that has any, by the strip's row.
-pub(super) fn words_of_strips(charts: &Charts) -> BTreeMap<usize, Vec<String>> {
-    let markup = charts.svg(0, 4_000).markup;
-    let (strips, _) = markup.split_once("chart-axis").unwrap_or_default();
-    let segments = read_segments(strips).into_iter();
-    let worded = segments.filter(|it| !it.words.is_empty());
-    worded.map(|it| (it.strip, it.words)).collect()
-}
+/// Compares some of the drawn lags of a running follower with the simulator's.
+fn check_lags(strip: &Strip, run: &Run) -> Result<(), String> {
+    // The follower's HW lag and LEO lag.
+    let real_lags = |at| {
+        let state = run.at(Instant::end_of(at));
+        let cluster = state.cluster();
+        let leader = cluster.broker(cluster.controller.partition.leader?)?;
+        let own = cluster.broker(strip.broker?)?;
+        let both_run =
+            own.is_up() && own.leader().is_none() && leader.is_up() && leader.leader().is_some();
+        both_run.then(|| (leader.hw().since(own.hw()), leader.leo().since(own.leo())))
+    };
 
-fn read_segments(markup: &str) -> Vec<Segment> {
-    // The baselines of the strips' names, which precede all segments.
-    let mut names = Vec::new();
-    let mut segments: Vec<Segment> = Vec::new();
-    for (tag, text) in elements(markup) {
-        let y: i32 = number_after(tag, " y=\"");
-        match segments.last_mut() {
-            _ if tag.contains("chart-segment") => {
-                let left: i32 = number_after(tag, " x=\"");
-                segments.push(Segment {
-                    strip: names.partition_point(|baseline| *baseline < y),
-                    // The outline adds one px.
-                    x: left..left + number_after::<i32>(tag, "width=\"") + 1,
-                    tags: tag.to_owned(),
-                    words: Vec::new(),
-                });
-            }
-            None if tag.contains("chart-label") => names.push(y),
-            Some(last) if tag.contains("chart-word") => last.words.extend(words(text)),
-            Some(last) if tag.contains("chart-pattern") || tag.contains("chart-elr") => {
-                last.tags.push_str(tag)
-            }
-            _ => {}
+    let changes = strip.lags.hw.changes();
+    for index in (0..changes.len()).step_by(changes.len().div_ceil(SAMPLES).max(1)) {
+        let (at, drawn) = changes[index];
+        let lasts = changes
+            .get(index + 1)
+            .map_or(run.end, |next| next.0)
+            .since(at);
+        let Some((real, _)) = real_lags(at) else {
+            continue;
+        };
+        // A brief peak is levelled, and a former leader has no lag.
+        let may_be_lower = lasts < LONG_WAIT || (drawn == 0 && has_led(strip, at));
+        if drawn > real || (drawn < real && !may_be_lower) {
+            return Err(format!("the HW lag at {at} is {real}, not {drawn}"));
         }
     }
-    segments
+
+    let blocking = strip
+        .segments
+        .iter()
+        .filter(|it| matches!(it.state, State::Broker(own) if own.blocks_hw));
+    for segment in blocking
+        .filter(|it| it.to.since(it.from) >= LONG_WAIT)
+        .take(SAMPLES)
+    {
+        let mut inside = strip.lags.leo.changes().iter();
+        if let Some(&(at, drawn)) = inside.rfind(|(at, _)| (segment.from..segment.to).contains(at))
+            && real_lags(at).is_some_and(|(_, real)| real != drawn)
+        {
+            return Err(format!("the LEO lag at {at} is not {drawn}"));
+        }
+    }
+    Ok(())
 }
 
-/// Each tag, with the text after it.
-fn elements(markup: &str) -> impl Iterator<Item = (&str, &str)> {
-    markup
-        .split('<')
-        .filter_map(|element| element.split_once('>'))
+fn has_led(strip: &Strip, until: Millis) -> bool {
+    let mut earlier = strip.segments.iter().take_while(|it| it.from <= until);
+    earlier.any(|it| {
+        matches!(it.state, State::Broker(own) if matches!(own.role, ReplicaRole::Leader | ReplicaRole::StaleLeader))
+    })
 }
 
-/// Splits "in sync · cut off from broker 1" into "in sync" and "cut off". Drops the other end of a
-/// link.
-fn words(text: &str) -> impl Iterator<Item = String> {
-    text.split(" · ")
-        .map(|word| match word.split_once(" from ") {
-            Some((state, _)) => state.to_owned(),
-            None if word.starts_with("link to ") && word.ends_with(" held") => {
-                "link held".to_owned()
-            }
-            None => word.to_owned(),
-        })
-}
+fn is_hw_state_true(segment: &Segment, strips: &[Strip], expected: &[Changes], run: &Run) -> bool {
+    let (State::Hw(state), [brokers @ .., partition]) = (&segment.state, expected) else {
+        return false;
+    };
+    let (from, to) = (segment.from, segment.to);
+    let has =
+        |changes: &Changes, tag| tags_at(changes, from).is_some_and(|tags| tags.contains(&tag));
+    let model_of = |id: BrokerId| {
+        strips[1..]
+            .iter()
+            .zip(brokers)
+            .find(|it| it.0.broker == Some(id))
+    };
+    let rises = |from: Millis, to: Millis| {
+        let later = &run.events[run.events.partition_point(|event| event.at < from)..];
+        later
+            .iter()
+            .take_while(|event| event.at <= to)
+            .any(|event| match event.kind {
+                EventKind::HwChanged {
+                    broker,
+                    from,
+                    to,
+                    leads,
+                } => {
+                    let tags = model_of(broker).and_then(|(_, changes)| tags_at(changes, event.at));
+                    leads && to > from && tags.is_none_or(|tags| !tags.contains(&Tag::StaleLeader))
+                }
+                _ => false,
+            })
+    };
+    let stands_still = !rises(from.plus(NOTICEABLE), to.since(NOTICEABLE));
 
-pub(super) fn number_after<T: FromStr + Default>(text: &str, prefix: &str) -> T {
-    let (_, rest) = text.split_once(prefix).unwrap_or_default();
-    let digits = rest.split(|c: char| !c.is_ascii_digit()).next();
-    digits
-        .and_then(|digits| digits.parse().ok())
-        .unwrap_or_default()
+    let changes = partition.iter().filter(|(at, _)| (from..to).contains(at));
+    let mut all_tags = changes
+        .map(|(_, tags)| tags)
+        .chain(tags_at(partition, from));
+    let has_no_leader = matches!(state, HwState::NoLeader { .. });
+    if all_tags.any(|tags| tags.contains(&Tag::NoLeader) != has_no_leader) {
+        return false;
+    }
+
+    match state {
+        HwState::NoLeader { .. } => true,
+        HwState::LeaderCutOff => brokers
+            .iter()
+            .any(|it| has(it, Tag::Leader) && (has(it, Tag::CutOff) || has(it, Tag::LinkHeld))),
+        HwState::WaitsFor(holders) => {
+            let blocks = |strip: &&Strip| broker_state(strip, from).is_some_and(|it| it.blocks_hw);
+            let amber: BrokerSet = strips
+                .iter()
+                .filter(blocks)
+                .filter_map(|it| it.broker)
+                .collect();
+            let state = run.at(Instant::end_of(from));
+            let cluster = state.cluster();
+            let leader = cluster
+                .controller
+                .partition
+                .leader
+                .and_then(|id| cluster.broker(id));
+            amber == *holders && leader.is_some_and(|leader| leader.hw() < leader.leo())
+        }
+        HwState::TooFewInSync { have, min } => {
+            has(partition, Tag::BelowMinIsr) && *have < *min as usize && stands_still
+        }
+        HwState::ProducerAtStaleLeader(broker) => {
+            model_of(*broker).is_some_and(|(_, it)| has(it, Tag::StaleLeader)) && stands_still
+        }
+        HwState::Rising => rises(from, to),
+        HwState::Still => stands_still,
+    }
 }

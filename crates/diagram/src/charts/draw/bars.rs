@@ -5,10 +5,11 @@
 use std::fmt::Write;
 use std::ops::Range;
 
-use super::{ChartWriter, LINE_HEIGHT, ROW_HEIGHT, TextKind, rectangles_path, text_width};
+use super::{ChartWriter, LINE_HEIGHT, ROW_HEIGHT, TextKind, rectangles_path};
 use crate::charts::PlotSize;
+use crate::charts::chart::Chart;
 use crate::charts::incidents::LabelledBar;
-use crate::charts::series::Chart;
+use crate::charts::legend::Sample;
 
 /// The height of a chart's row at [`PlotSize::Tight`].
 const TIGHT_ROW_HEIGHT: i32 = 17;
@@ -50,7 +51,7 @@ impl ChartWriter<'_> {
     fn place_incidents(&self, bars: &[LabelledBar]) -> Vec<(i32, i32)> {
         let mut placed: Vec<(Range<i32>, i32)> = Vec::new();
         for bar in bars {
-            let width = text_width(&bar.label);
+            let width = TextKind::Plain.width(&bar.label);
             let start = bar.intervals.first().map_or(0, |(from, _)| self.x(*from));
             let end = bar.intervals.last().map_or(0, |(_, to)| self.x(*to));
 
@@ -69,11 +70,34 @@ impl ChartWriter<'_> {
         placed.into_iter().map(|(x, row)| (x.start, row)).collect()
     }
 
+    /// Draws every chart as labelled bars below `top`, and returns the drawing's bottom edge.
+    pub(super) fn draw_all_as_bars(&mut self, mut top: i32) -> i32 {
+        let spacing = if self.size.plots == PlotSize::Full {
+            8
+        } else {
+            4
+        };
+        let count = self.run.charts.len();
+        for index in 0..count {
+            let sides = self.charts.sides.iter();
+            let peers: Vec<&Chart> = sides.map(|side| &side.charts[index]).collect();
+            let bottom = self.draw_as_bars(&peers, top + spacing);
+            top = self.draw_time_axis(bottom, index + 1 == count);
+        }
+        top
+    }
+
     /// Draws a chart as labelled bars and returns its bottom edge. `peers` holds the same chart of
     /// each compared run.
-    pub(super) fn draw_as_bars(&mut self, peers: &[&Chart], top: i32) -> i32 {
+    fn draw_as_bars(&mut self, peers: &[&Chart], top: i32) -> i32 {
         let chart = peers[self.side];
-        let legends = peers.iter().map(|peer| self.band_legend(peer)).collect();
+        let legend = |peer: &&Chart| {
+            let bands = peer.bands.iter();
+            bands
+                .map(|it| Sample::Band(it.class).named(&it.label))
+                .collect()
+        };
+        let legends = peers.iter().map(legend).collect();
         let top = self.draw_heading(&chart.title, &chart.row_unit, legends, top);
         let count = peers.iter().map(|peer| peer.rows.len()).max().unwrap_or(0);
         let row_height = match self.size.plots {
@@ -81,12 +105,12 @@ impl ChartWriter<'_> {
             _ => ROW_HEIGHT,
         };
         let bottom = top + count as i32 * row_height + 6;
-        self.register_and_shade_plot(chart, top..bottom);
+        self.register_and_shade_plot(chart, &chart.bands, top..bottom);
 
         for (index, row) in (0..).zip(&chart.rows) {
             self.draw_row(row, top + 4 + index * row_height, row_height - ROW_GAP);
         }
-        self.draw_time_axis(bottom)
+        bottom
     }
 
     /// Draws a bar with its label inside or beside it or, without room there, a thin bar under its
@@ -100,8 +124,8 @@ impl ChartWriter<'_> {
                 left..self.x(to).max(left + MIN_BAR_WIDTH)
             })
             .collect();
-        let width = text_width(&row.label);
-        let axis_start = self.drawing.axis.start;
+        let width = TextKind::Plain.width(&row.label);
+        let axis_start = self.axis.start;
         let labelled = pieces
             .get(row.labelled)
             .cloned()

@@ -1,9 +1,8 @@
-//! Draws legends: the one under the strips, and the one after each chart's title.
+//! Draws legends: the one under the strips, and the one after the title of a chart of bars.
 
-use super::placement::Rect;
-use super::{ChartWriter, LINE_HEIGHT, TextKind, text_width, title_width};
+use super::{ChartWriter, LINE_HEIGHT, TextKind, rectangles_path};
 use crate::charts::PlotSize;
-use crate::charts::notes::{LegendEntry, Sample};
+use crate::charts::legend::{LegendEntry, Sample};
 
 const SAMPLE_WIDTH: i32 = 20;
 
@@ -16,7 +15,7 @@ fn sample_width(sample: &Sample) -> i32 {
 }
 
 pub(super) fn entry_width(entry: &LegendEntry) -> i32 {
-    sample_width(&entry.sample) + text_width(&entry.name)
+    sample_width(&entry.sample) + TextKind::Plain.width(&entry.name)
 }
 
 impl ChartWriter<'_> {
@@ -26,10 +25,10 @@ impl ChartWriter<'_> {
         &mut self,
         title: &str,
         unit: &str,
-        mut legends: Vec<Vec<LegendEntry>>,
+        legends: Vec<Vec<LegendEntry>>,
         top: i32,
     ) -> i32 {
-        let indent = title_width(title) + 8;
+        let indent = TextKind::Title.width(title) + 8;
         let lines = |legends: &[Vec<LegendEntry>]| {
             let counts = legends.iter().map(|it| self.legend_lines(it, indent));
             counts.fold(1, i32::max)
@@ -40,14 +39,7 @@ impl ChartWriter<'_> {
             legend.insert(0, Sample::None.named(unit));
         }
 
-        // In live play a heading has one line, so that no new entry moves the plots.
-        let is_live = self.charts.form.is_live();
-        if is_live {
-            for legend in &mut legends {
-                *legend = self.entries_within(std::mem::take(legend), indent, 1);
-            }
-        }
-        let may_wrap = self.size.plots < PlotSize::Tight && !is_live;
+        let may_wrap = self.size.plots < PlotSize::Tight;
         let has_unit = may_wrap || lines(&with_unit) == lines(&legends);
         let legends = if has_unit { with_unit } else { legends };
         let bottom = top + lines(&legends) * LINE_HEIGHT + 4;
@@ -90,15 +82,18 @@ impl ChartWriter<'_> {
                 &entry.name,
             );
 
-            let swatch = Rect {
-                x: x + 2..x + 16,
-                y: y - 10..y + 1,
-            };
-            match &entry.sample {
+            let extent = x + 2..x + 16;
+            let swatch = [extent];
+            match entry.sample {
                 Sample::None => {}
-                Sample::Shape(shape, class) => self.draw_shape(shape, class, x + 10, y - 4),
-                Sample::Band(class) => self.draw_band(class, &[swatch.x], swatch.y),
-                Sample::State(state) => self.paint_states(&[*state], &swatch, 0),
+                Sample::Band(class) => self.draw_band(class, &swatch, y - 10..y + 1),
+                Sample::Segment(class) => {
+                    self.write_path(
+                        "chart-segment",
+                        class,
+                        &rectangles_path(&swatch, y - 10, 11),
+                    );
+                }
             }
         }
     }

@@ -1,355 +1,384 @@
-//! Draws the strips, the elections on the partition's strip, and the legend of both.
-//!
-//! In a very short view all of these are *folded*: left out, with room for a button that shows
-//! them.
+//! Draws the strips: their segments, the lags inside them, and the words that fit.
 
-use std::fmt::Write;
 use std::ops::Range;
 
 use highwater_core::kafka::ids::Millis;
 
-use super::legend::entry_width;
-use super::placement::{LabelArea, PlacedLabel, Rect, Side, gap};
-use super::states::fill;
-use super::{ChartWriter, LINE_HEIGHT, ROW_HEIGHT, TextKind, broken_line, text_width};
-use crate::charts::drawing::TEXT_HEIGHT;
-use crate::charts::elections::{ElectionMark, ElectionMarkKind};
-use crate::charts::notes::{LegendEntry, Sample};
-use crate::charts::sends::CROSS;
-use crate::charts::size::ShownStrips;
-use crate::charts::strips::{Segment, State, Strip};
-use crate::charts::{PlotSize, RunCharts};
+use super::{ChartWriter, TextKind, length, rectangles_path};
+use crate::charts::legend::{LegendEntry, Sample};
+use crate::charts::strips::{Fact, Fill, Segment, Strip, Tone};
+use crate::svg::{Tenths, px};
 
-/// A narrower segment is left out or, if a failure begins in it, widened.
+pub(super) const MIN_STRIP_HEIGHT: i32 = 16;
+pub(super) const STRIP_GAP: i32 = 1;
+/// A narrower segment is left out or, if it must be seen, widened.
 const MIN_SEGMENT_WIDTH: i32 = 3;
-/// The distance between a segment's left edge and its words.
-const WORD_INDENT: i32 = 5;
-const MARKER_RADIUS: i32 = 5;
-/// In live play, a drawing that is narrower than this keeps a second line free for the legend.
-const ONE_LINE_LEGEND_WIDTH: i32 = 560;
+const MIN_LAG_HEIGHT: i32 = 2;
+/// The distance between a segment's edges and its words.
+const WORD_INDENT: i32 = 3;
+const WORD_LINE_HEIGHT: i32 = 14;
+/// Measures a word before its colour is known.
+const WORD: TextKind<'_> = TextKind::Word("");
 
-/// A segment with its place, and those of its states whose words fit there.
-struct PlacedSegment<'a> {
+/// Adjacent segments that are drawn as one, because those between them are too narrow.
+struct Placed<'a> {
     segment: &'a Segment,
-    rect: Rect,
-    indent: i32,
-    worded: &'a [(State, String)],
+    x: Range<i32>,
+    to: Millis,
+    lag: Option<&'a (u64, String)>,
 }
 
-/// The layout of one run's strips.
-struct Layout<'a> {
-    segments: Vec<PlacedSegment<'a>>,
-    labels: Vec<PlacedLabel<'a>>,
-    legend: Vec<LegendEntry>,
+impl Placed<'_> {
+    fn fill(&self) -> Fill {
+        self.segment.state.fill()
+    }
+
+    /// Whether both show the same failure of a broker that delays nobody, and so look like one.
+    fn continues_into(&self, next: &Placed<'_>) -> bool {
+        let failure = self.segment.state.failure();
+        [self.fill(), next.fill()] == [Fill::Absent; 2]
+            && failure.is_some()
+            && failure == next.segment.state.failure()
+    }
 }
 
-fn words(states: &[(State, String)]) -> String {
-    let words: Vec<&str> = states.iter().map(|(_, word)| word.as_str()).collect();
-    words.join(" · ")
-}
+impl<'a> ChartWriter<'a> {
+    /// Draws all strips with their lags in `y`. Returns the legend of the words that did not fit.
+    pub(super) fn draw_lag_plot(&mut self, y: Range<i32>) -> Vec<LegendEntry> {
+        let brokers = (self.run.strips.len() as i32 - 1).max(1);
+        let share = length(&y) / (brokers + 1);
+        let gap = (share / 12).clamp(STRIP_GAP, 5);
+        let hw_height = (share / 2).clamp(MIN_STRIP_HEIGHT, 24);
 
-impl ChartWriter<'_> {
-    /// Draws everything above the charts, and returns its bottom edge, which compared runs share.
-    pub(super) fn draw_strips(&mut self) -> i32 {
-        let sides = &self.charts.sides;
-        let is_live = self.charts.form.is_live();
-        if self.size.strips == ShownStrips::Folded {
-            // The strips of a run without incidents are not worth a row for the button.
-            self.drawing.is_folded = is_live || sides.iter().any(|side| !side.history.is_empty());
-            return i32::from(self.drawing.is_folded) * ROW_HEIGHT;
-        }
-        let Some(last) = self.strips.len().checked_sub(1) else {
-            return self.draw_incidents(0);
-        };
-
-        self.drawing.strips_top = Some(self.row(0).start);
-        let own = &sides[self.side];
-        let layouts: Vec<Layout<'_>> = sides.iter().map(|it| self.layout_strips(it)).collect();
-        let layout = &layouts[self.side];
-        for row in 0..=last {
-            let strip = &own.strips[self.strips[row]];
-            let baseline = self.row_middle(row) + 4;
-            self.write_text(TextKind::Name(&strip.class), 0, baseline, &strip.name);
-        }
-        if self.strips[last] + 1 == own.strips.len() {
-            self.draw_track(last, &layout.labels);
-        }
-        for placed in &layout.segments {
-            self.draw_segment(placed);
-        }
-        self.draw_elections(own, &layout.labels);
-        for row in 0..=last {
-            self.draw_upcoming(row);
-        }
-
-        let labels = layouts.iter().flat_map(|layout| &layout.labels);
-        let mut bottom = labels.fold(self.row(last).end, |y, label| y.max(label.rect.y.end));
-        if is_live {
-            bottom = self.row_text(last + 1).end;
-        }
-        bottom = self.draw_incidents(bottom);
-        if self.size.plots == PlotSize::Full {
-            bottom = self.draw_time_axis(bottom + 2);
-        }
-
-        self.draw_legend(&layout.legend, 0, bottom);
-        let lines = layouts.iter().map(|it| self.legend_lines(&it.legend, 0));
-        bottom + self.fixed_legend_lines().or(lines.max()).unwrap_or(0) * LINE_HEIGHT
-    }
-
-    /// The lines that live play keeps free for the legend, whatever it comes to hold.
-    fn fixed_legend_lines(&self) -> Option<i32> {
-        let lines = 1 + i32::from(self.width < ONE_LINE_LEGEND_WIDTH);
-        self.charts.form.is_live().then_some(lines)
-    }
-
-    /// The top and bottom of a strip. The row after the last strip is for losses.
-    pub(super) fn row(&self, index: usize) -> Range<i32> {
-        let (height, spacing) = match self.size.plots {
-            PlotSize::Full => (21, 3),
-            _ => (TEXT_HEIGHT, 1),
-        };
-        let top = index as i32 * (height + spacing) + spacing - 1;
-        top..top + height
-    }
-
-    fn row_middle(&self, index: usize) -> i32 {
-        let row = self.row(index);
-        (row.start + row.end) / 2
-    }
-
-    /// The top and bottom of a text in a row.
-    pub(super) fn row_text(&self, index: usize) -> Range<i32> {
-        let top = self.row_middle(index) - TEXT_HEIGHT / 2;
-        top..top + TEXT_HEIGHT
-    }
-
-    fn marker_extent(&self, election: &ElectionMark) -> Range<i32> {
-        let x = self.x(election.at);
-        x - MARKER_RADIUS..x + MARKER_RADIUS
-    }
-
-    fn layout_strips<'r>(&self, run: &'r RunCharts) -> Layout<'r> {
-        let last = self.strips.len() - 1;
-        let markers: Vec<_> = run
-            .elections
-            .iter()
-            .map(|it| self.marker_extent(it))
-            .collect();
-        let mut segments = Vec::new();
-        for (row, &index) in self.strips.iter().enumerate() {
-            let markers = if row == last { &markers[..] } else { &[] };
-            segments.extend(self.place_segments(&run.strips[index], row, markers));
-        }
-        let mut legend = self.unworded_states(&segments);
-
-        // An election's label goes on the partition's strip or in the row below, as a loss's does.
-        let (strip, below) = (self.row_text(last), self.row_text(last + 1));
-        let mut area = LabelArea::new(Rect {
-            x: 0..self.width,
-            y: strip.start..below.end,
-        });
-        let outages = segments.iter().filter(|it| it.rect.y == self.row(last));
-        let outages = outages.map(|placed| placed.rect.x.clone());
-        let name = 0..self.drawing.axis.start;
-        for x in outages.chain(markers).chain([name]) {
-            let y = strip.start..below.start;
-            area.reserve(Rect { x, y });
-        }
-
-        let mut labels = Vec::new();
-        for election in &run.elections {
-            let (_, class) = election.marker();
-            let row = if election.is_loss() { &below } else { &strip };
-            let x = self.marker_extent(election);
-            let subject = Rect { x, y: row.clone() };
-            match area.place(&election.wordings, class, &subject, Side::Right) {
-                Some(label) => labels.push(label),
-                None => {
-                    let sample = election.sample();
-                    let entry = election.wordings.last().map(|name| sample.named(name));
-                    legend.extend(entry.filter(|entry| !legend.contains(entry)));
-                }
-            }
-        }
-
-        let key_lines = i32::from(self.size.plots < PlotSize::Tight);
-        let lines = self
-            .fixed_legend_lines()
-            .unwrap_or_else(|| self.legend_lines(&legend, 0) + key_lines);
-        let key = run.key.iter().filter(|it| entry_width(it) <= self.width);
-        legend.extend(key.cloned());
-
-        Layout {
-            segments,
-            labels,
-            legend: self.entries_within(legend, 0, lines),
-        }
-    }
-
-    /// A strip's segments, each with its end. A stay in the ELR that is too brief to draw does not
-    /// split the segment around it, or one crash would look like two.
-    fn joined_segments<'r>(&self, strip: &'r Strip) -> Vec<(&'r Segment, Millis)> {
-        let mut joined: Vec<(&Segment, Millis)> = Vec::new();
-        for next in &strip.segments {
-            if let [.., (before, end), (middle, _)] = &mut joined[..]
-                && let [others @ .., (State::InElr, _)] = &middle.states[..]
-                && before.states == others
-                && next.states == others
-                && self.x(next.from) - self.x(*end) < MIN_SEGMENT_WIDTH
-            {
-                *end = next.to;
-                joined.pop();
-            } else {
-                joined.push((next, next.to));
-            }
-        }
-        joined
-    }
-
-    /// Places a strip's segments so that none covers another. Words keep clear of `markers`.
-    fn place_segments<'r>(
-        &self,
-        strip: &'r Strip,
-        row: usize,
-        markers: &[Range<i32>],
-    ) -> Vec<PlacedSegment<'r>> {
-        let mut placed = Vec::new();
-        let mut reached = 0;
-        let mut previous: Option<(&Segment, Millis)> = None;
-        for (segment, to) in self.joined_segments(strip) {
-            let (start, mut end) = (self.x(segment.from), self.x(to));
-            let before = previous.replace((segment, to));
-            let before = before.and_then(|(it, to)| (to == segment.from).then_some(it));
-            let is_new = |state| before.is_none_or(|it| !it.has(|own| own == state));
-            if segment.has(|state| state.is_failure() && is_new(state)) {
-                end = end.max(start + MIN_SEGMENT_WIDTH);
-            }
-            let start = start.max(reached);
-            if end - start < MIN_SEGMENT_WIDTH {
-                continue;
-            }
-            reached = end;
-
-            let follows_marker = markers.iter().any(|marker| marker.contains(&start));
-            let indent = WORD_INDENT + i32::from(follows_marker) * MARKER_RADIUS;
-            let fits = |states: &&[(State, String)]| {
-                let x = start + indent..start + indent + text_width(&words(states));
-                x.end < end && markers.iter().all(|marker| gap(marker, &x) >= 0)
-            };
-            // The role is the first word to go, because its fill is the easiest to recognize.
-            let states = &segment.states;
-            let endings = (0..states.len()).map(|skipped| &states[skipped..]);
-            // A role's word alone would cover the pattern of a failure, and so hide it.
-            let hides_no_failure = |worded: &&[(State, String)]| {
-                !segment.has(State::is_failure)
-                    || worded
-                        .iter()
-                        .any(|(it, _)| it.is_failure() || fill(*it).is_none())
-            };
-            let choices = endings.chain(states.chunks(1).rev());
-            let worded = choices.filter(hides_no_failure).find(fits);
-
-            placed.push(PlacedSegment {
-                segment,
-                rect: Rect {
-                    x: start..end - 1,
-                    y: self.row(row),
-                },
-                indent,
-                worded: worded.unwrap_or_default(),
-            });
-        }
-        placed
-    }
-
-    /// The legend of the states that a segment has no room to name. Below full size and in live
-    /// play, it omits those that another segment names.
-    fn unworded_states(&self, segments: &[PlacedSegment<'_>]) -> Vec<LegendEntry> {
-        let mut legend = Vec::new();
-        for placed in segments {
-            for pair @ (state, word) in &placed.segment.states {
-                let is_named = match self.size.plots {
-                    PlotSize::Full if !self.charts.form.is_live() => placed.worded.contains(pair),
-                    _ => segments.iter().any(|other| other.worded.contains(pair)),
-                };
-                let entry = Sample::State(*state).named(word);
-                if !is_named && !legend.contains(&entry) {
-                    legend.push(entry);
-                }
-            }
+        let first = y.start + hw_height + gap;
+        let top_of = |place: i32| first + (y.end - first + gap - STRIP_GAP) * place / brokers;
+        let mut legend = self.draw_strip(0, y.start..y.start + hw_height, false);
+        for (place, index) in (0..).zip(1..self.run.strips.len()) {
+            legend.extend(self.draw_strip(index, top_of(place)..top_of(place + 1) - gap, true));
         }
         legend
     }
 
-    /// Draws a hairline along the partition's strip, which is empty while all is well.
-    fn draw_track(&mut self, row: usize, labels: &[PlacedLabel<'_>]) {
-        let y = self.row_middle(row);
-        let crossed = labels
-            .iter()
-            .map(|label| &label.rect)
-            .filter(|rect| rect.y.contains(&y));
-        let gaps = crossed.map(|Rect { x, .. }| x.start - 2 * MARKER_RADIUS..x.end + MARKER_RADIUS);
-        // In live play it ends at the present, or it would strike through the upcoming steps.
-        let axis = &self.drawing.axis;
-        let end = self.charts.present().map_or(axis.end, |now| self.x(now));
-        let path = broken_line(&(axis.start..end), y, gaps.collect());
-        self.write_path("chart-grid", "", &path);
-    }
+    /// Draws one strip in `y`. Returns the legend of its words that did not fit.
+    pub(super) fn draw_strip(
+        &mut self,
+        index: usize,
+        y: Range<i32>,
+        has_lags: bool,
+    ) -> Vec<LegendEntry> {
+        let strip = &self.run.strips[index];
+        let name = if self.has_full_names() {
+            &strip.name
+        } else {
+            &strip.short_name
+        };
+        let middle = (y.start + y.end) / 2 + 4;
+        self.write_text(
+            TextKind::Name(&strip.class),
+            self.axis.start - 4,
+            middle,
+            name,
+        );
 
-    fn draw_segment(&mut self, placed: &PlacedSegment<'_>) {
-        let PlacedSegment { rect, indent, .. } = placed;
-        let states: Vec<State> = placed.segment.states.iter().map(|(it, _)| *it).collect();
-        if placed.worded.is_empty() {
-            return self.paint_states(&states, rect, 0);
+        let placed = self.place_segments(strip);
+        self.paint_segments(&placed, &y);
+        if has_lags {
+            self.draw_lags(strip, &placed, &y);
         }
 
-        let words = words(placed.worded);
-        self.paint_states(&states, rect, indent + text_width(&words) + 2);
-        let kind = TextKind::Word(fill(states[0]).unwrap_or_default());
-        let baseline = (rect.y.start + rect.y.end) / 2 + 4;
-        self.write_text(kind, rect.x.start + indent, baseline, &words);
-    }
+        // A fact that spans several segments is named once.
+        let mut named: Vec<&str> = Vec::new();
+        let mut ever_named: Vec<&str> = Vec::new();
+        let mut last_lag = None;
+        for (place, own) in placed.iter().enumerate() {
+            let facts = &own.segment.facts;
+            named.retain(|name| facts.iter().any(|fact| fact.name == *name));
+            let new: Vec<&Fact> = facts
+                .iter()
+                .filter(|it| !named.contains(&&*it.name))
+                .collect();
 
-    fn draw_elections(&mut self, run: &RunCharts, labels: &[PlacedLabel<'_>]) {
-        let row = self.strips.len() - 1;
-        for election in &run.elections {
-            if let ElectionMarkKind::Loss(sent) = &election.kind {
-                self.draw_tie(sent, election.at, row + 1, labels);
+            let continued = placed[place..].chunk_by(|a, b| a.continues_into(b)).next();
+            let reach = continued
+                .and_then(<[_]>::last)
+                .map_or(own.x.end, |last| last.x.end);
+            let words = self.draw_words(own, &new, reach, &y);
+            named.extend(words.iter().map(|fact| &*fact.name));
+            ever_named.extend(words.iter().map(|fact| &*fact.name));
+
+            let lag = own
+                .lag
+                .filter(|_| has_lags)
+                .map(|(_, label)| (label, own.fill()));
+            if lag != last_lag {
+                last_lag = lag.filter(|(label, _)| self.draw_lag_label(strip, own, label, &y));
             }
         }
-        for election in &run.elections {
-            let (shape, class) = election.marker();
-            self.draw_shape(shape, class, self.x(election.at), self.row_middle(row));
+        self.draw_upcoming(index, &y);
+
+        // A segment's first unnamed fact is the one that it had no room for.
+        let mut legend = Vec::new();
+        for own in &placed {
+            let facts = own.segment.facts.iter();
+            let unnamed =
+                facts.filter(|it| it.tone != Tone::Usual && !ever_named.contains(&&*it.name));
+            let listed = unnamed
+                .enumerate()
+                .filter(|(place, it)| *place == 0 || it.tone == Tone::Loss);
+            for (_, fact) in listed.collect::<Vec<_>>() {
+                let sample = Sample::Segment(own.fill().class());
+                legend.push((fact.tone, sample.named(&format!("{name}: {}", fact.name))));
+                ever_named.push(&fact.name);
+            }
         }
-        self.draw_labels(labels, 0);
+        legend.sort_by_key(|(tone, _)| *tone != Tone::Loss);
+        legend.into_iter().map(|(_, entry)| entry).collect()
     }
 
-    /// Repeats the crosses of lost records in `row`, and joins them to their election, unless a
-    /// label needs the room.
-    fn draw_tie(&mut self, sent: &[Millis], at: Millis, row: usize, labels: &[PlacedLabel<'_>]) {
-        let shown = sent.iter().filter(|at| **at >= self.charts.range.0);
-        let mut crosses: Vec<i32> = shown.map(|at| self.x(*at)).collect();
-        crosses.dedup();
-        let (Some(&first), Some(&last)) = (crosses.first(), crosses.last()) else {
-            return;
+    /// Places a strip's segments side by side, so that each is wide enough to be seen.
+    fn place_segments(&self, strip: &'a Strip) -> Vec<Placed<'a>> {
+        let (from, to) = self.charts.range;
+        let mut placed: Vec<Placed<'a>> = Vec::new();
+        let mut reached = self.axis.start;
+        let mut previous = None;
+        for segment in &strip.segments {
+            let must_show = segment.must_show_after(previous.replace(segment));
+            if segment.to < from || to < segment.from {
+                continue;
+            }
+
+            let mut end = self.x(segment.to);
+            if must_show {
+                end = end.max(reached + MIN_SEGMENT_WIDTH);
+            }
+            if let Some(last) = placed
+                .last_mut()
+                .filter(|it| it.segment.state == segment.state)
+            {
+                last.x.end = end.max(reached);
+                last.to = segment.to;
+                last.lag = last.lag.max(segment.lag.as_ref());
+            } else if end - reached >= MIN_SEGMENT_WIDTH {
+                placed.push(Placed {
+                    segment,
+                    x: reached..end,
+                    to: segment.to,
+                    lag: segment.lag.as_ref(),
+                });
+            } else {
+                continue;
+            }
+            reached = reached.max(end);
+        }
+        placed
+    }
+
+    /// Writes one path for each fill. A leader's colour is a bar along the top of its segment.
+    fn paint_segments(&mut self, placed: &[Placed<'_>], y: &Range<i32>) {
+        let mut paths: Vec<(&str, String)> = Vec::new();
+        let mut add = |class, x: &Range<i32>, y: Range<i32>| {
+            let shape = segment_path(x, y);
+            match paths.iter_mut().find(|(own, _)| *own == class) {
+                Some((_, path)) => path.push_str(&shape),
+                None => paths.push((class, shape)),
+            }
         };
 
-        let (end, y) = (self.x(at), self.row_middle(row));
-        let extent = first.min(end) - MARKER_RADIUS..last.max(end) + MARKER_RADIUS;
-        let in_row = labels.iter().filter(|label| label.rect.y.contains(&y));
-        // Without a label, the row is not drawn.
-        let clearance = in_row.map(|label| gap(&label.rect.x, &extent)).min();
-        if clearance.is_none_or(|clearance| clearance < 0) {
-            return;
+        let bar_end = y.start + bar_height(y);
+        for same in placed.chunk_by(|a, b| a.continues_into(b)) {
+            let x = same[0].x.start..same[same.len() - 1].x.end;
+            match same[0].fill() {
+                Fill::None => {}
+                fill @ (Fill::Leader | Fill::TroubledLeader) => {
+                    add(fill.class(), &x, y.start..bar_end);
+                    let below = if fill == Fill::Leader {
+                        "chart-leading"
+                    } else {
+                        Fill::Blocked.class()
+                    };
+                    if bar_end < y.end {
+                        add(below, &x, bar_end..y.end);
+                    }
+                }
+                fill => add(fill.class(), &x, y.clone()),
+            }
         }
-
-        let mut path = String::new();
-        for x in crosses {
-            let _ = write!(path, "M{x} {y}{CROSS}");
+        for (class, path) in paths {
+            self.write_path("chart-segment", class, &path);
         }
-        self.write_path("chart-line chart-symbols", "chart-lost", &path);
-        let line = format!("M{last} {y}H{end}V{}", self.row_middle(row - 1));
-        self.write_path("chart-tie", "chart-lost", &line);
     }
+
+    fn draw_lags(&mut self, strip: &Strip, placed: &[Placed<'_>], y: &Range<i32>) {
+        let height = f64::from(px(length(y) - 1));
+        let top_of = |lag: u64| {
+            let own =
+                (lag.min(self.axes.lag) as f64 / self.axes.lag as f64 * height).round() as Tenths;
+            px(y.end)
+                - if lag == 0 {
+                    0
+                } else {
+                    own.max(px(MIN_LAG_HEIGHT))
+                }
+        };
+
+        let fills = [Fill::InSync, Fill::Absent, Fill::Blocked];
+        let paths = fills.map(|fill| {
+            let own = placed.iter().filter(|it| it.fill() == fill);
+            let areas = own.filter_map(|Placed { segment, to, .. }| {
+                let values = strip.lag_in(segment)?.changes().iter().copied();
+                let earlier = values.filter(|(at, _)| at < to);
+                Some(
+                    self.outline(earlier, (segment.from, *to), top_of)
+                        .area(px(y.end)),
+                )
+            });
+            areas.collect::<String>()
+        });
+        for (fill, path) in fills.into_iter().zip(paths) {
+            let class = if fill == Fill::InSync {
+                &strip.class
+            } else {
+                fill.class()
+            };
+            self.write_path("chart-lag", class, &path);
+        }
+    }
+
+    /// Writes as many of `facts` as fit, one on each line, and returns them. The word of a failure may
+    /// go on to `reach`.
+    fn draw_words(
+        &mut self,
+        placed: &Placed<'_>,
+        facts: &[&'a Fact],
+        reach: i32,
+        y: &Range<i32>,
+    ) -> Vec<&'a Fact> {
+        let x = placed.x.start + WORD_INDENT;
+        let room = |fact: &Fact| {
+            let is_first = placed.segment.facts.first() == Some(fact);
+            (if is_first { reach } else { placed.x.end }) - WORD_INDENT - x
+        };
+        let fits = |fact: &Fact| WORD.fit(&fact.wordings, room(fact)).is_some();
+        let is_free =
+            |line: &i32| self.is_free(&(x - WORD_INDENT..x + 1), &WORD.rows(baseline(y, *line)));
+        let mut lines: Vec<i32> = (0..line_count(y)).filter(is_free).collect();
+
+        // A role alone would hide the fault before it, but nothing may hide a loss.
+        let (losses, others): (Vec<&Fact>, _) = facts.iter().partition(|it| it.tone == Tone::Loss);
+        let mut others = others.into_iter().take_while(|it| fits(it));
+        let loss = losses.into_iter().find(|it| fits(it));
+        let loss =
+            loss.and_then(|fact| Some((lines.remove(lines.len().min(2).checked_sub(1)?), fact)));
+        let words: Vec<(i32, &Fact)> = lines.into_iter().zip(&mut others).chain(loss).collect();
+
+        let mut drawn = Vec::new();
+        for (index, &(line, fact)) in words.iter().enumerate() {
+            let mut wordings = fact.wordings.clone();
+            drawn.push(fact);
+
+            // The last line also takes the next fact, if both fit.
+            if index + 1 == words.len()
+                && let Some(other) = others.next()
+            {
+                let (a, b) = if fact.tone == Tone::Loss {
+                    (other, fact)
+                } else {
+                    (fact, other)
+                };
+                let both = [a.name.as_str(), a.in_short()].map(|a| format!("{a} · {}", b.name));
+                if WORD.fit(&both, room(other).min(room(fact))).is_some() {
+                    wordings = both.into();
+                    drawn.push(other);
+                }
+            }
+
+            let kind = self.paint_word(placed, fact, line, y);
+            if let Some(fitted) = kind.fit(&wordings, room(fact)) {
+                self.write_fitted(kind, x, baseline(y, line), fitted);
+            }
+        }
+        drawn
+    }
+
+    /// Returns the colour of a word. A loss on a leader's bar turns that bar red instead.
+    fn paint_word(
+        &mut self,
+        placed: &Placed<'_>,
+        fact: &Fact,
+        line: i32,
+        y: &Range<i32>,
+    ) -> TextKind<'static> {
+        let fill = placed.fill();
+        let is_on_bar = line == 0 && matches!(fill, Fill::Leader | Fill::TroubledLeader);
+        if is_on_bar && fact.tone == Tone::Loss {
+            let bar = segment_path(&placed.x, y.start..y.start + bar_height(y));
+            self.write_path("chart-segment", "chart-loss", &bar);
+        }
+        TextKind::Word(match (is_on_bar, fact.tone, fill) {
+            (true, ..) => "chart-on-bar",
+            (_, Tone::Loss, _) => "chart-loss",
+            (.., Fill::TroubledLeader) => Fill::Blocked.class(),
+            _ => fill.class(),
+        })
+    }
+
+    /// Writes the number of a lag at the foot of its segment, if it fits beside the other words.
+    fn draw_lag_label(
+        &mut self,
+        strip: &Strip,
+        placed: &Placed<'_>,
+        label: &String,
+        y: &Range<i32>,
+    ) -> bool {
+        let fill = placed.fill();
+        let kind = TextKind::Word(if fill == Fill::InSync {
+            &strip.class
+        } else {
+            fill.class()
+        });
+        let room = placed.x.start + WORD_INDENT..placed.x.end - WORD_INDENT;
+        let Some(fitted) = kind.fit(std::slice::from_ref(label), length(&room)) else {
+            return false;
+        };
+
+        let last_line = baseline(y, line_count(y) - 1);
+        let foot = if line_count(y) == 1 {
+            last_line
+        } else {
+            last_line.max(y.end - 6)
+        };
+        // An in-sync follower's lag is steady, and any other is highest at the segment's end.
+        let start = (fill == Fill::InSync).then_some(room.start);
+        let mut places = start.into_iter().chain([room.end - fitted.width]);
+        let place =
+            places.find(|x| self.is_free(&(x - WORD_INDENT..x + fitted.width), &kind.rows(foot)));
+        if let Some(x) = place {
+            self.write_fitted(kind, x, foot, fitted);
+        }
+        place.is_some()
+    }
+}
+
+/// Returns SVG path data for a rectangle that leaves a gap before the next segment.
+fn segment_path(x: &Range<i32>, y: Range<i32>) -> String {
+    let extent = x.start..x.end - 1;
+    rectangles_path(&[extent], y.start, length(&y))
+}
+
+fn line_count(y: &Range<i32>) -> i32 {
+    (length(y) / WORD_LINE_HEIGHT).max(1)
+}
+
+/// The height of a leader's bar, which holds the first line of words.
+fn bar_height(y: &Range<i32>) -> i32 {
+    match line_count(y) {
+        1 => length(y),
+        lines => (length(y) / lines).min(18) + i32::from(lines > 2),
+    }
+}
+
+/// The baseline of a line of words in a strip.
+pub(super) fn baseline(y: &Range<i32>, line: i32) -> i32 {
+    let first = y.start + bar_height(y) / 2 + 4;
+    first + line * (length(y) / line_count(y)).clamp(WORD_LINE_HEIGHT, 18)
 }

@@ -6,38 +6,41 @@
 use std::fmt::Write;
 use std::ops::Range;
 
-use super::placement::gap;
-use super::{ChartWriter, DESCENT, TextKind, text_width};
+use super::strips::baseline;
+use super::{ChartWriter, TextKind};
 use crate::charts::upcoming::UpcomingStep;
 
 /// The distance between a label and a tick or another text.
 const LABEL_GAP: i32 = 4;
+const KIND: TextKind<'_> = TextKind::Word("");
 
 impl ChartWriter<'_> {
-    /// Draws the steps of the strip in `row`. Call it after the strip's other texts.
-    pub(super) fn draw_upcoming(&mut self, row: usize) {
+    /// Draws the steps of the strip that is drawn in `y`. Call it after the strip's other texts.
+    pub(super) fn draw_upcoming(&mut self, strip: usize, y: &Range<i32>) {
         let Some(now) = self.charts.present() else {
             return;
         };
-        let upcoming = self.charts.sides[self.side].upcoming.iter();
+        let upcoming = self.run.upcoming.iter();
         let steps: Vec<_> = upcoming
-            .filter(|step| step.strip == self.strips[row])
+            .filter(|step| step.strip == strip && step.at <= self.charts.range.1)
             .collect();
         let ticks: Vec<i32> = steps.iter().map(|step| self.x(step.at)).collect();
 
-        let y = self.row(row);
         let mut path = String::new();
         for same in ticks.chunk_by(|a, b| a == b) {
             let _ = write!(path, "M{} {}V{}", same[0], y.start, y.end);
         }
-        self.write_path("chart-tie", "chart-pending", &path);
+        self.write_path("chart-upcoming", "", &path);
 
         // A group grows until its label fits between its last tick and the next one.
+        let y = baseline(y, 0);
         let mut first = 0;
         for last in 0..steps.len() {
-            let next = ticks.get(last + 1).map_or(self.width, |x| x - LABEL_GAP);
+            let next = ticks
+                .get(last + 1)
+                .map_or(self.column.end, |x| x - LABEL_GAP);
             let room = ticks[last] + LABEL_GAP..next;
-            if self.label_group(&steps[first..=last], row, &room, |_| room.start) {
+            if self.label_group(&steps[first..=last], y, &room, |_| room.start) {
                 first = last + 1;
             }
         }
@@ -46,7 +49,7 @@ impl ChartWriter<'_> {
         if let Some(x) = ticks.get(first) {
             let previous = ticks[..first].last().copied().unwrap_or(self.x(now));
             let room = previous + LABEL_GAP..x - LABEL_GAP;
-            self.label_group(&steps[first..], row, &room, |width| room.end - width);
+            self.label_group(&steps[first..], y, &room, |width| room.end - width);
         }
     }
 
@@ -55,7 +58,7 @@ impl ChartWriter<'_> {
     fn label_group(
         &mut self,
         group: &[&UpcomingStep],
-        row: usize,
+        y: i32,
         room: &Range<i32>,
         left: impl Fn(i32) -> i32,
     ) -> bool {
@@ -66,14 +69,12 @@ impl ChartWriter<'_> {
         labels.dedup();
         let shortened = (labels.len() > 1).then(|| format!("{} …", labels[0]));
 
-        let y = self.row_text(row);
         for label in [labels.join(" · ")].into_iter().chain(shortened) {
-            let width = text_width(&label);
+            let width = KIND.width(&label);
             let x = left(width)..left(width) + width;
-            let mut texts = self.drawing.texts.iter();
-            let is_clear = texts.all(|text| gap(&text.y, &y) >= 0 || gap(&text.x, &x) >= LABEL_GAP);
+            let is_clear = self.is_free(&(x.start - LABEL_GAP..x.end + LABEL_GAP), &KIND.rows(y));
             if is_clear && room.start <= x.start && x.end <= room.end {
-                self.write_text(TextKind::Plain, x.start, y.end - DESCENT, &label);
+                self.write_text(KIND, x.start, y, &label);
                 return true;
             }
         }

@@ -6,7 +6,6 @@ use proptest::sample::select;
 
 use super::*;
 
-const FRONT_PAGE: &str = include_str!("../../../../../scenarios/four-toggles-traffic.hw");
 const END: Millis = Millis(40_000);
 
 struct Finished {
@@ -103,9 +102,11 @@ proptest! {
 
         prop_assert_eq!(frame(&[&a], now).describe(0), frame(&[&b], now).describe(0));
         prop_assert!(frame(&[&a, &b], now) == frame(&[&b, &a], now));
-        let timelines = [a.at(now), b.at(now)];
+        let frames = [&a, &b].map(|it| (frame(&[it], now), it.at(now)));
         for at in (0..END.0).step_by(500) {
-            let [a, b] = timelines.each_ref().map(|it| values_at(it, Millis(at), &Text::english()));
+            let [a, b] = frames.each_ref().map(|(charts, timeline)| {
+                charts.values_at(0, timeline, Millis(at), None, &Text::english())
+            });
             prop_assert_eq!(a, b);
         }
     }
@@ -117,24 +118,19 @@ fn a_frame_has_exactly_the_acks_and_losses_up_to_its_time() {
     let records = &finished.analysis.verdict.records;
     for ms in (0..END.0).step_by(250) {
         let charts = frame(&[&finished], ms);
-        let count = |class| -> usize {
-            let series = charts.sides[0].charts[0].series.iter();
-            series
-                .filter(|it| it.class == class)
-                .map(|it| it.points.len())
-                .sum()
-        };
+        let counts = charts.counts(0, Panel::Acks).unwrap();
+        let drawn_lost: u64 = counts.losses.iter().map(|it| it.records).sum();
 
         let acks = records.iter().filter_map(|record| record.acknowledged);
         let losses = records.iter().filter_map(|record| record.lost);
         let acked = acks.filter(|ack| ack.at.0 <= ms).count();
         let lost = losses.filter(|loss| loss.at.0 <= ms).count();
         assert_eq!(
-            [count("chart-ack"), count("chart-lost")],
-            [acked - lost, lost],
+            [counts.at(Millis(ms)).counted, drawn_lost],
+            [acked as u64, lost as u64],
             "{ms} ms"
         );
-        assert_eq!(charts.describe(0).contains("leads without"), lost > 0);
+        assert_eq!(charts.describe(0).contains("lacks"), lost > 0);
     }
 }
 
@@ -153,23 +149,35 @@ fn a_follower_does_not_hold_the_hw_during_a_failover() {
 }
 
 #[test]
-fn a_waiting_sends_stem_grows() {
+fn the_backlog_grows_and_gets_a_label_after_a_second() {
     let finished = Finished::of(FRONT_PAGE);
-    let tallest = |ms| frame(&[&finished], ms).sides[0].charts[0].maximum();
+    let first_label = |ms| frame(&[&finished], ms).labels(0, Panel::Acks)[0];
+    assert!(matches!(first_label(10_400), Label::Prompt(..)));
     assert_eq!(
-        [10_500, 12_000, 20_000].map(tallest),
-        [1_000, 2_500, 10_500]
+        [10_500, 20_000].map(first_label),
+        [Label::Waiting(3), Label::Waiting(22)]
     );
 }
 
 #[test]
-fn pointing_at_a_dashed_line_gives_its_value() {
-    let values = values_at(
-        &Finished::of(FRONT_PAGE).timeline,
-        Millis(12_000),
-        &Text::english(),
+fn pointing_at_a_chart_gives_its_exact_values() {
+    let finished = Finished::of(FRONT_PAGE);
+    let values = |panel| {
+        let charts = charts(&finished.run);
+        charts.values_at(
+            0,
+            &finished.timeline,
+            Millis(12_000),
+            Some(panel),
+            &Text::english(),
+        )
+    };
+    let (lanes, acks) = (values(Panel::Lag), values(Panel::Acks));
+    assert!(
+        lanes.contains("Broker 2: shut down, HW lag 11, LEO lag 10"),
+        "{lanes}"
     );
-    assert!(values.contains("Broker 2: down, HW lag 11"), "{values}");
+    assert!(acks.ends_with("(acks=all): 18, 6 waiting"), "{acks}");
 }
 
 #[test]
@@ -180,7 +188,7 @@ fn the_layout_is_the_same_in_every_frame() {
         let layouts = |ms| -> Vec<_> {
             drawings(&frame(&[&lossy, &saved], ms), width)
                 .inspect(|drawing| assert_no_overlap(drawing, &format!("{ms} ms, {width} px")))
-                .map(|drawing| (drawing.height, drawing.axis, drawing.plots))
+                .map(|drawing| (drawing.height, drawing.plots))
                 .collect()
         };
         let first = layouts(0);
@@ -194,9 +202,13 @@ fn the_layout_is_the_same_in_every_frame() {
 fn labels_do_not_move_from_frame_to_frame() {
     let finished = Finished::of(FRONT_PAGE);
     let places = |ms| -> Vec<_> {
-        let texts = frame(&[&finished], ms).svg(0, 900).texts;
+        let drawing = frame(&[&finished], ms).svg(0, 900);
+        // The number of a growing lag stays at the end of its segment, and a word leaves the
+        // legend when its segment has room for it.
+        let texts = drawing.texts.iter();
         texts
-            .iter()
+            .filter(|text| !drawing.markup[text.bytes.clone()].contains(" behind<"))
+            .filter(|text| text.y.start < drawing.bottom_axis() + 22)
             .map(|text| (text.x.start, text.y.start))
             .collect()
     };
@@ -205,7 +217,8 @@ fn labels_do_not_move_from_frame_to_frame() {
     for start in [2_700, 11_000, 21_500, 28_000] {
         let first = places(start);
         for ms in (start..start + 1_200).step_by(100) {
-            assert_eq!(places(ms), first, "{ms} ms");
+            let later = places(ms);
+            assert!(first.iter().all(|it| later.contains(it)), "{ms} ms");
         }
     }
 }
@@ -218,86 +231,43 @@ fn a_later_election_does_not_move_the_start_of_an_outage() {
 }
 
 #[test]
-fn columns_line_up_and_keep_their_layout_with_one_label_at_most() {
+fn charts_in_a_box_fill_it_and_keep_their_layout() {
     let finished = Finished::of(FRONT_PAGE);
-    for (width, height) in [
-        (200, 230),
-        (218, 125),
-        (218, 90),
-        (340, 72),
-        (340, 50),
-        (676, 300),
-    ] {
-        let size = ColumnSize { width, height };
-        let first = frame(&[&finished], 0).column(0, Panel::Acks, size);
-        assert!(first.bottom_axis() < height as i32);
+    for (width, height) in [(340, 200), (340, 360), (520, 114), (676, 134), (676, 300)] {
+        let first = frame(&[&finished], 0).svg_within(0, width, height);
+        assert!(
+            (height - 3..=height).contains(&first.height),
+            "{width}×{height}"
+        );
 
         for ms in (0..END.0).step_by(2_900) {
-            let charts = frame(&[&finished], ms);
-            for column in Panel::ALL.map(|panel| charts.column(0, panel, size)) {
-                assert_no_overlap(&column, &format!("{ms} ms, {size:?}"));
-                assert_eq!((&column.axis, &column.plots), (&first.axis, &first.plots));
-
-                let count = |class| column.markup.matches(class).count();
-                let words = column.texts.len() - count("chart-value") - count("chart-time");
-                assert!(words <= 3, "a title, a unit and a label: {}", column.markup);
-                assert_eq!(count("chart-segment"), 0);
-            }
+            let drawing = frame(&[&finished], ms).svg_within(0, width, height);
+            assert_no_overlap(&drawing, &format!("{ms} ms, {width}×{height}"));
+            assert_eq!(drawing.plots, first.plots);
         }
     }
 }
 
 #[test]
-fn a_column_names_its_crosses_and_the_lagging_broker() {
+fn the_y_axes_of_live_play_stay_while_the_traffic_does() {
     let finished = Finished::of(FRONT_PAGE);
-    let size = ColumnSize {
-        width: 218,
-        height: 125,
-    };
-    for (ms, panel, label) in [
-        (12_000, Panel::Lag, "Broker 2: HW 11 behind"),
-        (30_000, Panel::Acks, "lost</text>"),
-    ] {
-        let column = frame(&[&finished], ms).column(0, panel, size);
-        assert!(draws(&column, label), "{}", column.upper_labels());
+    for ms in (0..=END.0).step_by(2_000) {
+        assert_eq!(frame(&[&finished], ms).axes().records, 80, "{ms} ms");
     }
 }
 
 #[test]
-fn every_y_axis_has_a_value_above_zero() {
-    let finished = Finished::of(FRONT_PAGE);
-    let frames = [0, 12_000, 39_000].map(|ms| frame(&[&finished], ms));
-    for charts in frames.into_iter().chain([charts(&finished.run)]) {
-        for drawing in drawings(&charts, 676) {
-            for plot in &drawing.plots {
-                let values = drawing.texts.iter().filter(|text| {
-                    plot.contains(&text.y.start)
-                        && drawing.markup[text.bytes.clone()].contains("chart-value")
-                });
-                assert!(values.count() >= 2, "{}", drawing.upper_labels());
-            }
-        }
-    }
-}
+fn a_late_first_fault_moves_the_start_of_the_axis_until_a_rewind_passes_it() {
+    let finished = Finished::of("set client=java\ntraffic every 2s for 200s\nat 101s kill 1");
+    assert_eq!(frame(&[&finished], 100_000).range.0, Millis(0));
+    let incident = frame(&[&finished], 140_000).axes();
+    assert_eq!(incident.range, (Millis(71_000), Millis(191_000)));
 
-#[test]
-fn the_acks_column_marks_a_handover_once_it_has_happened() {
-    let size = ColumnSize {
-        width: 340,
-        height: 66,
+    let rewound = |ms| {
+        let mut charts = frame(&[&finished], ms);
+        charts.hold_axes(incident);
+        charts.axes()
     };
-    for (fault, ms, is_marked) in [
-        ("stop 1", 2_900, false),
-        ("stop 1", 5_000, true),
-        ("stop 2", 5_000, false),
-        ("kill 1", 19_000, false),
-    ] {
-        let script = format!("set client=java\nat 0 traffic every 500ms for 20s\nat 3s {fault}");
-        let column = frame(&[&Finished::of(&script)], ms).column(0, Panel::Acks, size);
-        assert_eq!(
-            draws(&column, "clean handover"),
-            is_marked,
-            "{fault}, {ms} ms"
-        );
-    }
+    assert_eq!([rewound(110_000), rewound(80_000)], [incident; 2]);
+    assert_eq!(rewound(30_000).range.0, Millis(0));
 }

@@ -46,13 +46,13 @@ fn a_step_is_marked_on_its_strip_until_it_fires() {
     let all = [
         (6_000, "Broker 1", "crash"),
         (12_000, "Broker 3", "stall"),
-        (20_000, "Partition", "crash the controller"),
+        (20_000, "HW", "crash the controller"),
     ];
     for (ms, fired) in [(0, 0), (5_999, 0), (6_000, 1), (19_000, 2), (20_000, 3)] {
         let charts = frame(ms, &text);
         assert_eq!(marks(&charts), all[fired..], "{ms} ms");
 
-        let drawing = charts.svg(0, 900);
+        let drawing = charts.svg(0, 1_400);
         for (index, (_, _, label)) in all.iter().enumerate() {
             assert_eq!(shows(&drawing, label), index >= fired, "{label} at {ms} ms");
         }
@@ -73,17 +73,6 @@ fn a_frame_shows_the_step_and_not_its_outcome() {
     assert_eq!(
         drawing("at 6s kill 1\nat 9s kill 2"),
         drawing("at 6s kill 3\nat 9s kill 3")
-    );
-}
-
-#[test]
-fn the_partitions_hairline_ends_before_the_labels() {
-    let drawing = frames("at 20s kill-controller")(10_000, &Text::english()).svg(0, 900);
-    let (_, rest) = drawing.markup.split_once("chart-grid").expect("a hairline");
-    let (track, _) = rest.split_once("/>").expect("its end");
-    assert!(
-        track.ends_with(&format!("H{}\"", drawing.x(0.25))),
-        "{track}"
     );
 }
 

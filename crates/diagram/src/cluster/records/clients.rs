@@ -49,21 +49,22 @@ pub(super) fn consumer_row(
         let since = record.visible.map(|since| since.event.0 as usize);
         since.is_some_and(|event| event < events.len())
     };
-    let is_dropped = |record: &RecordVerdict| {
+    let is_in_no_log = |record: &RecordVerdict| {
         let write = source.impact.record(record.record);
         let dropped = write.and_then(|write| dropped_at(write, record));
-        dropped.is_some_and(|at| at <= now)
+        record.appended.is_empty() || dropped.is_some_and(|at| at <= now)
     };
 
     let mut marks = PerRecord::new(lost.count());
     for span in producer.spans.iter().filter(|span| !span.is_lost) {
-        let has_failed = matches!(span.mark, RowMark::Failed | RowMark::Unknown);
+        // A dropped record can still become readable while the producer may resend it.
+        let may_resend = span.mark == RowMark::Waiting;
         let records = source.verdict.records.iter();
         let records = records.skip(span.records.start as usize - 1);
         for record in records.take(span.count() as usize) {
             if is_readable(record) {
                 marks.set(record.record, Some(RowMark::Unread));
-            } else if !has_failed && !is_dropped(record) {
+            } else if may_resend || !is_in_no_log(record) {
                 marks.set(record.record, Some(RowMark::Unreadable));
             }
         }

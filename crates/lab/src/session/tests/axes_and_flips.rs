@@ -2,13 +2,13 @@
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::Action;
-use highwater_diagram::charts::{Charts, YAxes};
+use highwater_diagram::charts::Charts;
 use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
 use highwater_summary::Part;
 
 use super::{at, set};
-use crate::session::axes::HeldYAxes;
+use crate::session::axes::HeldAxes;
 use crate::session::present::Present;
 use crate::session::{Command, Session, views};
 
@@ -33,7 +33,7 @@ fn play_to(session: &mut Session, seconds: u64) {
     }
 }
 
-fn frame(session: &Session, held: &mut HeldYAxes) -> Charts {
+fn frame(session: &Session, held: &mut HeldAxes) -> Charts {
     let timelines = views::timelines_up_to(session, &views::timelines(session), session.playhead());
     let options = views::timeline_options(session, Parts::ALL);
     let mut charts = views::live_charts(&Text::english(), session, &timelines, &options);
@@ -78,15 +78,13 @@ fn the_time_axis_grows_only_as_the_playhead_nears_its_end() {
 #[test]
 fn only_a_new_script_shrinks_the_axes() {
     let mut session = incident(20);
-    let mut held = HeldYAxes::default();
+    let mut held = HeldAxes::default();
     session.apply(set("acks", "all"));
     play_to(&mut session, 40);
     let reached = frame(&session, &mut held);
-    assert_eq!(
-        (reached.range.1.0, reached.y_axes().wait_ms),
-        (60_000, 40_000)
-    );
+    assert_eq!((reached.range.1.0, reached.axes().records), (60_000, 120));
 
+    let mut lag = reached.axes().lag;
     for command in [
         set("acks", "0"),
         Command::Seek(at(2_000)),
@@ -95,36 +93,15 @@ fn only_a_new_script_shrinks_the_axes() {
     ] {
         session.apply(command);
         let charts = frame(&session, &mut held);
-        assert_eq!(
-            (charts.range, charts.y_axes()),
-            (reached.range, reached.y_axes())
-        );
+        let axes = charts.axes();
+        assert_eq!((axes.range, axes.records), (reached.range, 120));
+        assert!(axes.lag >= std::mem::replace(&mut lag, axes.lag));
     }
 
     session.apply(Command::LoadScenario("four-toggles-traffic".into()));
     session.cue_live_play();
     assert_eq!(axis_seconds(&session), Some(30));
-    assert_eq!(frame(&session, &mut held).y_axes(), YAxes::default());
-}
-
-#[test]
-fn a_flip_draws_a_longer_wait_higher() {
-    for crash in [8, 12, 16, 20] {
-        let mut session = incident(crash);
-        let mut held = HeldYAxes::default();
-        play_to(&mut session, 35);
-
-        let frames = ["1", "all", "0", "all", "1"].map(|acks| {
-            session.apply(set("acks", acks));
-            let charts = frame(&session, &mut held);
-            let wait = charts.peaks().wait_ms;
-            (wait, wait * 1_000_000 / charts.y_axes().wait_ms)
-        });
-        assert!(frames[0].0 < frames[1].0);
-        for ((wait, height), (next_wait, next_height)) in frames.iter().zip(&frames[1..]) {
-            assert_eq!(wait.cmp(next_wait), height.cmp(next_height), "{frames:?}");
-        }
-    }
+    assert_eq!(frame(&session, &mut held).axes().records, 60);
 }
 
 #[test]

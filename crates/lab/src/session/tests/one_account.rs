@@ -37,12 +37,12 @@ fn story(session: &Session) -> String {
 }
 
 #[test]
-fn reads_is_as_late_as_the_highest_stem_of_its_chart() {
+fn reads_is_as_late_as_the_longest_wait_of_its_chart() {
     let text = Text::english();
     let session = incident("", "at 2.701s slow-fetch 3 10s");
     let answer = session.result().answer();
-    let stems = &views::timelines(&session)[0].sends;
-    let highest = stems.iter().filter_map(|send| send.readable.ok()).max();
+    let sends = &views::timelines(&session)[0].sends;
+    let highest = sends.iter().filter_map(|send| send.readable.ok()).max();
     assert_eq!(answer.longest_send_to_read.unwrap().duration(), highest);
 
     let from_append = answer.reads.longest_wait.unwrap().length();
@@ -92,7 +92,7 @@ fn writes_to_a_replaced_leader_are_shown_as_lost() {
 
     let charts = live_charts(&session, 22_000);
     assert!(
-        charts.contains("without 16 records (33 lost in all)"),
+        charts.contains("lacks 16 acked records at its election"),
         "{charts}"
     );
     let snapshot = session.result().cluster_snapshot(at(22_000), false);
@@ -141,7 +141,9 @@ fn a_partition_without_a_leader_names_its_unavailable_elr() {
 fn followers_are_not_blamed_for_the_hw_of_a_leader_that_is_cut_off() {
     let session = incident("", "at 5s pause-fetch 2 / at 20s isolate 1");
     let [before, after] = [15_000, 25_000].map(|ms| live_charts(&session, ms));
-    assert!(before.contains("HW waits for broker 2"), "{before}");
-    assert!(after.contains("HW waited for broker 2"), "{after}");
-    assert!(!after.contains("for broker 3"), "{after}");
+    assert!(before.contains("HW: waits for broker 2;"), "{before}");
+    assert!(
+        after.contains("HW: waits for broker 2, leader cut off;"),
+        "{after}"
+    );
 }

@@ -205,15 +205,13 @@ fn reads(
 ) -> Marks {
     let mut marks = Marks::new();
     for record in &result.verdict.records {
-        let may_arrive = matches!(
-            sends.get(&record.record),
-            Some(RowMark::Waiting | RowMark::Acked | RowMark::Unconfirmed)
-        );
+        let may_resend = sends.get(&record.record) == Some(&RowMark::Waiting);
         let write = result.impact.record(record.record);
         let dropped = write.and_then(|write| dropped_at(write, record));
+        let is_appended = record.sent.at <= now.at && !record.appended.is_empty();
         if record.visible.is_some_and(|since| since.at <= now.at) {
             marks.insert(record.record, RowMark::Unread);
-        } else if may_arrive && dropped.is_none_or(|at| at > now.at) {
+        } else if may_resend || (is_appended && dropped.is_none_or(|at| at > now.at)) {
             marks.insert(record.record, RowMark::Unreadable);
         }
     }

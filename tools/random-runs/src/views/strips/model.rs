@@ -11,13 +11,42 @@ use highwater_core::sim::{Run, Simulation};
 
 use crate::Case;
 
-/// The English words for a strip's states at one time.
-pub type Words = Vec<&'static str>;
+/// One fact about a broker or the partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tag {
+    Leader,
+    StaleLeader,
+    InSync,
+    Starting,
+    OutOfSync,
+    InElr,
+    ShutDown,
+    Crashed,
+    Down,
+    Frozen,
+    CutOff,
+    LinkHeld,
+    Stalled,
+    ShuttingDown,
+    Slow,
+    NoLeader,
+    BelowMinIsr,
+}
+
+pub type Tags = Vec<Tag>;
+/// The times at which the tags change, each with the new ones.
+pub type Changes = Vec<(Millis, Tags)>;
+
+/// The tags after all events of the millisecond `at`. `None` before the first event.
+pub fn tags_at(changes: &Changes, at: Millis) -> Option<&Tags> {
+    let count = changes.partition_point(|(time, _)| *time <= at);
+    changes[..count].last().map(|(_, tags)| tags)
+}
 
 /// Runs a scenario. Also returns the changes of each replica's strip, then of the partition's.
-pub fn run_with_strips(case: &Case) -> (Run, Vec<Vec<(Millis, Words)>>) {
+pub fn run_with_strips(case: &Case) -> (Run, Vec<Changes>) {
     let replicas = case.all_replicas();
-    let mut strips: Vec<Vec<(Millis, Words)>> = vec![Vec::new(); replicas.len() + 1];
+    let mut strips: Vec<Changes> = vec![Vec::new(); replicas.len() + 1];
     let mut past = Past::default();
 
     let run = case.run_watched(&mut |simulation, events| {
@@ -25,14 +54,14 @@ pub fn run_with_strips(case: &Case) -> (Run, Vec<Vec<(Millis, Words)>>) {
         let brokers = replicas
             .iter()
             .filter_map(|id| simulation.cluster.broker(*id));
-        let all = brokers.map(|broker| broker_words(simulation, broker, &replicas, &past));
-        for (changes, words) in strips
+        let all = brokers.map(|broker| broker_tags(simulation, broker, &replicas, &past));
+        for (changes, tags) in strips
             .iter_mut()
-            .zip(all.chain([partition_words(simulation)]))
+            .zip(all.chain([partition_tags(simulation)]))
         {
             changes.pop_if(|(at, _)| *at == simulation.now);
-            if changes.last().is_none_or(|(_, before)| *before != words) {
-                changes.push((simulation.now, words));
+            if changes.last().is_none_or(|(_, before)| *before != tags) {
+                changes.push((simulation.now, tags));
             }
         }
     });
@@ -81,41 +110,41 @@ impl Past {
     }
 }
 
-fn broker_words(
+fn broker_tags(
     simulation: &Simulation,
     broker: &Broker,
     replicas: &[BrokerId],
     past: &Past,
-) -> Words {
+) -> Tags {
     let partition = &simulation.cluster.controller.partition;
     let id = broker.id;
-    let mut words = Vec::new();
+    let mut tags = Vec::new();
 
     if broker.is_up() {
-        words.extend(match broker.leader() {
-            Some(_) if partition.leader == Some(id) => Some("leader"),
-            Some(_) => Some("thinks it still leads"),
+        tags.extend(match broker.leader() {
+            Some(_) if partition.leader == Some(id) => Some(Tag::Leader),
+            Some(_) => Some(Tag::StaleLeader),
             None if !partition.replicas.contains(&id) => None,
-            None if !partition.isr.contains(id) => Some("out of sync"),
-            None if past.is_unregistered(broker) => Some("starting"),
-            None => Some("in sync"),
+            None if !partition.isr.contains(id) => Some(Tag::OutOfSync),
+            None if past.is_unregistered(broker) => Some(Tag::Starting),
+            None => Some(Tag::InSync),
         });
-        words.extend(worst_fault(simulation, broker, replicas, past));
+        tags.extend(worst_fault(simulation, broker, replicas, past));
     } else {
-        words.push(match past.is_clean_stop.get(&id) {
-            Some(true) => "shut down",
-            Some(false) => "crashed",
-            None => "down",
+        tags.push(match past.is_clean_stop.get(&id) {
+            Some(true) => Tag::ShutDown,
+            Some(false) => Tag::Crashed,
+            None => Tag::Down,
         });
     }
-    words.extend(
+    tags.extend(
         partition
             .elr
             .minus(&partition.isr)
             .contains(id)
-            .then_some("in ELR"),
+            .then_some(Tag::InElr),
     );
-    words
+    tags
 }
 
 fn worst_fault(
@@ -123,7 +152,7 @@ fn worst_fault(
     broker: &Broker,
     replicas: &[BrokerId],
     past: &Past,
-) -> Option<&'static str> {
+) -> Option<Tag> {
     let Simulation {
         cluster, network, ..
     } = simulation;
@@ -168,22 +197,20 @@ fn worst_fault(
     let has_slow_link = has_link(&|a, b| past.latencies.get(&(a, b)) > Some(&usual));
 
     let faults = [
-        (simulation.is_frozen(id), "frozen"),
-        (is_cut_off, "cut off"),
-        (has_link(&|a, b| network.is_held(a, b)), "link held"),
-        (follows && is_paused, "stalled"),
-        (broker.process == Process::ShuttingDown, "shutting down"),
+        (simulation.is_frozen(id), Tag::Frozen),
+        (is_cut_off, Tag::CutOff),
+        (has_link(&|a, b| network.is_held(a, b)), Tag::LinkHeld),
+        (follows && is_paused, Tag::Stalled),
+        (broker.process == Process::ShuttingDown, Tag::ShuttingDown),
         (
             has_slow_link || (follows && broker.fetch_delay > Millis(0)),
-            "slow",
+            Tag::Slow,
         ),
     ];
-    faults
-        .into_iter()
-        .find_map(|(has, word)| has.then_some(word))
+    faults.into_iter().find_map(|(has, tag)| has.then_some(tag))
 }
 
-fn partition_words(simulation: &Simulation) -> Words {
+fn partition_tags(simulation: &Simulation) -> Tags {
     let Simulation {
         cluster, network, ..
     } = simulation;
@@ -200,7 +227,7 @@ fn partition_words(simulation: &Simulation) -> Words {
     let elected = cluster.controller.partition.leader;
     let broker = elected.and_then(|id| cluster.broker(id)).filter(serves);
     let Some((broker, leader)) = broker.zip(broker.and_then(Broker::leader)) else {
-        return vec!["no working leader"];
+        return vec![Tag::NoLeader];
     };
 
     let context = Context {
@@ -208,7 +235,7 @@ fn partition_words(simulation: &Simulation) -> Words {
         now: simulation.now,
     };
     if leader.committed_isr.len() < broker.effective_min_isr(&context) as usize {
-        vec!["below min ISR"]
+        vec![Tag::BelowMinIsr]
     } else {
         Vec::new()
     }

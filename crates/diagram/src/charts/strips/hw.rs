@@ -1,0 +1,203 @@
+//! The states of the HW's strip: whether the elected leader's HW rises, and why not.
+
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_summary::{BrokerFault, ClusterStatus, LONG_WAIT, NOTICEABLE, WaitReason};
+
+use super::{divide, joined, value_at};
+use crate::timeline::{Lane, NoLatency, Span, SpanKind, Timeline};
+use crate::view::Source;
+
+/// The first of these that applies.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HwState {
+    /// No elected leader serves clients.
+    NoLeader {
+        /// Whether a broker acts as leader all the same, as a frozen or a stale one does.
+        has_acting_leader: bool,
+    },
+    /// The leader cannot reach the followers that its HW needs.
+    LeaderCutOff,
+    WaitsFor(BrokerSet),
+    /// The HW stands still below min ISR.
+    TooFewInSync {
+        have: usize,
+        min: u32,
+    },
+    /// The HW stands still, because the producer sends its records to this stale leader.
+    ProducerAtStaleLeader(BrokerId),
+    Rising,
+    /// The HW stands still for another reason, such as a pause in sending.
+    Still,
+}
+
+/// The facts about leaders that the strip needs from a [`ClusterStatus`].
+#[derive(PartialEq)]
+struct Leaders {
+    has_acting_leader: bool,
+    is_cut_off: bool,
+    stale: BrokerSet,
+}
+
+impl Leaders {
+    fn of(status: &ClusterStatus) -> Leaders {
+        let elected = status.partition.leader;
+        let fault = elected.and_then(|leader| status.fault_of(leader));
+        let reaches_no_follower = matches!(
+            fault,
+            Some(BrokerFault::Isolated | BrokerFault::CutFromFollowers)
+        );
+        Leaders {
+            has_acting_leader: !status.leaders.is_empty(),
+            is_cut_off: reaches_no_follower && status.leader_isr.len() > 1,
+            stale: status
+                .leaders
+                .iter()
+                .filter(|id| Some(*id) != elected)
+                .collect(),
+        }
+    }
+}
+
+pub(super) fn periods(source: &Source<'_>) -> Vec<(Millis, Millis, HwState)> {
+    let timeline = source.timeline;
+    let progress = &timeline.progress;
+    let shown = timeline.event_count as u32;
+    let leaders = source
+        .index
+        .spans_until(shown, |status| Some(Leaders::of(status)));
+    let spans = timeline.spans.iter().filter(|span| {
+        matches!(
+            span.kind,
+            SpanKind::NoLeader | SpanKind::BelowMinIsr | SpanKind::HoldsHw
+        )
+    });
+    let spans: Vec<&Span> = spans.collect();
+    let waits = timeline.unreadable.iter();
+    let cut_off: Vec<_> = waits
+        .filter(|it| matches!(it.by, WaitReason::LeaderCutOff(_)))
+        .collect();
+    let rises = Rises::of(timeline);
+    let pauses = rises.pauses();
+
+    let mut changes: Vec<Millis> = leaders.iter().map(|it| it.start).collect();
+    let periods = spans.iter().map(|it| (it.start, it.end));
+    for (start, end) in periods.chain(cut_off.iter().map(|it| (it.start, it.end))) {
+        changes.extend(end.into_iter().chain([start]));
+    }
+    changes.extend(
+        pauses
+            .iter()
+            .flat_map(|&(from, to)| [from, to])
+            .filter(|at| *at < timeline.end),
+    );
+    changes.extend(progress.shortages.iter().map(|(at, ..)| *at));
+    changes.extend(progress.producer_targets.iter().map(|(at, _)| *at));
+
+    let periods = divide(changes.into_iter(), timeline.end, |from, to| {
+        let leaders = value_at(&leaders, from);
+        let current = || spans.iter().filter(|span| span.overlaps(from, from));
+        let find = |kind| current().find(|span| span.kind == kind);
+        let is_paused = pauses.iter().any(|pause| pause.0 <= from && to <= pause.1);
+
+        if find(SpanKind::NoLeader).is_some() {
+            let has_acting_leader = leaders.has_acting_leader;
+            return HwState::NoLeader { has_acting_leader };
+        }
+        let mut waits = cut_off.iter();
+        if leaders.is_cut_off
+            || waits.any(|it| it.start <= from && it.end.is_none_or(|end| from < end))
+        {
+            return HwState::LeaderCutOff;
+        }
+
+        let holders = current().filter_map(|span| match span.lane {
+            Lane::Broker(broker) => Some(broker),
+            _ => None,
+        });
+        let holders: BrokerSet = holders.collect();
+        if !holders.is_empty() {
+            return HwState::WaitsFor(holders);
+        }
+
+        // Before Kafka 3.7, the HW goes on rising below min ISR unless `acks=all` stops the writes.
+        let shortage = progress.shortages.iter().rfind(|(at, ..)| *at <= from);
+        if let (Some(span), Some(&(_, have, min))) = (find(SpanKind::BelowMinIsr), shortage)
+            && (is_paused || !rises.any_inside(span.start, span.end.unwrap_or(timeline.end)))
+        {
+            return HwState::TooFewInSync { have, min };
+        }
+
+        match progress
+            .producer_targets
+            .iter()
+            .rfind(|(at, _)| *at <= from)
+        {
+            _ if !is_paused => HwState::Rising,
+            Some(&(_, target))
+                if leaders.stale.contains(target) && is_sending(timeline, from, to) =>
+            {
+                HwState::ProducerAtStaleLeader(target)
+            }
+            _ => HwState::Still,
+        }
+    });
+    rises.judge(periods)
+}
+
+/// Whether the producer has a send in progress at any time from `from` to `to`.
+fn is_sending(timeline: &Timeline, from: Millis, to: Millis) -> bool {
+    let mut earlier = timeline.sends.iter().take_while(|send| send.at <= to);
+    earlier.any(|send| match send.ack {
+        Ok(wait) => send.at.plus(wait) > from,
+        Err(NoLatency::Pending) => true,
+        Err(_) => send.ended_without_ack > Some(from),
+    })
+}
+
+/// The times at which the HW rose.
+struct Rises<'a> {
+    times: &'a [Millis],
+    end: Millis,
+    /// A shorter time between two rises is the pace of the traffic, and no pause.
+    shortest_pause: Millis,
+}
+
+impl Rises<'_> {
+    fn of(timeline: &Timeline) -> Rises<'_> {
+        let interval = timeline.progress.pace.interval.max(LONG_WAIT);
+        Rises {
+            times: &timeline.progress.hw_rises,
+            end: timeline.end,
+            shortest_pause: interval.plus(interval),
+        }
+    }
+
+    fn pauses(&self) -> Vec<(Millis, Millis)> {
+        let starts = [Millis(0)].into_iter().chain(self.times.iter().copied());
+        let gaps = starts.zip(self.times.iter().copied().chain([self.end]));
+        gaps.filter(|(from, to)| to.since(*from) > self.shortest_pause)
+            .collect()
+    }
+
+    fn any(&self, from: Millis, to: Millis) -> bool {
+        let next = self.times.get(self.times.partition_point(|at| *at < from));
+        next.is_some_and(|at| *at <= to)
+    }
+
+    /// Ignores the rises that come with the change of the ISR at either end.
+    fn any_inside(&self, from: Millis, to: Millis) -> bool {
+        self.any(from.plus(NOTICEABLE), to.since(NOTICEABLE))
+    }
+
+    /// Counts a brief rest as part of a rise beside it, and calls a period rising only if it has one.
+    fn judge(&self, periods: Vec<(Millis, Millis, HwState)>) -> Vec<(Millis, Millis, HwState)> {
+        let merged = joined(periods.into_iter().map(|(from, to, state)| match state {
+            HwState::Still if to.since(from) <= self.shortest_pause => (from, to, HwState::Rising),
+            _ => (from, to, state),
+        }));
+        joined(merged.into_iter().map(|(from, to, state)| match state {
+            HwState::Rising if !self.any(from, to) => (from, to, HwState::Still),
+            _ => (from, to, state),
+        }))
+    }
+}

@@ -1,0 +1,293 @@
+//! What the three charts say about typical incidents under traffic.
+
+use super::*;
+
+const TRAFFIC: &str = "at 0 traffic every 500ms for 40s";
+
+fn incident(settings: &str, steps: &str) -> Charts {
+    let script = format!("set client=java {settings} / {TRAFFIC} / {steps}");
+    charts(&run(&script.replace(" / ", "\n")))
+}
+
+/// The labels of a client's chart, as they are drawn if there is room.
+fn labels(charts: &Charts, panel: Panel) -> Vec<String> {
+    let labels = charts.chart(0, panel).unwrap().label_texts.iter();
+    labels
+        .map(|it| it.wordings[0].replace('\u{a0}', " "))
+        .collect()
+}
+
+/// The words of each segment of a strip that lasts a second or more.
+fn lane(charts: &Charts, index: usize) -> Vec<String> {
+    let segments = charts.strips(0)[index].segments.iter();
+    let lasting = segments.filter(|it| it.to.since(it.from) >= Millis(1_000));
+    lasting
+        .map(|segment| {
+            let facts = segment.facts.iter().map(|fact| fact.in_full());
+            let lag = segment.lag.iter().map(|(_, label)| label.as_str());
+            facts.chain(lag).collect::<Vec<_>>().join(" / ")
+        })
+        .collect()
+}
+
+#[test]
+fn a_stalled_follower_blocks_the_hw_and_with_acks_1_only_the_consumer_waits() {
+    let charts = incident("acks=1", "at 6.2s pause-fetch 3 / at 22.2s resume-fetch 3");
+    assert_eq!(labels(&charts, Panel::Acks), ["acked in 2 ms"]);
+    assert_eq!(labels(&charts, Panel::Visibility), ["waited up to 15.7 s"]);
+    assert_eq!(lane(&charts, 0), ["rising", "waits for broker 3", "rising"]);
+    assert_eq!(
+        lane(&charts, 3),
+        [
+            "in sync / 1 behind",
+            "stalled, but still in the ISR / blocks the HW / 31 not copied",
+            "in sync / 1 behind",
+        ]
+    );
+    // The burst after the stall is levelled.
+    assert_eq!(lane(&charts, 2), ["in sync / 1 behind"]);
+
+    let level = charts
+        .counts(0, Panel::Visibility)
+        .unwrap()
+        .at(Millis(20_000));
+    assert_eq!((level.counted, level.waiting), (12, 28));
+}
+
+#[test]
+fn a_removal_that_ends_a_wait_is_named() {
+    let charts = incident("replica.lag.time.max.ms=10000", "at 5.2s pause-fetch 2");
+    assert!(lane(&charts, 2)[2].starts_with("stalled / left the ISR / "));
+
+    let crashed = incident("", "at 5.2s kill 3");
+    assert!(lane(&crashed, 3)[1].starts_with("crashed, but still in the ISR / blocks the HW / "));
+}
+
+#[test]
+fn a_former_leader_has_no_lag_until_it_fetches_again() {
+    let charts = incident("", "at 8.2s kill 1 / at 30.2s start 1");
+    assert_eq!(lane(&charts, 0), ["rising", "no leader", "rising"]);
+    let mut words = lane(&charts, 1);
+    words.dedup();
+    assert_eq!(words, ["leader", "crashed", "in sync / 1 behind"]);
+}
+
+#[test]
+fn a_follower_that_is_shut_down_falls_behind_and_delays_nobody() {
+    let charts = incident("", "at 8.2s stop 3 / at 27.2s start 3");
+    assert_eq!(lane(&charts, 0), ["rising"]);
+    assert!(lane(&charts, 3)[1].starts_with("shut down / 3"));
+    assert!(matches!(charts.labels(0, Panel::Acks), [Label::Prompt(..)]));
+}
+
+#[test]
+fn rejected_sends_are_marked_and_never_wait() {
+    let settings = "min.isr=3 retries=0 enable.idempotence=false";
+    let charts = incident(settings, "at 10.2s stop 3 / at 22.2s start 3");
+    assert_eq!(labels(&charts, Panel::Acks), ["25 rejected"]);
+    assert_eq!(
+        labels(&charts, Panel::Visibility),
+        ["25 never readable", "nothing new for 12.8 s"]
+    );
+    assert_eq!(
+        lane(&charts, 0),
+        ["rising", "2 in sync, 3 required", "rising"]
+    );
+
+    let acks = charts.counts(0, Panel::Acks).unwrap();
+    assert_eq!(
+        (acks.failures.len(), acks.at(Millis(20_200)).waiting),
+        (25, 0)
+    );
+}
+
+#[test]
+fn the_hw_rises_below_min_isr_before_kafka_3_7() {
+    let lane_of = |version| {
+        lane(
+            &incident(&format!("acks=1 min.isr=3 {version}"), "at 9s stop 3"),
+            0,
+        )
+    };
+    assert_eq!(lane_of("kafka.version=3.6"), ["rising"]);
+    assert_eq!(lane_of(""), ["rising", "2 in sync, 3 required"]);
+}
+
+#[test]
+fn an_unclean_election_names_the_records_that_its_winner_lacks() {
+    let front = charts(&run(FRONT_PAGE));
+    assert_eq!(
+        labels(&front, Panel::Acks),
+        ["10 of these 80 were lost", "waited up to 15.2 s"]
+    );
+    assert_eq!(
+        labels(&front, Panel::Visibility)[0],
+        "10 readable, then lost"
+    );
+    assert_eq!(
+        lane(&front, 0),
+        ["rising", "1 in sync, 2 required", "no leader", "rising"]
+    );
+    assert_eq!(
+        lane(&front, 2).last().unwrap(),
+        "leader: unclean election / lacks 10 acked records"
+    );
+    // The lag keeps its last value while there is no leader.
+    assert_eq!(front.strips(0)[2].lags.hw.at(Millis(20_000)), 11);
+
+    let losses = &front.counts(0, Panel::Acks).unwrap().losses;
+    assert_eq!(
+        losses.iter().map(|it| it.ranks.clone()).collect::<Vec<_>>(),
+        [Some(8..18)]
+    );
+
+    let saved = charts(&run(&FRONT_PAGE.replace("replicas=off", "replicas=on")));
+    assert_eq!(
+        lane(&saved, 3).last().unwrap(),
+        "leader: elected from the ELR"
+    );
+    assert!(!draws(&saved.svg(0, 930), "chart-lost"));
+}
+
+#[test]
+fn a_stale_leaders_losses_are_one_shape_and_its_successor_lacks_only_the_first() {
+    let charts = incident("acks=1", "at 6.2s isolate 1 / at 28.2s heal 1");
+    assert_eq!(
+        labels(&charts, Panel::Visibility)[0],
+        "44 lost, never readable"
+    );
+    assert_eq!(
+        lane(&charts, 0),
+        [
+            "rising",
+            "leader cut off",
+            "producer still sends to broker 1",
+            "rising"
+        ]
+    );
+    assert_eq!(
+        lane(&charts, 2)[1],
+        "leader / lacks 19 acked records at its election"
+    );
+
+    for panel in [Panel::Acks, Panel::Visibility] {
+        let losses = &charts.counts(0, panel).unwrap().losses;
+        let shapes: Vec<_> = losses
+            .iter()
+            .map(|it| (it.records, it.until.0 / 1_000))
+            .collect();
+        assert_eq!(shapes, [(44, 28)]);
+    }
+}
+
+#[test]
+fn a_lasting_outage_is_not_labelled_with_an_earlier_shorter_wait() {
+    let charts = incident("", "at 8s kill 2 / at 20s kill 3");
+    assert_eq!(labels(&charts, Panel::Acks), ["41 failed"]);
+    assert_eq!(
+        labels(&charts, Panel::Visibility),
+        ["40 never readable", "1 waiting"]
+    );
+
+    // These two reasons share their shortest word.
+    let drawing = charts.svg(0, 900);
+    assert!(
+        draws(&drawing, "HW: waits for broker 2") && draws(&drawing, ">1 in sync, 2 required<")
+    );
+}
+
+#[test]
+fn an_election_in_the_last_moment_of_a_run_is_named() {
+    let run = run(include_str!("../../../../../scenarios/four-toggles.hw"));
+    let drawing = charts(&run).svg(0, 600);
+    assert!(draws(&drawing, "unclean election") && draws(&drawing, "lacks 1 acked record"));
+}
+
+#[test]
+fn with_acks_0_the_producers_line_counts_sends() {
+    let charts = incident("acks=0", "at 50s check");
+    assert_eq!(
+        charts
+            .counts(0, Panel::Acks)
+            .unwrap()
+            .at(Millis(50_000))
+            .counted,
+        80
+    );
+    assert_eq!(labels(&charts, Panel::Acks), [""; 0]);
+    assert!(draws(&charts.svg(0, 900), "records sent so far (acks=0)"));
+}
+
+#[test]
+fn only_an_outage_through_which_the_line_rises_is_shaded() {
+    let is_shaded = |steps| draws(&incident("", steps).svg(0, 900), "chart-band");
+    assert!(is_shaded("at 10s cut consumer 1 / at 25s heal-all"));
+    assert!(!is_shaded("at 10s kill 1"));
+    assert!(!is_shaded("at 10s pause-fetch 2 / at 25s resume-fetch 2"));
+}
+
+#[test]
+fn the_hw_is_not_called_rising_while_nothing_reaches_the_leader() {
+    let charts = incident("", "at 10s cut producer 1 / at 25s heal-all");
+    assert_eq!(lane(&charts, 0), ["rising", "", "rising"]);
+}
+
+#[test]
+fn problems_that_a_count_hides_get_a_label() {
+    let steps = "at 3.2s pause-fetch 3 / at 6.2s kill 1 / at 7s resume-fetch 3";
+    let duplicated = incident("enable.idempotence=false", steps);
+    assert!(labels(&duplicated, Panel::Visibility)[0].ends_with(" duplicated"));
+}
+
+#[test]
+fn the_axes_cover_the_incident_and_the_labels_the_whole_run() {
+    let long = |steps| {
+        charts(&run(&format!(
+            "set client=java acks=1\ntraffic every 1s for 300s\n{steps}"
+        )))
+    };
+    let late = long("at 195.5s pause-fetch 2\nat 200.5s kill 1");
+    assert_eq!(late.range.0, Millis(165_500));
+    assert!(
+        (Millis(220_000)..Millis(270_000)).contains(&late.range.1),
+        "{:?}",
+        late.range
+    );
+    assert_eq!(late.first_count(), 165);
+    assert_eq!(labels(&late, Panel::Acks)[0], "5 of these 300 were lost");
+
+    let healthy = long("");
+    assert!(healthy.range.0 == Millis(0) && healthy.range.1 >= Millis(299_000));
+}
+
+#[test]
+fn a_given_range_is_kept() {
+    let range = (Millis(0), Millis(200_000));
+    let options = TimelineOptions {
+        range: Some(range),
+        ..TimelineOptions::default()
+    };
+    let run = run("traffic every 2s for 200s\nat 100s stop 3");
+    assert_eq!(
+        build(&run, |sources, text| Charts::new(sources, &options, text)).range,
+        range
+    );
+}
+
+#[test]
+fn the_number_of_elements_and_points_does_not_grow_with_the_records() {
+    let markup = |interval| {
+        let script = format!(
+            "set client=java acks=1\ntraffic every {interval} for 20s\nat 3s pause-fetch 2\nat 6s kill 1"
+        );
+        charts(&run(&script)).svg(0, 700).markup
+    };
+    let [few, many] = ["100ms", "20ms"].map(markup);
+    assert!(many.matches('<').count() <= few.matches('<').count() + 4);
+    assert!(
+        many.len() < 2 * few.len(),
+        "{} and {}",
+        few.len(),
+        many.len()
+    );
+}

@@ -1,0 +1,208 @@
+//! Checks the producer's and the consumer's chart against the run's events: their lines, backlogs,
+//! losses and labels.
+
+use std::collections::BTreeMap;
+
+use highwater_core::kafka::event::{EventKind, Outcome};
+use highwater_core::kafka::ids::{Millis, SendId};
+use highwater_core::sim::{RecordVerdict, Run};
+use highwater_diagram::charts::{Charts, Counts, Label};
+use highwater_diagram::view::{Panel, TimelineOptions};
+use highwater_i18n::Text;
+use highwater_summary::LONG_WAIT;
+
+use super::ViewInputs;
+use crate::Case;
+
+/// The number of records at whose times the levels are compared.
+const SAMPLES: usize = 12;
+
+/// What the events say about one record in one chart.
+struct Fate {
+    sent: Millis,
+    counted: Option<Millis>,
+    /// When the producer gave up on it.
+    failed: Option<Millis>,
+    is_lost: bool,
+}
+
+/// Checks both charts. Returns the number of times compared, or 0 if the run hit the simulation
+/// limit.
+///
+/// # Errors
+///
+/// Fails at the first count or label that differs from the run.
+pub fn check_counts(case: &Case) -> Result<u64, String> {
+    let views = ViewInputs::of(case.run());
+    if views.run.cut_off {
+        return Ok(0);
+    }
+    let charts = Charts::new(
+        &[views.source()],
+        &TimelineOptions::default(),
+        &Text::english(),
+    );
+    let results = send_results(&views.run);
+    let lost = views.summary.answer.data.lost_records();
+
+    let mut checked = 0;
+    for panel in [Panel::Acks, Panel::Visibility] {
+        let fate = |record: &RecordVerdict| {
+            let result = results.get(&record.send);
+            let ended = |as_success| result.filter(|it| it.1 == as_success).map(|it| it.0);
+            Fate {
+                sent: record.sent.at,
+                counted: match panel {
+                    Panel::Acks => ended(true),
+                    _ => record.visible.map(|since| since.at),
+                },
+                failed: ended(false),
+                is_lost: lost.contains(&record.record),
+            }
+        };
+        let fates: Vec<Fate> = views.verdict.records.iter().map(fate).collect();
+        let counts = charts.counts(0, panel).ok_or("a chart is missing")?;
+
+        let sampled = fates.iter().step_by(fates.len().div_ceil(SAMPLES).max(1));
+        let times = sampled.flat_map(|it| [Some(it.sent), it.counted, it.failed]);
+        let differs = |why| format!("a count differs: in {panel:?}, {why}");
+        for at in times.flatten().chain([views.run.end]) {
+            check_level(counts, &fates, panel, at).map_err(differs)?;
+            checked += 1;
+        }
+        check_labels(counts, charts.labels(0, panel), &fates, panel).map_err(differs)?;
+        check_range(charts.range, &fates).map_err(differs)?;
+    }
+    Ok(checked)
+}
+
+/// When each send ended, and whether the producer took it as written.
+fn send_results(run: &Run) -> BTreeMap<SendId, (Millis, bool)> {
+    let mut results = BTreeMap::new();
+    for event in &run.events {
+        let (send, is_success) = match event.kind {
+            EventKind::ProduceAnswered {
+                send,
+                outcome,
+                retry: false,
+                ..
+            } => (
+                send,
+                matches!(outcome, Outcome::Ok(_) | Outcome::NoAnswerExpected),
+            ),
+            EventKind::DeliveryTimedOut { send } => (send, false),
+            _ => continue,
+        };
+        results.entry(send).or_insert((event.at, is_success));
+    }
+    results
+}
+
+fn count(fates: &[Fate], is_wanted: impl Fn(&Fate) -> bool) -> u64 {
+    fates.iter().filter(|fate| is_wanted(fate)).count() as u64
+}
+
+fn check_level(counts: &Counts, fates: &[Fate], panel: Panel, at: Millis) -> Result<(), String> {
+    let is_past = |time: Option<Millis>| time.is_some_and(|time| time <= at);
+    let is_open = |it: &Fate| it.sent <= at && !is_past(it.counted);
+    let counted = count(fates, |it| is_past(it.counted));
+    let waiting = if panel == Panel::Acks {
+        let exact = count(fates, |it| {
+            is_open(it) && !it.is_lost && !is_past(it.failed)
+        });
+        exact..=exact
+    } else {
+        // No event says when a record that never becomes readable is dropped.
+        count(fates, |it| {
+            is_open(it) && !it.is_lost && it.counted.is_some()
+        })..=count(fates, |it| is_open(it) && !it.is_lost)
+    };
+    let lost_waiting = count(fates, |it| {
+        is_open(it) && it.is_lost && it.counted.is_some()
+    })..=count(fates, |it| is_open(it) && it.is_lost);
+
+    let level = counts.at(at);
+    if level.counted != counted
+        || !waiting.contains(&level.waiting)
+        || !lost_waiting.contains(&level.lost_waiting)
+    {
+        return Err(format!(
+            "{level:?} at {at} is not {counted}, {lost_waiting:?} and {waiting:?}"
+        ));
+    }
+    Ok(())
+}
+
+fn check_labels(
+    counts: &Counts,
+    labels: &[Label],
+    fates: &[Fate],
+    panel: Panel,
+) -> Result<(), String> {
+    let lost = count(fates, |it| it.is_lost);
+    let waits = fates
+        .iter()
+        .filter_map(|it| Some(it.counted?.since(it.sent)));
+    let failed = count(fates, |it| it.failed.is_some() && !it.is_lost);
+
+    let mut required = Vec::new();
+    if lost > 0 {
+        required.push(Label::Lost {
+            records: lost,
+            counted: count(fates, |it| it.is_lost && it.counted.is_some()),
+            total: count(fates, |it| it.counted.is_some()),
+        });
+    }
+    let waited = waits
+        .clone()
+        .max()
+        .filter(|it| *it >= LONG_WAIT)
+        .map(Label::Waited);
+    // A record that is never counted may have waited longer.
+    if fates.iter().all(|it| it.counted.is_some() || it.is_lost) {
+        required.extend(waited);
+    }
+    let is_true = |label: &Label| match *label {
+        Label::Lost { .. } => required.contains(label),
+        Label::Waited(_) => waited == Some(*label),
+        Label::Failed(_, n) => n == failed,
+        Label::Waiting(n) => n == counts.at(Millis(u64::MAX)).waiting,
+        Label::Prompt(shortest, longest) => {
+            (Some(shortest), Some(longest)) == (waits.clone().min(), waits.clone().max())
+                && count(fates, |it| it.counted.is_none() && it.failed.is_some()) == 0
+        }
+        Label::NeverReadable(n) => n <= count(fates, |it| it.counted.is_none() && !it.is_lost),
+        // These repeat values of the verdict and the answer, which have their own checks.
+        Label::Problem(..) | Label::NothingNew(_) => true,
+    };
+
+    let has_failed = labels
+        .iter()
+        .any(|label| matches!(label, Label::Failed(..)));
+    let drawn_lost: u64 = counts.losses.iter().map(|loss| loss.records).sum();
+    if !labels.iter().all(is_true)
+        || !required.iter().all(|label| labels.contains(label))
+        || has_failed != (panel == Panel::Acks && failed > 0)
+        || drawn_lost != lost
+    {
+        return Err(format!(
+            "{labels:?} and {drawn_lost} drawn as lost do not fit {required:?}"
+        ));
+    }
+    Ok(())
+}
+
+/// Checks that the time axis leaves out no loss, failure or long wait.
+fn check_range((from, to): (Millis, Millis), fates: &[Fate]) -> Result<(), String> {
+    for fate in fates {
+        let end = fate.counted.or(fate.failed).unwrap_or(fate.sent);
+        let is_trouble = fate.is_lost || fate.failed.is_some() || end.since(fate.sent) >= LONG_WAIT;
+        if is_trouble && (fate.sent < from || to < end) {
+            return Err(format!(
+                "the axis from {from} to {to} leaves out the send at {}",
+                fate.sent
+            ));
+        }
+    }
+    Ok(())
+}
