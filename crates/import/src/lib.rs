@@ -9,6 +9,7 @@ mod analysis;
 mod answer;
 mod assessment;
 mod auto_creation;
+mod clean_exit;
 mod cluster;
 mod config;
 mod detect;

@@ -5,12 +5,14 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::mem::{Discriminant, discriminant};
+use std::path::PathBuf;
 use std::rc::Rc;
 
 use highwater_core::kafka::release::Version;
 use serde::{Deserialize, Serialize};
 
 use crate::auto_creation::AutoCreation;
+use crate::clean_exit::CleanExits;
 use crate::entry::{Entry, Layer, Scope, Section};
 use crate::keys;
 use crate::limit::InputLimit;
@@ -219,6 +221,8 @@ pub struct ParsedInput {
     /// The named volumes of the current Compose file that start empty, and so cannot hold a config
     /// file.
     pub empty_volumes: BTreeSet<String>,
+    /// The Kubernetes workload that keeps its log in each namespace and path of a claim.
+    pub log_owners: BTreeMap<(String, PathBuf), String>,
     /// The latest definition of each Compose service, by its name.
     pub compose_services: BTreeMap<Rc<str>, ComposeService>,
     /// The brokers of the latest Compose file for each address of controllers or ZooKeeper.
@@ -264,6 +268,7 @@ pub struct ParsedInput {
     pub quorum: ParsedQuorum,
     pub nodes: NodeSigns,
     pub transcript: Transcript,
+    pub clean_exits: CleanExits,
     pub has_client: bool,
     /// Whether a key shows that a client is Java's or librdkafka, which have the same default
     /// `acks`.
@@ -437,6 +442,9 @@ impl ParsedInput {
         }
         if partition.from_log {
             self.nodes.add_logged_change(&partition);
+        } else {
+            self.clean_exits
+                .add_description(at, &partition.topic, &self.transcript);
         }
 
         let key = (partition.topic.clone(), partition.number);

@@ -21,6 +21,8 @@ pub enum UncertainConfig {
     Unattached,
     /// An MSK cluster uses a configuration, or a revision of one, that is not in the input.
     UnseenConfiguration,
+    /// An MSK Serverless cluster, whose brokers' settings no file shows.
+    MskServerless,
     /// The image may ignore `controller.quorum.voters`, so that each node forms its own quorum.
     /// Debezium's does from 3.4.
     OwnQuorum,
@@ -28,7 +30,7 @@ pub enum UncertainConfig {
     NoInitialControllers,
     /// Compose merges this service with another definition, as in an override file.
     UnmergedService,
-    /// Compose starts this Kafka service only with a profile, or as often as a variable says.
+    /// Compose starts this Kafka service only with a profile.
     OptionalService,
     /// A Strimzi cluster takes its brokers from node pools that are not in the input.
     MissingNodePool,
@@ -107,6 +109,10 @@ pub enum Problem {
     UnusedCheckpoint,
     /// The brokers' logs are deleted with their pods or containers.
     EphemeralStorage,
+    /// A container has persistent volumes, but this log directory is on none of them.
+    LogOutsideVolume,
+    /// This mount gives two nodes the same log directory, which only one of them can lock.
+    SharedLogDirectory,
     /// The number of brokers, and a replication factor that exceeds it.
     TooFewBrokers(usize, usize),
     /// An internal topic needs more brokers than exist. Holds the topic, the number of brokers and
@@ -153,6 +159,8 @@ impl Problem {
         matches!(
             self,
             Problem::EphemeralStorage
+                | Problem::LogOutsideVolume
+                | Problem::SharedLogDirectory
                 | Problem::TooFewBrokers(..)
                 | Problem::TooFewForInternal(..)
                 | Problem::FragileQuorum(_)

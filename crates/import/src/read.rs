@@ -26,6 +26,7 @@ mod kcat;
 mod line;
 mod listing;
 mod mention;
+mod mount;
 mod outage;
 mod overrides;
 mod pair;
@@ -88,6 +89,9 @@ pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
     parsed.partitions.sort_by_key(|(at, _)| *at);
     parsed.entries.sort_by_key(|entry| entry.at);
 
+    if let Some(exit) = parsed.clean_exits.unexplained(&parsed.partitions) {
+        parsed.transcript.unnamed_outage.get_or_insert(exit);
+    }
     attachment::mark_unmatched_msk_resources(&mut parsed);
     strimzi::drop_replaced_fields(&mut parsed);
     strimzi::warn_missing_node_pools(&mut parsed);

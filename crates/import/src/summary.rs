@@ -13,8 +13,8 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 
 const MAX_EXAMPLES: usize = 3;
-/// Above this limit, down or out-of-sync brokers are grouped in [`CommonCause::ManyBehind`] to keep
-/// the summary short.
+/// Above this limit, brokers are grouped in [`CommonCause::ManyDown`] or
+/// [`CommonCause::ManyBehind`] to keep the summary short.
 const MAX_BROKERS_REPORTED_SEPARATELY: usize = 2;
 
 /// A cause that several findings share.
@@ -27,10 +27,12 @@ pub enum CommonCause {
     /// A broker that is down, and the number of partitions in which it is offline or outside the
     /// ISR.
     Down(u32, usize),
+    /// Brokers that are down, and too many to report separately. Those in the most at-risk
+    /// partitions come first.
+    ManyDown(Vec<u32>),
     /// A broker that is not known to be down, and the number of ISRs that it is missing from.
     Behind(u32, usize),
-    /// Down or out-of-sync brokers that are too many to report separately. Those in the most
-    /// at-risk partitions come first.
+    /// Like `ManyDown`, for brokers that are not known to be down.
     ManyBehind(Vec<u32>),
     /// The brokers that hold Confluent's observers. Given only if no partition is at risk, to
     /// explain their short ISRs.
@@ -199,14 +201,23 @@ fn still_listed_causes(report: &ImportReport) -> Vec<CommonCause> {
 
 /// The ids of the replicas that the partition itself shows as missing, each with `true` if it is
 /// known to be down.
-fn down_or_lagging_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
-    partition.replicas.iter().filter_map(|id| {
+fn down_or_lagging_replicas(
+    report: &ImportReport,
+    partition: &Partition,
+) -> impl Iterator<Item = (u32, bool)> {
+    // No replica can catch up while the partition waits for an electable one to start.
+    let has_electable = !partition.isr.is_empty() || !partition.elr.is_empty();
+    let awaits_leader = partition.leader.is_none() && has_electable;
+
+    partition.replicas.iter().filter_map(move |id| {
         let is_in_isr = partition.isr.contains(id);
         // Without a leader, a member of the ISR or the ELR must be down, or it would have been
         // elected.
         let is_down = (partition.offline.contains(id) && !is_in_isr)
             || (partition.leader.is_none() && (is_in_isr || partition.elr.contains(id)));
-        (is_down || !(is_in_isr || partition.is_observer(*id))).then_some((*id, is_down))
+        let is_waiting = awaits_leader && !report.cluster.troubles.contains_key(id);
+        let is_behind = !(is_in_isr || is_waiting || partition.is_observer(*id));
+        (is_down || is_behind).then_some((*id, is_down))
     })
 }
 
@@ -227,7 +238,7 @@ fn down_or_lagging_causes(
     for (id, is_down) in report
         .findings
         .iter()
-        .flat_map(|finding| down_or_lagging_replicas(&finding.partition))
+        .flat_map(|finding| down_or_lagging_replicas(report, &finding.partition))
     {
         let count = counts.entry(id).or_default();
         count.all += 1;
@@ -235,7 +246,7 @@ fn down_or_lagging_causes(
     }
     for (id, _) in affected
         .iter()
-        .flat_map(|finding| down_or_lagging_replicas(&finding.partition))
+        .flat_map(|finding| down_or_lagging_replicas(report, &finding.partition))
     {
         counts.entry(id).or_default().affected += 1;
     }
@@ -245,25 +256,36 @@ fn down_or_lagging_causes(
     brokers.retain(|(_, count)| count.affected > 0 || affected.is_empty());
     brokers.sort_by_key(|(_, count)| Reverse((count.affected, count.all)));
 
-    // Keep the worst broker out of `ManyBehind` if it explains most of the problem while the others
-    // lag on a few partitions.
-    let dominates =
-        matches!(&brokers[..], [(_, first), (_, second), ..] if first.all >= 2 * second.all);
-    let named = match brokers.len() {
+    let with_state = |is_down: bool| {
+        let brokers = brokers.iter().filter(|(_, count)| count.is_down == is_down);
+        brokers.map(|(id, count)| (*id, count.all)).collect()
+    };
+    let mut causes = group_brokers(with_state(true), CommonCause::Down, CommonCause::ManyDown);
+    causes.extend(group_brokers(
+        with_state(false),
+        CommonCause::Behind,
+        CommonCause::ManyBehind,
+    ));
+    causes
+}
+
+/// Gives a few brokers a cause each, and more of them a common one. `brokers` has the number of
+/// partitions that each is missing from, and starts with the worst.
+fn group_brokers(
+    brokers: Vec<(u32, usize)>,
+    one: fn(u32, usize) -> CommonCause,
+    many: fn(Vec<u32>) -> CommonCause,
+) -> Vec<CommonCause> {
+    // Keep the worst broker out of the group if it explains most of the problem.
+    let dominates = matches!(brokers[..], [(_, first), (_, second), ..] if first >= 2 * second);
+    let (named, others) = brokers.split_at(match brokers.len() {
         count @ ..=MAX_BROKERS_REPORTED_SEPARATELY => count,
         _ => usize::from(dominates),
-    };
-    let others: Vec<_> = brokers.drain(named..).map(|(id, _)| id).collect();
+    });
 
-    let cause = |(id, count): (u32, MissingReplicaCounts)| {
-        if count.is_down {
-            CommonCause::Down(id, count.all)
-        } else {
-            CommonCause::Behind(id, count.all)
-        }
-    };
-    let others = (!others.is_empty()).then_some(CommonCause::ManyBehind(others));
-    brokers.into_iter().map(cause).chain(others).collect()
+    let others = (!others.is_empty()).then(|| many(others.iter().map(|(id, _)| *id).collect()));
+    let named = named.iter().map(|(id, count)| one(*id, *count));
+    named.chain(others).collect()
 }
 
 fn replication_causes(

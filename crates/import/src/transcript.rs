@@ -76,6 +76,8 @@ pub enum Filter {
 #[derive(Clone, Copy, Default)]
 pub struct CommandFacts {
     pub is_filtered: bool,
+    /// Whether it prints a file, whose content may be of any age.
+    pub prints_file: bool,
     pub uses_bootstrap_server: bool,
 }
 
@@ -135,9 +137,28 @@ impl Transcript {
 
     /// The facts about the command that printed the line `at`.
     pub fn command_above(&self, at: Location) -> CommandFacts {
+        self.locate_command_above(at).1
+    }
+
+    /// Like [`Self::command_above`], with the command's line, or else the start of the source.
+    fn locate_command_above(&self, at: Location) -> (Location, CommandFacts) {
         let start = Location { line: 0, ..at };
         let command = self.commands.range(start..=at).next_back();
-        command.map(|(_, facts)| *facts).unwrap_or_default()
+        command.map_or((start, CommandFacts::default()), |(at, facts)| {
+            (*at, *facts)
+        })
+    }
+
+    /// Whether the line `at` was printed after the line `earlier`, and without a visible filter.
+    pub fn is_whole_output_after(&self, at: Location, earlier: Location) -> bool {
+        let (command, facts) = self.locate_command_above(at);
+        // kcat's own output says that it lists one topic.
+        let has_filter = self
+            .topic_filter
+            .is_some_and(|it| (command..=at).contains(&it));
+        let may_be_older = facts.prints_file && earlier < command;
+        let is_below = at.source == earlier.source && earlier < at;
+        is_below && !(facts.is_filtered || has_filter || may_be_older)
     }
 
     pub fn is_filtered(&self, at: Location) -> bool {

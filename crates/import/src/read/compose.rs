@@ -1,10 +1,8 @@
-//! The services of a Compose file: how many brokers they run, and where those keep their logs.
+//! The services of a Compose file: how many brokers they run, and with which ids.
 
 use std::collections::BTreeSet;
-use std::path::Path;
 
 use super::container;
-use super::image::Image;
 use super::tree::Node;
 use crate::parsed_input::{is_expression, resolve_placeholder};
 
@@ -28,44 +26,13 @@ pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
     Some(container_count(service))
 }
 
-fn container_count(service: &Node) -> usize {
+pub fn container_count(service: &Node) -> usize {
     let count = replicas(service).and_then(Node::scalar);
     count.and_then(|count| count.parse().ok()).unwrap_or(1)
 }
 
-fn replicas(service: &Node) -> Option<&Node> {
+pub fn replicas(service: &Node) -> Option<&Node> {
     service.get("deploy/replicas").or(service.get("scale"))
-}
-
-/// The part of a service that leaves open whether Compose starts it: a profile, or a variable as
-/// its number of replicas.
-///
-/// The output of `docker compose config` keeps the profiles, but lists only the services that start.
-pub fn start_condition<'a>(file: &Node, service: &'a Node) -> Option<&'a Node> {
-    let profile = service.items("profiles").first();
-    let is_variable = |count: &&Node| count.scalar().is_some_and(|text| text.contains('$'));
-    profile
-        .filter(|_| !(names_networks(file) && is_normalized(service)))
-        .or(replicas(service).filter(is_variable))
-}
-
-/// Whether a service has the form that `docker compose config` prints: its networks and variables
-/// are maps, and its keys are in alphabetical order.
-fn is_normalized(service: &Node) -> bool {
-    let is_map = |key| service.get(key).is_some_and(|it| !it.entries().is_empty());
-    let keys = service.entries().iter().map(|(key, _)| &**key);
-    // Some other keys, such as `profiles`, are printed out of order.
-    let sorted = keys.filter(|key| ["environment", "image", "networks"].contains(key));
-    is_map("networks") && is_map("environment") && sorted.is_sorted()
-}
-
-/// Whether a file spells out network names such as `PROJECT_default`, as `docker compose config` does.
-fn names_networks(file: &Node) -> bool {
-    let Some((project, networks)) = file.text("name").zip(file.get("networks")) else {
-        return false;
-    };
-    let mut networks = networks.entries().iter();
-    networks.any(|(key, network)| network.text("name") == Some(&format!("{project}_{key}")))
 }
 
 pub fn node_id(service: &Node) -> Option<&str> {
@@ -132,44 +99,6 @@ pub fn conflicting_node_id(services: &Node) -> Option<&Node> {
     })
 }
 
-/// Finds a Compose service's tmpfs mount that may hold the broker's log directories. A path with a
-/// `$` variable may be anywhere.
-pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option<&'a Node> {
-    let directories = match kafka_env_value(service, "LOG_DIRS") {
-        Some(list) => list.split(',').map(str::trim).collect(),
-        None => image.data_directories().to_vec(),
-    };
-
-    let holds_data = |target: &str| {
-        directories.iter().any(|directory| {
-            Path::new(directory).starts_with(target)
-                || directory.contains('$')
-                || target.contains('$')
-        })
-    };
-
-    let is_tmpfs =
-        |volume: &str| file.text(&format!("volumes/{volume}/driver_opts/type")) == Some("tmpfs");
-    let mounts = service.items("tmpfs").iter().chain(service.get("tmpfs"));
-    let mounts = mounts.filter_map(|mount| Some((mount, mount.scalar()?.split(':').next()?)));
-    let volumes = service.items("volumes").iter().filter_map(|volume| {
-        // A volume is either `source:target[:mode]` or a map.
-        let (source, target) = match volume.scalar() {
-            Some(text) => text.split(':').next().zip(text.split(':').nth(1))?,
-            None => (
-                volume.text("source").unwrap_or_default(),
-                volume.text("target")?,
-            ),
-        };
-        (volume.text("type") == Some("tmpfs") || is_tmpfs(source)).then_some((volume, target))
-    });
-
-    mounts
-        .chain(volumes)
-        .find(|(_, target)| holds_data(target))
-        .map(|(mount, _)| mount)
-}
-
 /// The volume name or host path that a Compose mount refers to.
 pub fn mount_source(mount: &Node) -> Option<&str> {
     let short = mount.scalar().and_then(|text| text.split(':').next());
@@ -185,10 +114,10 @@ pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
     let mut names: BTreeSet<_> = plain.map(|(name, _)| name.to_string()).collect();
 
     for (_, service) in services.entries() {
-        if service.has_any(&["volumes_from"]) {
+        if service.has_value(&["volumes_from"]) {
             names.clear();
         } else if container::broker_image(service).is_none()
-            || service.has_any(&["command", "entrypoint"])
+            || service.has_value(&["command", "entrypoint"])
         {
             for name in service.items("volumes").iter().filter_map(mount_source) {
                 names.remove(name);
@@ -205,16 +134,7 @@ pub fn kafka_env_value<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
 
 /// Like [`kafka_env_value`], with the node that holds the value.
 fn kafka_env<'a>(service: &'a Node, name: &str) -> Option<(&'a Node, &'a str)> {
-    let entries = service
-        .get("environment")?
-        .entries()
-        .iter()
-        .filter_map(|(key, node)| Some((node, (&**key, node.scalar()?))));
-    let items = service
-        .items("environment")
-        .iter()
-        .filter_map(|item| Some((item, item.scalar()?.split_once('=')?)));
-    entries.chain(items).find_map(|(node, (key, value))| {
+    container::variables(service).find_map(|(node, key, value)| {
         (key.strip_prefix("KAFKA_")?.trim_start_matches("CFG_") == name).then_some((node, value))
     })
 }

@@ -1,7 +1,7 @@
 //! Recognizes the program that a Compose service, a Kubernetes container or a Helm chart runs.
 
 use super::image::Image;
-use super::tree::Node;
+use super::tree::{EXPRESSION, Node};
 
 const NON_BROKER_COMMAND_MARKERS: [&str; 6] = [
     "kafka-topics",
@@ -71,18 +71,39 @@ pub fn seems_to_run_broker(node: &Node) -> bool {
 /// Whether a container only runs a command-line tool, for example to create topics, or idles with
 /// `sleep` or `tail`.
 pub fn runs_only_tool(node: &Node) -> bool {
-    let is_broker = calls_kafka_server_start(node)
-        || strings_under(node, &["environment", "env"]).any(|variable| {
-            ["LISTENERS", "NODE_ID", "PROCESS_ROLES"]
-                .iter()
-                .any(|word| variable.contains(word))
-        });
-    !is_broker
+    !shows_broker(node)
         && command_strings(node).any(|command| {
             NON_BROKER_COMMAND_MARKERS
                 .iter()
                 .any(|tool| command.contains(tool))
         })
+}
+
+/// Whether a container's command or variables are those of a broker or a controller.
+fn shows_broker(node: &Node) -> bool {
+    calls_kafka_server_start(node)
+        || strings_under(node, &["environment", "env"]).any(|variable| {
+            ["LISTENERS", "NODE_ID", "PROCESS_ROLES"]
+                .iter()
+                .any(|word| variable.contains(word))
+        })
+}
+
+/// Whether a container with a broker's image runs a broker or a controller.
+pub fn runs_node(node: &Node) -> bool {
+    runs_start_script(node) || shows_broker(node)
+}
+
+/// Whether a container has its image's own command, or calls the script of a known image.
+fn runs_start_script(node: &Node) -> bool {
+    let is_known = |command: &str| START_SCRIPTS.iter().any(|script| command.contains(script));
+    command_strings(node).next().is_none() || command_strings(node).any(is_known)
+}
+
+/// Whether a container's command leaves the log directories to its image and its variables.
+pub fn takes_log_directories_from_environment(node: &Node) -> bool {
+    let sets_them = |command: &str| command.contains("LOG_DIRS") || command.contains("log.dir");
+    runs_start_script(node) && !command_strings(node).any(sets_them)
 }
 
 /// Whether a container calls `kafka-server-start`, bypassing the image's script that turns
@@ -94,10 +115,7 @@ pub fn calls_kafka_server_start(node: &Node) -> bool {
 /// Whether a container's custom command may bypass the image's script that turns environment
 /// variables into settings.
 pub fn may_ignore_environment(node: &Node) -> bool {
-    let is_known = |command: &str| START_SCRIPTS.iter().any(|script| command.contains(script));
-    node.has_any(&["environment", "env"])
-        && command_strings(node).next().is_some()
-        && !command_strings(node).any(is_known)
+    node.has_any(&["environment", "env"]) && !runs_start_script(node)
 }
 
 /// Whether a container runs a known image of Kafka Connect.
@@ -136,6 +154,23 @@ fn mounts_with_targets(node: &Node) -> impl Iterator<Item = (&Node, &str)> {
     })
 }
 
+/// The environment variables of a Compose service or a Kubernetes container: each one's place in
+/// the document, its name and its value.
+pub fn variables(node: &Node) -> impl Iterator<Item = (&Node, &str, &str)> {
+    let map = node.get("environment").map(Node::entries);
+    let entries = map.unwrap_or_default().iter();
+    let entries = entries.filter_map(|(name, value)| Some((value, &**name, value.scalar()?)));
+    let items = node.items("environment").iter().filter_map(|item| {
+        let (name, value) = item.scalar()?.split_once('=')?;
+        Some((item, name, value))
+    });
+    let env = node.items("env").iter().filter_map(|item| {
+        let value = item.text("value").unwrap_or(EXPRESSION);
+        Some((item, item.text("name")?, value))
+    });
+    entries.chain(items).chain(env)
+}
+
 fn command_strings(node: &Node) -> impl Iterator<Item = &str> {
     strings_under(node, &["command", "entrypoint", "args"])
 }
@@ -149,6 +184,10 @@ fn strings_under<'a>(node: &'a Node, keys: &'static [&str]) -> impl Iterator<Ite
         items
             .filter_map(|item| item.scalar().or(item.text("name")))
             .chain(entries.iter().map(|(key, _)| &**key))
-            .chain(node.text(key))
+            .chain(
+                node.get(key)
+                    .filter(|it| !it.is_null())
+                    .and_then(Node::scalar),
+            )
     })
 }

@@ -6,6 +6,7 @@
 
 mod chart;
 mod msk;
+mod storage;
 
 use super::context::Context;
 use super::identify::{is_kafka_helm_values, is_set};
@@ -72,6 +73,11 @@ impl Deployment<'_> {
             Some("KafkaNodePool") => self.read_node_pool(node),
             Some("KRaftController") => self.read_kraft_controller(node),
             Some("StatefulSet" | "Deployment") => self.read_kubernetes_workload(node),
+            Some("DaemonSet" | "ReplicaSet" | "Pod") => {
+                if let Some(pod) = node.get("spec/template/spec").or(node.get("spec")) {
+                    self.read_workload_storage(node, pod);
+                }
+            }
             _ => {}
         }
         self.read_compose_file(node);
@@ -139,7 +145,7 @@ impl Deployment<'_> {
             let section = self.context.layer.section;
             self.parsed.containers.insert(section, (self.locate)(image));
             self.add_defaults(image, software);
-        } else if !node.has_any(&["command", "entrypoint"]) {
+        } else if !node.has_value(&["command", "entrypoint"]) {
             self.add_defaults(image, software);
         }
     }
@@ -305,13 +311,7 @@ impl Deployment<'_> {
         }
 
         self.warn_unresolved(node.get("spec/volumeClaimTemplates"));
-        let volumes = || pod.items("volumes").iter();
-        let persists = node.get("spec/volumeClaimTemplates").is_some()
-            || volumes().any(|volume| volume.has_any(&["persistentVolumeClaim", "hostPath"]));
-        if !persists {
-            self.warn_unresolved(volumes().chain(pod.get("volumes")));
-            self.warn_ephemeral_storage_at(volumes().find_map(|volume| volume.get("emptyDir")));
-        }
+        self.read_workload_storage(node, pod);
 
         if node.text("kind") == Some("StatefulSet") {
             let id = DeploymentId::StatefulSets(namespace(node));
@@ -331,29 +331,25 @@ impl Deployment<'_> {
         let id = DeploymentId::Compose((self.locate)(file));
         self.parsed.empty_volumes = compose::empty_volumes(file, services);
         for (name, service) in services.entries() {
-            let image = container::broker_image(service).map(|(image, ..)| image);
-            if let Some(image) = image {
-                if let Some(variable) = compose::unresolved_identity(service) {
-                    self.warn_uncertain(variable, UncertainConfig::UnresolvedNodes);
-                }
-                self.warn_unresolved(
-                    service
-                        .items("volumes")
-                        .iter()
-                        .filter_map(|it| it.get("type")),
-                );
-                self.warn_ephemeral_storage_at(compose::data_on_tmpfs(file, service, image));
-            }
-            if (image.is_some() || compose::node_id(service).is_some())
-                && let Some(condition) = compose::start_condition(file, service)
+            let image = container::broker_image(service);
+            if image.is_some()
+                && let Some(variable) = compose::unresolved_identity(service)
             {
-                self.warn_uncertain(condition, UncertainConfig::OptionalService);
+                self.warn_uncertain(variable, UncertainConfig::UnresolvedNodes);
+            }
+            if image.is_some() || compose::node_id(service).is_some() {
+                // Even the output of `docker compose config` can list a service that does not start.
+                if let Some(profile) = service.items("profiles").first() {
+                    self.warn_uncertain(profile, UncertainConfig::OptionalService);
+                }
+                self.warn_unresolved(compose::replicas(service));
             }
             if let Some(count) = compose::broker_count(service, image.is_some()) {
                 self.add_pool_of_size(id.clone(), service, name, count, BROKER_ONLY_ROLES);
             }
         }
 
+        self.read_compose_storage(file, services);
         if let Some(id) = compose::conflicting_node_id(services) {
             self.warn_uncertain(id, UncertainConfig::ConflictingNodeId);
         }

@@ -61,6 +61,20 @@ impl Image {
         })
     }
 
+    /// The environment variable from which the image takes `log.dirs`.
+    pub fn log_directories_variable(self) -> &'static str {
+        match self {
+            Image::Bitnami => "KAFKA_CFG_LOG_DIRS",
+            _ => "KAFKA_LOG_DIRS",
+        }
+    }
+
+    /// Whether the image's default log directory is named after the node, so that nodes can share
+    /// a volume.
+    pub fn has_directory_per_node(self) -> bool {
+        matches!(self, Image::Debezium | Image::Wurstmeister)
+    }
+
     /// The directories that may hold the logs if no variable names them.
     pub fn data_directories(self) -> &'static [&'static str] {
         match self {

@@ -5,10 +5,11 @@
 mod cells;
 mod job;
 
+use std::num::NonZeroU32;
+
 use super::line::Line;
 use super::session::kind_shown;
 use crate::parsed_input::ParsedInput;
-use crate::transcript::OutputKind;
 use cells::Cell;
 
 const NAME_HEADINGS: [&str; 5] = ["NAME", "NAMES", "Name", "CONTAINER ID", "SERVICE"];
@@ -20,7 +21,7 @@ const DESIRED_HEADINGS: [&str; 3] = ["DESIRED", "PODS", "REPLICAS"];
 const MAX_HEADINGS: usize = 32;
 
 /// The states of a container or pod that serves.
-const RUNNING_STATES: [&str; 3] = ["Up", "running", "Running"];
+const RUNNING_STATES: [&str; 4] = ["Up", "running", "Running", "RUNNING"];
 /// The healthy states of what else `kubectl` and `helm` list: nodes, volumes, namespaces, releases.
 const RESOURCE_STATES: [&str; 4] = ["Ready", "Bound", "Active", "deployed"];
 /// The states of a container, pod or job that has ended without an error.
@@ -47,14 +48,12 @@ const CONTAINER_STATES: [&str; 10] = [
     "dead",
 ];
 
-/// Records the first row that is not healthy. Returns whether `lines` have a listing with a header.
+/// Records the first row that is not healthy, and the clean exits of what may be brokers. Returns
+/// whether `lines` have a listing with a header.
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) -> bool {
-    let shows_partitions = |line: &Line| kind_shown(line) == Some(OutputKind::Partitions);
-    let last_description = lines.iter().rposition(shows_partitions);
-
     let mut has_listing = false;
     let mut header: Option<Header> = None;
-    for (index, line) in lines.iter_mut().enumerate() {
+    for line in lines {
         if let Some(found) = Header::parse(line) {
             // `kubectl get all` goes on with tables that have no states.
             header = found.shows_health().then_some(found);
@@ -69,12 +68,12 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) -> bool {
             continue;
         };
 
-        // A broker that shuts down cleanly leaves its ISRs first, so a later description shows it.
-        let may_have_finished = row.is_job || last_description > Some(index);
-        let is_healthy = row.is_serving() || (row.has_finished() && may_have_finished);
+        let is_healthy = row.is_serving() || row.has_finished();
         line.is_healthy_row = is_healthy && is_in_table;
         if !is_healthy {
             parsed.transcript.unnamed_outage.get_or_insert(line.at);
+        } else if row.has_finished() && !row.is_job {
+            parsed.clean_exits.add(line.at);
         }
     }
     has_listing
@@ -156,7 +155,10 @@ impl<'a> Row<'a> {
                 .map(|(_, text)| *text)
         };
 
+        // Zero means that a workload was scaled down, but every Deployment keeps old ReplicaSets
+        // whose DESIRED is 0.
         let desired = under(&DESIRED_HEADINGS).find(|count| !count.is_empty());
+        let desired = desired.filter(|count| *count != "0" || header.has(&["DESIRED"]));
         let is_ready = |cell| is_full_count(cell) || cell == "True" || Some(cell) == desired;
 
         let is_job = if let Some(service) = under(&["SERVICE"]).next() {
@@ -218,6 +220,7 @@ impl<'a> Row<'a> {
         let is_healthy = |cell: &&str| {
             after_state(cell, &RUNNING_STATES).is_some_and(is_unqualified)
                 || after_state(cell, &RESOURCE_STATES).is_some()
+                || is_running_project(cell)
         };
         !self.is_unready && self.states.iter().all(is_healthy)
     }
@@ -233,6 +236,13 @@ impl<'a> Row<'a> {
 fn after_state<'a>(cell: &'a str, states: &[&str]) -> Option<&'a str> {
     let mut ends = states.iter().filter_map(|state| cell.strip_prefix(state));
     ends.find(|end| end.is_empty() || end.starts_with(' '))
+}
+
+/// Whether `docker compose ls` counts only running containers, as in `running(3)`.
+fn is_running_project(cell: &str) -> bool {
+    let count = cell.strip_prefix("running(");
+    let count = count.and_then(|rest| rest.strip_suffix(')'));
+    count.is_some_and(|count| count.parse::<NonZeroU32>().is_ok())
 }
 
 fn is_container_state(cell: &str) -> bool {

@@ -22,10 +22,17 @@ const OUTAGE_PHRASES: [&str; 11] = [
 ];
 /// The text before a container's exit code, in Docker and in Compose 2 and 1.
 const EXIT_CODE_PREFIXES: [&str; 3] = ["Exited (", "exited (", "  Exit "];
+/// The states, as systemd prints them, of a unit that does not serve.
+const IDLE_UNIT_STATES: [&str; 5] = ["failed", "inactive", "dead", "activating", "deactivating"];
+const UNIT_LOAD_STATES: [&str; 5] = ["loaded", "not-found", "masked", "bad-setting", "error"];
 /// A terminal can wrap a warning over this many lines.
 const MAX_WRAPPED_LINES: usize = 4;
 
 pub fn read(lines: &[Line], parsed: &mut ParsedInput) {
+    if let Some(line) = lines.iter().find(|line| shows_idle_unit(line)) {
+        parsed.transcript.unnamed_outage.get_or_insert(line.at);
+    }
+
     let mut index = 0;
     while let Some(line) = lines.get(index) {
         index += 1;
@@ -82,6 +89,20 @@ fn is_unit_in_trouble(text: &str) -> bool {
     text.split_once("Active: ").is_some_and(|(_, state)| {
         state.starts_with(char::is_lowercase) && !harmless.iter().any(|it| state.starts_with(it))
     })
+}
+
+/// Whether a line is the answer of `systemctl is-active`, perhaps after `host:`, or a row of
+/// `systemctl --failed` or `list-units`, for a unit that does not serve.
+fn shows_idle_unit(line: &Line) -> bool {
+    let is_idle = |state: &str| IDLE_UNIT_STATES.contains(&state);
+    let text = line.text.trim_start_matches(['●', '×', '*', ' ', '\t']);
+    let (name, state) = text.rsplit_once(':').unwrap_or(("", text));
+    let is_answer = is_idle(state.trim()) && !name.trim_end().contains(' ');
+
+    let mut words = text.split_whitespace().skip_while(|it| !it.contains('.'));
+    let is_row =
+        words.any(|word| UNIT_LOAD_STATES.contains(&word)) && words.next().is_some_and(is_idle);
+    (is_answer || is_row) && !line.is_comment()
 }
 
 /// Whether two words are the READY and STATUS columns of a pod that is not ready or is being

@@ -123,7 +123,7 @@ fn subcommand<'a>(arguments: &[&'a str]) -> Option<&'a str> {
 fn lists_containers(arguments: &[&str]) -> bool {
     match skip_options(arguments, &CONTAINER_TOOL_OPTIONS) {
         ["compose", rest @ ..] => lists_containers(rest),
-        ["ps", ..] | ["container", "ps" | "ls" | "list", ..] => true,
+        ["ps" | "ls", ..] | ["container", "ps" | "ls" | "list", ..] => true,
         _ => false,
     }
 }

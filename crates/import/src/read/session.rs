@@ -390,6 +390,7 @@ fn read_command(command: &Command, shown: &BTreeSet<OutputKind>, parsed: &mut Pa
         if let Some(kind) = statement.output_kind() {
             unclaimed.retain(|other| !kind.includes(*other));
         } else if statement.reads_file() {
+            facts.prints_file |= unclaimed.contains(&OutputKind::Partitions);
             transcript.add_unrequested_output(&std::mem::take(&mut unclaimed));
         }
     }

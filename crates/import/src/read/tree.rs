@@ -89,6 +89,16 @@ impl Node {
         }
     }
 
+    /// Whether any of `keys` has a value. Compose's JSON has `null` for those that are not set.
+    pub fn has_value(&self, keys: &[&str]) -> bool {
+        let mut values = keys.iter().filter_map(|key| self.child(key));
+        values.any(|value| !value.is_null())
+    }
+
+    pub fn is_null(&self) -> bool {
+        matches!(self.scalar(), Some("null" | "~"))
+    }
+
     pub fn has_any(&self, keys: &[&str]) -> bool {
         self.entries().iter().any(|(key, _)| keys.contains(&&**key))
     }

@@ -61,6 +61,7 @@ fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> 
         CommonCause::EarlierOutput => say!(text, ImportNextLastOutput),
         CommonCause::StillListed(broker, ..) => say!(text, ImportNextRecheck, broker),
         CommonCause::Down(broker, _) => say!(text, ImportNextStart, broker),
+        CommonCause::ManyDown(_) => say!(text, ImportNextStartAll),
         CommonCause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker),
         CommonCause::ManyBehind(_) => say!(text, ImportNextCatchUpAll),
         CommonCause::SingleReplica(topics) | CommonCause::NoSpareReplica(topics) => {
@@ -88,7 +89,10 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         }
         Reason::LosesRecord => return replication_advice(text, report, report.findings.iter()),
         Reason::Quorum(..) => quorum::advice_for_quorum(text, &report.cluster.quorum),
-        Reason::Hazard(Problem::EphemeralStorage) => say!(text, ImportNextStorage),
+        Reason::Hazard(Problem::EphemeralStorage | Problem::LogOutsideVolume) => {
+            say!(text, ImportNextStorage)
+        }
+        Reason::Hazard(Problem::SharedLogDirectory) => say!(text, ImportNextOwnVolume),
         Reason::Hazard(Problem::TooFewBrokers(_, n) | Problem::TooFewForInternal(_, _, n)) => {
             say!(text, ImportNextBrokers, n)
         }
@@ -123,6 +127,9 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
             UncertainConfig::MissingNodePool | UncertainConfig::MissingControllerPool,
         ) => {
             say!(text, ImportNextNodePools)
+        }
+        Reason::UncertainConfig(_, UncertainConfig::MskServerless) => {
+            say!(text, ImportNextDescribe)
         }
         Reason::UncertainConfig(_, UncertainConfig::MissingHosts) => say!(text, ImportNextHosts),
         Reason::UnknownSoftware(at) | Reason::UncertainConfig(at, _) => {

@@ -19,11 +19,14 @@ pub fn error(text: &Text, error: &ImportError) -> String {
             say!(text, ImportRenderValues),
             say!(text, ImportFormats),
         ]),
-        ImportError::Invalid(source, at, invalid) => format!(
-            "{}: {}",
-            line(text, source, at.line),
-            problem(text, invalid)
-        ),
+        ImportError::Invalid(source, at, invalid) => {
+            let mut sentences = vec![problem(text, invalid)];
+            if *invalid == Problem::UncertainConfig(UncertainConfig::MskServerless) {
+                sentences.push(say!(text, ImportNextDescribe));
+            }
+            let message = text.sentences(sentences);
+            format!("{}: {message}", line(text, source, at.line))
+        }
     }
 }
 
@@ -85,6 +88,8 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
         Problem::NothingRead => say!(text, ImportNothingRead),
         Problem::InvalidSyntax => say!(text, ImportInvalidSyntax),
         Problem::EphemeralStorage => say!(text, ImportEphemeralStorage),
+        Problem::LogOutsideVolume => say!(text, ImportLogOutsideVolume),
+        Problem::SharedLogDirectory => say!(text, ImportSharedLogDirectory),
         Problem::NoControlledShutdown => say!(text, ImportNoControlledShutdown),
         Problem::Disagreement(name, value) => say!(text, ImportDisagreement, name, value),
         Problem::MissingTopics(n, total) => say!(text, ImportMissingTopics, n, total),
@@ -108,6 +113,7 @@ fn uncertain_config_message(text: &Text, kind: UncertainConfig) -> String {
         UncertainConfig::NotReady => say!(text, ImportFormNotReady),
         UncertainConfig::Unattached => say!(text, ImportFormUnattached),
         UncertainConfig::UnseenConfiguration => say!(text, ImportFormUnseen),
+        UncertainConfig::MskServerless => say!(text, ImportFormMskServerless),
         UncertainConfig::NoInitialControllers => say!(text, ImportFormNoInitialControllers),
         UncertainConfig::OwnQuorum => say!(text, ImportFormOwnQuorum),
         UncertainConfig::UnmergedService => say!(text, ImportFormUnmerged),

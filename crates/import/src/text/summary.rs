@@ -57,6 +57,13 @@ pub fn describe_cause(text: &Text, cause: &CommonCause) -> String {
             say!(text, ImportCauseStillListed, n),
         ]),
         CommonCause::Down(broker, n) => say!(text, ImportCauseDown, broker, n),
+        CommonCause::ManyDown(ids) => {
+            say!(
+                text,
+                ImportCauseManyDown,
+                names = format_truncated_ids(text, ids)
+            )
+        }
         CommonCause::Behind(broker, n) => say!(text, ImportCauseBehind, broker, n),
         CommonCause::ManyBehind(ids) => {
             say!(

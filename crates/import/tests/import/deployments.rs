@@ -3,10 +3,10 @@
 use highwater_i18n::Text;
 use highwater_import::ImportAnswer::{Safe, Unknown};
 use highwater_import::Source;
-use highwater_import::text::advice_for_reason;
+use highwater_import::text::{advice_for_reason, error};
 
 use crate::cases::{check, read};
-use crate::support::import;
+use crate::support::{import, try_import};
 
 const PASSES: &str = "| Safe | no-warnings";
 const NEEDS_POOL: &str = "| Unknown | UncertainConfig(MissingNodePool)";
@@ -72,7 +72,7 @@ fn a_risk_in_the_settings_counts_without_knowing_the_brokers() {
 fn the_advice_names_what_to_paste() {
     for (file, command) in [
         ("strimzi-without-pool.yaml", "kubectl get kafkanodepools"),
-        ("profiles.yml", "docker compose config"),
+        ("profiles.yml", "Delete the profiles lines"),
     ] {
         let report = import(&read(file));
         let advice = advice_for_reason(&Text::english(), &report, &report.assessment.reasons[0]);
@@ -110,8 +110,9 @@ fn strimzi_never_passes_on_the_voters_or_a_rack() {
 fn compose_must_show_which_kafka_nodes_start() {
     let file = read("profiles.yml");
     let with = |key| file.replace("profiles: [cluster]", key);
-    check(OPTIONAL, &with("scale: ${COUNT}"));
-    check(OPTIONAL, &with("deploy: {replicas: '${COUNT:-0}'}"));
+    let unresolved = "| Unknown | UncertainConfig(UnresolvedNodes)";
+    check(unresolved, &with("scale: ${COUNT}"));
+    check(unresolved, &with("deploy: {replicas: '${COUNT:-0}'}"));
     check(OPTIONAL, &format!("name: shop\n{file}"));
     check(
         "| Unknown | UncertainConfig(UnmergedService)",
@@ -124,21 +125,41 @@ fn compose_must_show_which_kafka_nodes_start() {
         PASSES,
         &format!("{always}  ui:\n    image: example/ui\n    profiles: [tools]\n"),
     );
+}
 
-    let named = format!("name: shop\n{file}networks:\n  default:\n    name: shop_default\n");
-    let (image, networks) = (
-        "    image: apache/kafka:4.1.0\n",
-        "    networks:\n      default: null\n",
-    );
-    check(OPTIONAL, &named);
+#[test]
+fn a_file_with_profiles_passes_once_the_advice_is_followed() {
+    for file in [
+        "rendered-named-network.yml",
+        "rendered-without-interpolation.yml",
+    ] {
+        let profiles = "    profiles:\n      - cluster\n";
+        check(PASSES, &read(file).replace(profiles, ""));
+    }
+}
+
+#[test]
+fn only_a_null_command_is_no_custom_command() {
+    let with = |command| read("rendered.json").replace("\"command\": null", command);
+    check(PASSES, &with("\"args\": null"));
     check(
-        OPTIONAL,
-        &named.replace(image, &format!("{image}{networks}")),
+        "| Unknown | UnknownSoftware",
+        &with("\"command\": [\"/my.sh\"]"),
     );
-    let rendered = named
-        .replace(image, "")
-        .replace("FACTOR: 3\n", &format!("FACTOR: 3\n{image}{networks}"));
-    check(PASSES, &rendered);
+}
+
+#[test]
+fn msk_serverless_is_refused_by_name() {
+    let cloud_formation = "Resources:\n  Orders:\n    Type: AWS::MSK::ServerlessCluster\n";
+    for file in [&read("msk-serverless.tf"), cloud_formation] {
+        let refusal = try_import(file, &[]).expect_err("a refusal");
+        let said = error(&Text::english(), &refusal);
+        assert!(
+            said.contains("MSK Serverless") && said.contains("--describe"),
+            "{said}"
+        );
+        assert!(!said.contains("helm"), "{said}");
+    }
 }
 
 #[test]

@@ -1,6 +1,9 @@
 //! Listings of containers, pods and services beside a description of the partitions.
 
+use highwater_import::{Reason, assess_shutdown};
+
 use crate::cases::{check, read};
+use crate::support::import;
 
 const SAFE: &str = "stop=2 | Safe | no-warnings";
 const IN_TROUBLE: &str = "stop=2 | Unknown | UnnamedOutage";
@@ -45,6 +48,8 @@ fn a_healthy_listing_changes_nothing() {
          kafka   kafka-3   1/1   Running   4 (2d ago)   9d\n",
         "$ kubectl get all\nNAME   READY   STATUS\npod/kafka-3   1/1   Running\n\n\
          NAME   TYPE   PORT(S)\nservice/kafka   ClusterIP   9092/TCP\n",
+        "$ docker compose ls\nNAME   STATUS       CONFIG FILES\nshop   running(3)   /srv/a.yml\n",
+        "$ kubectl get kafka\nNAME   REPLICAS   READY   STATUS\nkafka   3   3   RUNNING\n",
         "$ kubectl get pvc\nNAME   STATUS   VOLUME\ndata-kafka-3   Bound   pvc-1\n",
     ] {
         check_everywhere(SAFE, listing);
@@ -75,7 +80,12 @@ fn any_other_state_rules_out_a_safe_stop() {
     }
 
     // Below a header, the state need not be a known one.
-    for state in states.into_iter().chain(["Initialized", "hibernating"]) {
+    for state in states.into_iter().chain([
+        "Initialized",
+        "hibernating",
+        "exited(1), running(2)",
+        "running(0)",
+    ]) {
         for listing in LISTINGS {
             check_everywhere(IN_TROUBLE, &listing.replace("{}", state));
         }
@@ -92,6 +102,20 @@ fn pods_and_services_must_be_running() {
         ("  Active: active (exited) since Mon", IN_TROUBLE),
         ("  Active: reloading (reload) since Mon", IN_TROUBLE),
         ("  Active: failed (Result: signal)", IN_TROUBLE),
+        ("active", SAFE),
+        ("kafka3: active", SAFE),
+        ("failed", IN_TROUBLE),
+        ("dead", IN_TROUBLE),
+        ("activating", IN_TROUBLE),
+        ("kafka3.example.com: inactive", IN_TROUBLE),
+        ("10.0.0.3:22: failed", IN_TROUBLE),
+        ("  kafka.service loaded active running Kafka", SAFE),
+        ("● kafka.service loaded failed failed Kafka", IN_TROUBLE),
+        ("kafka@3.service   loaded   inactive   dead", IN_TROUBLE),
+        ("orders-dead-letter", SAFE),
+        ("topic: orders-failed", SAFE),
+        ("Messages that were retried and failed", SAFE),
+        ("# kafka3: failed", SAFE),
     ] {
         check(case, &format!("{state}\n{}", described()));
     }
@@ -105,6 +129,49 @@ fn a_broker_that_ended_cleanly_needs_a_later_description() {
             check(SAFE, &format!("{listing}{}", described()));
             check(IN_TROUBLE, &format!("{}{listing}", described()));
         }
+    }
+}
+
+#[test]
+fn only_a_whole_description_excuses_a_clean_exit() {
+    const EXIT: &str = "NAME      STATUS\nkafka-3   Exited (0) 5 seconds ago\n";
+    const AUDIT: &str = "Topic: audit PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas=2\n\
+        Topic: audit Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n";
+    const DESCRIBE: &str = "$ kafka-topics.sh --bootstrap-server localhost:9092 --describe";
+    let (whole, bare) = (described(), read("healthy-describe.txt"));
+
+    check(SAFE, &format!("{whole}{EXIT}{whole}"));
+    check(SAFE, &format!("{EXIT}{bare}"));
+    for later in [
+        format!("{DESCRIBE} --topic audit\n{AUDIT}"),
+        format!("{DESCRIBE} | grep -v internal\n{bare}"),
+        format!("$ cat yesterday.txt\n{bare}"),
+        AUDIT.to_owned(),
+    ] {
+        check(IN_TROUBLE, &format!("{whole}{EXIT}{later}"));
+        check(
+            &format!("healthy-describe.txt {IN_TROUBLE}"),
+            &format!("{EXIT}{later}"),
+        );
+    }
+    let one_topic = format!("{EXIT}{DESCRIBE} --topic audit\n{AUDIT}");
+    check("| Unknown | UnnamedOutage", &one_topic);
+}
+
+#[test]
+fn the_answer_names_the_line_of_the_server() {
+    for (file, line) in [
+        ("is-active-failed.txt", 4),
+        ("exit-before-one-topic.txt", 9),
+        ("podset-without-pods.txt", 3),
+    ] {
+        let reasons = assess_shutdown(&import(&read(file)), &[2])
+            .assessment
+            .reasons;
+        assert!(
+            matches!(reasons[..], [Reason::UnnamedOutage(at)] if at.line == line),
+            "{file}: {reasons:?}"
+        );
     }
 }
 
@@ -170,6 +237,9 @@ fn a_job_is_known_by_its_service_or_by_the_last_word_of_its_name() {
         (service, "kafka-setup", "infinity"),
         (service, "create-topics", "job-board-kafka"),
         (container, "shop-kafka-init-1", "job-board-kafka-3-1"),
+        (service, "db-seed", "kafka-seed"),
+        (service, "seed-topics", "seed-broker"),
+        (container, "shop-db-seed-1", "shop-kafka-seed-1"),
         (container, "shop_setup_1", "init-kafka-1"),
         (pod, "create-topics-x7k2p", "job-kafka"),
         (pod, "pod/seed", "seed-0"),

@@ -12,6 +12,7 @@ mod quoted;
 mod reading;
 mod renaming;
 mod software;
+mod storage;
 mod summary;
 mod support;
 mod trouble;

@@ -5,6 +5,7 @@ use highwater_import::{
     AssessmentBasis, CommonCause, ImportReport, ImportSummary, assess_shutdown, samples, text,
 };
 
+use crate::cases::read;
 use crate::support::import;
 
 #[test]
@@ -61,6 +62,32 @@ fn causes_name_the_broker_or_the_topics() {
             "{text}"
         );
     }
+}
+
+#[test]
+fn an_offline_partition_waits_for_its_last_in_sync_replica() {
+    let one = read("offline-last-replica.txt");
+    let report = import(&one);
+    let causes = ImportSummary::new(&report, None).causes;
+    assert_eq!(causes, [CommonCause::Down(4, 3)]);
+    assert_eq!(
+        text::collect_advice(
+            &Text::english(),
+            &report,
+            &causes,
+            &report.assessment,
+            |_| None
+        ),
+        ["Start broker 4, and wait until it is back in its ISRs."]
+    );
+
+    let three = one
+        .replace("3,4,1\tIsr: 4", "3,5,1\tIsr: 5")
+        .replace("4,1,2\tIsr: 4", "6,1,2\tIsr: 6");
+    assert_eq!(
+        ImportSummary::new(&import(&three), None).causes,
+        [CommonCause::ManyDown(vec![4, 5, 6])]
+    );
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use super::{BROKER_ONLY_ROLES, Deployment};
 use crate::entry::Scope;
 use crate::parsed_input::MskResource;
+use crate::problem::UncertainConfig;
 use crate::read::release::{self, leading_version};
 use crate::read::tree::Node;
 use crate::software::{MSK, msk_defaults};
@@ -16,6 +17,12 @@ const UNKNOWN_ZONE_COUNT: usize = 0;
 impl Deployment<'_> {
     /// Reads a map that defines an MSK cluster or configuration. Ignores any other map.
     pub(super) fn read_msk(&mut self, node: &Node) {
+        let is_serverless = |it: &&Node| it.text("Type") == Some("AWS::MSK::ServerlessCluster");
+        let serverless = node.child("aws_msk_serverless_cluster");
+        if let Some(cluster) = serverless.or(Some(node).filter(is_serverless)) {
+            self.warn_uncertain(cluster, UncertainConfig::MskServerless);
+        }
+
         let count = property(node, "number_of_broker_nodes", "NumberOfBrokerNodes");
         if count.is_none() && !self.context.is_software(&MSK) {
             return;

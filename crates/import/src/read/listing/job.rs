@@ -13,12 +13,13 @@ const NOUNS: [&str; 10] = [
     "migrations",
     "seeder",
 ];
+const SERVER_WORDS: [&str; 5] = ["kafka", "broker", "controller", "node", "zookeeper"];
 const SEPARATORS: [char; 4] = ['-', '_', '.', '/'];
 
 /// Whether a Compose service is a job, such as `kafka-topics` or `init-kafka`. A numbered service is
 /// more likely a broker.
 pub fn is_service(name: &str) -> bool {
-    let has_verb = name.split(SEPARATORS).any(|word| VERBS.contains(&word));
+    let has_verb = name.split(SEPARATORS).any(|word| is_verb(word, name));
     ends_in_job_word(name) || (has_verb && !name.ends_with(|c: char| c.is_ascii_digit()))
 }
 
@@ -43,5 +44,11 @@ fn without_suffix(name: &str, is_suffix: impl Fn(&str) -> bool) -> &str {
 
 fn ends_in_job_word(name: &str) -> bool {
     let last = name.rsplit(SEPARATORS).next().unwrap_or_default();
-    VERBS.contains(&last) || NOUNS.contains(&last) || name.ends_with("set-up")
+    is_verb(last, name) || NOUNS.contains(&last) || name.ends_with("set-up")
+}
+
+/// A seed is also the first node of a cluster, so `db-seed` is a job but `kafka-seed` may be none.
+fn is_verb(word: &str, name: &str) -> bool {
+    let names_server = SERVER_WORDS.iter().any(|server| name.contains(server));
+    VERBS.contains(&word) && !(word == "seed" && names_server)
 }
