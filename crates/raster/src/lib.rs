@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, mpsc};
 
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::fontdb::Database;
+use resvg::usvg::fontdb::{Database, Family, Query};
 use resvg::usvg::{FontResolver, Options, Tree};
 
 /// The longest side of a PNG, in pixels.
@@ -43,9 +43,17 @@ impl Rasterizer {
     pub fn new() -> Result<Rasterizer, RasterError> {
         let mut fonts = Database::new();
         fonts.load_system_fonts();
-        if fonts.is_empty() {
-            return Err(RasterError::NoFonts);
+
+        // fontconfig's first choice for a generic family may not be installed, and resvg omits text
+        // that matches no font. It tries the serif family last, whatever the text asks for.
+        let fallback = fallback_family(&fonts).ok_or(RasterError::NoFonts)?;
+        if !is_installed(&fonts, Family::SansSerif) {
+            fonts.set_sans_serif_family(&fallback);
         }
+        if !is_installed(&fonts, Family::Serif) {
+            fonts.set_serif_family(&fallback);
+        }
+
         Ok(Rasterizer {
             sans_serif: Arc::new(without_serifs(&fonts)),
             fonts: Arc::new(fonts),
@@ -99,9 +107,29 @@ impl Rasterizer {
     }
 }
 
+fn is_installed(fonts: &Database, family: Family) -> bool {
+    let query = Query {
+        families: &[family],
+        ..Query::default()
+    };
+    fonts.query(&query).is_some()
+}
+
+/// An installed family, sans-serif if possible. The shortest name is that of the plain variant.
+fn fallback_family(fonts: &Database) -> Option<String> {
+    let families = fonts.faces().flat_map(|face| &face.families);
+    families
+        .map(|(name, _)| name)
+        .min_by_key(|name| (!is_sans(name), !name.contains("Sans"), name.len(), *name))
+        .cloned()
+}
+
+fn is_sans(family: &str) -> bool {
+    !family.contains("Serif") && !family.contains("Mono")
+}
+
 fn without_serifs(fonts: &Database) -> Database {
     let mut sans = fonts.clone();
-    let is_sans = |name: &str| !name.contains("Serif") && !name.contains("Mono");
     let others = fonts
         .faces()
         .filter(|face| !face.families.iter().any(|(name, _)| is_sans(name)));

@@ -146,6 +146,48 @@ fn a_png_matches_its_svg_with_system_fonts() {
     assert!(png.len() > 20_000, "{}", png.len());
 }
 
+/// A stock Debian has DejaVu, while fontconfig's first choices are fonts that it lacks.
+#[test]
+#[cfg(target_os = "linux")]
+#[ignore = "needs DejaVu; `cargo xtask test` runs it"]
+fn a_png_has_its_text_in_dejavu_alone_with_system_fonts() {
+    use resvg::usvg::fontdb::{Database, Source};
+
+    let mut fonts = Database::new();
+    fonts.load_system_fonts();
+    let dejavu = fonts.faces().find(|it| it.post_script_name == "DejaVuSans");
+    let Some(Source::File(file) | Source::SharedFile(file, _)) = dejavu.map(|it| &it.source) else {
+        panic!("this test needs DejaVu Sans; on Debian, install fonts-dejavu-core")
+    };
+    let folder = place("dejavu");
+    std::fs::create_dir_all(&folder).expect("a directory");
+    std::fs::copy(file, folder.join("DejaVuSans.ttf")).expect("a copy");
+
+    let config = place("fonts.conf");
+    let alias =
+        "<alias><family>sans-serif</family><prefer><family>FreeSans</family></prefer></alias>";
+    let xml = format!(
+        "<fontconfig><dir>{}</dir>{alias}</fontconfig>",
+        folder.display()
+    );
+    std::fs::write(&config, xml).expect("a config");
+
+    let pixels = |title: &str| {
+        let out = place("dejavu.png");
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_highwater"));
+        command.args([
+            "picture",
+            &format!("?script=title_{title}~0_produce&v=1"),
+            "-o",
+        ]);
+        command.arg(&out).env("FONTCONFIG_FILE", &config);
+        success(command.output().expect("the binary starts"));
+        let png = std::fs::read(out).expect("a picture");
+        resvg::tiny_skia::Pixmap::decode_png(&png).expect("a PNG")
+    };
+    assert!(pixels("One") != pixels("Two"), "the title is not drawn");
+}
+
 #[test]
 fn a_recording_of_a_cluster_is_drawn() {
     let svg = drawn(
