@@ -30,7 +30,7 @@ jobs:
       - uses: actions/cache@v6
         with:
           path: ~/.cache/highwater/tools
-          key: test-tools-${{ hashFiles('Cargo.lock') }}
+          key: test-tools-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }} # These files have the tools' versions.
           restore-keys: test-tools-
       - name: Install the toolchain and the fonts for pictures
         run: |
@@ -71,7 +71,7 @@ jobs:
       - uses: actions/cache@v6
         with:
           path: ~/.cache/highwater/tools
-          key: build-tools-${{ hashFiles('Cargo.lock') }}
+          key: build-tools-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }} # These files have the tools' versions.
           restore-keys: build-tools-
       - id: pages
         uses: actions/configure-pages@v6

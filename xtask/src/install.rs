@@ -105,7 +105,9 @@ impl Tool<'_> {
         let (Ok(found), Ok(wanted)) = (Version::parse(found), Version::parse(self.version)) else {
             return false;
         };
-        is_program && (found == wanted || (self.source_version.is_some() && found > wanted))
+        // A requirement such as that of Trunk.toml refuses every pre-release.
+        let is_later = self.source_version.is_some() && found > wanted && found.pre.is_empty();
+        is_program && (found == wanted || is_later)
     }
 
     fn micromamba_command<'s>(&self, sh: &'s Shell, root: &Path, prefix: &Path) -> Option<Cmd<'s>> {
@@ -267,6 +269,7 @@ mod tests {
             ("demo 1.2.3 (abc123)", true, true),
             ("demo 1.10.0", false, true),
             ("demo 1.2.2", false, false),
+            ("demo 1.3.0-beta.1", false, false),
             ("other 1.2.3", false, false),
             ("1.25.0", false, false),
         ] {
