@@ -41,3 +41,11 @@ test("the front page has the finished rows on its first screen, and a flip close
     await expect(marks(page, name)).toBeInViewport({ ratio: 0.99 });
   }
 });
+
+for (const [at, lang, name] of [["8000", "en", "Broker 2"], ["end", "ko", "브로커 3"]] as const) {
+  test(`a narrow row keeps HW and LEO beside a stall or a truncation, in ${lang} @mobile`, async ({ page }) => {
+    await open(page, `${LOSS.replace("at=end", `at=${at}`)}&lang=${lang}`);
+    await row(page, name).evaluate((card) => card.scrollIntoView({ block: "center" }));
+    await expect(row(page, name).getByText(/^LEO.\d+$/)).toBeInViewport({ ratio: 0.99 });
+  });
+}
