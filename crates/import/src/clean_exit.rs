@@ -28,12 +28,15 @@ impl CleanExits {
         }
     }
 
-    /// The first exit after which some topic of the input is not described.
+    /// The first exit that no whole description follows. `partitions` has the line on which each
+    /// first appears.
     pub fn unexplained(&self, partitions: &[(Location, Partition)]) -> Option<Location> {
-        let lacks_topic = |topics: &BTreeSet<String>| {
-            topics.is_empty() || partitions.iter().any(|(_, it)| !topics.contains(&it.topic))
-        };
-        let (at, _) = self.0.iter().find(|(_, topics)| lacks_topic(topics))?;
+        let (at, _) = self.0.iter().find(|(exit, topics)| {
+            let mut others = partitions
+                .iter()
+                .filter(|(at, _)| at.source != exit.source || at < exit);
+            topics.is_empty() || others.any(|(_, it)| !topics.contains(&it.topic))
+        })?;
         Some(*at)
     }
 }

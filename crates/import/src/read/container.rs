@@ -102,7 +102,7 @@ fn runs_start_script(node: &Node) -> bool {
 
 /// Whether a container's command leaves the log directories to its image and its variables.
 pub fn takes_log_directories_from_environment(node: &Node) -> bool {
-    let sets_them = |command: &str| command.contains("LOG_DIRS") || command.contains("log.dir");
+    let sets_them = |command: &str| command.contains("LOG_DIR") || command.contains("log.dir");
     runs_start_script(node) && !command_strings(node).any(sets_them)
 }
 

@@ -61,11 +61,12 @@ impl Image {
         })
     }
 
-    /// The environment variable from which the image takes `log.dirs`.
-    pub fn log_directories_variable(self) -> &'static str {
+    /// The environment variables that can name the log directories. The first that is set counts.
+    pub fn log_directory_variables(self) -> &'static [&'static str] {
         match self {
-            Image::Bitnami => "KAFKA_CFG_LOG_DIRS",
-            _ => "KAFKA_LOG_DIRS",
+            Image::Apache => &["KAFKA_LOG_DIRS", "KAFKA_LOG_DIR"],
+            Image::Bitnami => &["KAFKA_CFG_LOG_DIRS"],
+            _ => &["KAFKA_LOG_DIRS"],
         }
     }
 

@@ -53,6 +53,8 @@ const CONTAINER_STATES: [&str; 10] = [
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) -> bool {
     let mut has_listing = false;
     let mut header: Option<Header> = None;
+    let mut first_empty_set = None;
+    let mut has_running = false;
     for line in lines {
         if let Some(found) = Header::parse(line) {
             // `kubectl get all` goes on with tables that have no states.
@@ -74,7 +76,16 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) -> bool {
             parsed.transcript.unnamed_outage.get_or_insert(line.at);
         } else if row.has_finished() && !row.is_job {
             parsed.clean_exits.add(line.at);
+        } else if row.is_empty_set {
+            first_empty_set.get_or_insert(line.at);
+        } else {
+            has_running |= row.is_serving();
         }
+    }
+
+    // A Deployment keeps its old ReplicaSets, so an empty one matters only if nothing else runs.
+    if !has_running && let Some(at) = first_empty_set {
+        parsed.transcript.unnamed_outage.get_or_insert(at);
     }
     has_listing
 }
@@ -119,6 +130,8 @@ struct Row<'a> {
     states: Vec<&'a str>,
     /// Whether the row has a READY column that does not say that everything is ready.
     is_unready: bool,
+    /// Whether it is a ReplicaSet or a DaemonSet that wants no pods.
+    is_empty_set: bool,
     is_job: bool,
 }
 
@@ -155,10 +168,10 @@ impl<'a> Row<'a> {
                 .map(|(_, text)| *text)
         };
 
-        // Zero means that a workload was scaled down, but every Deployment keeps old ReplicaSets
-        // whose DESIRED is 0.
         let desired = under(&DESIRED_HEADINGS).find(|count| !count.is_empty());
-        let desired = desired.filter(|count| *count != "0" || header.has(&["DESIRED"]));
+        let is_empty_set = under(&["DESIRED"]).any(|count| count == "0");
+        // Any other workload without pods was scaled down.
+        let desired = desired.filter(|count| *count != "0" || is_empty_set);
         let is_ready = |cell| is_full_count(cell) || cell == "True" || Some(cell) == desired;
 
         let is_job = if let Some(service) = under(&["SERVICE"]).next() {
@@ -173,6 +186,7 @@ impl<'a> Row<'a> {
         Row {
             states: under(&STATE_HEADINGS).collect(),
             is_unready: !under(&READY_HEADINGS).all(is_ready),
+            is_empty_set,
             is_job,
         }
     }
@@ -195,6 +209,7 @@ impl<'a> Row<'a> {
         (ready.is_some() || !states.is_empty()).then(|| Row {
             states,
             is_unready: ready.is_some_and(|ready| !is_full_count(ready)),
+            is_empty_set: false,
             is_job: is_job_name(name_without_header(cells), ready.is_some()),
         })
     }
@@ -210,6 +225,7 @@ impl<'a> Row<'a> {
         (!line.is_comment()).then(|| Row {
             states: vec![&line.text[start..]],
             is_unready: false,
+            is_empty_set: false,
             is_job: job::is_container(name),
         })
     }

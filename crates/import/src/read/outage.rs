@@ -25,6 +25,8 @@ const EXIT_CODE_PREFIXES: [&str; 3] = ["Exited (", "exited (", "  Exit "];
 /// The states, as systemd prints them, of a unit that does not serve.
 const IDLE_UNIT_STATES: [&str; 5] = ["failed", "inactive", "dead", "activating", "deactivating"];
 const UNIT_LOAD_STATES: [&str; 5] = ["loaded", "not-found", "masked", "bad-setting", "error"];
+/// More words before a colon are a sentence, rather than a name such as `broker 3`.
+const MAX_NAME_WORDS: usize = 3;
 /// A terminal can wrap a warning over this many lines.
 const MAX_WRAPPED_LINES: usize = 4;
 
@@ -97,7 +99,7 @@ fn shows_idle_unit(line: &Line) -> bool {
     let is_idle = |state: &str| IDLE_UNIT_STATES.contains(&state);
     let text = line.text.trim_start_matches(['●', '×', '*', ' ', '\t']);
     let (name, state) = text.rsplit_once(':').unwrap_or(("", text));
-    let is_answer = is_idle(state.trim()) && !name.trim_end().contains(' ');
+    let is_answer = is_idle(state.trim()) && name.split_whitespace().count() <= MAX_NAME_WORDS;
 
     let mut words = text.split_whitespace().skip_while(|it| !it.contains('.'));
     let is_row =

@@ -108,6 +108,8 @@ fn pods_and_services_must_be_running() {
         ("dead", IN_TROUBLE),
         ("activating", IN_TROUBLE),
         ("kafka3.example.com: inactive", IN_TROUBLE),
+        ("broker 3: failed", IN_TROUBLE),
+        ("NAME   DESIRED   READY\nkafka-5d8f   0   0", IN_TROUBLE),
         ("10.0.0.3:22: failed", IN_TROUBLE),
         ("  kafka.service loaded active running Kafka", SAFE),
         ("● kafka.service loaded failed failed Kafka", IN_TROUBLE),
@@ -142,6 +144,10 @@ fn only_a_whole_description_excuses_a_clean_exit() {
 
     check(SAFE, &format!("{whole}{EXIT}{whole}"));
     check(SAFE, &format!("{EXIT}{bare}"));
+    check(
+        SAFE,
+        &format!("{EXIT}{whole}{DESCRIBE} --topic audit\n{AUDIT}"),
+    );
     for later in [
         format!("{DESCRIBE} --topic audit\n{AUDIT}"),
         format!("{DESCRIBE} | grep -v internal\n{bare}"),

@@ -65,6 +65,8 @@ fn an_explicit_log_directory_must_be_on_a_data_volume_if_there_is_one() {
         check(case, &confluent(volumes, log_dirs));
     }
 
+    let apache = compose("apache/kafka:4.1.0", "'dN:/data'", "/tmp/log");
+    check(OUTSIDE, &apache.replace("LOG_DIRS", "LOG_DIR"));
     let bitnami = compose("bitnami/kafka:3.7", "'dN:/bitnami/kafka'", "/tmp/log");
     check(OUTSIDE, &bitnami);
     check(PASSES, &bitnami.replace("KAFKA_CFG_LOG", "KAFKA_LOG"));
@@ -150,6 +152,13 @@ fn a_workload_needs_a_persistent_volume_under_its_log() {
     ] {
         check(case, &stateful_set(mounts, volumes, claims));
     }
+
+    let by_default = |mounts: &str| {
+        stateful_set(mounts, "{name: e, emptyDir: {}}", CLAIM).replace("KAFKA_LOG_DIRS", "OTHER")
+    };
+    let (empty, claim) = ("{name: e, mountPath: /tmp}", "{name: d, mountPath: /logs}");
+    check(EPHEMERAL, &by_default(&format!("{empty}, {claim}")));
+    check(PASSES, &by_default(&format!("{empty}, {DATA}")));
 
     let without_volume = read("statefulset-without-volume.yaml");
     for kind in ["Deployment", "DaemonSet"] {

@@ -25,10 +25,11 @@ struct Storage<'a> {
 
 impl<'a> Storage<'a> {
     fn new(node: &'a Node, image: Image, mounts: Vec<Mount<'a>>) -> Storage<'a> {
-        let name = image.log_directories_variable();
-        let variable = container::variables(node).find(|(_, key, _)| *key == name);
+        let mut names = image.log_directory_variables().iter();
+        let variable =
+            names.find_map(|name| container::variables(node).find(|(_, key, _)| key == name));
         let directories = match variable {
-            Some((.., list)) => resolve_placeholder(name, list).split(',').collect(),
+            Some((_, name, list)) => resolve_placeholder(name, list).split(',').collect(),
             None => image.data_directories().to_vec(),
         };
 
@@ -63,6 +64,15 @@ impl<'a> Storage<'a> {
     fn has_data_volume(&self) -> bool {
         self.mounts.iter().any(Mount::is_data_volume)
             || self.directories.iter().any(|it| self.is_persistent(it))
+    }
+
+    /// Whether the image's default directories are only on mounts that do not persist.
+    fn has_ephemeral_default(&self) -> bool {
+        let mut mounts = self
+            .known_directories()
+            .filter_map(|it| self.mount_of(it))
+            .peekable();
+        self.variable.is_none() && mounts.peek().is_some() && mounts.all(|it| !it.is_persistent)
     }
 
     /// The variable, if it names a directory that is on none of the container's data volumes.
@@ -134,7 +144,7 @@ impl Deployment<'_> {
             };
             let storage = Storage::new(node, image, mount::of_container(node, pod, claims));
 
-            if !storage.has_data_volume() {
+            if !storage.has_data_volume() || storage.has_ephemeral_default() {
                 self.warn_missing_data_volume(workload, pod, node);
             } else if let Some(variable) = storage.variable_outside_volumes() {
                 self.warn(variable, Problem::LogOutsideVolume);
@@ -168,9 +178,10 @@ impl Deployment<'_> {
         }
 
         // Other workloads also use a broker's image, to run Connect for example.
-        let runs_node = workload.text("kind") == Some("StatefulSet") || container::runs_node(node);
-        let mut volumes = pod.items("volumes").iter();
-        let empty_dir = volumes.find_map(|volume| volume.get("emptyDir"));
-        self.warn_ephemeral_storage_at(empty_dir.or(runs_node.then_some(node)));
+        if workload.text("kind") == Some("StatefulSet") || container::runs_node(node) {
+            let mut volumes = pod.items("volumes").iter();
+            let empty_dir = volumes.find_map(|volume| volume.get("emptyDir"));
+            self.warn(empty_dir.unwrap_or(node), Problem::EphemeralStorage);
+        }
     }
 }
