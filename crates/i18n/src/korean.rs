@@ -20,10 +20,27 @@ pub fn particle<'a>(word: &str, after_consonant: &'a str, after_vowel: &'a str) 
     }
 }
 
-/// Writes "10.1 s 동안" as "10.1초 동안", because Korean prose spells the unit out.
+/// Writes "10.1 s" as "10.1초", because Korean prose spells the unit out.
 pub fn with_spelled_seconds(text: &str) -> String {
-    text.replace(" s 동안", "초 동안")
-        .replace("\u{a0}s 동안", "초 동안")
+    let mut spelled = String::with_capacity(text.len());
+    for part in text.split_inclusive([' ', '\u{a0}']) {
+        let follows_number = spelled
+            .chars()
+            .rev()
+            .nth(1)
+            .is_some_and(|c| c.is_ascii_digit());
+        match part.strip_prefix('s') {
+            Some(rest)
+                if follows_number && !rest.starts_with(|c: char| c.is_ascii_alphanumeric()) =>
+            {
+                spelled.pop();
+                spelled.push('초');
+                spelled.push_str(rest);
+            }
+            _ => spelled.push_str(part),
+        }
+    }
+    spelled
 }
 
 /// The last sound of `word`, ignoring trailing punctuation.
@@ -138,8 +155,8 @@ mod tests {
     #[test]
     fn seconds_are_spelled_out_but_milliseconds_are_not() {
         assert_eq!(
-            with_spelled_seconds("10.1 s 동안, 8 ms 동안"),
-            "10.1초 동안, 8 ms 동안"
+            with_spelled_seconds("10.1 s 동안, 8 ms 동안 (최대 9\u{a0}s), 2 sends, a s, 3 s"),
+            "10.1초 동안, 8 ms 동안 (최대 9초), 2 sends, a s, 3초"
         );
     }
 

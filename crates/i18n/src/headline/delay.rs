@@ -45,7 +45,7 @@ fn wait_clause(
     let is_named = |brokers: &BrokerSet| named.as_ref() == Some(brokers);
     let name = |brokers: &BrokerSet| {
         if is_named(brokers) {
-            say!(text, ThoseBrokers, n = brokers.len())
+            say!(text, ThoseBrokers, brokers = broker_list(brokers))
         } else {
             say!(text, TheBrokers, brokers = broker_list(brokers))
         }

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::EventId;
 use highwater_core::kafka::settings::Acks;
 use highwater_i18n::headline::sentence;
 use highwater_i18n::say;
-use highwater_summary::{Service, ServiceState};
+use highwater_summary::{ElectionKind, LONG_WAIT, Service, ServiceState};
 
 use super::words::Wording;
 use super::{Present, PresentCause};
@@ -14,7 +14,7 @@ const MAX_CAUSES: usize = 2;
 
 impl Present<'_> {
     /// Why records were lost, then what holds the application up now and what will end that. If
-    /// there is neither, it explains the last outage, or else what `acks` waits for.
+    /// there is neither, it explains the last election and outage, or else what `acks` waits for.
     ///
     /// The line has no countdown, because screen readers hear every change.
     pub fn cause(self) -> String {
@@ -32,9 +32,11 @@ impl Present<'_> {
 
         // In the first second of an outage, the line says nothing rather than that all is well.
         if sentences.is_empty() && self.is_running() {
-            match self.history.causes_of_last_outage(now) {
-                [] => sentences.push(self.describe_acks()),
-                causes => sentences.extend(causes.iter().map(|cause| sentence(text, cause))),
+            let causes = self.history.causes_of_last_outage(now);
+            sentences.extend(self.describe_election());
+            sentences.extend(causes.iter().map(|cause| sentence(text, cause)));
+            if sentences.is_empty() {
+                sentences.push(self.describe_acks());
             }
         }
         text.sentences(sentences)
@@ -81,6 +83,38 @@ impl Present<'_> {
                 _ => say!(text, NowRecentLoss),
             },
         )
+    }
+
+    /// Why the leader was elected, unless a later outage has become the news.
+    fn describe_election(self) -> Option<String> {
+        let text = self.text;
+        let index = self.result.index();
+        let election = index.elections().rfind(|it| it.event < self.next_event)?;
+        let broker = election.winner;
+        let leader = index
+            .status_after_events(self.next_event.0)
+            .partition
+            .leader;
+        let mut outages = [Service::Writes, Service::Reads]
+            .into_iter()
+            .filter_map(|service| self.history.last_outage(service, self.instant.at));
+        let is_outdated = outages.any(|outage| outage.start > election.at.plus(LONG_WAIT));
+        if election.predecessor.is_none() || leader != Some(broker) || is_outdated {
+            return None;
+        }
+
+        let had_stalled = index
+            .status_after_events(election.event.0)
+            .paused
+            .contains(broker);
+        Some(match election.kind {
+            ElectionKind::FromIsr if had_stalled => say!(text, NowElectedStalled, broker),
+            ElectionKind::FromIsr => say!(text, NowElectedFromIsr, broker),
+            ElectionKind::Handover => say!(text, NowElectedInHandover, broker),
+            ElectionKind::FromElr => say!(text, NowElectedFromElr, broker),
+            ElectionKind::LastKnownLeader => say!(text, NowElectedLastKnown, broker),
+            ElectionKind::Unclean => say!(text, NowElectedUnclean, broker),
+        })
     }
 
     fn is_running(self) -> bool {

@@ -59,13 +59,15 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "",
         "at 5.2s kill 1",
         20_000,
-        "Broker 1 crashed at 5.2 s, and writes waited for the controller to notice (broker.session.timeout.ms = 9 s).",
+        "Broker 2 leads now, elected from the ISR. \
+         Broker 1 crashed at 5.2 s, and writes waited for the controller to notice (broker.session.timeout.ms = 9 s).",
     ),
     (
         "",
         "at 3.2s pause-fetch 2 / at 10.2s kill 1",
         24_000,
-        "Broker 2 stalled at 3.2 s, and writes waited for it. \
+        "Broker 2 was elected despite its stall, because it was still in the ISR; a leader need not fetch. \
+         Broker 2 stalled at 3.2 s, and writes waited for it. \
          Broker 1 crashed at 10.2 s, and writes waited for the controller to notice (broker.session.timeout.ms = 9 s).",
     ),
     (
@@ -128,6 +130,40 @@ fn the_line_gives_the_present_cause_and_what_ends_it() {
         let session = incident(settings, steps);
         let line = Present::new(&text, session.result(), at(ms)).cause();
         assert_eq!(line, expected, "{settings} / {steps} at {ms} ms");
+    }
+}
+
+#[test]
+fn the_line_explains_the_latest_election_until_another_outage() {
+    let text = Text::english();
+    let unclean =
+        "at 3.1s stop 2 / at 3.2s stop 3 / at 16s kill 1 / at 27s start 2 / at 30s start 3";
+    let later_outage = "at 3s stop 1 / at 10s pause-fetch 3 / at 15s resume-fetch 3";
+    for (settings, steps, ms, beginning) in [
+        ("", "at 5s stop 1", 4_000, "With acks=all"),
+        (
+            "",
+            "at 5s stop 1",
+            9_000,
+            "Broker 2 leads now, after a planned handover",
+        ),
+        ("", later_outage, 20_000, "Broker 3 stalled"),
+        (
+            "",
+            NO_LEADER,
+            55_000,
+            "Broker 3 leads now, elected from the ELR",
+        ),
+        (
+            "unclean=true elr=off",
+            unclean,
+            45_000,
+            "Broker 2 leads now, after an unclean election",
+        ),
+    ] {
+        let session = incident(settings, steps);
+        let line = Present::new(&text, session.result(), at(ms)).cause();
+        assert!(line.starts_with(beginning), "{steps}: {line}");
     }
 }
 
