@@ -84,9 +84,14 @@ fn figure_part_checkbox(part: FigurePart) -> impl IntoView {
 
 #[component]
 fn FigurePartCheckboxes() -> impl IntoView {
-    let form = use_share().form;
+    let share = use_share();
     let text = use_text();
-    let parts = Memo::new(move |_| form.read().hideable_parts());
+    let parts = Memo::new(move |_| {
+        share
+            .form
+            .read()
+            .hideable_parts(&share.session.read_value())
+    });
     view! {
         <div class="share-fields" hidden=move || parts.read().is_empty()>
             <fieldset>

@@ -13,6 +13,9 @@ use crate::link::{self, Playhead};
 use crate::session::{Session, views};
 use crate::toggle::Toggle;
 
+/// The parts that a running cluster lacks if it has record rows.
+const PARTS_OF_CELLS: [FigurePart; 3] = [FigurePart::Epochs, FigurePart::Slots, FigurePart::Names];
+
 /// The lesson step that the Share dialog was opened from, or that the gallery offers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonStep {
@@ -262,11 +265,14 @@ impl EmbedForm {
     }
 
     /// The parts of the figure that the author can hide, given the other options.
-    pub fn hideable_parts(&self) -> Vec<FigurePart> {
+    pub fn hideable_parts(&self, session: &Session) -> Vec<FigurePart> {
         let parts = self.figure.parts;
         let is_run = self.has_diagram_options();
         let is_running = self.figure.has_buttons();
+        let has_cells = !session.has_record_rows(parts);
         let is_offered = |part: &FigurePart| match part.view() {
+            _ if is_running && *part == FigurePart::Messages => false,
+            _ if is_running && !has_cells && PARTS_OF_CELLS.contains(part) => false,
             view if is_running && (view == PartView::Nodes || *part == FigurePart::Legend) => false,
             _ if parts.tree && HIDDEN_IN_TREE.contains(part) => false,
             _ if *part == FigurePart::Offsets && parts.has(FigurePart::Lateness) => false,

@@ -152,11 +152,11 @@ fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
             embed.picture(&session, &text).svg
         };
         let whole = draw(&form);
-        for part in form.hideable_parts() {
+        for part in form.hideable_parts(&session) {
             form.figure.set_part_visible(part, false);
             let without = draw(&form);
             assert_ne!(without, whole, "{part:?}");
-            if form.hideable_parts().contains(&FigurePart::Offsets) {
+            if form.hideable_parts(&session).contains(&FigurePart::Offsets) {
                 form.figure.set_part_visible(FigurePart::Offsets, false);
                 assert_ne!(draw(&form), without);
                 form.figure.set_part_visible(FigurePart::Offsets, true);
@@ -202,10 +202,27 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
 }
 
 #[test]
+fn a_running_cluster_offers_only_the_parts_that_it_draws() {
+    use FigurePart::{Epochs, Messages, Names, Slots};
+    let offered = |script| {
+        let session = Session::of_script(script);
+        let mut form = EmbedForm::default();
+        form.set_breakable(true, &session);
+        let parts = form.hideable_parts(&session);
+        [Messages, Epochs, Slots, Names].map(|part| parts.contains(&part))
+    };
+    assert_eq!(offered("traffic every 1s for 5s"), [false; 4]);
+    // Retention needs cells instead of record rows.
+    let with_cells = offered("traffic every 1s for 5s\nat 3s retention 1");
+    assert_eq!(with_cells, [false, true, true, true]);
+}
+
+#[test]
 fn a_table_keeps_its_last_part() {
     let mut form = EmbedForm::default();
-    form.choose_kind(FigureKind::Table, &Session::from_link("?scenario=state-c"));
-    for part in form.hideable_parts() {
+    let session = Session::from_link("?scenario=state-c");
+    form.choose_kind(FigureKind::Table, &session);
+    for part in form.hideable_parts(&session) {
         form.figure.set_part_visible(part, false);
     }
     let hidden = ("hide", "data,copies,writes,settings".to_owned());

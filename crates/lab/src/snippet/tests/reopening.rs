@@ -72,7 +72,7 @@ prop_compose! {
             form.playhead = Some(moment.get(&kind::playhead_choices(&Text::english(), &session)).0);
         }
         for index in hidden {
-            form.figure.set_part_visible(*index.get(&form.hideable_parts()), false);
+            form.figure.set_part_visible(*index.get(&form.hideable_parts(&session)), false);
         }
         (run, form)
     }
