@@ -7,6 +7,9 @@ use web_sys::Element;
 
 use super::observe::use_size;
 
+/// Hides an element, except from screen readers.
+const FOLDED_CLASS: &str = "unseen";
+
 /// The height in px of the content that does not fit an element. One px is allowed for rounding.
 pub fn excess_height(element: &Element) -> u32 {
     u32::try_from(element.scroll_height() - element.client_height() - 1).unwrap_or(0)
@@ -77,6 +80,22 @@ pub fn fit(
             }
         });
     });
+}
+
+/// Hides the last shown match of `selector`, except from screen readers. False if there is none.
+pub fn fold_last(parent: &Element, selector: &str) -> bool {
+    let last = select_all(parent, &format!("{selector}:not(.{FOLDED_CLASS})")).pop();
+    last.is_some_and(|part| part.class_list().add_1(FOLDED_CLASS).is_ok())
+}
+
+/// Undoes [`fold_last`] within `node`.
+pub fn unfold_all(node: NodeRef<Div>) {
+    let parts = node
+        .get()
+        .map(|node| select_all(&node, &format!(".{FOLDED_CLASS}")));
+    for part in parts.unwrap_or_default() {
+        let _ = part.class_list().remove_1(FOLDED_CLASS);
+    }
 }
 
 /// The descendants of `parent` that match `selector`, in document order.

@@ -5,10 +5,11 @@ use highwater_i18n::answer::Part;
 use highwater_i18n::{Key, say};
 use highwater_lab::session::present::Present;
 use highwater_lab::session::{Command, Session};
-use leptos::html::P;
+use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::playback::{PLAY_BUTTON_ID, name_differing_runs};
+use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
 use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
@@ -52,7 +53,8 @@ pub fn use_present_causes(hints: &'static [Key]) -> Memo<Vec<CauseOfRun>> {
 }
 
 /// The line under the live tiles, which says what holds the application up now. Compared runs get a
-/// line each if their causes differ. Its height is fixed, so a long text scrolls.
+/// line each if their causes differ. Its height is fixed, so the last sentences of a long
+/// text are behind More.
 #[component]
 pub fn PresentCause(
     /// The sentences that suggest what to try, until the first fault.
@@ -62,30 +64,52 @@ pub fn PresentCause(
     let text = use_text();
     let lines = use_present_causes(hints);
 
-    let node = NodeRef::<P>::new();
-    Effect::new(move || {
+    let node = NodeRef::<Div>::new();
+    let is_open = RwSignal::new(false);
+    let has_folded = RwSignal::new(false);
+    let restore = move || {
         lines.track();
-        if let Some(node) = node.get() {
-            node.set_scroll_top(0);
-        }
+        unfold_all(node);
+        has_folded.set(false);
+        !is_open.get()
+    };
+    shrink_to_fit(node, restore, move |line, _| {
+        has_folded.set(true);
+        fold_last(line, ".running-sentence ~ .running-sentence")
     });
 
-    let line = |(letter, words): CauseOfRun| {
-        view! {
-            <span>
-                {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
-                {with_non_breaking_durations(&words)}" "
-            </span>
-        }
-    };
     view! {
-        <p class="present-cause" node_ref=node>
+        <div class="present-cause" class:present-open=is_open node_ref=node>
             <span role="status" aria-live="polite" aria-label=say!(text, LiveCauseLabel)>
-                {move || lines.get().into_iter().map(line).collect_view()}
+                {move || lines.get().into_iter().map(cause_by_sentence).collect_view()}
             </span>
-            <SkipToEnd />
-        </p>
+            <button
+                type="button"
+                class="link"
+                hidden=move || !has_folded.get() && !is_open.get()
+                aria-expanded=move || is_open.get().to_string()
+                on:click=move |_| is_open.update(|open| *open = !*open)
+            >
+                {move || if is_open.get() { say!(text, VerdictCollapse) } else { say!(text, LiveMore) }}
+            </button>
+            " "<SkipToEnd />
+        </div>
     }
+}
+
+/// Gives each sentence its own element, so that it can be folded.
+pub fn cause_by_sentence((mut letter, words): CauseOfRun) -> impl IntoView {
+    let sentences = words
+        .split_inclusive(". ")
+        .flat_map(|part| part.split_inclusive('。'))
+        .map(|sentence| {
+            let letter = letter
+                .take()
+                .map(|letter| view! { <b class="run-letter">{letter}</b>" " });
+            let sentence = with_non_breaking_durations(sentence);
+            view! { <span class="running-sentence">{letter}{sentence}</span> }
+        });
+    view! { <span>{sentences.collect_view()}" "</span> }
 }
 
 /// Takes the place of content that would tell how the run ends.

@@ -1,14 +1,13 @@
 //! The tiles and their cause, in a fixed height. What does not fit is behind one disclosure.
 
-use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{self, Part};
 use highwater_i18n::{Key, say};
 use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::Element;
 
-use crate::browser::fit::{select_all, shrink_to_fit};
-use crate::components::live::{CauseOfRun, causes_of_runs, use_present_causes};
+use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
+use crate::components::live::{cause_by_sentence, causes_of_runs, use_present_causes};
 use crate::components::prevention::PreventedByLine;
 use crate::components::remark::SettingChangeRemark;
 use crate::components::verdict::{FullVerdict, Tile, TileView};
@@ -22,8 +21,6 @@ const FOLDING_ORDER: [&str; 4] = [
     ".running-sentence",
     ".answer-before",
 ];
-/// Hides a part, except from screen readers.
-const FOLDED_CLASS: &str = "unseen";
 
 #[component]
 pub fn RunningAnswer(
@@ -52,23 +49,18 @@ pub fn RunningAnswer(
     let restore = move || {
         tiles.into_iter().for_each(Tile::track);
         let _ = (causes.get(), lab.is_live.get());
-
-        let parts = node
-            .get()
-            .map(|node| select_all(&node, &format!(".{FOLDED_CLASS}")));
-        for part in parts.unwrap_or_default() {
-            let _ = part.class_list().remove_1(FOLDED_CLASS);
-        }
+        unfold_all(node);
         has_folded.set(false);
         overflows.set(false);
         !is_open.get()
     };
     let fold_next = move |answer: &Element, _| {
-        let last_shown = |kind| select_all(answer, &format!("{kind}:not(.{FOLDED_CLASS})")).pop();
-        let next = FOLDING_ORDER.into_iter().find_map(last_shown);
+        let has_shrunk = FOLDING_ORDER
+            .into_iter()
+            .any(|kind| fold_last(answer, kind));
         has_folded.set(true);
-        overflows.set(next.is_none());
-        next.is_some_and(|part| part.class_list().add_1(FOLDED_CLASS).is_ok())
+        overflows.set(!has_shrunk);
+        has_shrunk
     };
     shrink_to_fit(node, restore, fold_next);
 
@@ -108,18 +100,4 @@ pub fn RunningAnswer(
             </Show>
         </div>
     }
-}
-
-fn cause_by_sentence((mut letter, words): CauseOfRun) -> impl IntoView {
-    let sentences = words
-        .split_inclusive(". ")
-        .flat_map(|part| part.split_inclusive('。'))
-        .map(|sentence| {
-            let letter = letter
-                .take()
-                .map(|letter| view! { <b class="run-letter">{letter}</b>" " });
-            let sentence = with_non_breaking_durations(sentence);
-            view! { <span class="running-sentence">{letter}{sentence}</span> }
-        });
-    view! { <span>{sentences.collect_view()}" "</span> }
 }
