@@ -9,6 +9,7 @@ pub mod header;
 pub mod inline_code;
 pub mod inspector;
 pub mod job;
+pub mod lab_link;
 pub mod legend;
 pub mod live;
 pub mod messages;

@@ -38,6 +38,7 @@ test("a visitor crashes a leader under load in two clicks, and shares the incide
 
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await ready(page);
+  await playhead(page).press("End");
   await expect(answer).toHaveText(expected);
   await showTab(page, "Script");
   await expect(editor(page)).toHaveValue(/acks=1.*traffic every.*kill 1.*start 1/s);

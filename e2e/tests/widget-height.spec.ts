@@ -142,9 +142,19 @@ test("a story that is one line too tall for its height stays whole @phone", asyn
   expect(await height(page)).toBe(shorter);
 });
 
-test("a released cluster figure has its Play button within its reserved height", async ({ page }) => {
-  await page.setViewportSize({ width: 720, height: 420 });
-  await page.goto("embed.html?scenario=state-e&show=cluster&hide=epochs,consumer&height=420,610&lang=en&v=1");
-  await expect(page.getByText(/prevented by/i)).toBeAttached();
-  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeInViewport({ ratio: 0.99 });
-});
+for (const [column, reserved] of [[700, 420], [358, 610]]) {
+  test(`a released cluster figure ${column} px wide keeps its height and shows every broker`, async ({ page, site }) => {
+    await page.setViewportSize({ width: column + 32, height: 900 });
+    await site.visit(site.lab(`show="cluster" hide="epochs,consumer" height="420,610"`), COLUMN);
+    const inside = widget(page);
+    await expect(inside.getByText(/prevented by/i)).toBeAttached();
+    await fits(page);
+    await expect.poll(() => height(page)).toBe(reserved);
+    await expect(verdict(inside)).toContainText("until repaired");
+    await expect(inside.getByRole("button", { name: "Play", exact: true })).toBeInViewport({ ratio: 0.99 });
+    await expect(inside.getByRole("group", { name: "Broker 3", exact: true })).toBeInViewport({ ratio: 0.99 });
+
+    await inside.getByRole("button", { name: "Show all" }).click();
+    await expect(inside.getByText(/prevented by/i)).toBeVisible();
+  });
+}

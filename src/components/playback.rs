@@ -56,8 +56,8 @@ pub fn use_frame_loop(is_suspended: Signal<bool>) {
     });
 
     on_window(ev::visibilitychange, move |_| {
-        if document().hidden() && lab.peek(Session::is_live) {
-            lab.dispatch(Command::Pause);
+        if document().hidden() {
+            lab.update(Session::pause_live_play);
         }
     });
 }

@@ -12,6 +12,7 @@ pub mod picture;
 mod preview;
 mod table;
 
+use highwater_diagram::clock_time;
 use highwater_i18n::{Text, say};
 use highwater_lab::figure::FigureSpec;
 use highwater_lab::link::LONGEST;
@@ -103,6 +104,8 @@ pub fn ShareDialog(
     // Treat an overlong link as missing, so that the builder opens. It explains the limit and can
     // still save a picture.
     let link = link.filter(|url| url.len() <= LONGEST);
+    let pause = session.present().filter(|_| link.is_some());
+    let pause_note = pause.map(|now| say!(text, LinkPausedAt, time = clock_time(now.at)));
     let is_building = RwSignal::new(starts_in_builder || link.is_none());
     let build = move |_| {
         is_building.set(true);
@@ -123,6 +126,7 @@ pub fn ShareDialog(
     view! {
         <Dialog title=say!(text, ShareButton) kind="share" on_close>
             {link.map(|url| view! { <LinkField url /> })}
+            {pause_note.map(|note| view! { <p class="quiet">{note}</p> })}
             <Show when=move || !is_building.get()>
                 <div class="share-start">
                     <PublicAddressField />

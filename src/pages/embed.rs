@@ -20,6 +20,7 @@ use leptos::prelude::*;
 
 use crate::browser::assets;
 use crate::components::clamp::Clamp;
+use crate::components::lab_link::LabLink;
 use crate::components::playback::Playback;
 use crate::components::prevention::PreventedByLine;
 use crate::components::question::Question;
@@ -59,6 +60,7 @@ pub fn EmbedPage(
     );
     Effect::new(move || document().set_title(&format!("{} · Highwater", title.get())));
 
+    let root = NodeRef::new();
     let [wide, narrow] = widget.collapsed_heights();
     let content = move || {
         let heading = view! { <h1>{title}<ReleaseLabel /></h1> };
@@ -89,7 +91,8 @@ pub fn EmbedPage(
     view! {
         <main
             id="main"
-            class=layout::root_classes(widget)
+            class=layout::root_classes(widget, root)
+            node_ref=root
             style=format!("--wide:{wide}px;--narrow:{narrow}px")
             aria-label=title
         >
@@ -162,7 +165,7 @@ fn Content(widget: Widget) -> impl IntoView {
 }
 
 /// The author's caption. It may be false once the reader has changed a setting, so it then gets a
-/// label.
+/// label, unless it is a running cluster's, which says what to press.
 #[component]
 fn Caption(widget: Widget) -> impl IntoView {
     let text = use_text();
@@ -171,9 +174,9 @@ fn Caption(widget: Widget) -> impl IntoView {
         return None;
     }
 
+    let is_task = widget.options.read_value().figure.has_buttons();
     let label = move || {
-        widget
-            .is_changed()
+        (!is_task && widget.is_changed())
             .then(|| view! { <small>{say!(text, CaptionOriginal)}</small> })
     };
     let lines = caption_lines(&caption)
@@ -248,17 +251,8 @@ fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
         None => lab.with_content(|session| missing_retries(&session.runs().collect::<Vec<_>>())),
     });
 
-    // Building the link is too slow for every frame, so during playback it is updated only when the
-    // script or a run changes.
-    let href = move || {
-        let link =
-            |session: &Session| assets::lab_link(&widget.lab_link(session, text.locale().tag()));
-        if lab.playing.get() {
-            lab.with_content(link)
-        } else {
-            lab.with(link)
-        }
-    };
+    let address =
+        move |session: &Session| assets::lab_link(&widget.lab_link(session, text.locale().tag()));
 
     view! {
         <p class="widget-footer">
@@ -272,7 +266,7 @@ fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
                 {move || if expanded.get() { say!(text, WidgetShowLess) } else { say!(text, WidgetShowAll) }}
             </button>
             {assets::lab_link("").map(|_| view! {
-                <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a>
+                <LabLink lab address label=say!(text, OpenInLab) />
             })}
             <span>
                 {acks}

@@ -25,6 +25,8 @@ use highwater_i18n::mistake::expected;
 use highwater_i18n::{Text, say};
 use highwater_summary::trial::{InvalidSetting, SettingsChange};
 
+use crate::toggle::Toggle;
+
 /// The maximum length of a link, in characters.
 pub const LONGEST: usize = 8_000;
 
@@ -133,6 +135,10 @@ pub struct View {
     pub against: Option<SettingsChange>,
     /// The playback position, or `None` for the scenario's default position.
     pub playhead: Option<Playhead>,
+    /// Whether live play is paused at the playhead, so that nothing later is shown.
+    pub is_live: bool,
+    /// The toggle that was flipped last, and its previous value.
+    pub before_flip: Option<(Toggle, String)>,
     /// The selected record. `Some(None)` selects no record, and `None` uses the default selection.
     pub record: Option<Option<u64>>,
     /// The expanded idle periods, each identified by a time within it, in ms.
@@ -235,6 +241,7 @@ impl LinkError {
                 return say!(text, LinkNewer, part, place = self.place, found);
             }
             "v" => "`1`".to_owned(),
+            _ if self.expected == widget::TRAFFIC_STEP => say!(text, LinkTraffic),
             "recording" | "scenario" if self.expected != Expected::Once => {
                 say!(text, LinkRecording)
             }

@@ -21,6 +21,7 @@ pub mod editing;
 mod flip;
 pub mod library;
 pub mod link;
+mod link_live;
 mod link_script;
 pub mod matrix;
 pub mod naming;

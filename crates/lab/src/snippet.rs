@@ -72,7 +72,7 @@ impl Embed {
     /// Prepares a figure of the session. `site` is the URL of this copy of Highwater, with a
     /// trailing slash. `text` holds the translations for the figure's language.
     pub fn new(session: &Session, text: &Text, site: &str, form: EmbedForm) -> Embed {
-        let mut view = link::read(&session.link(Some(form.locale.folder()))).view;
+        let mut view = link::read(&session.whole_run().link(Some(form.locale.folder()))).view;
         form.apply_to_view(&mut view);
         let name = match (&form.lesson, &view.content) {
             (Some(step), _) => &step.slug,

@@ -4,16 +4,55 @@
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::answer::Part;
-use highwater_lab::link::widget::Height;
+use highwater_lab::link::widget::{Height, NARROW_BREAKPOINT};
 use highwater_lab::session::playback::Progress;
 use highwater_lab::session::{Session, views};
 use highwater_lab::toggle::Toggle;
+use leptos::html::Main;
 use leptos::prelude::*;
+use web_sys::Element;
 
 use super::state::Widget;
+use crate::browser::fit::select_all;
+use crate::browser::observe::use_size;
+use crate::browser::root::matches_media;
 
-pub fn root_classes(widget: Widget) -> Memo<String> {
+/// Whether the published figure is taller than the height that its post has reserved. Its words
+/// then give way to its diagram, until the width changes.
+fn use_is_crowded(widget: Widget, root: NodeRef<Main>) -> RwSignal<bool> {
+    let is_crowded = RwSignal::new(false);
+    let size = use_size(move || root.get().map(Element::from));
+    let options = widget.options.read_value();
+    // A widget may grow for an error or a question's feedback.
+    let may_grow = options.height == Height::Content
+        || options.figure.question.is_some()
+        || !options.mistakes.is_empty();
+
+    Effect::new(move |previous_width: Option<u32>| {
+        let (width, _) = size.get();
+        let height = root
+            .get()
+            .map_or(0, |root| root.offset_height().unsigned_abs());
+        let has_opened = root
+            .get()
+            .is_none_or(|root| !select_all(&root, "[aria-expanded=true], [open]").is_empty());
+        let is_narrow = matches_media(&format!("(width < {NARROW_BREAKPOINT}px)"));
+        let reserved = widget.collapsed_heights()[usize::from(is_narrow)];
+
+        if previous_width != Some(width) && is_crowded.get_untracked() {
+            is_crowded.set(false);
+        } else if height > reserved && !may_grow && !has_opened && !untrack(|| widget.is_changed())
+        {
+            is_crowded.set(true);
+        }
+        width
+    });
+    is_crowded
+}
+
+pub fn root_classes(widget: Widget, root: NodeRef<Main>) -> Memo<String> {
     let lab = widget.lab;
+    let is_crowded = use_is_crowded(widget, root);
     let options = widget.options.get_value();
     let parts = options.figure.parts;
     let height = options.height;
@@ -54,6 +93,7 @@ pub fn root_classes(widget: Widget) -> Memo<String> {
         let classes = [
             ("widget", true),
             ("widget-collapsed", is_collapsed),
+            ("widget-crowded", is_collapsed && is_crowded.get()),
             ("widget-content", height == Height::Content),
             (
                 "widget-standard",

@@ -1,6 +1,7 @@
 //! Keeps the address bar and the browser's history in step with the session.
 
 use gloo_timers::callback::Timeout;
+use highwater_core::sim::Instant;
 use highwater_lab::figure::fragment;
 use highwater_lab::link::{self, LONGEST, RUNNING_CLUSTER_QUERY};
 use highwater_lab::session::{Command, Session};
@@ -34,12 +35,9 @@ pub fn base() -> String {
     location().origin().unwrap_or_default() + &location().pathname().unwrap_or_default()
 }
 
-/// The full link to the current view.
-pub fn link(page: Page) -> String {
-    base()
-        + &page
-            .lab
-            .peek(|session| session.link(Some(page.text().locale().tag())))
+/// The full link to `session`.
+pub fn link(page: Page, session: &Session) -> String {
+    base() + &session.link(Some(page.text().locale().tag()))
 }
 
 /// Identifies a browser history entry, so that Back reverts an edit or a switch to or from the
@@ -93,6 +91,7 @@ pub fn synchronize(page: Page) {
         current_key: StoredValue::new(lab.peek(EntryKey::of)),
         current_query: StoredValue::new(query()),
         is_write_scheduled: StoredValue::new(false),
+        last_action: StoredValue::new(lab.peek(Session::playhead)),
     };
     Effect::new(move || open_figure_in_fragment(page));
 
@@ -108,6 +107,12 @@ pub fn synchronize(page: Page) {
             session.selected(),
             session.unfolded().clone(),
         )
+    });
+    Effect::new(move || {
+        view.track();
+        address_bar
+            .last_action
+            .set_value(lab.peek(Session::playhead));
     });
     Effect::watch(
         move || {
@@ -140,6 +145,8 @@ struct AddressBar {
     current_key: StoredValue<Option<EntryKey>>,
     current_query: StoredValue<String>,
     is_write_scheduled: StoredValue<bool>,
+    /// The playhead at the last pause or click, which the address keeps while live play runs.
+    last_action: StoredValue<Instant>,
 }
 
 impl AddressBar {
@@ -165,7 +172,11 @@ impl AddressBar {
             return;
         };
 
-        let link = link(page);
+        let mut session = page.lab.peek(Session::clone);
+        if session.is_live() && session.playing() {
+            session.apply(Command::Seek(self.last_action.get_value()));
+        }
+        let link = link(page, &session);
         let fits = link.len() <= LONGEST;
         page.oversized_link.set((!fits).then_some(link.len()));
         let figure = with_shown_draft(page, Draft::fragment).unwrap_or_default();

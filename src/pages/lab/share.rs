@@ -72,8 +72,10 @@ pub fn FigureNotice() -> impl IntoView {
         // A link does not say whether its settings are still the author's, so only a change made
         // here is certain.
         let opened_with = page.lab.settings.get_untracked();
+        // A running cluster's caption says what to press, so no setting outdates it.
+        let is_task = figure.has_buttons();
         let label = move || {
-            if *page.lab.settings.read() == opened_with {
+            if is_task || *page.lab.settings.read() == opened_with {
                 say!(text, CaptionPublished)
             } else {
                 say!(text, CaptionOriginal)
@@ -103,6 +105,8 @@ pub fn FigureNotice() -> impl IntoView {
 pub fn LabShareDialog(#[prop(optional)] starts_in_builder: bool) -> impl IntoView {
     let page = use_page();
     let text = use_text();
+    // The link has this instant, so the screen behind the dialog keeps it too.
+    page.lab.update(Session::pause_live_play);
     let session = page.lab.peek(Session::clone);
     let draft_key = Drafts::key(&session);
 
@@ -123,9 +127,10 @@ pub fn LabShareDialog(#[prop(optional)] starts_in_builder: bool) -> impl IntoVie
         page.modal.set(None);
     });
 
+    let link = address::link(page, &session);
     let corrections = CORRECTIONS.lines().filter(|line| !line.starts_with('#'));
     view! {
-        <ShareDialog session form draft_key link=address::link(page) starts_in_builder on_close>
+        <ShareDialog session form draft_key link starts_in_builder on_close>
             <div class="share-heading"><h3>{say!(text, Script)}</h3><SaveScriptButton /></div>
             <details class="quiet">
                 <summary>{say!(text, LinkChanges)}</summary>

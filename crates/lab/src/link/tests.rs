@@ -49,6 +49,10 @@ fn any_view() -> impl Strategy<Value = View> {
             (false, Some(TimelineView::Charts)),
         ]),
         language,
+        (
+            any::<bool>(),
+            prop::option::of(prop::sample::select(&Toggle::ALL[..])),
+        ),
     )
         .prop_map(
             |(
@@ -60,12 +64,15 @@ fn any_view() -> impl Strategy<Value = View> {
                 open,
                 (messages, timeline_view),
                 language,
+                (is_live, flipped),
             )| {
                 View {
                     content,
                     settings,
                     against,
                     playhead,
+                    is_live,
+                    before_flip: flipped.map(|toggle| (toggle, "1".to_owned())),
                     record,
                     open: open.0,
                     idle: open.1,

@@ -10,6 +10,7 @@ use highwater_diagram::view::TimelineView;
 use super::query::{self, Parameter};
 use super::tracking::is_tracking;
 use super::{Content, Link, LinkError, Playhead, View, script};
+use crate::toggle::Toggle;
 
 /// The names of a link's query parameters, other than those that change a setting.
 const NAMES: &[&str] = &[
@@ -18,6 +19,7 @@ const NAMES: &[&str] = &[
     "recording",
     "script",
     "at",
+    "live",
     "record",
     "open",
     "view",
@@ -28,6 +30,9 @@ const NAMES: &[&str] = &[
 ];
 /// The parameters that choose the scenario.
 const CONTENT_PARAMETERS: &[&str] = &["scenario", "recording", "script"];
+/// Precedes a toggle's name in the parameter that has its value before a flip, as in `was.acks=1`.
+const BEFORE_FLIP_PREFIX: &str = "was.";
+const BEFORE_FLIP_NAMES: &[&str] = &["was.acks", "was.min.isr", "was.unclean", "was.elr"];
 /// The valid values of the `view` query parameter. The first is the default.
 const VIEWS: &[&str] = &["timelines", "messages", "story", "steps", "charts"];
 /// `open=all` makes the Messages view draw all idle polling. Other `open` values are the times of
@@ -50,7 +55,12 @@ pub fn read(link: &str) -> Link {
             }
         } else if !is_tracking(&parameter.name) {
             let name = &parameter.name;
-            let mistake = LinkError::new(name, parameter.place, name, Expected::SettingName);
+            let expected = if name.to_ascii_lowercase().starts_with(BEFORE_FLIP_PREFIX) {
+                Expected::OneOf(BEFORE_FLIP_NAMES)
+            } else {
+                Expected::SettingName
+            };
+            let mistake = LinkError::new(name, parameter.place, name, expected);
             let instead = suggest_name(name, &read);
             read.mistakes.push(LinkError { instead, ..mistake });
         }
@@ -85,10 +95,12 @@ fn read_parameter(link: &mut Link, name: &str, parameter: &Parameter) -> Result<
 }
 
 /// Returns a parameter's key in [`Link::places`]. `scenario`, `recording` and `script` share one
-/// key, because a link may have only one of them.
+/// key, because a link may have only one of them. So do the values before a flip.
 pub fn place_name(name: &str) -> &str {
     if CONTENT_PARAMETERS.contains(&name) {
         "scenario"
+    } else if name.starts_with(BEFORE_FLIP_PREFIX) {
+        BEFORE_FLIP_PREFIX
     } else {
         name
     }
@@ -114,6 +126,11 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), Expected> {
         "recording" => view.content = Content::Recording(value.to_owned()),
         "script" => view.content = Content::Script(script::lengthen(given)),
         "at" => view.playhead = Some(playhead(value).ok_or(expected_time)?),
+        "live" if ["on", "off"].contains(&value) => view.is_live = value == "on",
+        "live" => return Err(Expected::OneOf(&["on", "off"])),
+        _ if let Some(toggle) = flipped_toggle(name) => {
+            view.before_flip = Some((toggle, value.to_owned()));
+        }
         "record" => match (value, value.parse()) {
             ("none", _) => view.record = Some(None),
             (_, Ok(record)) => view.record = Some(Some(record)),
@@ -176,10 +193,22 @@ fn canonical_name(name: &str) -> Option<String> {
     {
         return Some(lower);
     }
+    if let Some(toggle) = flipped_toggle(&lower) {
+        return Some(before_flip_name(toggle));
+    }
     if let Some(setting) = lower.strip_prefix("b.").and_then(names::find) {
         return Some(format!("b.{}", setting.name));
     }
     names::find(name).map(|setting| setting.name.to_owned())
+}
+
+fn flipped_toggle(name: &str) -> Option<Toggle> {
+    Toggle::from_name(name.strip_prefix(BEFORE_FLIP_PREFIX)?)
+}
+
+/// The canonical name of the parameter that has the value of `toggle` before a flip.
+pub fn before_flip_name(toggle: Toggle) -> String {
+    format!("{BEFORE_FLIP_PREFIX}{}", toggle.name())
 }
 
 /// Suggests a name for an unknown parameter. Only the first few errors get one, to bound the cost.
@@ -244,11 +273,18 @@ pub fn write(view: &View) -> String {
         }
     }
 
+    if let Some((toggle, value)) = &view.before_flip {
+        add(&before_flip_name(*toggle), value);
+    }
+
     match view.playhead {
         None => {}
         Some(Playhead::End) => add("at", "end"),
         Some(Playhead::At(at, 0)) => add("at", &at.to_string()),
         Some(Playhead::At(at, position)) => add("at", &format!("{at}.{position}")),
+    }
+    if view.is_live {
+        add("live", "on");
     }
     match view.record {
         None => {}

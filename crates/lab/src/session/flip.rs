@@ -19,6 +19,11 @@ pub(super) struct BeforeFlip {
 }
 
 impl Session {
+    /// Whether the last edit of a script with traffic was the flip of a toggle.
+    pub fn has_flip(&self) -> bool {
+        self.before_flip.is_some()
+    }
+
     /// What a tile would say now with the flipped toggle's previous value, such as "acks=1: 13
     /// records lost". `None` if it would say the same, or if the last edit was no flip.
     pub fn tile_before_flip(&self, text: &Text, part: Part) -> Option<String> {

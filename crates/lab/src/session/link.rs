@@ -60,6 +60,7 @@ impl Session {
         if self.selected != self.default_selection() {
             view.record = Some(self.selected);
         }
+        self.encode_live_play(&mut view);
 
         // List only the expanded idle periods that still exist, because an edit may have removed
         // some.
@@ -265,7 +266,7 @@ impl Session {
         self.compare_with(&settings);
     }
 
-    /// Applies the link's view, comparison, playhead and selection.
+    /// Applies the link's view, comparison, playhead, selection and live play.
     fn apply_link_view(&mut self, read: &mut Link) {
         self.messages = read.view.messages;
         self.idle = read.view.idle;
@@ -278,6 +279,7 @@ impl Session {
         self.apply_link_playhead(read);
         self.apply_link_selection(read);
         self.expand_idle_periods(read);
+        self.apply_link_live_play(read);
     }
 
     fn apply_link_playhead(&mut self, read: &mut Link) {

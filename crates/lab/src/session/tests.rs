@@ -12,6 +12,7 @@ mod comparison;
 mod editing;
 mod guidance;
 mod live;
+mod live_links;
 mod live_properties;
 mod matrix;
 mod named_settings;

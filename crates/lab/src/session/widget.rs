@@ -37,6 +37,7 @@ impl Session {
     /// Applies the widget options that depend on the run. If the widget shows a recording, call
     /// this after it loads.
     pub fn apply_widget_options(&mut self, options: &mut WidgetOptions) {
+        self.leave_live_play();
         if options.figure.has_buttons() && !self.scenario.has_traffic() {
             let found = std::mem::take(&mut options.figure.buttons).attribute();
             let mistake = LinkError::new("buttons", 0, &found, widget::TRAFFIC_STEP);

@@ -14,6 +14,7 @@ use super::setting::{SettingChoice, SettingControl};
 use super::views::{FoldedView, StepFigure};
 use crate::browser::focus;
 use crate::components::cluster::{ClusterOverrides, ClusterView};
+use crate::components::lab_link::LabLink;
 use crate::components::playback::Playback;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
@@ -152,10 +153,11 @@ fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
     let fresh = move || figure.clip.read_value().sandbox();
     let lab = Lab::new(fresh());
     let reset = move |_| lab.update(|session| *session = fresh());
-    let href = move || {
-        let query =
-            lab.with_content(|session: &Session| session.link(Some(text.locale().folder())));
-        format!("{root}?{}", query.trim_start_matches('?'))
+    let address = move |session: &Session| {
+        Some(format!(
+            "{root}{}",
+            session.link(Some(text.locale().folder()))
+        ))
     };
 
     view! {
@@ -164,7 +166,7 @@ fn Sandbox(figure: StepFigure, in_sandbox: RwSignal<bool>) -> impl IntoView {
                 <div class="lesson-buttons">
                     <SandboxToggle in_sandbox label=say!(text, LessonTryClose) />
                     <button class="btn" on:click=reset>{say!(text, LessonReset)}</button>
-                    <a href=href target="_blank">{say!(text, LessonOpenLab)}</a>
+                    <LabLink lab address label=say!(text, LessonOpenLab) />
                 </div>
                 <Toggles />
                 <ClusterView controls=Controls::All />

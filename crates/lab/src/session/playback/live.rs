@@ -84,6 +84,13 @@ impl Session {
         }
     }
 
+    /// Pauses live play. Any other playback goes on.
+    pub fn pause_live_play(&mut self) {
+        if self.is_live() {
+            self.player.playing = false;
+        }
+    }
+
     /// The simulated ms in a tick.
     fn tick_length(&self) -> u64 {
         (TICK_MS * self.player.speed) as u64

@@ -17,7 +17,7 @@ use super::{at, set};
 use crate::session::present::Present;
 use crate::session::{Command, Session, views};
 
-const SCRIPTS: &[&str] = &[
+pub(super) const SCRIPTS: &[&str] = &[
     "set client=java\ntraffic every 1s for 30s\n",
     "set acks=0\ntraffic every 1s for 20s\nat 6.5s kill 1\n",
     "set client=java version=2.8\ntraffic every 700ms for 20s\nthen restart 1\nthen restart 2\n",
@@ -26,7 +26,7 @@ const SCRIPTS: &[&str] = &[
 ];
 
 /// A click on one of the buttons that the cluster offers, or on Keep sending.
-fn click(session: &Session, choice: Index) -> Command {
+pub(super) fn click(session: &Session, choice: Index) -> Command {
     let nodes = view(session).rows(Parts::ALL).into_iter();
     let mut commands: Vec<_> = nodes
         .flat_map(|node| controls(session, node))
