@@ -363,6 +363,7 @@ test("a challenge ticks a goal when the picture shows it", async ({ page }) => {
 test("a step opens on its question, waits, then plays the outcome @phone", async ({ page }) => {
   await open(page, `${HW}?step=2`);
   await expect(cluster(page)).not.toContainText("HW 5");
+  await radio(page, "HW 6").evaluate((choice) => choice.scrollIntoView({ block: "center" }));
   await submit(page);
   await expect(status(page)).toHaveText("Choose an answer first.");
   await radio(page, "HW 6").check();

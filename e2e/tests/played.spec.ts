@@ -82,8 +82,8 @@ test("one column and an embedded step have only the caption", async ({ page }) =
   }
 });
 
-test("the dots and the button are on the caption's centre line", async ({ page }) => {
-  await open(page, "lessons/en/first-ten-minutes/");
+test("in a frame, the dots and the button are on the caption's centre line", async ({ page }) => {
+  await open(page, "lessons/en/first-ten-minutes/?embed");
   const boxes = await Promise.all([caption(page), button(page, "Go to moment 1"), continueButton(page)].map(box));
   const [bar, ...parts] = boxes.map(({ top, bottom }) => (top + bottom) / 2);
   for (const part of parts) expect(part).toBeCloseTo(bar, 0);

@@ -25,12 +25,10 @@ test("the keyboard alone answers, and then walks forwards and backwards", async 
   await expect(page.locator(".question").getByRole("status")).toHaveText(/You chose “none of them”\. Neither write.*The answer is “m2”\./);
   await expect(button(page, "Continue")).toBeFocused();
   await expect(node(page, "Broker 3")).not.toContainText("m2");
-  // A press during playback only finishes it.
-  await press("Enter", 100);
   await expect(sentence(page)).toContainText("appends m2");
   await expect(button(page, "Go to moment 2")).toBeDisabled();
-  await expect(subjects(page)).toHaveText([/m2/, /m2/, /m2/]);
 
+  // A press during playback goes on to the next sentence.
   await press("ArrowRight", 1_500);
   await expect(subjects(page)).toHaveText(/ack of m2$/);
   await page.clock.runFor(1_500);

@@ -7,11 +7,12 @@ use leptos::prelude::*;
 use crate::browser::observe::on_window;
 use crate::browser::{focus, scroll};
 use crate::i18n::use_text;
+use crate::pages::course::has_one_column;
 
 /// The part of a lesson step that [`ScrollCue`] scrolls into view.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum ScrollCueTarget {
-    /// The question, down to its buttons.
+    /// The question, down to its last choice.
     Question,
     /// The step's text, figure, explanation and score. This is the target once the step has played.
     Content,
@@ -24,22 +25,24 @@ impl ScrollCueTarget {
         let pager = scroll::bounds(".lesson-pager")?;
         // In two columns, the pager cannot cover the figure.
         let bottom_of = |parts| scroll::lowest_bottom_edge(parts, pager.right());
-        Some(match self {
-            // Leave no room for the pager, because it stops sticking to the bottom of the screen
-            // once the question's buttons are in view.
-            ScrollCueTarget::Question => bottom_of(".question-actions") - scroll::window_height(),
+        // In one column, the caption is the bar while it has the main button.
+        let caption = scroll::bounds(".walk-caption:has(.main)").filter(|_| has_one_column());
+        let bar = caption.as_ref().unwrap_or(&pager).top();
+
+        let parts = match self {
+            ScrollCueTarget::Question => ".question > fieldset",
             ScrollCueTarget::Content => {
-                let parts = ".lesson-text .lesson-prose > *, .question > :not(.question-actions, details), .lesson-afterword, .lesson-ending, \
-                    .walk-sentences, .walk-conclusion > .lesson-prose > *, \
-                    .lesson-picture .cl-boards, .lesson-picture > :not(.cluster-view, .walk-stage, .walk-caption, .legend)";
-                bottom_of(parts) - pager.top().min(scroll::window_height())
+                ".lesson-text .lesson-prose > *, .question > :not(.question-actions, details), .lesson-afterword, .lesson-ending, \
+                .walk-sentences, .walk-conclusion > .lesson-prose > *, \
+                .lesson-picture .cl-boards, .lesson-picture > :not(.cluster-view, .walk-stage, .walk-caption, .legend)"
             }
-        })
+        };
+        Some(bottom_of(parts) - bar.min(scroll::window_height()))
     }
 }
 
 /// A button that scrolls to `target`, then focuses the question's choices or Next. CSS hides it if
-/// the page is embedded or shows one step alone, and beside a question's own button in two columns.
+/// the page is embedded or shows one step alone.
 #[component]
 pub fn ScrollCue(
     /// The content to scroll to. `None` until a step's start button is pressed, and during

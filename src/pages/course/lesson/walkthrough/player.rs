@@ -109,12 +109,10 @@ impl WalkthroughPlayer {
         }
     }
 
-    /// Finishes the sentence that is playing, or else goes on to the next one or to the question.
+    /// Finishes any sentence that is playing, and goes on to the next one or to the question.
     pub fn advance(self) {
+        self.finish_sentence();
         let cursor = self.cursor.get_untracked();
-        if cursor.phase != Phase::Resting {
-            return self.finish_sentence();
-        }
 
         // Go on from the sentence in the picture, because the reader may have gone back. At the
         // start or at the question there is none, so take the first unread one.

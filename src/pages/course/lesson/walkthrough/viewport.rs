@@ -140,7 +140,13 @@ fn fit_sentence(index: usize, is_first: bool) {
         0.0
     };
 
-    let lanes = overflow(".lesson-picture > :is(.lesson-lanes, .lesson-sides)");
+    // In one column, the caption is a bar at the bottom of the screen.
+    let bar = if has_one_column() {
+        caption.height()
+    } else {
+        0.0
+    };
+    let lanes = overflow(".lesson-picture > :is(.lesson-lanes, .lesson-sides)") + bar;
     if is_first || lanes > LANE_GROWTH {
         distance = distance.max(lanes);
     }
