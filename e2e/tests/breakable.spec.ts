@@ -41,13 +41,13 @@ for (const [column, reserved] of [[700, 860], [358, 960]] as const) {
     await button(broker(inside, 1), "Crash").click();
     await expect(cause(inside)).toContainText(/wait for a new leader.*session/);
     await button(player(inside), "Pause").click();
-    await expect(inside.getByText("Written for the original settings")).toHaveCount(0);
     await expectSteady();
     await expectAccessible(page);
 
     await expect(verdict(inside)).toContainText("3 of 3");
     await toggle(inside, "acks", "1").check();
     await expect(verdict(inside)).toContainText("1 of 3");
+    await expect(inside.getByText("Written for the original settings")).toHaveCount(0);
     await expect(button(broker(inside, 1), "Restart")).toBeVisible();
     await expectSteady();
 
@@ -167,7 +167,7 @@ test("an experiment loads below the last step, and Show me solves it @phone", as
   await expect(tiles).toContainText("no loss");
   await expect(tiles).toContainText("acks=1: 9 records lost");
 
-  await section.getByText("What it shows").click();
+  await button(player(section), "Skip to the end").click();
   await expect(section).toContainText("9 acknowledged records are lost");
   await pageFits(page);
   await expectAccessible(page);

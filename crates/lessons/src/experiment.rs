@@ -1,5 +1,6 @@
-//! The running cluster of a lesson's experiment.
+//! The running cluster of a lesson's experiment, and when that ends.
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
 use highwater_diagram::part::Parts;
@@ -9,6 +10,21 @@ use highwater_lab::session::{Command, Session};
 use highwater_lab::toggle::Toggle;
 use serde::{Deserialize, Serialize};
 
+/// Playback goes on for this long after the election or ISR change that a task leads to.
+const AFTER_CHANGE: Millis = Millis(5_000);
+/// Playback goes on for at most this long after a task's last click.
+const AFTER_CLICK: Millis = Millis(50_000);
+
+/// How far the reader has got with an experiment's task.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Stage {
+    #[default]
+    Clicking,
+    /// The clicks have played out, and the task still asks for a flip.
+    Flipping,
+    Done,
+}
+
 /// An experiment's scripts, and the controls that its reader has.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Setup {
@@ -16,6 +32,8 @@ pub struct Setup {
     pub script: String,
     /// The same script after the clicks that solve the task.
     pub solved_script: String,
+    /// The number of steps in `solved_script`. Each click adds one step.
+    pub solved_steps: usize,
     pub buttons: Buttons,
     pub toggles: Vec<Toggle>,
     /// The charts, and the details of the brokers' cards.
@@ -31,6 +49,27 @@ impl Setup {
     /// Like [`Setup::session`], with the solution's steps ahead.
     pub fn solved_session(&self) -> Session {
         running_cluster(&self.solved_script)
+    }
+
+    /// The stage that follows `stage`, now that the cluster is at `session`. The caller pauses
+    /// playback when [`Stage::Clicking`] ends.
+    pub fn next_stage(&self, stage: Stage, session: &Session) -> Stage {
+        // Reset takes the clicks back.
+        if session.scenario().steps.len() < self.solved_steps {
+            return Stage::Clicking;
+        }
+
+        let is_playing_out = || {
+            session
+                .present()
+                .is_some_and(|now| now.at < end_of_task(session))
+        };
+        match stage {
+            Stage::Clicking if is_playing_out() => Stage::Clicking,
+            Stage::Done => Stage::Done,
+            _ if self.toggles.is_empty() || session.has_flip() => Stage::Done,
+            _ => Stage::Flipping,
+        }
     }
 
     /// The actions of the buttons that the reader sees at the playhead of `session`.
@@ -51,6 +90,27 @@ impl Setup {
             })
             .collect()
     }
+}
+
+/// The time by which the last step on a broker has shown its effect.
+fn end_of_task(session: &Session) -> Millis {
+    let result = session.result();
+    let mut steps = session.scenario().steps.iter().zip(&result.times);
+    let last_click = steps
+        .rfind(|(step, _)| {
+            !matches!(
+                step.action,
+                Action::Produce(_) | Action::Wait(_) | Action::Check
+            )
+        })
+        .map_or(Millis(0), |(_, at)| *at);
+
+    let changes = result.index().partition_changes().iter();
+    changes
+        .filter(|change| change.at >= last_click)
+        .filter(|change| change.election.is_some() || change.before.isr != change.after.isr)
+        .map(|change| change.at.plus(AFTER_CHANGE))
+        .fold(last_click.plus(AFTER_CLICK), Millis::min)
 }
 
 fn running_cluster(script: &str) -> Session {

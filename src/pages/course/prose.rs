@@ -79,13 +79,16 @@ pub fn Fold(
     label: String,
     /// Leaves the content out of static HTML, and hides the fold if the app cannot run.
     needs_app: bool,
+    /// Opens the fold when it turns true, and closes it when it turns false.
+    #[prop(optional, into)]
+    open: Signal<bool>,
     children: ChildrenFn,
 ) -> impl IntoView {
     let rendered = RwSignal::new(!cfg!(target_arch = "wasm32") && !needs_app);
     let toggle =
         move |event| rendered.set(event_target::<web_sys::HtmlDetailsElement>(&event).open());
     view! {
-        <details class="lesson-fold" class:lesson-live=needs_app on:toggle=toggle>
+        <details class="lesson-fold" class:lesson-live=needs_app open=open on:toggle=toggle>
             <summary>{label}</summary>
             {move || rendered.get().then(|| children())}
         </details>

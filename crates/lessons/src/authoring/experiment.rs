@@ -50,6 +50,7 @@ pub fn resolve(
     let mut setup = Setup {
         script: script.to_string(),
         solved_script: String::new(),
+        solved_steps: 0,
         buttons: Buttons::of(&buttons),
         toggles,
         parts: Parts::ALL
@@ -68,6 +69,7 @@ pub fn resolve(
         source.take(step, click(&setup, &mut session, step.get_ref()))?;
     }
     setup.solved_script = session.text().to_string();
+    setup.solved_steps = session.scenario().steps.len();
 
     let runs = solved_runs(&session, &setup.toggles);
     let facts = Facts {

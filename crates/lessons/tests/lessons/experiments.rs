@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::print_action;
 use highwater_i18n::Text;
 use highwater_i18n::answer::Part;
@@ -11,7 +12,7 @@ use highwater_lab::session::present::Present;
 use highwater_lab::session::{Command, Session};
 use highwater_lab::toggle::Toggle;
 use highwater_lessons::authoring::Course;
-use highwater_lessons::experiment::Setup;
+use highwater_lessons::experiment::{Setup, Stage};
 use highwater_lessons::query::Condition;
 
 use super::broken::{LESSON, assert_mistakes_are_reported, repository_with_lesson};
@@ -49,14 +50,34 @@ const DEADLINE_MS: u64 = 65_000;
 struct Reader<'a> {
     setup: &'a Setup,
     session: Session,
+    stage: Stage,
 }
 
-impl Reader<'_> {
+impl<'a> Reader<'a> {
+    fn new(setup: &'a Setup, session: Session) -> Self {
+        Reader {
+            setup,
+            session,
+            stage: Stage::default(),
+        }
+    }
+
+    fn apply(&mut self, command: Command) {
+        self.session.apply(command);
+        self.stage = self.setup.next_stage(self.stage, &self.session);
+    }
+
+    /// Plays until the experiment pauses, and returns that time.
+    fn play_out(&mut self) -> Millis {
+        self.wait_for("the pause", |reader| reader.stage != Stage::Clicking);
+        self.session.playhead().at
+    }
+
     fn wait_a_second(&mut self) {
         if !self.session.playing() {
             self.session.apply(Command::PlayPause);
         }
-        self.session.apply(Command::Tick(1_000.0));
+        self.apply(Command::Tick(1_000.0));
     }
 
     fn wait_for(&mut self, what: &str, is_there: impl Fn(&Self) -> bool) {
@@ -94,7 +115,7 @@ impl Reader<'_> {
         };
         // Restart appears only once a shutdown has finished.
         self.wait_for(step, |reader| find(reader).is_some());
-        self.session.apply(Command::Act(find(self).unwrap()));
+        self.apply(Command::Act(find(self).unwrap()));
     }
 
     fn flip(&mut self, setting: &str) {
@@ -105,7 +126,7 @@ impl Reader<'_> {
                 .contains(&Toggle::from_name(name).unwrap())
         );
         let [name, value] = [name, value].map(str::to_owned);
-        self.session.apply(Command::SetSetting { name, value });
+        self.apply(Command::SetSetting { name, value });
     }
 }
 
@@ -123,8 +144,7 @@ fn each_task_shows_its_result_in_about_a_minute_at_any_pace() {
     let cases = tasks.flat_map(|task| PACES.map(|pace| (task, pace)));
     for ((slug, task), pace) in test_sample::of(cases) {
         let setup = &lesson(slug).experiment.as_ref().unwrap().setup;
-        let session = setup.session();
-        let mut reader = Reader { setup, session };
+        let mut reader = Reader::new(setup, setup.session());
         let mut gaps = pace.into_iter();
 
         for step in task.split("; ") {
@@ -143,6 +163,108 @@ fn each_task_shows_its_result_in_about_a_minute_at_any_pace() {
     }
 }
 
+/// The words that the screen has when each experiment pauses.
+const ENDINGS: [(&str, &str); 8] = [
+    ("first-ten-minutes", "last outage"),
+    ("hw-is-the-lowest-leo", "Reads: running"),
+    ("acks-on-one-script", "records lost"),
+    ("min-isr-is-a-threshold", "rejects"),
+    ("unclean-election", "records lost"),
+    ("in-sync-by-time", "2 of 3"),
+    ("how-long-is-a-failover", "last outage"),
+    ("eligible-leader-replicas", "Writes: running"),
+];
+
+#[test]
+fn each_experiment_ends_by_itself_once_its_clicks_have_shown_their_result() {
+    let cases = ENDINGS
+        .into_iter()
+        .flat_map(|ending| PACES.map(|pace| (ending, pace)));
+    for ((slug, words), pace) in test_sample::of(cases) {
+        let setup = &lesson(slug).experiment.as_ref().unwrap().setup;
+        let task = TASKS
+            .lines()
+            .find_map(|line| line.strip_prefix(slug)?.strip_prefix(" | "));
+        let steps: Vec<_> = task.unwrap().split("; ").collect();
+        let is_click = |step: &&&str| {
+            !["read", "until", "now", "flip"]
+                .iter()
+                .any(|it| step.starts_with(it))
+        };
+
+        let mut reader = Reader::new(setup, setup.session());
+        for (step, gap) in steps.iter().filter(is_click).zip(pace) {
+            (0..gap).for_each(|_| reader.wait_a_second());
+            assert_eq!(reader.stage, Stage::Clicking, "{slug} {pace:?}: {step}");
+            // This task waits for the unclean election.
+            if *step == "start 1" {
+                reader.wait_for("the election", |it| it.holds("leader = 2"));
+            }
+            reader.click(step);
+        }
+        reader.play_out();
+        let screen = reader.screen();
+        assert!(screen.contains(words), "{slug} {pace:?}: {screen}");
+
+        if let Some(flip) = steps.iter().find_map(|step| step.strip_prefix("flip ")) {
+            assert_eq!(reader.stage, Stage::Flipping, "{slug}");
+            reader.flip(flip);
+        }
+        assert_eq!(reader.stage, Stage::Done, "{slug}");
+    }
+}
+
+#[test]
+fn an_experiment_pauses_five_seconds_after_its_change_or_fifty_after_its_click() {
+    let setup = &lesson("in-sync-by-time").experiment.as_ref().unwrap().setup;
+    let mut reader = Reader::new(setup, setup.solved_session());
+    let removal = reader
+        .session
+        .result()
+        .index()
+        .partition_changes()
+        .last()
+        .unwrap()
+        .at;
+    assert!((5_000..6_000).contains(&reader.play_out().since(removal).0));
+
+    // A rewind does not pause it again, but Reset does.
+    reader.apply(Command::First);
+    assert_eq!(reader.stage, Stage::Done);
+    assert_eq!(
+        setup.next_stage(Stage::Done, &setup.session()),
+        Stage::Clicking
+    );
+
+    let mut reader = Reader::new(setup, setup.session());
+    reader.click("pause-fetch 3");
+    reader.wait_a_second();
+    reader.click("resume-fetch 3");
+    let resumed = reader.session.playhead().at;
+    assert!((50_000..51_000).contains(&reader.play_out().since(resumed).0));
+}
+
+#[test]
+fn a_flip_before_the_pause_counts_unless_a_click_follows_it() {
+    let setup = &lesson("min-isr-is-a-threshold")
+        .experiment
+        .as_ref()
+        .unwrap()
+        .setup;
+    for (is_flip_last, expected) in [(true, Stage::Done), (false, Stage::Flipping)] {
+        let mut reader = Reader::new(setup, setup.session());
+        reader.click("stop 3");
+        reader.flip("min.isr=3");
+        reader.click("stop 2");
+        if is_flip_last {
+            reader.flip("min.isr=1");
+        }
+        assert_eq!(reader.stage, Stage::Clicking);
+        reader.apply(Command::Last);
+        assert_eq!(reader.stage, expected);
+    }
+}
+
 #[test]
 fn each_experiment_has_a_tested_task_and_a_solution_that_plays() {
     for lesson in lessons(&PAGES) {
@@ -155,6 +277,7 @@ fn each_experiment_has_a_tested_task_and_a_solution_that_plays() {
         );
 
         if let Some(experiment) = &lesson.experiment {
+            assert!(ENDINGS.iter().any(|(slug, _)| *slug == lesson.entry.slug));
             let solved = experiment.setup.solved_session();
             assert!(solved.is_live() && !solved.playing());
             assert!(solved.playhead().at < solved.result().times[1]);

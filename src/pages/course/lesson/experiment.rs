@@ -1,9 +1,10 @@
 //! The experiment below a lesson's last step: a task, and a running cluster to try it on.
 
+use highwater_i18n::arg::either;
 use highwater_i18n::say;
-use highwater_lab::session::Command;
+use highwater_lab::session::{Command, Session};
 use highwater_lessons::content::{Experiment, Link};
-use highwater_lessons::experiment::Setup;
+use highwater_lessons::experiment::{Setup, Stage};
 use leptos::context::Provider;
 use leptos::ev;
 use leptos::html::Div;
@@ -11,6 +12,7 @@ use leptos::prelude::*;
 
 use crate::browser::observe::use_on_screen;
 use crate::browser::{focus, scroll};
+use crate::components::lab_link::LabLink;
 use crate::components::running_cluster::RunningCluster;
 use crate::i18n::use_text;
 use crate::pages::course::prose::{Fold, Prose, inline, link_target_attribute};
@@ -18,6 +20,7 @@ use crate::route::use_route;
 use crate::store::Lab;
 
 const HEADING_ID: &str = "experiment";
+const RESULT_SELECTOR: &str = ".experiment-result";
 
 #[component]
 pub fn ExperimentSection(
@@ -39,19 +42,27 @@ pub fn ExperimentSection(
     let is_on_screen = use_on_screen(node);
     let was_seen = Memo::new(move |before| before == Some(&true) || is_on_screen.get());
 
+    let stage = RwSignal::new(Stage::default());
+    let is_done = Memo::new(move |_| stage.get() == Stage::Done);
+    reveal_next_part(stage, setup);
+
     view! {
         <section class="experiment" aria-labelledby=HEADING_ID>
             <h2 id=HEADING_ID tabindex="-1">{inline(&heading)}</h2>
             <Prose html=task_html />
+            <Status stage setup />
             <div class="experiment-cluster lesson-live" node_ref=node>
-                <Show when=move || was_seen.get()><ExperimentCluster setup /></Show>
+                <Show when=move || was_seen.get()><ExperimentCluster setup stage /></Show>
             </div>
-            <Fold label=say!(use_text(), ExperimentResult) needs_app=false>
-                <p class="quiet">{say!(use_text(), ExperimentResultNote)}</p>
-                <Prose html=result_html.clone() />
-            </Fold>
+            <div class="experiment-result" class:experiment-done=is_done>
+                <Fold label=say!(use_text(), ExperimentResult) needs_app=false open=is_done>
+                    <p class="quiet" hidden=move || !is_done.get()>{say!(use_text(), ExperimentDone)}</p>
+                    <Prose html=result_html.clone() />
+                    <p class="quiet">{say!(use_text(), ExperimentResultNote)}</p>
+                </Fold>
+            </div>
             <div class="lesson-buttons experiment-next">
-                <a class="btn" href=next.href target=link_target_attribute()>
+                <a class="btn" class:main=is_done href=next.href target=link_target_attribute()>
                     <span>{inline(&next.label)}</span>
                 </a>
                 {next_in_chapter.map(|link| view! {
@@ -62,21 +73,80 @@ pub fn ExperimentSection(
     }
 }
 
+/// Says that the experiment has paused, and what is left to do.
 #[component]
-fn ExperimentCluster(setup: StoredValue<Setup>) -> impl IntoView {
+fn Status(stage: RwSignal<Stage>, setup: StoredValue<Setup>) -> impl IntoView {
+    let text = use_text();
+    let words =
+        move || {
+            match stage.get() {
+        Stage::Clicking => None,
+        Stage::Flipping => {
+            let names = setup.read_value().toggles.iter().map(|it| it.label(text)).collect();
+            Some(say!(text, ExperimentFlip, setting = either(text, names)).into_any())
+        }
+        Stage::Done => Some(
+            view! {
+                {say!(text, ExperimentDone)}" "
+                <button type="button" class="link" on:click=|_| scroll::to_each(&[RESULT_SELECTOR])>
+                    {say!(text, ExperimentRead)}<span aria-hidden="true">" ↓"</span>
+                </button>
+            }
+            .into_any(),
+        ),
+    }
+        };
+    view! { <p class="experiment-status" role="status">{words}</p> }
+}
+
+/// When playback pauses, scrolls to the toggles if the task has any, and otherwise to the result.
+/// A flip scrolls nothing, because its effect is in the tiles.
+fn reveal_next_part(stage: RwSignal<Stage>, setup: StoredValue<Setup>) {
+    let has_paused = Memo::new(move |_| stage.get() != Stage::Clicking);
+    let reveal = move |has_paused: &bool, _: Option<&bool>, _| {
+        if !has_paused {
+            return;
+        }
+        let parts: &[&str] = if setup.read_value().toggles.is_empty() {
+            &[RESULT_SELECTOR]
+        } else {
+            &[".experiment .verdict", ".experiment-status"]
+        };
+        // The fold renders its content a frame after it has opened.
+        request_animation_frame(move || request_animation_frame(move || scroll::to_each(parts)));
+    };
+    Effect::watch(move || has_paused.get(), reveal, false);
+}
+
+#[component]
+fn ExperimentCluster(setup: StoredValue<Setup>, stage: RwSignal<Stage>) -> impl IntoView {
     let text = use_text();
     let root = use_route().root();
     let original = StoredValue::new(setup.read_value().session());
     let lab = Lab::new(original.get_value());
 
+    Effect::new(move || {
+        let before = stage.get_untracked();
+        let next = lab.with(|session| setup.read_value().next_stage(before, session));
+        if next != before {
+            stage.set(next);
+            if before == Stage::Clicking {
+                lab.update(Session::pause_live_play);
+            }
+        }
+    });
+
     let show_solution = move |_| {
+        stage.set(Stage::Clicking);
         lab.reset_to(setup.read_value().solved_session());
         lab.dispatch(Command::PlayPause);
         scroll::to_each(&[".running .player", ".running > :first-child"]);
     };
-    let href = move || {
-        let query = lab.with_content(|session| session.link(Some(text.locale().folder())));
-        format!("{root}{query}")
+    let address = move |session: &Session| {
+        Some(format!(
+            "{root}{}",
+            session.link(Some(text.locale().folder()))
+        ))
     };
 
     let Setup {
@@ -89,7 +159,7 @@ fn ExperimentCluster(setup: StoredValue<Setup>) -> impl IntoView {
         <Provider value=lab><RunningCluster original buttons toggles parts /></Provider>
         <div class="lesson-buttons">
             <button class="btn" on:click=show_solution>{say!(text, ExperimentShow)}</button>
-            <a href=href target="_blank">{say!(text, LessonOpenLab)}</a>
+            <LabLink lab address label=say!(text, LessonOpenLab) />
         </div>
     }
 }

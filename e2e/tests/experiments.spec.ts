@@ -1,0 +1,109 @@
+// Each experiment ends by itself after the reader's own clicks.
+import type { Locator, Page } from "@playwright/test";
+import { expectAccessible } from "../helpers/axe";
+import { button } from "../helpers/lab";
+import { expect, open, test } from "../helpers/page";
+
+interface Task {
+  /** Each click's button and broker. Words in between are awaited in the answer. */
+  steps: (string | [string, number])[];
+  /** The toggle and the value of the task's flip. */
+  flip?: [string, string];
+}
+
+const TASKS: Record<string, Task> = {
+  "first-ten-minutes": { steps: [["Crash", 1]] },
+  "hw-is-the-lowest-leo": { steps: [["Stall", 3]] },
+  "acks-on-one-script": { steps: [["Stall", 2], "delayed", ["Crash", 1]], flip: ["acks", "all"] },
+  "min-isr-is-a-threshold": { steps: [["Shut down", 3], ["Shut down", 2]], flip: ["min.insync.replicas", "1"] },
+  "unclean-election": {
+    steps: [["Shut down", 2], ["Shut down", 3], "1 of 3", ["Crash", 1], ["Restart", 2], "records lost", ["Restart", 1]],
+    flip: ["Unclean election", "off"],
+  },
+  "in-sync-by-time": { steps: [["Stall", 3]] },
+  "how-long-is-a-failover": { steps: [["Shut down", 1], "Broker 2 leads", ["Crash", 2]] },
+  "eligible-leader-replicas": {
+    steps: [["Shut down", 2], ["Shut down", 3], ["Crash", 1], ["Restart", 2], ["Restart", 3]],
+    flip: ["ELR", "off"],
+  },
+};
+
+async function openExperiment(page: Page, slug: string): Promise<Locator> {
+  await open(page, `lessons/en/${slug}/`);
+  await page.getByRole("list", { name: "Steps" }).getByRole("link").last().click();
+  const section = page.getByRole("region", { name: /^Experiment/ });
+  await section.getByRole("heading").evaluate((heading) => heading.scrollIntoView());
+  await expect(button(section, "Play")).toBeVisible();
+  return section;
+}
+
+/** Whether a tap on the middle of the element reaches it, without scrolling. */
+const isReachable = (target: Locator) =>
+  target.evaluate((node) => {
+    const box = node.getBoundingClientRect();
+    return node.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+  });
+
+for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 }]) {
+  test.describe(`on a ${viewport.width}×${viewport.height} screen`, () => {
+    const isPhone = viewport.width < 500;
+    test.use({ viewport, isMobile: isPhone, hasTouch: isPhone });
+
+    for (const [slug, { steps, flip }] of Object.entries(TASKS)) {
+      test(`the experiment of ${slug} ends after its task`, async ({ page }) => {
+        test.slow();
+        const section = await openExperiment(page, slug);
+        const progress = () => page.evaluate(() => localStorage.getItem("highwater.lessons"));
+        const saved = await progress();
+        const result = section.getByRole("group").filter({ hasText: "What it shows" });
+        const play = button(section, "Play");
+        expect(await isReachable(play), "Play").toBe(true);
+        await section.getByLabel("Speed").selectOption("4");
+        await play.click();
+
+        for (const step of steps) {
+          if (typeof step === "string") {
+            await expect(section.getByRole("status", { name: "Verdict" })).toContainText(step, { timeout: 30_000 });
+            continue;
+          }
+          const target = button(section.getByRole("group", { name: `Broker ${step[1]}`, exact: true }), step[0]);
+          await expect(target).toBeVisible();
+          expect(await isReachable(target), step.join(" ")).toBe(true);
+          await target.click();
+        }
+        await expect(result).not.toHaveAttribute("open");
+        await section.getByLabel("Speed").selectOption("8");
+        await expect(play).toBeVisible({ timeout: 60_000 });
+
+        if (flip) {
+          await expect(section.getByText(`Now switch ${flip[0]}`)).toBeInViewport();
+          await expect(result).not.toHaveAttribute("open");
+          const toggle = section.getByRole("radiogroup", { name: flip[0], exact: true });
+          expect(await isReachable(toggle), flip[0]).toBe(true);
+          await toggle.getByRole("radio", { name: flip[1] }).check();
+          await button(section, "Read the result").click();
+        }
+        await expect(result.getByText("The experiment is done.")).toBeInViewport();
+        expect(await progress()).toBe(saved);
+      });
+    }
+  });
+}
+
+test("Play goes on after the end, and Reset starts the task over", async ({ page }) => {
+  const section = await openExperiment(page, "first-ten-minutes");
+  const done = section.getByText("A flat line is an outage.");
+  const seconds = async () => Number.parseFloat(await section.locator(".player-clock").innerText());
+  await button(section, "Show me").click();
+  await section.getByLabel("Speed").selectOption("8");
+  await expect(done).toBeVisible({ timeout: 30_000 });
+  await expectAccessible(page);
+
+  const paused = await seconds();
+  await button(section, "Play").click();
+  await expect.poll(seconds).toBeGreaterThan(paused + 5);
+
+  await button(section, "Reset").click();
+  await expect(done).toBeHidden();
+  await expect(section.getByText("The experiment is done.")).toHaveCount(0);
+});
