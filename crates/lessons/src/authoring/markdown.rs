@@ -190,7 +190,8 @@ pub fn render(
 
     let mut output = String::new();
     html::push_html(&mut output, events.into_iter());
-    Ok(output)
+    // A new tab keeps the reader's place, and keeps another page out of an embedded lesson's frame.
+    Ok(output.replace("<a href=", "<a target=\"_blank\" href="))
 }
 
 #[cfg(test)]

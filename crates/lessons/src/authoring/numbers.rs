@@ -70,7 +70,7 @@ const BROKER_SEPARATORS: [&str; 9] = [
 
 /// The words of a line that have a digit, and are neither a placeholder nor [`Allowed`].
 pub fn bare(line: &str, allowed: &Allowed) -> Vec<String> {
-    let line = without_placeholder_digits(line);
+    let line = without_link_addresses(&without_placeholder_digits(line));
     let mut found = Vec::new();
     // The end of the last broker id, from which a list such as "brokers 1 and 2" may continue.
     let mut broker_until: Option<usize> = None;
@@ -97,6 +97,17 @@ pub fn bare(line: &str, allowed: &Allowed) -> Vec<String> {
         }
     }
     found
+}
+
+/// Removes the address of each link, which the reader does not see.
+fn without_link_addresses(line: &str) -> String {
+    let mut parts = line.split("](");
+    let first = parts.next().unwrap_or_default();
+    let rest = parts.map(|part| part.split_once(')').map_or(part, |(_, after)| after));
+    std::iter::once(first)
+        .chain(rest)
+        .collect::<Vec<_>>()
+        .join("]")
 }
 
 /// Removes the digits in placeholders.
@@ -182,6 +193,7 @@ mod tests {
             "m1 and m3 on broker 2, on brokers 1 and 2, 브로커 3은, broker 1、2",
             "With `acks=1` on Kafka 4.4.0, since Kafka 3.7. See KIP-966 and v15.",
             "1. the first item",
+            "See [the election](../a-lesson/?step=3).",
             "HW is {hw_2:은/는}.",
         ] {
             assert_eq!(bare(line, &allowed()), Vec::<String>::new(), "{line}");
@@ -192,6 +204,7 @@ mod tests {
     fn numbers_that_a_run_could_contradict_are_found() {
         for (line, found) in [
             ("HW is 2.", vec!["2"]),
+            ("[step 4](../a-lesson/?step=3) has 5", vec!["4", "5"]),
             ("m4 is lost", vec!["m4"]),
             ("leader 2 and broker 4", vec!["2", "4"]),
             ("at 530 ms, after 0.5 s", vec!["530", "0.5"]),

@@ -115,6 +115,21 @@ fn a_run_opens_in_the_lab_with_a_translated_title_and_no_warning() {
 }
 
 #[test]
+fn a_mention_of_the_late_hw_at_a_takeover_links_to_the_step_that_shows_it() {
+    let link = r#"<a target="_blank" href="../committed-but-not-yet-visible/?step=3">"#;
+    let shown = &lesson("committed-but-not-yet-visible").steps[2];
+    assert!(prose(shown).contains("takes over with"));
+
+    for text in highwater_i18n::every_language() {
+        let pages = COURSE.pages(&text);
+        let linking =
+            lessons(&pages).filter(|it| it.steps.iter().any(|step| prose(step).contains(link)));
+        let slugs: Vec<_> = linking.map(|lesson| &lesson.entry.slug).collect();
+        assert_eq!(slugs, ["first-ten-minutes", "the-fetch-is-the-ack"]);
+    }
+}
+
+#[test]
 fn the_table_of_clients_names_the_releases_that_the_model_uses() {
     let table = &lesson("client-defaults").steps[4].body_html;
     for client in Client::ALL {
