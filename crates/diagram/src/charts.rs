@@ -68,6 +68,8 @@ pub struct Charts {
 struct Words {
     waiting: String,
     lost: String,
+    /// For a segment of the HW's strip that has no room for its reason.
+    stuck: [String; 1],
     /// Each abbreviation in the strips, and its explanation for their legend.
     terms: [(&'static str, String); 2],
 }
@@ -77,6 +79,7 @@ impl Words {
         Words {
             waiting: say!(text, TimelineKeyWait),
             lost: say!(text, ChartLost),
+            stuck: [say!(text, ChartStuck)],
             terms: [
                 ("ISR", say!(text, StoryKeyIsr)),
                 ("ELR", say!(text, StoryKeyElr)),

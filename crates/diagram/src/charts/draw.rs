@@ -148,8 +148,7 @@ impl<'a> ChartWriter<'a> {
         })
     }
 
-    fn finish(mut self, bottom: i32) -> ChartDrawing {
-        self.drawing.raise_texts();
+    fn finish(self, bottom: i32) -> ChartDrawing {
         ChartDrawing {
             height: bottom.unsigned_abs(),
             ..self.drawing

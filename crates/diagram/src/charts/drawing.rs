@@ -117,13 +117,17 @@ impl ChartDrawing {
     /// The markup without its texts. The page keeps those in layers of their own, because they are
     /// slow to lay out and most frames of playback leave them unchanged.
     pub fn shapes(&self) -> String {
-        let mut shapes = String::with_capacity(self.markup.len());
+        self.markup_without(&self.texts)
+    }
+
+    fn markup_without(&self, texts: &[TextBox]) -> String {
+        let mut rest = String::with_capacity(self.markup.len());
         let mut reached = 0;
-        for text in &self.texts {
-            shapes.push_str(&self.markup[reached..text.bytes.start]);
+        for text in texts {
+            rest.push_str(&self.markup[reached..text.bytes.start]);
             reached = text.bytes.end;
         }
-        shapes + &self.markup[reached..]
+        rest + &self.markup[reached..]
     }
 
     /// The markup of the texts that the playhead's handle never covers.
@@ -142,10 +146,10 @@ impl ChartDrawing {
             .collect()
     }
 
-    /// Moves the texts to the end of the markup, so that no shape covers one.
-    pub(super) fn raise_texts(&mut self) {
-        let mut markup = self.shapes();
-        for text in &mut self.texts {
+    /// Moves the texts from index `first` on to the end of the markup, so that no shape covers one.
+    pub(super) fn raise_texts(&mut self, first: usize) {
+        let mut markup = self.markup_without(&self.texts[first..]);
+        for text in &mut self.texts[first..] {
             let start = markup.len();
             markup.push_str(&self.markup[text.bytes.clone()]);
             text.bytes = start..markup.len();

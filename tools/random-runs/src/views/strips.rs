@@ -3,7 +3,7 @@
 
 pub(super) mod model;
 
-use highwater_core::kafka::event::{Election, EventKind};
+use highwater_core::kafka::event::{Election, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::charts::{BrokerState, Charts, HwState, Segment, State, Strip, Trouble};
@@ -215,25 +215,26 @@ fn is_hw_state_true(segment: &Segment, strips: &[Strip], expected: &[Changes], r
             .zip(brokers)
             .find(|it| it.0.broker == Some(id))
     };
-    let rises = |from: Millis, to: Millis| {
+    let rises = |from: Millis, to: Millis| -> Vec<Millis> {
         let later = &run.events[run.events.partition_point(|event| event.at < from)..];
-        later
-            .iter()
-            .take_while(|event| event.at <= to)
-            .any(|event| match event.kind {
-                EventKind::HwChanged {
-                    broker,
-                    from,
-                    to,
-                    leads,
-                } => {
-                    let tags = model_of(broker).and_then(|(_, changes)| tags_at(changes, event.at));
-                    leads && to > from && tags.is_none_or(|tags| !tags.contains(&Tag::StaleLeader))
-                }
-                _ => false,
-            })
+        let is_rise = |event: &&Event| match event.kind {
+            EventKind::HwChanged {
+                broker,
+                from,
+                to,
+                leads,
+            } => {
+                let tags = model_of(broker).and_then(|(_, changes)| tags_at(changes, event.at));
+                leads && to > from && tags.is_none_or(|tags| !tags.contains(&Tag::StaleLeader))
+            }
+            _ => false,
+        };
+        let inside = later.iter().take_while(|event| event.at <= to);
+        inside.filter(is_rise).map(|event| event.at).collect()
     };
-    let stands_still = !rises(from.plus(NOTICEABLE), to.since(NOTICEABLE));
+    // A change of the ISR or the leader at either end can move the HW.
+    let inner_rises = rises(from.plus(NOTICEABLE), to.since(NOTICEABLE));
+    let stands_still = inner_rises.is_empty();
 
     let changes = partition.iter().filter(|(at, _)| (from..to).contains(at));
     let mut all_tags = changes
@@ -271,7 +272,9 @@ fn is_hw_state_true(segment: &Segment, strips: &[Strip], expected: &[Changes], r
         HwState::ProducerAtStaleLeader(broker) => {
             model_of(*broker).is_some_and(|(_, it)| has(it, Tag::StaleLeader)) && stands_still
         }
-        HwState::Rising => rises(from, to),
-        HwState::Still => stands_still,
+        HwState::Rising => !rises(from, to).is_empty(),
+        HwState::Still => inner_rises
+            .windows(2)
+            .all(|it| it[0] == it[1] || it[1].since(it[0]) > LONG_WAIT),
     }
 }

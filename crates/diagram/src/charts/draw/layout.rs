@@ -49,11 +49,13 @@ impl ChartWriter<'_> {
         };
         let has_strips_above = self.drawing.strips_top.is_some() || self.drawing.is_folded;
 
+        let first_text = self.drawing.texts.len();
         let (bottom, unnamed) = if is_alone && is_wide && !has_strips_above {
             self.draw_side_by_side(height)
         } else {
             self.draw_stacked(top, height)
         };
+        self.drawing.raise_texts(first_text);
 
         let has_lag_plot = self.charts.chart(self.side, Panel::Lag).is_some();
         if has_lag_plot && self.size.plots < PlotSize::Tight && !self.charts.form.is_lanes() {

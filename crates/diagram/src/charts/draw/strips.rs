@@ -7,6 +7,7 @@ use highwater_core::kafka::ids::Millis;
 use super::{ChartWriter, TextKind, length, rectangles_path};
 use crate::charts::legend::{LegendEntry, Sample};
 use crate::charts::strips::{Fact, Fill, Segment, Strip, Tone};
+use crate::steps::labels::duration;
 use crate::svg::{Tenths, px};
 
 pub(super) const MIN_STRIP_HEIGHT: i32 = 16;
@@ -103,6 +104,9 @@ impl<'a> ChartWriter<'a> {
                 .and_then(<[_]>::last)
                 .map_or(own.x.end, |last| last.x.end);
             let words = self.draw_words(own, &new, reach, &y);
+            if words.is_empty() && strip.broker.is_none() && own.fill() == Fill::Blocked {
+                self.draw_stuck(own, &y);
+            }
             named.extend(words.iter().map(|fact| &*fact.name));
             ever_named.extend(words.iter().map(|fact| &*fact.name));
 
@@ -126,8 +130,11 @@ impl<'a> ChartWriter<'a> {
                 .enumerate()
                 .filter(|(place, it)| *place == 0 || it.tone == Tone::Loss);
             for (_, fact) in listed.collect::<Vec<_>>() {
+                // Several states share a colour, so the time says which segment is meant.
+                let since = duration(own.segment.from);
                 let sample = Sample::Segment(own.fill().class());
-                legend.push((fact.tone, sample.named(&format!("{name}: {}", fact.name))));
+                let entry = sample.named(&format!("{name} ({since}): {}", fact.name));
+                legend.push((fact.tone, entry));
                 ever_named.push(&fact.name);
             }
         }
@@ -298,6 +305,15 @@ impl<'a> ChartWriter<'a> {
             }
         }
         drawn
+    }
+
+    /// Says that the HW stands still, where the reason is left to the legend.
+    fn draw_stuck(&mut self, placed: &Placed<'_>, y: &Range<i32>) {
+        let kind = TextKind::Word(Fill::Blocked.class());
+        let room = length(&placed.x) - 2 * WORD_INDENT;
+        if let Some(fitted) = kind.fit(&self.charts.words.stuck, room) {
+            self.write_fitted(kind, placed.x.start + WORD_INDENT, baseline(y, 0), fitted);
+        }
     }
 
     /// Returns the colour of a word. A loss on a leader's bar turns that bar red instead.

@@ -26,7 +26,7 @@ pub enum HwState {
     /// The HW stands still, because the producer sends its records to this stale leader.
     ProducerAtStaleLeader(BrokerId),
     Rising,
-    /// The HW stands still for another reason, such as a pause in sending.
+    /// The HW does not rise steadily, for another reason such as pauses in sending. It has no word.
     Still,
 }
 
@@ -122,7 +122,7 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<(Millis, Millis, HwState)> {
         // Before Kafka 3.7, the HW goes on rising below min ISR unless `acks=all` stops the writes.
         let shortage = progress.shortages.iter().rfind(|(at, ..)| *at <= from);
         if let (Some(span), Some(&(_, have, min))) = (find(SpanKind::BelowMinIsr), shortage)
-            && (is_paused || !rises.any_inside(span.start, span.end.unwrap_or(timeline.end)))
+            && !rises.any_inside(span.start, span.end.unwrap_or(timeline.end))
         {
             return HwState::TooFewInSync { have, min };
         }

@@ -71,18 +71,15 @@ fn hw_fact(state: &HwState, text: &Text) -> Option<Fact> {
             vec![
                 say!(text, ChartWaitsFor, brokers),
                 say!(text, ChartWaitsForShort, names = names.join(", ")),
-                say!(text, ChartStuck),
             ]
         }
         HwState::TooFewInSync { have, min } => vec![
             say!(text, SceneTooFew, n = have, min),
             say!(text, ChartInSyncCount, n = have),
-            say!(text, ChartStuck),
         ],
         HwState::ProducerAtStaleLeader(broker) => vec![
             say!(text, ChartProducerAtStaleLeader, broker),
             say!(text, ChartProducerAtStaleLeaderShort, broker),
-            say!(text, ChartStuck),
         ],
     };
     Some(Fact::new(Tone::Notable, wordings))

@@ -189,10 +189,11 @@ fn a_lasting_outage_is_not_labelled_with_an_earlier_shorter_wait() {
         ["40 never readable", "1 waiting"]
     );
 
-    // These two reasons share their shortest word.
+    // A reason that has no room is in the legend.
     let drawing = charts.svg(0, 900);
     assert!(
-        draws(&drawing, "HW: waits for broker 2") && draws(&drawing, ">1 in sync, 2 required<")
+        draws(&drawing, "HW (8 s): waits for broker 2")
+            && draws(&drawing, ">1 in sync, 2 required<")
     );
 }
 
