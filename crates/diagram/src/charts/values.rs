@@ -1,11 +1,12 @@
 //! The exact values at one time, which the page shows for the pointer or the playhead.
 
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
+use highwater_summary::answer::Period;
 
 use super::lags::Lags;
-use super::strips::Strip;
+use super::strips::{Fact, Strip, Tone};
 use super::waits::missing_latency_label;
 use super::{Charts, RunCharts};
 use crate::steps::labels::duration;
@@ -39,8 +40,11 @@ impl Charts {
             parts.extend(pointed.and_then(|panel| describe_counts(run, panel, at, text)));
         }
         if pointed.is_none_or(|panel| panel == Panel::Lag) {
+            // All values together fit a line only without the healthy states.
+            let is_wanted = |fact: &Fact| pointed.is_some() || fact.tone != Tone::Usual;
             let strips = run.strips.iter();
-            parts.extend(strips.filter_map(|strip| describe_strip(strip, timeline, at, text)));
+            parts
+                .extend(strips.filter_map(|it| describe_strip(it, timeline, at, &is_wanted, text)));
         }
         parts.join(" · ")
     }
@@ -87,22 +91,28 @@ fn describe_counts(run: &RunCharts, panel: Panel, at: Millis, text: &Text) -> Op
     })
 }
 
-fn describe_strip(strip: &Strip, timeline: &Timeline, at: Millis, text: &Text) -> Option<String> {
+fn describe_strip(
+    strip: &Strip,
+    timeline: &Timeline,
+    at: Millis,
+    is_wanted: &dyn Fn(&Fact) -> bool,
+    text: &Text,
+) -> Option<String> {
     let segment = strip.segment_at(at)?;
-    let mut words: Vec<String> = segment
-        .facts
-        .iter()
-        .map(|it| it.in_full().to_owned())
-        .collect();
+    let facts = segment.facts.iter().filter(|fact| is_wanted(fact));
+    let mut words: Vec<String> = facts.map(|fact| fact.name.clone()).collect();
 
+    // A former leader has no HW lag until it fetches again.
+    let has_led = |&(id, term): &(BrokerId, Period)| {
+        Some(id) == strip.broker && term.start <= at && term.end.is_none_or(|end| at < end)
+    };
     if let Some(broker) = strip.broker
         && strip.lag_in(segment).is_some()
+        && !timeline.progress.terms.iter().any(has_led)
     {
         let lags = Lags::exact(timeline, broker);
         let (hw, leo) = (lags.hw.at(at), lags.leo.at(at));
-        if hw > 0 || leo > 0 {
-            words.push(say!(text, ChartLagValues, hw, leo));
-        }
+        words.push(say!(text, ChartLagValues, hw, leo));
     }
     (!words.is_empty()).then(|| say!(text, TimelineDetail, a = strip.name, b = words.join(", ")))
 }
