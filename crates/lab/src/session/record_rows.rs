@@ -6,10 +6,8 @@ use highwater_core::sim::Instant;
 use highwater_diagram::cluster::ClusterSnapshot;
 use highwater_diagram::cluster::records::{RowContext, RowSource};
 use highwater_diagram::part::Parts;
-use highwater_summary::prevention::Traffic;
-use highwater_summary::{Service, WaitReason};
+use highwater_summary::Service;
 
-use super::present::PresentCause;
 use super::{RunResult, Session};
 
 impl Session {
@@ -52,20 +50,17 @@ impl RunResult {
 
     /// The context of rows that have room for `columns` records, at time `now`.
     pub fn row_context(&self, now: Millis, columns: u64) -> RowContext {
-        // The present cause needs the run's history, which a finished view otherwise never builds.
-        let waits = |service| self.summary.waits.at(service, now).is_some();
-        let causes = if waits(Service::Writes) || waits(Service::Reads) {
-            PresentCause::all(self, now)
-        } else {
-            Vec::new()
-        };
+        // The present reason needs the run's history, which a finished view otherwise never builds.
+        let [writes, reads] = [Service::Writes, Service::Reads].map(|service| {
+            let is_waiting = self.summary.waits.at(service, now).is_some();
+            is_waiting.then(|| self.present_reason(service, now))?
+        });
 
-        let blamed: Vec<_> = causes.iter().map(|it| blamed_by(&it.reason)).collect();
-        let of_writes = causes.into_iter().find(|it| it.traffic != Traffic::Reads);
+        let blamed = writes.iter().chain(&reads).map(|it| it.blamed_brokers());
         RowContext {
             columns,
-            blamed: blamed.iter().flat_map(BrokerSet::iter).collect(),
-            write_wait: of_writes.map(|cause| cause.reason),
+            blamed: blamed.fold(BrokerSet::new(), |all, more| all.union(&more)),
+            write_wait: writes.cloned(),
         }
     }
 
@@ -78,35 +73,5 @@ impl RunResult {
             context,
         };
         ClusterSnapshot::with_record_rows(&self.script, &self.run, self.index(), instant, source)
-    }
-}
-
-/// The brokers that the application waits for.
-fn blamed_by(reason: &WaitReason) -> BrokerSet {
-    use WaitReason::*;
-    match reason {
-        Followers { brokers, .. }
-        | JoiningFollowers(brokers)
-        | RemovalNeededController(brokers)
-        | NoCandidate {
-            awaited: brokers, ..
-        }
-        | SmallIsr {
-            missing: brokers, ..
-        }
-        | HwFrozen {
-            missing: brokers, ..
-        } => brokers.clone(),
-        LeaderAway { broker, .. }
-        | LeaderCutOff(broker)
-        | ClientsCutOff(broker)
-        | LateMetadata(broker)
-        | Unreachable(broker)
-        | ConsumerCutOff(broker)
-        | FollowerHw(broker)
-        | ReadReplicaNotFetching(broker)
-        | ReadReplicaUnreachable(broker)
-        | ConsumerAtStalledFollower(broker) => std::iter::once(*broker).collect(),
-        _ => reason.broker_awaited_by_client().into_iter().collect(),
     }
 }

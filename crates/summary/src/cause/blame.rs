@@ -1,4 +1,4 @@
-//! Finds the script's faults behind a cause.
+//! Finds the brokers and the script's faults behind a cause.
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
@@ -42,65 +42,117 @@ pub fn lasting_faults_of<'a>(facts: Facts<'a>, brokers: &BrokerSet) -> Vec<&'a I
         .collect()
 }
 
+impl WaitReason {
+    /// The brokers that a client waits for. The answer looks for faults among them, and the views
+    /// highlight them.
+    pub fn blamed_brokers(&self) -> BrokerSet {
+        use WaitReason::*;
+        match *self {
+            LeaderSession { ref brokers, .. }
+            | Followers { ref brokers, .. }
+            | TooFarBehind(ref brokers)
+            | JoiningFollowers(ref brokers)
+            | RemovalNeededController(ref brokers) => brokers.clone(),
+            SmallIsr { ref missing, .. } | HwFrozen { ref missing, .. } => missing.clone(),
+            SlowAck(ref slow) => slow.followers.clone(),
+            NoCandidate {
+                ref awaited,
+                ref crashed_elr,
+                ..
+            } => awaited.union(crashed_elr),
+
+            LeaderAway { broker, .. }
+            | NoSuccessor(broker)
+            | LeaderCutOff(broker)
+            | ClientsCutOff(broker)
+            | LateMetadata(broker)
+            | FollowerHw(broker)
+            | ReadReplicaNotFetching(broker)
+            | ReadReplicaUnreachable(broker)
+            | ConsumerAtStalledFollower(broker)
+            | WrongLeader { broker, .. }
+            | FailedLeader { broker }
+            | ProducerAtUnresponsiveBroker(broker)
+            | Unreachable(broker)
+            | Connecting(broker)
+            | ConsumerConnecting(broker)
+            | ConsumerAtStaleLeader(broker)
+            | ConsumerUnanswered { broker, .. }
+            | ConsumerCutOff(broker) => [broker].into_iter().collect(),
+
+            // The client waits for the controller, for a transaction, or for itself.
+            NoController { .. }
+            | ControllerElection
+            | NoReplicaUp
+            | NewDisk(_)
+            | UncleanTimer
+            | ImpossibleMinIsr { .. }
+            | Transaction { .. }
+            | MarkerLost { .. }
+            | HangingTransaction { .. }
+            | PreviousTransaction(_)
+            | SequenceGap
+            | RetryBackoff
+            | ConsumerEpochAhead
+            | ConsumerStopped { .. }
+            | ConsumerFetchWait
+            | NextFetch
+            | ConnectionQueue(_)
+            | Network
+            | ProducerQueue => BrokerSet::new(),
+        }
+    }
+}
+
+/// Whether `fault` is of the kind that makes a client wait for `reason`.
 fn is_blamed(fault: Fault, reason: &WaitReason, status: &ClusterStatus) -> bool {
     use WaitReason::*;
-
     let hinders = |id| hinders(fault, id, status);
-    let is_link = |id, client| matches!(fault, Fault::Broker(own, kind) if own == id && kind.peer() == Some(client));
+    let is_link = |id, peer| matches!(fault, Fault::Broker(own, kind) if own == id && kind.peer() == Some(peer));
     // A broker that is awaited as a leader need not fetch.
     let is_fetch = matches!(
         fault,
         Fault::Broker(_, FaultKind::Stall | FaultKind::SlowFetch)
     );
     let silences = |id| !is_fetch && hinders(id);
-    let leader = status.partition.leader;
 
-    match *reason {
+    let blamed = reason.blamed_brokers();
+    let is_link_of = |client| blamed.iter().any(|id| is_link(id, client));
+    let leader = status.partition.leader;
+    match reason {
         NoController { .. } | RemovalNeededController(_) if fault == Fault::ControllerDown => true,
         NoController { .. } | ControllerElection => leader.is_some_and(silences),
-        LeaderSession { ref brokers, .. } => brokers.iter().any(silences),
-        LeaderAway { broker, .. } | LeaderCutOff(broker) | LateMetadata(broker) => silences(broker),
-        NoCandidate {
-            ref awaited,
-            ref crashed_elr,
-            ..
-        } => awaited
-            .union(crashed_elr)
-            .union(&status.replaced)
-            .iter()
-            .any(silences),
+        LeaderSession { .. } | LeaderAway { .. } | LeaderCutOff(_) | LateMetadata(_) => {
+            blamed.iter().any(silences)
+        }
+        NoCandidate { .. } => blamed.union(&status.replaced).iter().any(silences),
         NoSuccessor(_) | NoReplicaUp | UncleanTimer | NewDisk(_) => {
             status.partition.replicas.iter().copied().any(silences)
         }
-
-        SmallIsr { ref missing, .. } | HwFrozen { ref missing, .. } => {
-            status.broken_replicas().union(missing).iter().any(hinders)
+        SmallIsr { .. } | HwFrozen { .. } => {
+            blamed.union(&status.broken_replicas()).iter().any(hinders)
         }
-        Followers { ref brokers, .. }
-        | TooFarBehind(ref brokers)
-        | JoiningFollowers(ref brokers)
-        | RemovalNeededController(ref brokers) => {
+        Followers { .. } | TooFarBehind(_) | JoiningFollowers(_) | RemovalNeededController(_) => {
             // A leader needs the controller to remove a follower.
-            brokers.iter().any(hinders)
+            blamed.iter().any(hinders)
                 || leader.is_some_and(|id| {
                     is_link(id, Node::Controller) && !status.can_leader_change_isr()
                 })
         }
-        SlowAck(ref slow) if !slow.followers.is_empty() => slow.followers.iter().any(hinders),
-        FollowerHw(id) | ReadReplicaNotFetching(id) | ConsumerAtStalledFollower(id) => hinders(id),
-
-        SlowAck(_) | Network => leader.is_some_and(|id| is_link(id, Node::Producer)),
-        ClientsCutOff(id) => is_link(id, Node::Producer) || is_link(id, Node::Consumer),
-        Unreachable(id) => is_link(id, Node::Producer),
-        ConsumerCutOff(id) | ReadReplicaUnreachable(id) => is_link(id, Node::Consumer),
-        WrongLeader { broker, .. }
-        | FailedLeader { broker, .. }
-        | ProducerAtUnresponsiveBroker(broker)
-        | Connecting(broker) => silences(broker) || is_link(broker, Node::Producer),
-        ConsumerUnanswered { broker, .. }
-        | ConsumerConnecting(broker)
-        | ConsumerAtStaleLeader(broker) => silences(broker) || is_link(broker, Node::Consumer),
-        _ => false,
+        SlowAck(_) | Network if blamed.is_empty() => {
+            leader.is_some_and(|id| is_link(id, Node::Producer))
+        }
+        ClientsCutOff(_) => is_link_of(Node::Producer) || is_link_of(Node::Consumer),
+        Unreachable(_) => is_link_of(Node::Producer),
+        ConsumerCutOff(_) | ReadReplicaUnreachable(_) => is_link_of(Node::Consumer),
+        WrongLeader { .. }
+        | FailedLeader { .. }
+        | ProducerAtUnresponsiveBroker(_)
+        | Connecting(_) => blamed.iter().any(silences) || is_link_of(Node::Producer),
+        ConsumerUnanswered { .. } | ConsumerConnecting(_) | ConsumerAtStaleLeader(_) => {
+            blamed.iter().any(silences) || is_link_of(Node::Consumer)
+        }
+        _ => blamed.iter().any(hinders),
     }
 }
 

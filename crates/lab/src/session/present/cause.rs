@@ -35,23 +35,35 @@ pub enum Ending {
     Return { brokers: BrokerSet, needed: usize },
 }
 
+impl RunResult {
+    /// Why `service` waits at time `now`, if it has waited a second.
+    pub(in crate::session) fn present_reason(
+        &self,
+        service: Service,
+        now: Millis,
+    ) -> Option<&WaitReason> {
+        let history = self.history();
+        let has_waited = history.longest_wait(service, now).is_some()
+            || matches!(history.state(service, now), ServiceState::Stopped(time) if time >= LONG_WAIT);
+        if !has_waited {
+            return None;
+        }
+        if let Some(period) = self.summary.waits.at(service, now) {
+            return Some(&period.by);
+        }
+
+        // An `acks=0` send has no wait of its own, but its record can still be on its way.
+        let has_unconfirmed_send = self.run.scenario.settings.acks == Acks::None
+            || self.impact.writes.iter().any(|it| it.ack.is_none());
+        has_unconfirmed_send.then_some(&WaitReason::ProducerQueue)
+    }
+}
+
 impl PresentCause {
     /// The causes at time `now`: one for each service that has waited a second, or one for both.
     pub fn all(result: &RunResult, now: Millis) -> Vec<PresentCause> {
         let settings = &result.run.scenario.settings;
-        let mut writes = result.impact.writes.iter();
-        let has_unconfirmed_send = settings.acks == Acks::None || writes.any(|it| it.ack.is_none());
-        let reason = |service| {
-            let history = result.history();
-            let has_waited = history.longest_wait(service, now).is_some()
-                || matches!(history.state(service, now), ServiceState::Stopped(time) if time >= LONG_WAIT);
-            let period = result.summary.waits.at(service, now);
-
-            // An `acks=0` send has no wait of its own, but its record can still be on its way.
-            let undelivered = has_unconfirmed_send.then_some(&WaitReason::ProducerQueue);
-            let reason = period.map(|period| &period.by).or(undelivered);
-            reason.filter(|_| has_waited)
-        };
+        let reason = |service| result.present_reason(service, now);
         let causes = match (reason(Service::Writes), reason(Service::Reads)) {
             (Some(writes), Some(reads)) if is_same_cause(writes, reads) => {
                 vec![(Traffic::Both, writes)]
