@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Scenario, When, names};
-use highwater_core::sim::{self, impact::Blocker};
+use highwater_core::sim::{self, Run, impact::Blocker};
 use highwater_summary::answer::Period;
 use highwater_summary::{Finding, Service, Summary};
 
@@ -82,7 +82,7 @@ fn changes_unmade_send(case: &Case, runs @ [before, after]: [&SummarizedRun; 2])
     // An outage that outlasts the run is a claim about the next send.
     let is_stopped = before.summary.answer.writes.has_ongoing_outage();
 
-    old_limit != new_limit || (is_stopped && changes_next_send(case, &after.run.scenario))
+    old_limit != new_limit || (is_stopped && changes_next_send(case, &after.run))
 }
 
 /// When the simulator's producer was connecting to a broker that did not answer.
@@ -94,15 +94,16 @@ fn waits_for_connection(run: &SummarizedRun) -> impl Iterator<Item = (Millis, Op
         .map(|hold| (hold.start, hold.end))
 }
 
-/// Whether one more send is acknowledged with only one of the two settings.
-fn changes_next_send(case: &Case, changed: &Scenario) -> bool {
+/// Whether a send after the end of the run is acknowledged with only one of the two settings.
+fn changes_next_send(case: &Case, changed: &Run) -> bool {
+    let when = When::At(changed.last().simulation.now.plus(Millis(1)));
     let is_acked = |scenario: &Scenario| {
         let mut scenario = scenario.clone();
-        scenario.steps.push(send_step(When::Settled, None));
+        scenario.steps.push(send_step(when, None));
         let records = sim::verdict(&case.run_variant(&scenario, 2)).records;
         records.last().is_some_and(|it| it.acknowledged.is_some())
     };
-    is_acked(case) != is_acked(changed)
+    is_acked(case) != is_acked(&changed.scenario)
 }
 
 /// The waits of the run's own records, and the consumer's outage.

@@ -1,6 +1,6 @@
 //! Explains the time that records wait for followers.
 
-use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{Event, EventKind, IsrChange};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
@@ -94,6 +94,7 @@ pub fn conclude_held_hw(
         {
             Some(session_timeout(facts, period))
         }
+        Some(_) if have_fetched_in_time(facts, period, &brokers) => None,
         Some(_) => Some(Timeout::replica_lag_time(facts.settings())),
         None => None,
     };
@@ -111,6 +112,22 @@ pub fn conclude_held_hw(
         removed: removal_timeout.is_some(),
     };
     cause.with_timeout(timeout)
+}
+
+/// Whether the `followers` that the controller removed at the end of `period` advanced the HW before
+/// the leader had learned of that.
+fn have_fetched_in_time(facts: Facts<'_>, period: &WaitPeriod, followers: &BrokerSet) -> bool {
+    let are_in = |isr: &BrokerSet| followers.minus(isr).is_empty();
+    let later = &facts.run.events[facts.events_until(period.end_or_forever()).len()..];
+    later
+        .iter()
+        .take_while(|event| are_in(&facts.index.status_after_events(event.id.0).leader_isr))
+        .any(|event| match event.kind {
+            EventKind::HwChanged { broker, .. } => {
+                matches!(event.cause.value(Quantity::MaximalIsr(broker)), Some(Value::Brokers(isr)) if are_in(isr))
+            }
+            _ => false,
+        })
 }
 
 /// Whether the leader's HW is at its LEO when `period` ends.

@@ -22,17 +22,18 @@ pub fn find_outage(facts: Facts<'_>) -> Option<ServiceOutage> {
 
     let cluster = facts.final_cluster();
     let identity = cluster.producer.identities.first()?;
-    // A step can name another producer, or set its own sequence number. Such sends do not count.
+    let has_failed = |call: &&Call| match call.state {
+        CallState::Done(outcome) => !matches!(outcome, Outcome::Ok(_)),
+        _ => false,
+    };
+    // A step can name another producer, or set its own sequence number. The producer goes on from
+    // that number, so such a send can leave a gap, but its success may be that of a mere repeat.
     let uses_producer_sequence = |call: &&Call| {
-        !call.own_sequence
+        (!call.own_sequence || has_failed(call))
             && call
                 .batch
                 .producer
                 .is_some_and(|stamp| stamp.id == identity.id)
-    };
-    let has_failed = |call: &&Call| match call.state {
-        CallState::Done(outcome) => !matches!(outcome, Outcome::Ok(_)),
-        _ => false,
     };
     let mut failures = facts
         .calls()

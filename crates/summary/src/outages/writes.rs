@@ -38,11 +38,13 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
         outage
     };
 
-    let mut outages = outage_gaps(facts, &writes, &stalls)
+    let endless = sequence_gap::find_outage(facts);
+    let rejected_from = endless.as_ref().map_or(FOREVER, |it| it.period.start);
+    let mut outages = outage_gaps(facts, &writes, &stalls, rejected_from)
         .iter()
         .map(outage)
         .collect();
-    if let Some(endless) = sequence_gap::find_outage(facts) {
+    if let Some(endless) = endless {
         push_endless(&mut outages, endless);
     }
     outages
@@ -62,11 +64,20 @@ fn send_period(facts: Facts<'_>, write: &Write) -> Period {
 }
 
 /// The periods without an ack that are worth reporting as outages. `stalls` are the
-/// [`stalled_follower_intervals`].
-fn outage_gaps(facts: Facts<'_>, writes: &[&Write], stalls: &[Interval]) -> Vec<Gap> {
+/// [`stalled_follower_intervals`]. From `rejected_from`, the leader rejects every send at once, however
+/// slow an ack would be.
+fn outage_gaps(
+    facts: Facts<'_>,
+    writes: &[&Write],
+    stalls: &[Interval],
+    rejected_from: Millis,
+) -> Vec<Gap> {
     let unavailable = unavailable_partition_intervals(facts);
     let acks = ack_times(writes);
-    let too_slow = slow_acks::intervals(facts, writes, &acks);
+    let too_slow: Vec<_> = slow_acks::intervals(facts, writes, &acks)
+        .iter()
+        .filter_map(|it| it.clipped(it.start, rejected_from))
+        .collect();
     let blocked = blocked_producer_intervals(facts, writes, &unavailable, stalls, &too_slow);
     let unserved = subtract_intervals(&blocked, &stale_leader::serving_writes(facts));
 
