@@ -161,8 +161,11 @@ pub fn explain_cause(text: &Text, answer: &Answer) -> String {
 /// most two findings, and the rest, which a view can fold. The rest begins with the space between them.
 pub fn split_cause(text: &Text, answer: &Answer) -> (String, String) {
     let is_same_subject = |second: &&Finding| match second {
-        Finding::Delayed { .. } => matches!(answer.reasons[0], Finding::Delayed { .. }),
-        Finding::LastingFaults(_) => false,
+        Finding::Delayed { .. } => matches!(
+            answer.reasons[0],
+            Finding::Delayed { .. } | Finding::Faults(_)
+        ),
+        Finding::Faults(_) => false,
         _ => true,
     };
     let second = answer.reasons.get(1).filter(is_same_subject);
@@ -355,15 +358,30 @@ fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
     }
 
     let (value, mut notes) = describe_availability(text, answer, reads, &READ_WAIT);
-    if let Some(pause) = answer.read_pause {
-        let time = duration(pause.period.length());
-        notes.push(if pause.is_below_min_isr {
-            say!(text, AnswerHwPause, time)
-        } else {
-            say!(text, AnswerReadPause, time)
-        });
+    let Some(pause) = answer.read_pause else {
+        return (value, notes);
+    };
+
+    let gap = match pause.period.duration() {
+        Some(time) => say!(text, AnswerNothingNewFor, time = duration(time)),
+        None => say!(
+            text,
+            AnswerNothingNewSince,
+            at = duration(pause.period.start)
+        ),
+    };
+    let min_isr = (pause.is_below_min_isr && pause.period.end.is_some())
+        .then(|| say!(text, AnswerCountingMinIsr));
+    if answer.leading_read_pause().is_none() {
+        notes.push(text.join(Key::AnswerNotes, &mut [gap].into_iter().chain(min_isr)));
+        return (value, notes);
     }
-    (value, notes)
+
+    let lesser = (reads.delay() > Millis(0)).then_some(value);
+    (
+        gap,
+        min_isr.into_iter().chain(lesser).chain(notes).collect(),
+    )
 }
 
 /// The messages for a record that waited longer than any outage lasted.
@@ -376,6 +394,8 @@ struct WaitMessages {
     late_note: Key,
     /// The same, if a real producer's batching would have shortened it.
     unbatched: Key,
+    /// Whether the wait is the result under traffic, even if there was an outage.
+    leads_under_traffic: bool,
 }
 
 const ACK_WAIT: WaitMessages = WaitMessages {
@@ -383,6 +403,7 @@ const ACK_WAIT: WaitMessages = WaitMessages {
     late: Key::AnswerAcksLate,
     late_note: Key::AnswerAcksLate,
     unbatched: Key::AnswerAcksUnbatched,
+    leads_under_traffic: false,
 };
 
 const READ_WAIT: WaitMessages = WaitMessages {
@@ -390,6 +411,7 @@ const READ_WAIT: WaitMessages = WaitMessages {
     late: Key::AnswerReadsLate,
     late_note: Key::AnswerReadsLateNote,
     unbatched: Key::AnswerReadsUnbatched,
+    leads_under_traffic: true,
 };
 
 /// Describes how writes or reads fared in the run, and warns of an outage that begins after it.
@@ -437,7 +459,7 @@ fn describe_delays(
         return (text.fill(messages.pending, &[]), notes);
     }
 
-    // A wait that ended is the result if there was no outage, and a note otherwise.
+    // A wait that ended is the result if there was no outage.
     let describe_wait = |key| {
         let time = duration(wait?.length());
         let key = if of.is_wait_unbatched {
@@ -464,6 +486,13 @@ fn describe_delays(
         2 => say!(text, AnswerStoppedTwice, time),
         _ => say!(text, AnswerStoppedOften, n, time),
     };
+    if messages.leads_under_traffic
+        && answer.has_traffic
+        && let Some(late) = describe_wait(messages.late)
+    {
+        return (late, [value].into_iter().chain(batching).collect());
+    }
+
     let idle = of.is_idle.then(|| say!(text, AnswerNothingSentThen));
     let others = (of.is_idle && n > 1).then(|| say!(text, AnswerLongestOutage, n));
     let notes = [idle, others, describe_wait(messages.late_note), batching];

@@ -298,6 +298,7 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
         ChangeCost::FailedSends(count) => say!(text, CostFailed, n = count),
         ChangeCost::FewerCopies(copies) => say!(text, CostCopies, n = copies.fewest),
         ChangeCost::AnotherClient(client) => say!(text, CostAnotherClient, name = client.name()),
+        ChangeCost::NewReplicaMustReachLeader => say!(text, CostMustReachLeader),
         ChangeCost::MoreBrokers(count) => say!(text, CostBrokers, n = *count),
     }
 }

@@ -819,7 +819,11 @@ fn writes_do_not_resume_while_acks_are_too_slow() {
             "Writes: still stopped … broker 3 in the ISR … 303 ms … request.timeout.ms = 100 ms",
         );
     }
-    assert_answer("false-resume", "", "followers outlasted request.timeout.ms");
+    assert_answer(
+        "false-resume",
+        "",
+        "No ack arrived within request.timeout.ms",
+    );
 
     let repaired = include_str!("reports/false-resume.hw").to_owned() + "at 20s slow 1 3 1ms";
     assert_answer(
@@ -873,7 +877,7 @@ fn no_fetch_timeout_is_blamed_for_a_follower_that_stays_paused() {
     assert_answer(
         "set replicas=3,1,2 brokers=1,2,3,4 / at 45ms pause-fetch 2 / then reassign 3,1,4",
         "",
-        "Broker 2 stalled, and the partition waited for it.",
+        "Broker 2 stalled, and the partition waited for it, because it was in the ISR.",
     );
 }
 

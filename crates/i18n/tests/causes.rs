@@ -4,7 +4,7 @@
 use highwater_core::scenario::parse;
 use highwater_core::sim;
 use highwater_i18n::Text;
-use highwater_i18n::answer::{Answer, Part, explain_cause, format_part};
+use highwater_i18n::answer::{Answer, Part, Severity, explain_cause, format_part};
 
 /// Runs a script with " / " between its lines.
 fn answer_of(script: &str) -> Answer {
@@ -46,7 +46,8 @@ fn cut_links_are_not_the_leaders_fault() {
          repeat 40 after 1s produce",
         "Broker 1 was cut off from the producer, and broker 1 was cut off from the consumer. \
          Writes and reads have been stopped since 5.5 s: the clients' network links to leader 1 \
-         were down, which triggers no election. m6–m45 failed (TimeoutException).",
+         were down, which triggers no election. m6–m45 failed (TimeoutException; \
+         delivery.timeout.ms = 30 s).",
     );
 }
 
@@ -64,7 +65,7 @@ fn pipelined_requests_wait_in_the_connections_queue() {
 fn a_queue_behind_one_stalled_request_is_the_followers_fault() {
     assert_cause(
         "set client=java / at 0 pause-fetch 3 / repeat 4 after 10ms produce / at 3s resume-fetch 3",
-        "Broker 3 stalled, and writes waited for it.",
+        "Broker 3 stalled, and writes and reads waited for it, because it was in the ISR.",
     );
 }
 
@@ -82,11 +83,11 @@ fn a_change_of_min_isr_clears_the_elr() {
     assert_cause(
         "then stop 3 / then stop 2 / then config min.insync.replicas=3 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "Broker 3 shut down at 0 ms, and broker 1 crashed at 2.4 s. Writes have been stopped \
-         since 804 ms, and reads since 2.4 s: no leader can now be elected without broker 1 from \
-         the ELR (unclean.leader.election.enable=false); broker 2 was passed over because a \
-         change of min.insync.replicas had cleared the ELR. Writes need brokers 1 and 3 to \
-         recover (min.insync.replicas=3).",
+        "Brokers 3 and 2 shut down at 0 ms and 802 ms, and broker 1 crashed at 2.4 s. Writes \
+         have been stopped since 804 ms, and reads since 2.4 s: no leader can now be elected \
+         without broker 1 from the ELR (unclean.leader.election.enable=false); broker 2 was \
+         passed over because a change of min.insync.replicas had cleared the ELR. Writes need \
+         brokers 1 and 3 to recover (min.insync.replicas=3).",
     );
 }
 
@@ -94,10 +95,10 @@ fn a_change_of_min_isr_clears_the_elr() {
 fn an_old_release_has_no_elr() {
     assert_cause(
         "set version=3.9 / then stop 3 / then stop 2 / then kill 1 / then await-fenced 1 / then start 2",
-        "Broker 3 shut down at 0 ms, and broker 1 crashed at 1.6 s. Writes and reads have been \
-         stopped since 1.6 s: no leader can now be elected without broker 1, the last in the ISR \
-         (unclean.leader.election.enable=false); broker 2 was passed over because it had left the \
-         ISR, and this release has no ELR.",
+        "Brokers 3 and 2 shut down at 0 ms and 802 ms, and broker 1 crashed at 1.6 s. Writes and \
+         reads have been stopped since 1.6 s: no leader can now be elected without broker 1, the \
+         last in the ISR (unclean.leader.election.enable=false); broker 2 was passed over \
+         because it had left the ISR, and this release has no ELR.",
     );
 }
 
@@ -106,10 +107,10 @@ fn elr_is_not_blamed_where_it_would_not_have_helped() {
     assert_cause(
         "set elr=off / then stop 3 / then kill 2 / then await-fenced 2 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "Broker 2 crashed at 802 ms, and the partition waited for it. Broker 3 shut down at 0 ms, \
-         and broker 1 crashed at 10.9 s. Writes have been stopped since 802 ms, and reads since \
-         10.9 s: no leader can now be elected without broker 1, the last in the ISR \
-         (unclean.leader.election.enable=false).",
+        "Broker 2 crashed at 802 ms, and the partition waited for it, because it was in the ISR. \
+         Broker 3 shut down at 0 ms, and broker 1 crashed at 10.9 s. Writes have been stopped \
+         since 802 ms, and reads since 10.9 s: no leader can now be elected without broker 1, \
+         the last in the ISR (unclean.leader.election.enable=false).",
     );
 }
 
@@ -188,7 +189,7 @@ fn the_back_off_setting_does_not_decide_when_a_send_expires() {
     assert_cause(
         "set version=2.1 enable.idempotence=true retries=2147483647 / at 1s produce timeout=0ms",
         "Writes were held up: the producer backed off before its next retry. m1 failed \
-         (TimeoutException).",
+         (TimeoutException; delivery.timeout.ms = 120 s).",
     );
 }
 
@@ -281,9 +282,9 @@ fn a_restarted_leader_that_has_registered_is_not_down() {
     assert_cause(
         "set version=2.6 replicas=1 min.isr=1 / at 1s kill 1 / at 20s slow controller 1 3s / at 21s \
          start 1 no-wait / at 30s check",
-        "Broker 1 crashed at 1 s, and the link between broker 1 and the controller slowed down at \
-         20 s. No leader could be elected without broker 1, which has the only replica. Broker 1 \
-         had not learned that it was elected.",
+        "Broker 1 crashed at 1 s, and no leader could be elected without broker 1, which has the \
+         only replica. The link between broker 1 and the controller slowed down at 20 s, and \
+         broker 1 had not learned that it was elected.",
     );
 }
 
@@ -325,18 +326,120 @@ fn elr_is_not_blamed_where_it_would_have_lost_records() {
 
 #[test]
 fn reads_name_min_isr_although_the_records_that_it_hid_longest_are_lost() {
-    let note = |settings: &str| {
+    let tile = |settings: &str| {
         let script = format!("set {settings} / {LEADER_RETURNS_LAST}").replace(" / ", "\n");
         let answer = Answer::of(&sim::run(&parse(&script).expect("a valid script")));
-        format_part(&Text::english(), &answer, Part::Reads).note
+        let text = Text::english();
+        format_part(&text, &answer, Part::Reads).value_with_note(&text)
     };
 
     // The ISR shrinks at 2.5 s, and broker 1 returns at 40 s.
-    let held = note("acks=1 unclean=true");
-    let expected = "nothing new for 37.5 s, counting the time below min ISR";
-    assert!(held.ends_with(expected), "{held}");
+    let held = tile("acks=1 unclean=true");
+    let expected = "nothing new for 37.5 s (counting the time below min ISR;";
+    assert!(held.starts_with(expected), "{held}");
     // Min ISR holds the HW only since Kafka 3.7.
-    assert_eq!(note("acks=1 unclean=true version=2.6"), "");
+    let old = tile("acks=1 unclean=true version=2.6");
+    assert!(
+        old.starts_with("stopped for") && !old.contains('('),
+        "{old}"
+    );
+}
+
+#[test]
+fn reads_lead_with_their_longest_figure_under_traffic() {
+    for (script, expected) in [
+        (
+            "set client=java / TRAFFIC / at 5s pause-fetch 3 / at 11s kill 1 / at 12s resume-fetch 3",
+            "up to 14.1 s late (stopped for 8.1 s)",
+        ),
+        (
+            "set delivery.timeout.ms=3s request.timeout.ms=2s / TRAFFIC / at 5s cut producer 1 / at 25s heal-link producer 1",
+            "nothing new for 20 s (up to 2 s late)",
+        ),
+        (
+            "set version=3.6 rf=2 / TRAFFIC / at 1300ms stop 2",
+            "nothing new since 1.3 s",
+        ),
+        ("TRAFFIC / at 5s cut producer 1", "nothing new since 5 s"),
+        // Nobody sends from 40 s until the repair.
+        (
+            "set version=3.6 rf=2 / TRAFFIC / at 30s stop 2 / at 90s start 2",
+            "nothing new for 10 s (counting the time below min ISR)",
+        ),
+        (
+            "set version=3.6 rf=2 / TRAFFIC / at 50s stop 2",
+            "never stopped",
+        ),
+    ] {
+        let answer = answer_of(&script.replace("TRAFFIC", "at 0 traffic every 500ms for 40s"));
+        let text = Text::english();
+        let tile = format_part(&text, &answer, Part::Reads);
+        assert_eq!(tile.value_with_note(&text), expected, "{script}");
+        let is_good = tile.severity == Severity::Good;
+        assert_eq!(is_good, expected == "never stopped", "{script}");
+    }
+}
+
+#[test]
+fn an_outage_begins_with_the_first_send_after_an_idle_stall() {
+    for (fault, first_send, start) in [
+        ("pause-fetch 2", "1.5s", 1_000),
+        ("pause-fetch 2", "5s", 5_000),
+        ("cut 2 1", "5s", 5_000),
+        ("pause-fetch 2 / at 3s pause-fetch 3", "5s", 5_000),
+        // A session runs out whether or not anything is sent.
+        ("kill 2", "5s", 1_000),
+    ] {
+        let script = format!(
+            "at 1s {fault} / at {first_send} produce / at 9s resume-fetch 2,3 / at 9s heal-all"
+        );
+        let writes = answer_of(&script).writes;
+        let outage = writes.longest_outage.expect("an outage");
+        assert_eq!((outage.start.0, writes.count), (start, 1), "{script}");
+    }
+}
+
+#[test]
+fn a_wait_for_a_follower_names_the_clients_that_waited() {
+    for (acks, clients) in [("all", "writes and reads"), ("1", "reads")] {
+        assert_cause(
+            &format!("set acks={acks} / at 0 slow-fetch 2,3 2s / at 1s produce"),
+            &format!(
+                "Brokers 2 and 3 slowed down, and {clients} waited for them, because they were in \
+                 the ISR."
+            ),
+        );
+    }
+}
+
+#[test]
+fn a_link_is_restored_and_a_broker_recovers() {
+    for (settings, steps, expected) in [
+        (
+            "min.isr=3",
+            "cut 3 1",
+            "the link between broker 3 and broker 1 to be restored",
+        ),
+        ("min.isr=3", "isolate 3", "broker 3's links to be restored"),
+        (
+            "",
+            "cut 2 1 / at 2s cut 3 1",
+            "the links of at least 1 of brokers 2 and 3 to be restored",
+        ),
+        (
+            "",
+            "cut 2 1 / at 2s kill 3",
+            "at least 1 of brokers 2 and 3, with its links, to recover",
+        ),
+        (
+            "min.isr=3",
+            "cut 3 1 / at 2s kill 3",
+            "broker 3's links and broker 3 to recover",
+        ),
+    ] {
+        let line = cause_under_traffic(settings, &format!("at 2s {steps}"));
+        assert!(line.contains(&format!("Writes need {expected}.")), "{line}");
+    }
 }
 
 #[test]
@@ -354,7 +457,7 @@ fn an_outage_that_ended_is_not_told_before_one_that_lasts() {
         include_str!("reports/lesser-harm-first.hw"),
         "Brokers 2 and 3 shut down at 15.2 s. Writes have been stopped since 15.2 s: the ISR is \
          now below min.insync.replicas=2. Writes need at least 1 of brokers 2 and 3 to recover. \
-         m31–m180 failed (TimeoutException).",
+         m31–m180 failed (TimeoutException; delivery.timeout.ms = 120 s).",
     );
 }
 
@@ -362,8 +465,9 @@ fn an_outage_that_ended_is_not_told_before_one_that_lasts() {
 fn a_leader_is_blamed_only_for_the_time_that_it_was_cut_off() {
     assert_cause(
         include_str!("reports/wrong-culprit.hw"),
-        "Broker 2 stalled at 5 s, and writes waited for it. Broker 1 was cut off from the cluster \
-         at 20 s, and writes and reads waited for it, even after it had ceased to be the leader.",
+        "Broker 2 stalled at 5 s, and writes and reads waited for it, because it was in the ISR. \
+         Broker 1 was cut off from the cluster at 20 s, and writes and reads waited for it, even \
+         after it had ceased to be the leader.",
     );
 }
 
@@ -381,9 +485,9 @@ fn every_broker_that_writes_need_is_named() {
 fn a_request_timeout_is_no_cause_if_a_follower_outlasts_it() {
     assert_cause(
         include_str!("reports/timeout-not-deciding.hw"),
-        "Broker 3 stalled at 5 s, and writes waited for it. Broker 1 froze at 6 s, and writes and \
-         reads waited for it, even when another broker led, until the requests timed out (the \
-         consumer's request.timeout.ms = 30 s).",
+        "Broker 3 stalled at 5 s, and writes and reads waited for it, because it was in the ISR. \
+         Broker 1 froze at 6 s, and writes and reads waited for it, even when another broker \
+         led, until the requests timed out (the consumer's request.timeout.ms = 30 s).",
     );
 }
 
@@ -422,9 +526,10 @@ fn a_dead_leader_that_had_a_successor_waited_for_the_controller() {
     assert_cause(
         "set client=java\nat 9.3s kill 1\nat 13.3s kill 2\nat 19s kill 3\nat 25.5s start 2 no-wait\n\
          at 35.3s start 3 no-wait",
-        "Brokers 1 and 2 crashed at 9.3 s and 13.3 s, and the partition waited for the controller \
-         to notice. Broker 3 crashed at 19 s, and no leader could be elected without broker 3 \
-         from the ELR (unclean.leader.election.enable=false). Broker 3 was elected as the last \
+        "Brokers 1 and 2 crashed at 9.3 s and 13.3 s, and the partition waited for the \
+         controller to notice. Broker 3 crashed at 19 s, and no leader could be elected without \
+         broker 3 from the ELR (unclean.leader.election.enable=false); broker 2 was passed over \
+         because its unclean shutdown barred it from the ELR. Broker 3 was elected as the last \
          known leader, which Kafka counts as unclean even with unclean election off.",
     );
 }

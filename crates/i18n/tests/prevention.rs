@@ -76,9 +76,9 @@ fn costs_cover_every_outage_of_the_run() {
     assert_lines(&[
         (
             "second-stop-is-a-cost",
-            "Loss prevented by: Unclean election off (writes stop 2 times for up to 13.7 s each) · \
+            "Loss prevented by: Unclean election off (writes stop 2 times for up to 7.9 s each) · \
              min.insync.replicas=2 (m2 is readable and then lost without an ack, \
-             m3–m5 are refused instead, writes stop for 21.6 s instead of 13.7 s)",
+             m3–m5 are refused instead, writes stop for 15.8 s instead of 7.9 s)",
         ),
         (
             &format!("{two_isolations} / at 65s heal 1 / at 66.9s heal 2"),
@@ -107,8 +107,8 @@ fn a_release_is_not_offered_for_ignoring_or_capping_a_setting() {
     assert_lines(&[
         (
             "release-ignores-the-setting",
-            "Loss prevented by: Unclean election off (writes stop for 53.2 s instead of 27.7 s) · \
-             Kafka 3.7 + ZooKeeper (m2 fails with an error instead, writes stop for 37 s instead of 27.7 s)",
+            "Loss prevented by: Unclean election off (writes stop for 51.6 s instead of 26.1 s) · \
+             Kafka 3.7 + ZooKeeper (m2 fails with an error instead, writes stop for 35.4 s instead of 26.1 s)",
         ),
         (
             "set version=3.2 / then reassign 1 / then produce",

@@ -21,7 +21,7 @@ mod timeouts;
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
-use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use highwater_core::sim::{Recovery, Run};
@@ -70,9 +70,12 @@ pub struct Answer {
     /// The longest wait from a send until its record became readable, or until the consumer got it
     /// if that was noticeably later. See [`Answer::reads_since_send`].
     pub longest_send_to_read: Option<Period>,
-    /// The longest time without a new record around an outage or below min ISR, if it ended and
-    /// is longer than `reads` shows.
+    /// The longest time without a new record around an outage or below min ISR, if it is longer
+    /// than `reads` shows.
     pub read_pause: Option<ReadPause>,
+    /// Whether the script has a `traffic` step. The consumer then feels a late record as it does an
+    /// outage, so Reads leads with the longer of the two.
+    pub has_traffic: bool,
     /// The number of records whose send ended in an error.
     pub failed: u64,
     /// The number of those records that a broker may have appended nevertheless.
@@ -199,16 +202,18 @@ impl Answer {
         };
 
         let longest_send_to_read = read_delay::longest(facts, losses);
-        let latest_read = longest_send_to_read.map(Period::length).unwrap_or_default();
         let reads = ServiceDelays::new(facts, Service::Reads, &outages.reads, waits);
-        let read_pause =
-            read_pause::find(facts, outages, reads.availability.delay().max(latest_read));
+        let since_send = reads.availability.with_longest_wait(longest_send_to_read);
+        let read_pause = read_pause::find(facts, outages, losses, since_send);
+        // A pause without an end is explained by the outage of writes.
         let longest_shown = read_pause
             .map(|pause| pause.period)
+            .filter(|pause| pause.end.is_some())
             .or(longest_send_to_read);
         let delays = Delays {
             writes: ServiceDelays::new(facts, Service::Writes, &outages.writes, waits),
             reads: reads.explaining(facts, longest_shown),
+            waits,
         };
         let write_outage = delays.writes.longest_outage();
         let reads = delays.reads.availability;
@@ -224,6 +229,7 @@ impl Answer {
             reads,
             longest_send_to_read,
             read_pause,
+            has_traffic: facts.run.scenario.has_traffic(),
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
             failure: common_failure(facts),
@@ -259,14 +265,24 @@ impl Answer {
     /// [`Answer::reads`] as its tile shows it, with the longest wait counted from the send. Remedies
     /// count from the append, so that they do not report a delay of writes twice.
     pub fn reads_since_send(&self) -> Availability {
-        let ongoing = self.reads.longest_wait.filter(|wait| wait.end.is_none());
-        match self.longest_send_to_read {
-            Some(wait) if ongoing.is_none() => Availability {
-                longest_wait: Some(wait),
-                is_wait_unbatched: self.writes.is_wait_unbatched,
-                ..self.reads
-            },
-            _ => self.reads,
+        let mut reads = self.reads.with_longest_wait(self.longest_send_to_read);
+        if reads.longest_wait == self.longest_send_to_read {
+            reads.is_wait_unbatched = self.writes.is_wait_unbatched;
+        }
+        reads
+    }
+
+    /// [`Answer::read_pause`], if Reads leads with it.
+    pub fn leading_read_pause(&self) -> Option<ReadPause> {
+        self.read_pause
+            .filter(|pause| self.has_traffic || pause.period.end.is_none())
+    }
+
+    /// The worst delay that Reads leads with. See [`Availability::delay`].
+    pub(crate) fn read_delay(&self) -> Millis {
+        match self.leading_read_pause() {
+            Some(pause) => pause.period.length(),
+            None => self.reads_since_send().delay(),
         }
     }
 
@@ -297,9 +313,9 @@ impl Answer {
             Part::Writes if self.failed > 0 || self.writes.delay() >= LONG_WAIT => {
                 Severity::Warning
             }
-            Part::Reads if self.reads_since_send().delay() >= LONG_WAIT => Severity::Warning,
+            Part::Reads if self.read_delay() >= LONG_WAIT => Severity::Warning,
             Part::Writes if self.writes.delay() >= NOTICEABLE => Severity::Neutral,
-            Part::Reads if self.reads_since_send().delay() >= NOTICEABLE => Severity::Neutral,
+            Part::Reads if self.read_delay() >= NOTICEABLE => Severity::Neutral,
             Part::Writes | Part::Reads if self.hit_limit => Severity::Neutral,
             Part::Writes | Part::Reads => Severity::Good,
         }

@@ -23,7 +23,9 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::Blocker;
 
-pub(crate) use blame::{faults_behind, lasting_faults_of};
+pub(crate) use blame::{
+    faults_behind, faults_that_began, faults_that_began_loss, lasting_faults_of,
+};
 pub use eligibility::{Candidacy, Exclusion, ExclusionReason};
 pub(crate) use leader::{expired_session, session_timeout};
 pub(crate) use ranking::{causes_of, is_major_part};
@@ -271,6 +273,12 @@ impl WaitCause {
 
     pub(crate) fn start(&self) -> Millis {
         self.periods.first().map_or(Millis(0), |first| first.start)
+    }
+
+    pub(crate) fn end(&self) -> Millis {
+        self.periods
+            .last()
+            .map_or(Millis(0), WaitPeriod::end_or_forever)
     }
 
     pub(crate) fn duration(&self) -> Millis {

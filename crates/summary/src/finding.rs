@@ -6,6 +6,7 @@ use std::ops::Range;
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
+use highwater_core::kafka::message::Node;
 use highwater_core::sim::RejectedMarker;
 use highwater_core::sim::impact::{Blocker, Delivery};
 use highwater_core::sim::verdict::CutOff;
@@ -86,6 +87,10 @@ pub struct Repair {
     /// How many of `some_of` are needed as well.
     pub needed: usize,
     pub some_of: BrokerSet,
+    /// The links of those brokers that are cut or held.
+    pub links: Vec<(BrokerId, Node)>,
+    /// Those of the brokers that need nothing but their `links`.
+    pub healthy: BrokerSet,
     /// The effective `min.insync.replicas`, unless the cause of the outage has given it.
     pub min: Option<u32>,
 }
@@ -231,7 +236,7 @@ pub enum Finding {
         in_flight: u32,
         idempotence: bool,
     },
-    /// A send timed out waiting for followers (`request.timeout.ms`), and retries without
+    /// A request timed out (`request.timeout.ms`), and retries without
     /// idempotence left `copies` copies.
     TimedOutAndRetried {
         copies: usize,
@@ -282,8 +287,9 @@ pub enum Finding {
         traffic: Option<Traffic>,
         cause: WaitCause,
     },
-    /// The unrepaired faults behind the findings that follow.
-    LastingFaults(Vec<NamedFault>),
+    /// Faults that matter although no [`Finding::Delayed`] names them: they began a loss or an
+    /// outage, prolonged an outage, or are unrepaired.
+    Faults(Vec<NamedFault>),
     /// Since when writes and reads have been stopped at the end of the run, and why they are now.
     /// With neither time, records are only hidden.
     StillBlocked {
@@ -351,6 +357,8 @@ pub enum Finding {
         /// Whether brokers rejected every attempt, so that none appended the records.
         is_rejected: bool,
         misdirection: Option<Misdirection>,
+        /// The request timeout that failed them.
+        timeout: Option<Timeout>,
         limit: Option<SendLimit>,
     },
     /// No broker appended these records, and the last one to respond rejected them because its ISR
@@ -376,6 +384,8 @@ pub enum Finding {
     FailedInBrief {
         records: Records,
         errors: Vec<Delivery>,
+        /// The timeouts that failed them, unless an earlier finding names those.
+        timeouts: Vec<Timeout>,
     },
     /// The sends of these records failed, but an attempt may have been appended.
     PossiblyWritten(Records),

@@ -11,7 +11,7 @@ use crate::finding::Finding;
 use crate::index::{ClusterStatus, ReplicaRole};
 use crate::interval::Period;
 use crate::losses::{LossCauses, Losses};
-use crate::outages::{Service, ServiceOutage};
+use crate::outages::Service;
 use crate::prevention::Traffic;
 use crate::send_failure::SendFailure;
 use crate::{Summary, read_delay};
@@ -28,6 +28,8 @@ pub struct History {
     failed: Vec<(Millis, u64, bool)>,
     /// The periods in which a replaced leader took writes that are lost.
     stale_writes: Vec<(Period, BrokerId)>,
+    /// The periods in which the consumer had received nothing since a send, a second or more ago.
+    read_gaps: Vec<Period>,
     writes: ServiceHistory,
     reads: ServiceHistory,
 }
@@ -85,8 +87,9 @@ impl History {
             copies: Copies::at_each_ack(run, verdict, impact, &summary.index),
             failed: failed.collect(),
             stale_writes: stale_writes(facts, &summary.losses),
-            writes: ServiceHistory::new(facts, Traffic::Writes, &summary.outages.writes, unacked),
-            reads: ServiceHistory::new(facts, Traffic::Reads, &summary.outages.reads, unread),
+            read_gaps: read_gaps(facts),
+            writes: ServiceHistory::new(facts, summary, Service::Writes, unacked),
+            reads: ServiceHistory::new(facts, summary, Service::Reads, unread),
         }
     }
 
@@ -109,6 +112,12 @@ impl History {
     /// [`LONG_WAIT`].
     pub fn longest_wait(&self, service: Service, now: Millis) -> Option<Millis> {
         longest_open(&self.of(service).waits, now).filter(|time| *time >= LONG_WAIT)
+    }
+
+    /// Whether the consumer gets nothing at `now` because sends fail during an outage of writes.
+    pub fn has_nothing_to_read(&self, now: Millis) -> bool {
+        longest_open(&self.writes.outages, now).is_some()
+            && longest_open(&self.read_gaps, now).is_some()
     }
 
     /// The latest outage that has ended by `now`.
@@ -149,17 +158,26 @@ impl History {
 impl ServiceHistory {
     fn new(
         facts: Facts<'_>,
-        traffic: Traffic,
-        outages: &[ServiceOutage],
+        summary: &Summary,
+        service: Service,
         waits: impl IntoIterator<Item = Period>,
     ) -> ServiceHistory {
+        let (traffic, outages) = match service {
+            Service::Writes => (Traffic::Writes, &summary.outages.writes),
+            Service::Reads => (Traffic::Reads, &summary.outages.reads),
+        };
         let is_long = |wait: &Period| wait.length() >= LONG_WAIT;
         let ended = outages
             .iter()
             .filter(|it| it.period.end.is_some() && is_long(&it.period));
         ServiceHistory {
             explained: ended
-                .map(|it| (it.period, explain_outage(facts, it, traffic)))
+                .map(|it| {
+                    (
+                        it.period,
+                        explain_outage(facts, &summary.waits, it, traffic),
+                    )
+                })
                 .collect(),
             outages: outages.iter().map(|outage| outage.period).collect(),
             waits: waits.into_iter().filter(is_long).collect(),
@@ -174,6 +192,20 @@ fn longest_open(periods: &[Period], now: Millis) -> Option<Millis> {
         .filter(|period| period.contains(now))
         .map(|period| now.since(period.start))
         .max()
+}
+
+fn read_gaps(facts: Facts<'_>) -> Vec<Period> {
+    let reads = &facts.index.read_times;
+    let gaps = facts.verdict.records.iter().map(|record| {
+        let next_read = reads.get(reads.partition_point(|at| *at < record.sent.at));
+        Period {
+            start: record.sent.at.plus(LONG_WAIT),
+            end: next_read.copied(),
+        }
+    });
+    let mut gaps: Vec<Period> = gaps.filter(|gap| gap.length() > Millis(0)).collect();
+    gaps.dedup_by_key(|gap| gap.end);
+    gaps
 }
 
 /// Each period lasts from the loss of a record that a replaced leader appended until the next

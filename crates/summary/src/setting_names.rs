@@ -12,6 +12,7 @@ pub const MIN_ISR: &str = "min.insync.replicas";
 pub const RACK: &str = "broker.rack";
 pub const REPLICAS: &str = "replicas";
 pub const REPLICATION_FACTOR: &str = "replication.factor";
+pub const REQUEST_TIMEOUT: &str = "request.timeout.ms";
 pub const RETRIES: &str = "retries";
 pub const UNCLEAN: &str = "unclean.leader.election.enable";
 pub const VERSION: &str = "kafka.version";

@@ -6,6 +6,7 @@ use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::QUORUM_FETCH_TIMEOUT;
 
+use crate::setting_names::REQUEST_TIMEOUT;
 use crate::waits::WaitPeriod;
 
 /// A timeout, back-off or timer interval that decided how long a wait lasted.
@@ -57,6 +58,10 @@ impl Timeout {
         interval.length().0 / 2 <= self.value.0
     }
 
+    pub(crate) fn is_session(self) -> bool {
+        self.setting.ends_with(".session.timeout.ms")
+    }
+
     pub fn session_timeout(settings: &Settings) -> Timeout {
         let (setting, checked_every) = match settings.rules.controller {
             ControllerKind::ZooKeeper => ("zookeeper.session.timeout.ms", None),
@@ -80,7 +85,7 @@ impl Timeout {
     }
 
     pub fn request_timeout(settings: &Settings) -> Timeout {
-        Timeout::new("request.timeout.ms", settings.request_timeout)
+        Timeout::new(REQUEST_TIMEOUT, settings.request_timeout)
     }
 
     pub fn consumer_request_timeout(settings: &Settings) -> Timeout {

@@ -94,6 +94,19 @@ impl RelativeOutcome {
         )
     }
 
+    /// Compares Reads by the figure that it leads with.
+    fn compare_reads(before: &Answer, after: &Answer) -> RelativeOutcome {
+        let others = RelativeOutcome::compare_availability(
+            before.reads_since_send(),
+            after.reads_since_send(),
+        );
+        let is_blocked = |of: &Answer| of.reads_at_end().is_some() || of.reads.has_outage_ahead();
+        if is_blocked(before) || is_blocked(after) {
+            return others;
+        }
+        RelativeOutcome::compare_durations(before.read_delay(), after.read_delay()).then(others)
+    }
+
     /// Returns `next` if this comparison found no difference, like [`Ordering::then`].
     fn then(self, next: RelativeOutcome) -> RelativeOutcome {
         if self == RelativeOutcome::Same {
@@ -126,10 +139,7 @@ impl AnswerDiff {
                 Part::Copies => RelativeOutcome::of(copies(before), copies(after)),
                 Part::Writes => RelativeOutcome::compare_availability(before.writes, after.writes)
                     .then(RelativeOutcome::of(before.failed, after.failed)),
-                Part::Reads => RelativeOutcome::compare_availability(
-                    before.reads_since_send(),
-                    after.reads_since_send(),
-                ),
+                Part::Reads => RelativeOutcome::compare_reads(before, after),
             }
         }))
     }

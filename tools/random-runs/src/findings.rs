@@ -10,6 +10,7 @@ mod faults;
 mod history;
 mod links;
 mod losses;
+mod onsets;
 mod pauses;
 mod sends;
 mod waits;
@@ -33,7 +34,8 @@ use window::Window;
 ///
 /// # Errors
 ///
-/// Fails with the first statement that the events do not support, or if a loss has no cause.
+/// Fails with the first statement that the events do not support, if a loss has no cause, or if
+/// the fault that began an outage is not named.
 pub fn check_findings(case: &Case) -> Result<u64, String> {
     let run = case.run();
     let summary = Analysis::of(&run).summary;
@@ -51,7 +53,7 @@ pub fn check_findings(case: &Case) -> Result<u64, String> {
     losses::check_explained(answer)?;
     failures::check_told(&history, answer)?;
 
-    let mut checked = u64::from(counted.is_some());
+    let mut checked = u64::from(counted.is_some()) + onsets::check_named(case, &history, answer)?;
     if let Some(pause) = answer.read_pause {
         if !pauses::is_supported(&history, pause) {
             return Err(format!("no events support a pause of reads in {pause:?}"));
@@ -83,6 +85,7 @@ fn delays_of_short_answer(summary: &Summary) -> Vec<Period> {
         answer
             .read_pause
             .map(|pause| pause.period)
+            .filter(|pause| pause.end.is_some())
             .or(answer.reads_since_send().longest_wait),
     ]
     .into_iter()
@@ -353,9 +356,11 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
             outcome,
             is_rejected,
             misdirection,
+            timeout,
             limit,
         } => each(records, &|record| {
             history.ended_with(record, *outcome)
+                && timeout.is_none_or(|it| history.failed_by(record, it))
                 && !(*is_rejected && history.first_send_was_appended(record))
                 && misdirection.is_none_or(|why| history.was_misdirected(record, why))
                 && limit.is_none_or(|limit| history.reached(record, limit))
@@ -369,10 +374,19 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         } => each(records, &|record| {
             history.rejected_below_min_isr(record, *shortfall)
         }),
-        Finding::FailedInBrief { records, errors } => each(records, &|record| {
-            let error = history.error_of(record);
-            error.is_some_and(|error| errors.contains(&error))
-        }),
+        Finding::FailedInBrief {
+            records,
+            errors,
+            timeouts,
+        } => {
+            let has_error = |record| {
+                history
+                    .error_of(record)
+                    .is_some_and(|it| errors.contains(&it))
+            };
+            let has_fired = |timeout| records.iter().any(|it| history.failed_by(*it, timeout));
+            each(records, &has_error) && timeouts.iter().copied().all(has_fired)
+        }
         Finding::PossiblyWritten(records) => each(records, &|record| {
             history.error_of(record).is_some() && history.has_unrejected_attempt(record)
         }),
@@ -389,9 +403,7 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
             };
             faults.iter().all(had_fault) && waits::is_supported(history, cause, delays)?
         }
-        Finding::LastingFaults(faults) => faults
-            .iter()
-            .all(|fault| Window::at_end(history).had_fault(fault)),
+        Finding::Faults(faults) => faults.iter().all(|it| history.has_mattered(it, delays)),
         Finding::StillBlocked {
             writes,
             reads,

@@ -33,7 +33,7 @@ pub fn brief_cause_clause(text: &Text, found: &WaitCause) -> String {
     cause_clause(text, &briefly(found))
 }
 
-/// Leaves to the full verdict how a session is counted, and the ELR's ordinary reasons to pass a
+/// Leaves to the full verdict how a session is counted, and the ELR's ordinary reason to pass a
 /// broker over. Other timeouts keep their periodic check, which can add half as much again.
 pub fn briefly(found: &WaitCause) -> WaitCause {
     let mut brief = found.clone();
@@ -42,12 +42,7 @@ pub fn briefly(found: &WaitCause) -> WaitCause {
         session.from_heartbeat = false;
     }
     if let WaitReason::NoCandidate { excluded, .. } = &mut brief.cause {
-        excluded.take_if(|it| {
-            matches!(
-                it.reason,
-                ExclusionReason::IsrMetMinimum(_) | ExclusionReason::UncleanShutdown
-            )
-        });
+        excluded.take_if(|it| matches!(it.reason, ExclusionReason::IsrMetMinimum(_)));
     }
     brief
 }

@@ -1,7 +1,7 @@
 //! Words the answer's causes: who waited after which fault, what is still blocked, and what must
 //! recover.
 
-use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_summary::prevention::Traffic;
 use highwater_summary::{LONG_WAIT, NamedFault, Repair, WaitCause, WaitReason};
 
@@ -71,7 +71,7 @@ fn wait_clause(
             if *removed {
                 say!(text, WaitedForRemoval, traffic, who)
             } else {
-                say!(text, WaitedForFollowers, traffic, who)
+                say!(text, WaitedForFollowers, traffic, who, n = brokers.len())
             }
         }
         &(WaitReason::LeaderAway { broker, .. } | WaitReason::LeaderCutOff(broker)) => {
@@ -150,31 +150,58 @@ pub fn still_blocked(
 }
 
 pub fn must_recover(text: &Text, repair: &Repair) -> String {
-    let parts = [
+    let failed = repair.all_of.minus(&repair.healthy);
+    let links = repair.all_of.iter().map(|id| links_of(text, repair, id));
+    // The links come first, because "broker 2 and broker 3's links" would be ambiguous.
+    let parts = links.chain([
         repair.controller.then(|| say!(text, NodeController)),
         repair.producer_link.then(|| say!(text, RepairProducerLink)),
-        (!repair.all_of.is_empty())
-            .then(|| say!(text, TheBrokers, brokers = broker_list(&repair.all_of))),
-        (repair.needed > 0).then(|| {
-            say!(
-                text,
-                RepairSomeOf,
-                n = repair.needed,
-                brokers = broker_list(&repair.some_of)
-            )
-        }),
-    ];
-    let list = list(text, parts.into_iter().flatten().collect());
+        (!failed.is_empty()).then(|| say!(text, TheBrokers, brokers = broker_list(&failed))),
+        (repair.needed > 0).then(|| some_of(text, repair)),
+    ]);
+    let list = list(text, parts.flatten().collect());
 
-    let mut cause = say!(
-        text,
-        RepairNeeded,
-        traffic = traffic_name(repair.traffic),
-        list
-    );
+    let traffic = traffic_name(repair.traffic);
+    let mut cause = if !repair.controller && repair.all_of.union(&repair.some_of) == repair.healthy
+    {
+        say!(text, RepairLinksNeeded, traffic, list)
+    } else {
+        say!(text, RepairNeeded, traffic, list)
+    };
     if let Some(min) = repair.min {
         let limit = format!("min.insync.replicas={min}");
         cause = say!(text, CauseWithLimit, cause, limit);
     }
     say!(text, CauseWhole, cause)
+}
+
+fn links_of(text: &Text, repair: &Repair, broker: BrokerId) -> Option<String> {
+    let mut links = repair.links.iter().filter(|(id, _)| *id == broker);
+    let &(_, to) = links.next()?;
+    // A link's two ends would blur into a list of other brokers.
+    let is_alone = repair.all_of == repair.healthy && repair.all_of.len() == 1;
+    Some(if is_alone && links.next().is_none() {
+        say!(text, RepairLink, broker, to)
+    } else {
+        say!(text, RepairLinks, broker)
+    })
+}
+
+/// Names the brokers of which only some are needed, or their links.
+fn some_of(text: &Text, repair: &Repair) -> String {
+    let n = repair.needed;
+    let which = say!(
+        text,
+        RepairSomeOf,
+        n,
+        brokers = broker_list(&repair.some_of)
+    );
+    let mut cut_off = repair.links.iter().map(|(id, _)| *id);
+    if repair.some_of.minus(&repair.healthy).is_empty() {
+        say!(text, RepairLinksOf, which)
+    } else if cut_off.any(|id| repair.some_of.contains(id)) {
+        say!(text, RepairWithLinks, which, n)
+    } else {
+        which
+    }
 }

@@ -256,7 +256,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             traffic,
             cause,
         } => delay::delayed(text, faults, *traffic, cause),
-        Finding::LastingFaults(faults) => fault::sentence(text, faults),
+        Finding::Faults(faults) => fault::sentence(text, faults),
         Finding::StillBlocked {
             writes,
             reads,
@@ -329,9 +329,11 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             outcome,
             is_rejected,
             misdirection,
+            timeout,
             limit,
         } => {
-            let mut cause = failure::outcome_clause(text, names(records), *outcome, *is_rejected);
+            let outcome = failure::outcome_clause(text, names(records), *outcome, *is_rejected);
+            let mut cause = cause::with_timeout(text, outcome, *timeout);
             if let Some(misdirection) = misdirection {
                 let why = failure::misdirection_clause(text, *misdirection);
                 cause = say!(text, SendFailedBecause, cause, why);
@@ -372,12 +374,19 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 )
             }
         }
-        Finding::FailedInBrief { records, errors } => say!(
-            text,
-            SendsFailed,
-            records = names(records),
-            list = failure::error_list(text, errors)
-        ),
+        Finding::FailedInBrief {
+            records,
+            errors,
+            timeouts,
+        } => {
+            let errors = failure::error_list(text, errors);
+            let timeouts = timeouts.iter().map(|it| cause::describe_timeout(text, it));
+            let list = text.join(
+                Key::AnswerClauses,
+                &mut [errors].into_iter().chain(timeouts),
+            );
+            say!(text, SendsFailed, records = names(records), list)
+        }
         Finding::PossiblyWritten(records) => {
             say!(text, SendPossiblyWritten, records = names(records))
         }

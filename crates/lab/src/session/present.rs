@@ -13,7 +13,7 @@ use highwater_i18n::impact::duration;
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::losses::UnnamedLoss;
 use highwater_summary::scenes::{Opening, Scene};
-use highwater_summary::{History, Service, ServiceState};
+use highwater_summary::{History, LONG_WAIT, Service, ServiceState};
 
 use super::RunResult;
 pub use cause::{Ending, PresentCause};
@@ -173,7 +173,7 @@ impl<'a> Present<'a> {
             Part::Data => (say!(text, AnswerData), self.data()),
             Part::Copies => (say!(text, AnswerCopies), self.copies()),
             Part::Writes => (say!(text, AnswerWrites), self.writes()),
-            Part::Reads => (say!(text, AnswerReads), self.service(Service::Reads)),
+            Part::Reads => (say!(text, AnswerReads), self.reads()),
         }
     }
 
@@ -235,6 +235,26 @@ impl<'a> Present<'a> {
         if failed > 0 {
             status.note = Some(count_failed_sends(self.text, failed, unknown));
             status.severity = Severity::Warning;
+        }
+        status
+    }
+
+    /// An outage must not hide a longer wait, and "running" must not hide that nothing arrives.
+    fn reads(self) -> Status {
+        let text = self.text;
+        let now = self.instant.at;
+        let mut status = self.service(Service::Reads);
+        match self.history.state(Service::Reads, now) {
+            ServiceState::Stopped(time) => {
+                let wait = self.history.longest_wait(Service::Reads, now);
+                let longer = wait.filter(|wait| wait.since(time) >= LONG_WAIT);
+                let seconds = longer.and_then(whole_seconds);
+                status.note = seconds.map(|n| say!(text, LiveWaited, n));
+            }
+            ServiceState::Running if self.history.has_nothing_to_read(now) => {
+                status = Status::new(Severity::Warning, say!(text, LiveNothingNew));
+            }
+            _ => {}
         }
         status
     }

@@ -6,13 +6,16 @@ use highwater_core::kafka::ids::Millis;
 
 use super::service::{Delays, ServiceDelays};
 use super::{Part, Period, repair};
-use crate::cause::{WaitCause, faults_behind};
+use crate::cause::{
+    WaitCause, WaitReason, faults_behind, faults_that_began, faults_that_began_loss,
+};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, NamedFault};
 use crate::index::Fault;
-use crate::interval::{Interval, subtract_intervals, total_length};
-use crate::outages::ServiceOutage;
+use crate::interval::{Interval, subtract_intervals, total_length, within};
+use crate::outages::{Service, ServiceOutage};
 use crate::prevention::Traffic;
+use crate::waits::{WaitPeriod, Waits};
 
 /// The most causes that `Answer::reasons` lists for one problem. `Answer::full` has the rest.
 pub(super) const MAX_CAUSES: usize = 2;
@@ -42,7 +45,7 @@ enum Rank {
 
 impl Candidate {
     /// The causes of a client's longest outage and wait, and of outages half as long or more.
-    fn all(service: &ServiceDelays<'_>) -> Vec<Candidate> {
+    fn all(facts: Facts<'_>, service: &ServiceDelays<'_>) -> Vec<Candidate> {
         let longest = service.availability.longest_outage;
         let outages = service
             .outages
@@ -57,13 +60,20 @@ impl Candidate {
         let traffic = traffic_of(service);
         let mut all = Vec::new();
         for (delay, causes, outage) in outages.chain(wait) {
-            for (index, cause) in causes.iter().enumerate() {
-                let rank = match (index, outage) {
-                    (0, Some(_)) if Some(delay) == longest => Rank::Outage,
-                    (0, None) => Rank::Wait,
-                    (1.., _) if cause.duration().0 < delay.length().0 / MINOR_CAUSE_DIVISOR => {
-                        break;
-                    }
+            let last = outage.and_then(cause_after_client_timeout);
+            let main = last
+                .filter(|_| has_timed_out_in_vain(&causes[0]))
+                .or(causes.first());
+
+            for cause in causes {
+                let is_onset = outage.is_some()
+                    && cause.start() == delay.start
+                    && faults_behind(facts, cause) != faults_behind(facts, &causes[0]);
+                let rank = match outage {
+                    Some(_) if Some(cause) == main && Some(delay) == longest => Rank::Outage,
+                    None if Some(cause) == main => Rank::Wait,
+                    _ if is_onset || [main, last].contains(&Some(cause)) => Rank::Other,
+                    _ if cause.duration().0 < delay.length().0 / MINOR_CAUSE_DIVISOR => continue,
                     _ => Rank::Other,
                 };
                 all.push(Candidate {
@@ -124,6 +134,67 @@ impl Candidate {
     }
 }
 
+/// The faults that the answer names for `outage`, even if it has no room for their causes: those
+/// that began it, and those that it still waited for after a client's timeout.
+fn key_faults<'a>(facts: Facts<'a>, outage: &ServiceOutage) -> Vec<&'a Interval<Fault>> {
+    let mut faults = faults_that_began(facts, outage);
+    if let Some(last) = cause_after_client_timeout(outage) {
+        faults.extend(faults_behind(facts, last));
+    }
+    faults
+}
+
+/// The last cause of `outage`, if its longest is a client's wait for a former leader, after which
+/// service did not resume.
+fn cause_after_client_timeout(outage: &ServiceOutage) -> Option<&WaitCause> {
+    let (longest, others) = outage.causes.split_first()?;
+    longest.cause.broker_awaited_by_client()?;
+    let later = others
+        .iter()
+        .filter(|it| it.end() > longest.end() && it.cause.broker_awaited_by_client().is_none());
+    later.max_by_key(|it| it.end())
+}
+
+/// Whether a client's request timed out, but another value of its timeout would have changed nothing.
+fn has_timed_out_in_vain(found: &WaitCause) -> bool {
+    let has_timed_out = matches!(
+        found.cause,
+        WaitReason::WrongLeader {
+            timed_out: true,
+            ..
+        } | WaitReason::ConsumerUnanswered {
+            timed_out: true,
+            ..
+        }
+    );
+    has_timed_out && found.timeout.is_none()
+}
+
+/// Who waited for `found`, which is a cause of a delay of `traffic`. A follower that holds the HW
+/// back often holds both clients up, although only one of them has an outage.
+fn waiting_clients(waits: &Waits, found: &WaitCause, traffic: Traffic) -> Traffic {
+    let is_for_followers = |reason: &WaitReason| {
+        matches!(
+            reason,
+            WaitReason::Followers { .. } | WaitReason::RemovalNeededController(_)
+        )
+    };
+    let has_waited = |service| {
+        let periods = found.periods.iter();
+        let shared: Vec<WaitPeriod> = periods
+            .flat_map(|it| within(waits.periods(service), it.period()))
+            .filter(|it| is_for_followers(&it.by))
+            .collect();
+        total_length(&shared).0 > found.duration().0 / 2
+    };
+
+    if is_for_followers(&found.cause) && has_waited(Service::Writes) && has_waited(Service::Reads) {
+        Traffic::Both
+    } else {
+        traffic
+    }
+}
+
 fn traffic_of(service: &ServiceDelays<'_>) -> Traffic {
     if service.part == Part::Writes {
         Traffic::Writes
@@ -134,8 +205,8 @@ fn traffic_of(service: &ServiceDelays<'_>) -> Traffic {
 
 /// The causes to tell, in time order. After a harm to records, each must explain a tile's value.
 fn choose(facts: Facts<'_>, delays: &Delays<'_>, said: &[Finding]) -> Vec<Candidate> {
-    let mut all = Candidate::all(&delays.writes);
-    all.extend(Candidate::all(&delays.reads));
+    let mut all = Candidate::all(facts, &delays.writes);
+    all.extend(Candidate::all(facts, &delays.reads));
     all.retain(|it| {
         (it.is_lasting() || !delays.is_stopped())
             && said
@@ -192,6 +263,23 @@ fn choose(facts: Facts<'_>, delays: &Delays<'_>, said: &[Finding]) -> Vec<Candid
     chosen
 }
 
+/// The outages that the `chosen` causes explain, and those in the tiles that need a cause.
+fn reported_outages<'a>(
+    delays: &'a Delays<'a>,
+    chosen: &'a [Candidate],
+) -> impl Iterator<Item = &'a ServiceOutage> {
+    let is_stopped = delays.is_stopped();
+    let services = [&delays.writes, &delays.reads];
+    let in_tiles = services.map(|it| it.availability.longest_outage);
+    let outages = delays.writes.outages.iter().chain(delays.reads.outages);
+    outages.filter(move |outage| {
+        let needs_cause = in_tiles.contains(&Some(outage.period))
+            && outage.length() >= LONG_WAIT
+            && (outage.period.end.is_none() || !is_stopped);
+        needs_cause || chosen.iter().any(|it| it.delay == outage.period)
+    })
+}
+
 /// The faults that no sentence has named yet.
 struct UnnamedFaults<'a> {
     faults: Vec<&'a Interval<Fault>>,
@@ -214,12 +302,37 @@ impl<'a> UnnamedFaults<'a> {
         })
         .collect()
     }
+
+    /// Names each of `key_faults` before the first of the `past` findings that began later, and the
+    /// faults that are still `broken` last.
+    fn insert_among(
+        mut self,
+        past: Vec<(Millis, Finding)>,
+        key_faults: &[&Interval<Fault>],
+        broken: &[&Interval<Fault>],
+    ) -> Vec<Finding> {
+        let mut name = |wanted: &[&Interval<Fault>]| {
+            let faults = self.take(wanted);
+            (!faults.is_empty()).then_some(Finding::Faults(faults))
+        };
+
+        let mut findings = Vec::new();
+        for (start, finding) in past {
+            let mut earlier = key_faults.to_vec();
+            earlier.retain(|it| it.start <= start);
+            findings.extend(name(&earlier));
+            findings.push(finding);
+        }
+        findings.extend(name(&[key_faults, broken].concat()));
+        findings
+    }
 }
 
 /// Tells the main causes of one outage that has ended, in time order. Every fault has its time,
 /// because live play must not reveal whether others follow.
 pub(crate) fn explain_outage(
     facts: Facts<'_>,
+    waits: &Waits,
     outage: &ServiceOutage,
     traffic: Traffic,
 ) -> Vec<Finding> {
@@ -227,12 +340,16 @@ pub(crate) fn explain_outage(
     causes.sort_by_key(|cause| cause.start());
 
     let mut unnamed = UnnamedFaults::new(facts, true);
-    let tell = |cause: &WaitCause| Finding::Delayed {
-        faults: unnamed.take(&faults_behind(facts, cause)),
-        traffic: (!outage.is_idle).then_some(traffic),
-        cause: cause.clone(),
+    let tell = |cause: &WaitCause| {
+        let finding = Finding::Delayed {
+            faults: unnamed.take(&faults_behind(facts, cause)),
+            traffic: (!outage.is_idle).then(|| waiting_clients(waits, cause, traffic)),
+            cause: cause.clone(),
+        };
+        (cause.start(), finding)
     };
-    causes.into_iter().map(tell).collect()
+    let past = causes.into_iter().map(tell).collect();
+    unnamed.insert_among(past, &key_faults(facts, outage), &[])
 }
 
 /// Tells the chosen causes and the `elections` in time order, and last what is still blocked. `said`
@@ -249,7 +366,11 @@ pub(super) fn explain_delays(
     let mut past = elections;
     let mut lasting = Vec::new();
     let mut broken = repair::faults_to_repair(facts, delays);
-    for chosen in choose(facts, delays, said) {
+    let causes = choose(facts, delays, said);
+    let reported = reported_outages(delays, &causes).flat_map(|it| key_faults(facts, it));
+    // The sentences of a loss say what a broker lacked, but not which fault began that.
+    let key_faults: Vec<_> = reported.chain(faults_that_began_loss(facts)).collect();
+    for chosen in causes {
         let faults = faults_behind(facts, &chosen.cause);
         if chosen.is_lasting() && (chosen.is_outage || chosen.traffic == Traffic::Reads) {
             let since = |service: &ServiceDelays<'_>, other| {
@@ -266,7 +387,8 @@ pub(super) fn explain_delays(
             let start = chosen.cause.start();
             let finding = Finding::Delayed {
                 faults: unnamed.take(&faults),
-                traffic: (!chosen.is_idle).then_some(chosen.traffic),
+                traffic: (!chosen.is_idle)
+                    .then(|| waiting_clients(delays.waits, &chosen.cause, chosen.traffic)),
                 cause: chosen.cause,
             };
             past.push((start, finding));
@@ -274,13 +396,9 @@ pub(super) fn explain_delays(
     }
 
     past.sort_by_key(|(at, _)| *at);
-    let broken = unnamed.take(&broken);
-    let broken = (!broken.is_empty()).then_some(Finding::LastingFaults(broken));
-    past.into_iter()
-        .map(|(_, finding)| finding)
-        .chain(broken)
-        .chain(lasting)
-        .collect()
+    let mut findings = unnamed.insert_among(past, &key_faults, &broken);
+    findings.extend(lasting);
+    findings
 }
 
 #[cfg(test)]
@@ -290,7 +408,7 @@ mod tests {
 
     /// A finding's faults, such as "Crash 1", or else its kind.
     fn outline(finding: &Finding) -> String {
-        let (Finding::Delayed { faults, .. } | Finding::LastingFaults(faults)) = finding else {
+        let (Finding::Delayed { faults, .. } | Finding::Faults(faults)) = finding else {
             return variant(finding);
         };
         let name = |named: &NamedFault| match named.fault {
@@ -325,8 +443,8 @@ mod tests {
             ),
             (
                 "acks=1 min.isr=1",
-                "at 2s pause-fetch 2 / at 5s kill 1",
-                "EarlyAck, Crash 1",
+                "at 1s slow-fetch 3 20ms / at 2s pause-fetch 2 / at 5s kill 1",
+                "EarlyAck, Stall 2, Crash 1",
             ),
             (
                 "",
@@ -337,6 +455,16 @@ mod tests {
                 "",
                 "at 2s kill-controller / at 5s kill 1",
                 "ControllerDown + Crash 1, StillBlocked, FailedInBrief",
+            ),
+            (
+                "",
+                "at 2s pause-fetch 3 / at 2.5s resume-fetch 3 / at 2.5s kill 1",
+                "Stall 3, Crash 1",
+            ),
+            (
+                "",
+                "at 1s slow-fetch 3 20ms / at 2s slow 1 3 20ms / at 5s kill 3",
+                "Crash 3",
             ),
             (
                 "min.isr=3",

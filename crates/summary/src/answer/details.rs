@@ -75,7 +75,7 @@ fn problem_findings(
     record_problems: &[RecordProblem],
     delays: &Delays<'_>,
 ) -> Vec<Finding> {
-    let Delays { writes, reads } = delays;
+    let Delays { writes, reads, .. } = delays;
     let mut findings = Vec::new();
 
     for problem in record_problems {

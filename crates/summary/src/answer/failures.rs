@@ -19,7 +19,8 @@ use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Expiry, Finding, IsrShortfall, Records, SendLimit};
 use crate::outages::ServiceOutage;
 use crate::send_failure::SendFailure;
-use crate::setting_names::DELIVERY_TIMEOUT;
+use crate::setting_names::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT};
+use crate::timeout::Timeout;
 
 /// A record whose send ended in an error.
 struct Failure<'a> {
@@ -29,6 +30,8 @@ struct Failure<'a> {
     /// Set if the last broker to respond rejected the record because its ISR was too small.
     shortfall: Option<IsrShortfall>,
     misdirection: Option<Misdirection>,
+    /// The setting whose timeout failed the send.
+    timeout: Option<Timeout>,
 }
 
 impl Failure<'_> {
@@ -119,7 +122,7 @@ impl<'a> FailureGroup<'a> {
             setting: if facts.settings().rules.delivery_timeout {
                 DELIVERY_TIMEOUT
             } else {
-                "request.timeout.ms"
+                REQUEST_TIMEOUT
             },
         }))
     }
@@ -157,6 +160,7 @@ impl<'a> FailureGroup<'a> {
                 outcome,
                 is_rejected,
                 misdirection: self.shared(|it| it.misdirection),
+                timeout: self.shared(|it| it.timeout),
                 limit,
             }),
             (_, Some(SendLimit::Timeout(expiry))) => Some(Finding::TimedOut(records, expiry)),
@@ -189,8 +193,12 @@ pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<
 }
 
 /// Gives the errors of the failed sends in one sentence. Before that, it describes the largest group
-/// if none of the `outages` of writes explains it.
-pub fn main_failure_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Finding> {
+/// if none of the `outages` of writes explains it. `said` are the findings that precede these.
+pub fn main_failure_findings(
+    facts: Facts<'_>,
+    outages: &[ServiceOutage],
+    said: &[Finding],
+) -> Vec<Finding> {
     let mut groups = group_failures(facts);
     groups.sort_by_key(|group| Reverse(group.0.len()));
 
@@ -200,10 +208,18 @@ pub fn main_failure_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec
     {
         findings = groups.remove(0).describe(facts);
     }
+    let mut timeouts = Vec::new();
+    let failures = groups.iter().flat_map(|group| &group.0);
+    for timeout in failures.filter_map(|it| it.timeout) {
+        if !timeouts.contains(&timeout) && said.iter().all(|it| it.timeout() != Some(timeout)) {
+            timeouts.push(timeout);
+        }
+    }
     if !groups.is_empty() {
         findings.push(Finding::FailedInBrief {
             records: sorted(groups.iter().flat_map(|group| &group.0)),
             errors: groups.iter().map(|it| it.first().write.delivery).collect(),
+            timeouts,
         });
     }
     findings
@@ -231,6 +247,7 @@ fn group_failures(facts: Facts<'_>) -> Vec<FailureGroup<'_>> {
 
     let shortfalls = last_shortfalls(facts);
     let misdirections = Misdirection::of_sends(facts);
+    let timeouts = fatal_timeouts(facts);
     for record in &facts.verdict.records {
         let (None, Some(write)) = (record.acknowledged, facts.impact.record(record.record)) else {
             continue;
@@ -250,6 +267,7 @@ fn group_failures(facts: Facts<'_>) -> Vec<FailureGroup<'_>> {
             kind: facts.failures.get(&write.send).copied(),
             shortfall: shortfall.filter(|_| last_error == Some(KafkaError::NotEnoughReplicas)),
             misdirection: misdirection.filter(|_| last_error.is_some_and(|it| it.is_not_leader())),
+            timeout: timeouts.get(&write.send).copied(),
         };
 
         let error = |of: &Failure<'_>| (of.write.delivery, of.is_discarded());
@@ -262,6 +280,43 @@ fn group_failures(facts: Facts<'_>) -> Vec<FailureGroup<'_>> {
         }
     }
     groups
+}
+
+/// The sends that a setting's timeout failed.
+fn fatal_timeouts(facts: Facts<'_>) -> Map<SendId, Timeout> {
+    let timeout = |event: &Event| match event.kind {
+        EventKind::DeliveryTimedOut { send } if facts.settings().rules.delivery_timeout => {
+            let value = facts.settings().delivery_timeout;
+            Some((send, Timeout::new(DELIVERY_TIMEOUT, value)))
+        }
+        EventKind::DeliveryTimedOut { send }
+        | EventKind::ProduceAnswered {
+            send, retry: false, ..
+        } => Some((send, expired_request_timeout(facts, event)?)),
+        _ => None,
+    };
+    facts.run.events.iter().filter_map(timeout).collect()
+}
+
+/// `request.timeout.ms`, if `event` reports that it ran out in the producer or in the leader.
+pub(super) fn expired_request_timeout(facts: Facts<'_>, event: &Event) -> Option<Timeout> {
+    let ((EventKind::DeliveryTimedOut { send }, Rule::ProducerBatchExpiry)
+    | (EventKind::ProduceAnswered { send, .. }, Rule::ProducerRequestTimeout)
+    | (
+        EventKind::ProduceAnswered {
+            send,
+            outcome: Outcome::Refused(KafkaError::RequestTimedOut),
+            ..
+        },
+        _,
+    )) = (&event.kind, event.cause.rule)
+    else {
+        return None;
+    };
+
+    // A `produce` step can have a timeout of its own.
+    let timeout = Timeout::request_timeout(facts.settings());
+    (facts.calls()[send.0 as usize].timeout == timeout.value).then_some(timeout)
 }
 
 /// The last rejection by min ISR of each send that had one.

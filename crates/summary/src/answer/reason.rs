@@ -1,5 +1,7 @@
 //! Chooses `Answer::reasons`: the few findings that best explain a run's outcome.
 
+use highwater_core::kafka::cause::Quantity;
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::settings::Acks;
 
 use super::copies::WeakestAck;
@@ -58,12 +60,12 @@ pub(super) fn choose_reasons(
         reasons.extend(handover_finding(facts));
     }
 
-    let failures = main_failure_findings(facts, delays.writes.outages);
-    if matches!(reasons[..], [] | [Finding::LastingFaults(_)]) && failures.is_empty() {
+    let failures = main_failure_findings(facts, delays.writes.outages, &reasons);
+    if matches!(reasons[..], [] | [Finding::Faults(_)]) && failures.is_empty() {
         reasons.extend(kept_acknowledging_findings(facts, &|_| true));
         if reasons.is_empty() {
             reasons.extend(notes::finished_reassignment_finding(facts));
-            reasons.extend(fallback_reason(facts, weakest));
+            reasons.extend(fallback_reasons(facts, weakest));
         }
     }
     reasons.extend(outlook_finding(facts, delays));
@@ -103,20 +105,26 @@ pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<F
     None
 }
 
-/// Chooses the most informative finding when no loss, outage, delay or failed send has supplied a
+/// Chooses the most informative findings when no loss, outage, delay or failed send has supplied a
 /// reason.
-fn fallback_reason(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
+fn fallback_reasons(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Vec<Finding> {
+    // A risky ack explains a tile, but must not hide what became of the leader.
     let risk = weakest.filter(|ack| ack.copies.is_at_risk());
-    if risk.is_none() && !notes::unfinished_step_findings(facts).is_empty() {
-        return None;
+    if let Some(ack) = risk.and_then(|ack| explain_weakest_ack(facts, ack)) {
+        return [ack].into_iter().chain(handover_finding(facts)).collect();
     }
-    risk.and_then(|ack| explain_weakest_ack(facts, ack))
-        .or_else(|| notes::aborted_records_finding(facts))
+    if !notes::unfinished_step_findings(facts).is_empty() {
+        return Vec::new();
+    }
+
+    notes::aborted_records_finding(facts)
         .or_else(|| handover_finding(facts))
         .or_else(|| notes::smallest_isr_commit_finding(facts))
         .or_else(|| notes::acks_zero_finding(facts))
         .or_else(|| weakest.and_then(|ack| explain_weakest_ack(facts, ack)))
         .or(facts.has_no_records().then_some(Finding::SendHint))
+        .into_iter()
+        .collect()
 }
 
 /// Explains why the leader did not wait for more copies before it sent `ack`.
@@ -125,13 +133,15 @@ fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Option<Finding> {
     Some(match ack.acks {
         Acks::All if copies.fewest == copies.replicas => Finding::AckedByAll,
         Acks::All => {
-            // The leader applies the value that it knows, which can be older than the controller's.
-            let state = facts.run.at(facts.run.after(ack.sent));
-            let leader = state.cluster().broker(ack.leader)?;
+            // The leader applies the value and the cap that it knows, which can be older than the
+            // controller's.
+            let completion = facts.run.events[..ack.sent.0 as usize].iter().rfind(|event| {
+                matches!(event.kind, EventKind::ProduceCompleted { broker, .. } if broker == ack.leader)
+            })?;
             Finding::AckedWithFewer {
                 record,
                 copies: copies.fewest,
-                min: leader.metadata.min_insync_replicas,
+                min: completion.cause.count(Quantity::MinIsr)?.try_into().ok()?,
             }
         }
         _ => Finding::EarlyAck {

@@ -1,13 +1,13 @@
 //! Finds the problems with records, such as losses and duplicates, for both `Answer::data` and
 //! `Answer::full`.
 
-use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::settings::OffsetReset;
 use highwater_core::sim::RecordVerdict;
-use highwater_core::sim::impact::{Blocker, Write};
+use highwater_core::sim::impact::Write;
 
+use super::failures::expired_request_timeout;
 use super::{Data, loss};
 
 use crate::cause::HangingTransaction;
@@ -108,7 +108,7 @@ fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let outlasted_timeout = facts
         .impact
         .record(records[0])
-        .is_some_and(|write| timed_out_waiting_for_followers(facts, write));
+        .is_some_and(|write| was_retried_after_timeout(facts, write));
 
     let is_scripted = facts
         .records(&|r| r.duplicated && was_retried_by_producer(facts, r))
@@ -127,26 +127,11 @@ fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
     ))
 }
 
-/// Whether a send was retried because `request.timeout.ms` ran out while it waited for followers.
-fn timed_out_waiting_for_followers(facts: Facts<'_>, write: &Write) -> bool {
-    // A produce step can have a timeout of its own.
-    let uses_setting =
-        facts.calls()[write.send.0 as usize].timeout == facts.settings().request_timeout;
-    if !uses_setting {
-        return false;
-    }
-
-    let awaited_followers = |at| {
-        write.ack.iter().flat_map(|wait| &wait.holds).any(|hold| {
-            matches!(hold.by, Blocker::Followers(_))
-                && hold.start < at
-                && hold.end.is_none_or(|end| at <= end)
-        })
-    };
+/// Whether a send was retried because `request.timeout.ms` ran out.
+fn was_retried_after_timeout(facts: Facts<'_>, write: &Write) -> bool {
     facts.run.events.iter().any(|event| {
-        event.cause.rule == Rule::ProducerRequestTimeout
-            && matches!(event.kind, EventKind::ProduceAnswered { send, retry: true, .. } if send == write.send)
-            && awaited_followers(event.at)
+        matches!(event.kind, EventKind::ProduceAnswered { send, retry: true, .. } if send == write.send)
+            && expired_request_timeout(facts, event).is_some()
     })
 }
 

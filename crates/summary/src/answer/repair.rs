@@ -1,13 +1,13 @@
 //! Finds what is broken when a run ends with a blocked client, and what must recover.
 
-use highwater_core::kafka::ids::BrokerSet;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::message::Node;
 
 use super::service::Delays;
 use crate::cause::{WaitReason, lasting_faults_of};
 use crate::facts::Facts;
 use crate::finding::Repair;
-use crate::index::Fault;
+use crate::index::{ClusterStatus, Fault};
 use crate::interval::{FOREVER, Interval};
 use crate::prevention::Traffic;
 
@@ -66,7 +66,20 @@ pub(super) fn find(facts: Facts<'_>, delays: &Delays<'_>) -> Option<Repair> {
         all_of = all_of.union(&std::mem::take(&mut some_of));
         needed = 0;
     }
+    let named = all_of.union(&some_of);
+    let links: Vec<_> = named
+        .iter()
+        .flat_map(|id| blocked_links(status, id))
+        .collect();
+    let is_healthy = |id: &BrokerId| {
+        let faulty = [&status.down, &status.stopping, &status.paused];
+        !status.is_unresponsive(*id) && faulty.iter().all(|set| !set.contains(*id))
+    };
+    let cut_off = links.iter().map(|(id, _)| *id);
+
     Some(Repair {
+        healthy: cut_off.filter(is_healthy).collect(),
+        links,
         traffic: outage.map_or(Traffic::Reads, |_| Traffic::Writes),
         controller,
         producer_link: outage.is_some()
@@ -76,6 +89,20 @@ pub(super) fn find(facts: Facts<'_>, delays: &Delays<'_>) -> Option<Repair> {
         some_of,
         min: (!is_below_min_isr).then_some(min),
     })
+}
+
+/// The cut or held links that `broker` needs in order to replicate.
+fn blocked_links(status: &ClusterStatus, broker: BrokerId) -> Vec<(BrokerId, Node)> {
+    let leader = status.partition.leader.filter(|id| !status.is_away(*id));
+    let replicas = status.partition.replicas.iter().copied();
+    let needed =
+        replicas.filter(|id| Some(*id) == leader || status.is_cut_off_from_cluster(broker));
+    needed
+        .map(Node::Broker)
+        .chain([Node::Controller])
+        .filter(|peer| status.is_link_blocked(*peer, broker))
+        .map(|peer| (broker, peer))
+        .collect()
 }
 
 /// The faults that [`find`] asks to repair. Without a leader, those of every replica matter.

@@ -94,6 +94,14 @@ impl Availability {
             .is_some_and(|outage| outage.end.is_none())
     }
 
+    /// Replaces the longest wait, unless that outlasts the run.
+    pub(super) fn with_longest_wait(mut self, wait: Option<Period>) -> Availability {
+        if wait.is_some() && self.longest_wait.is_none_or(|own| own.end.is_some()) {
+            self.longest_wait = wait;
+        }
+        self
+    }
+
     /// The longest wait of a record, if it is at least 200 ms and no outage accounts for it (each
     /// is over 10 % shorter).
     pub fn wait_longer_than_outage(self) -> Option<Period> {
@@ -131,6 +139,7 @@ pub(super) fn outage_ahead_finding(writes: Availability, reads: Availability) ->
 pub(super) struct Delays<'a> {
     pub writes: ServiceDelays<'a>,
     pub reads: ServiceDelays<'a>,
+    pub waits: &'a Waits,
 }
 
 impl Delays<'_> {
@@ -219,15 +228,8 @@ impl<'a> ServiceDelays<'a> {
 
     /// Explains the longest `wait` that Reads shows, in place of the longest one from an append.
     pub fn explaining(mut self, facts: Facts<'_>, wait: Option<Period>) -> Self {
-        let is_ongoing = self
-            .availability
-            .longest_wait
-            .is_some_and(|it| it.end.is_none());
-        if wait.is_some() && !is_ongoing {
-            let shown = Availability {
-                longest_wait: wait,
-                ..self.availability
-            };
+        let shown = self.availability.with_longest_wait(wait);
+        if wait.is_some() && shown.longest_wait == wait {
             self.longer_wait = shown.wait_longer_than_outage().map(|wait| {
                 let periods = within(self.periods, wait);
                 (

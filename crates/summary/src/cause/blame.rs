@@ -2,35 +2,136 @@
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
+use highwater_core::kafka::partition::PartitionState;
 
 use super::{WaitCause, WaitReason};
-use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, is_missing};
 use crate::index::{ClusterStatus, Fault, FaultKind};
-use crate::interval::Interval;
+use crate::interval::{Interval, Period, total_length, within};
+use crate::outages::ServiceOutage;
 use crate::waits::WaitPeriod;
 
 /// The faults that brought `found` about, in order. For a cause that outlasts the run, they are
 /// those that remain.
 pub fn faults_behind<'a>(facts: Facts<'a>, found: &WaitCause) -> Vec<&'a Interval<Fault>> {
-    let applies = |fault: &Interval<Fault>, period: &WaitPeriod| {
-        let Some(shared) = period.clipped(fault.start, fault.end_or_forever()) else {
-            return false;
-        };
-        let is_blamed_at = |at| is_blamed(fault.by, &found.cause, facts.index.at(at));
-        match (period.end, shared.end) {
-            (None, end) => end.is_none() && is_blamed_at(facts.run.end),
-            _ => {
-                // A fault can stop mattering before it ends, as when a stalled follower is elected.
-                let early = shared.middle().min(shared.start.plus(LONG_WAIT));
-                shared.length() >= NOTICEABLE.min(Millis(found.duration().0 / 2))
-                    && (is_blamed_at(early) || is_blamed_at(shared.middle()))
-            }
+    let awaits_session = found.timeout.is_some_and(|it| it.is_session());
+    let is_lasting = found.periods.last().is_some_and(|it| it.end.is_none());
+    let shortest = Millis(found.duration().0 / 2).clamp(Millis(1), NOTICEABLE);
+    let applies = |fault: &&Interval<Fault>| {
+        if awaits_session && fault.by.is_slowdown() {
+            false
+        } else if is_lasting {
+            fault.end.is_none() && is_blamed(fault.by, &found.cause, facts.index.last())
+        } else {
+            time_blamed(facts, fault, &found.cause, &found.periods) >= shortest
         }
     };
-    let faults = facts.index.faults.iter();
+    facts.index.faults.iter().filter(applies).collect()
+}
+
+/// The faults that began `outage`, even if they were repaired or replaced before it ended. Slowdowns
+/// make acks late, but begin no outage.
+pub fn faults_that_began<'a>(facts: Facts<'a>, outage: &ServiceOutage) -> Vec<&'a Interval<Fault>> {
+    let start = outage.period.start;
+    let end = Some(start.plus(LONG_WAIT));
+    let opening = within(&outage.periods, Period { start, end });
+
+    // An ack or a record in transit delays the outage by a moment.
+    let recently = start.since(NOTICEABLE);
+    let is_behind_opening = |fault: &Interval<Fault>| {
+        let mut periods = opening.chunks(1);
+        periods.any(|part| time_blamed(facts, fault, &part[0].by, part) > Millis(0))
+    };
+    // Nobody waits for a broker that shut down, but that changes the leader or its epoch, which can
+    // expose another problem.
+    let shuts_down = |fault: &Interval<Fault>, is_wanted: fn(&PartitionState, BrokerId) -> bool| {
+        let before = facts.partition_at(fault.start.since(Millis(1)));
+        fault.start >= recently
+            && matches!(fault.by, Fault::Broker(id, FaultKind::Shutdown) if is_wanted(before, id))
+    };
+
+    let all = facts.index.faults.iter();
+    let earlier = all.filter(|it| it.start <= start && !it.by.is_slowdown());
+    let mut faults: Vec<_> = earlier
+        .clone()
+        .filter(|it| is_behind_opening(it) || shuts_down(it, |of, id| of.leader == Some(id)))
+        .collect();
+    if faults.is_empty() {
+        faults.extend(earlier.filter(|it| shuts_down(it, |of, id| of.isr.contains(id))));
+    }
+
+    let since = faults.last().map_or(recently, |it| it.start.min(recently));
+    faults.retain(|it| it.start >= since);
     faults
-        .filter(|fault| found.periods.iter().any(|period| applies(fault, period)))
-        .collect()
+}
+
+/// The faults that kept the first lost record from the ISR, and from the next leader. A slowdown
+/// counts only if nothing else did.
+pub fn faults_that_began_loss<'a>(facts: Facts<'a>) -> Vec<&'a Interval<Fault>> {
+    let first = facts.verdict.records.iter().find_map(|record| {
+        let append = record.appended.last().filter(|_| is_missing(record))?;
+        let is_loss = record.lost.is_some() || facts.is_unconfirmed(record);
+        is_loss.then_some(append)
+    });
+    let Some(append) = first else {
+        return Vec::new();
+    };
+
+    let at = append.since.at;
+    let status = facts.index.status_after_events(append.since.event.0);
+    let later = facts
+        .index
+        .elections()
+        .filter(|it| it.event > append.since.event);
+    let mut leaders = status
+        .partition
+        .leader
+        .into_iter()
+        .chain(later.map(|it| it.winner));
+    let Some(successor) = leaders.find(|id| *id != append.broker) else {
+        return Vec::new();
+    };
+
+    let followers = status.partition.isr.iter().chain([successor]);
+    let followers: BrokerSet = followers.filter(|id| *id != append.broker).collect();
+    let is_obstacle = |fault: Fault| {
+        // The leader's link to a replica outside the ISR does not matter.
+        let stops_leader = !is_between_brokers(fault) && silences(fault, append.broker, status);
+        stops_leader || followers.iter().any(|id| hinders(fault, id, status))
+    };
+    let in_force = facts
+        .index
+        .faults
+        .iter()
+        .filter(|it| it.period().contains(at));
+    let (slowdowns, others): (Vec<_>, Vec<_>) = in_force
+        .filter(|it| is_obstacle(it.by))
+        .partition(|it| it.by.is_slowdown());
+    if others.is_empty() { slowdowns } else { others }
+}
+
+fn is_between_brokers(fault: Fault) -> bool {
+    matches!(fault, Fault::Broker(_, kind) if matches!(kind.peer(), Some(Node::Broker(_))))
+}
+
+/// How much of `periods` a client waited for `reason` because of `fault`. A fault can stop mattering
+/// before it ends, as when a stalled follower is elected.
+fn time_blamed(
+    facts: Facts<'_>,
+    fault: &Interval<Fault>,
+    reason: &WaitReason,
+    periods: &[WaitPeriod],
+) -> Millis {
+    let shared = within(periods, fault.period());
+    if shared.is_empty() {
+        return Millis(0);
+    }
+
+    let blamed = facts
+        .index
+        .spans(|status| is_blamed(fault.by, reason, status).then_some(()));
+    let parts = shared.iter().flat_map(|it| within(&blamed, it.period()));
+    total_length(&parts.collect::<Vec<_>>())
 }
 
 /// The faults that keep `brokers` from replicating when the run ends.
@@ -108,13 +209,12 @@ impl WaitReason {
 fn is_blamed(fault: Fault, reason: &WaitReason, status: &ClusterStatus) -> bool {
     use WaitReason::*;
     let hinders = |id| hinders(fault, id, status);
-    let is_link = |id, peer| matches!(fault, Fault::Broker(own, kind) if own == id && kind.peer() == Some(peer));
-    // A broker that is awaited as a leader need not fetch.
-    let is_fetch = matches!(
-        fault,
-        Fault::Broker(_, FaultKind::Stall | FaultKind::SlowFetch)
-    );
-    let silences = |id| !is_fetch && hinders(id);
+    let silences = |id| silences(fault, id, status);
+    // A link's latency adds nothing to the wait for a broker that does not respond.
+    let is_link = |id, peer| {
+        matches!(fault, Fault::Broker(own, kind) if own == id && kind.peer() == Some(peer))
+            && !(fault.is_slowdown() && (status.is_away(id) || status.is_link_blocked(peer, id)))
+    };
 
     let blamed = reason.blamed_brokers();
     let is_link_of = |client| blamed.iter().any(|id| is_link(id, client));
@@ -122,9 +222,8 @@ fn is_blamed(fault: Fault, reason: &WaitReason, status: &ClusterStatus) -> bool 
     match reason {
         NoController { .. } | RemovalNeededController(_) if fault == Fault::ControllerDown => true,
         NoController { .. } | ControllerElection => leader.is_some_and(silences),
-        LeaderSession { .. } | LeaderAway { .. } | LeaderCutOff(_) | LateMetadata(_) => {
-            blamed.iter().any(silences)
-        }
+        LeaderSession { .. } | LeaderAway { .. } | LeaderCutOff(_) => blamed.iter().any(silences),
+        LateMetadata(_) => blamed.iter().any(silences) || is_link_of(Node::Controller),
         NoCandidate { .. } => blamed.union(&status.replaced).iter().any(silences),
         NoSuccessor(_) | NoReplicaUp | UncleanTimer | NewDisk(_) => {
             status.partition.replicas.iter().copied().any(silences)
@@ -135,9 +234,9 @@ fn is_blamed(fault: Fault, reason: &WaitReason, status: &ClusterStatus) -> bool 
         Followers { .. } | TooFarBehind(_) | JoiningFollowers(_) | RemovalNeededController(_) => {
             // A leader needs the controller to remove a follower.
             blamed.iter().any(hinders)
-                || leader.is_some_and(|id| {
-                    is_link(id, Node::Controller) && !status.can_leader_change_isr()
-                })
+                || (!fault.is_slowdown()
+                    && !status.can_leader_change_isr()
+                    && leader.is_some_and(|id| is_link(id, Node::Controller)))
         }
         SlowAck(_) | Network if blamed.is_empty() => {
             leader.is_some_and(|id| is_link(id, Node::Producer))
@@ -156,11 +255,27 @@ fn is_blamed(fault: Fault, reason: &WaitReason, status: &ClusterStatus) -> bool 
     }
 }
 
+/// Whether `fault` keeps `id` from leading. A leader need not fetch or be fast, and the links of a
+/// stopped one no longer matter.
+fn silences(fault: Fault, id: BrokerId, status: &ClusterStatus) -> bool {
+    let Fault::Broker(_, kind) = fault else {
+        return false;
+    };
+    let is_idle_link =
+        is_between_brokers(fault) && (status.down.contains(id) || status.registering.contains(id));
+    kind != FaultKind::Stall && !fault.is_slowdown() && !is_idle_link && hinders(fault, id, status)
+}
+
 /// Whether `fault` stops or slows the replica `id`. A link between two followers carries nothing.
 fn hinders(fault: Fault, id: BrokerId, status: &ClusterStatus) -> bool {
     let Fault::Broker(broker, kind) = fault else {
         return false;
     };
+    // Only a replica that works can be slowed down.
+    if fault.is_slowdown() && (!status.can_replicate(id) || status.registering.contains(id)) {
+        return false;
+    }
+
     let leader = status.partition.leader;
     match (kind, kind.peer()) {
         (_, Some(Node::Producer | Node::Consumer)) => false,

@@ -50,6 +50,14 @@ impl FaultKind {
 }
 
 impl Fault {
+    /// Whether the fault only delays a broker's work, and does not stop it.
+    pub(crate) fn is_slowdown(self) -> bool {
+        matches!(
+            self,
+            Fault::Broker(_, FaultKind::SlowFetch | FaultKind::SlowLink(_))
+        )
+    }
+
     fn of(action: &Action) -> Option<Fault> {
         let link = |a, b, kind: fn(Node) -> FaultKind| match (a, b) {
             (Node::Broker(id), peer) | (peer, Node::Broker(id)) => Some((id, kind(peer))),

@@ -280,7 +280,28 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, stalls: &[Interval]) -> Ve
             ));
         }
     }
-    remove_overlaps(blocking)
+    subtract_intervals(&remove_overlaps(blocking), &idle_starts(facts, stalls))
+}
+
+/// The parts of `stalls` before their first send, if that comes more than a second later. A follower
+/// that keeps its session has delayed nothing until then, because it only begins to lag with a send.
+fn idle_starts(facts: Facts<'_>, stalls: &[Interval]) -> Vec<Interval> {
+    let mut idle = Vec::new();
+    for unbroken in stalls.chunk_by(|a, b| a.end == Some(b.start)) {
+        let start = unbroken[0].start;
+        let end = unbroken[unbroken.len() - 1].end_or_forever();
+        let mut sends = facts.verdict.records.iter().map(|record| record.sent.at);
+        let first = sends.find(|at| (start..end).contains(at));
+        if let Some(first) = first.filter(|at| at.since(start) > LONG_WAIT) {
+            idle.extend(unbroken.iter().filter_map(|it| it.clipped(start, first)));
+        }
+    }
+
+    let sessions = facts.index.spans(|status| {
+        let mut isr = status.leader_isr.iter();
+        isr.any(|id| status.misses_heartbeats(id)).then_some(())
+    });
+    subtract_intervals(&idle, &sessions)
 }
 
 /// The start of a `stall`, if a send follows within a second. The partition is not idle then, and the

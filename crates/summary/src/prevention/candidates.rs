@@ -7,8 +7,9 @@ use highwater_core::sim::impact::Blocker;
 
 use super::release::{self, is_upgrade};
 use super::{Problem, Safeguard, reassignment};
-use crate::setting_names::{ACKS, MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
+use crate::setting_names::{ACKS, MIN_ISR, REPLICATION_FACTOR, REQUEST_TIMEOUT, UNCLEAN};
 use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
+use crate::{Finding, SendLimit};
 
 /// The most replicas that a remedy adds.
 const MAX_ADDED_REPLICAS: usize = 3;
@@ -16,6 +17,9 @@ const MAX_ADDED_REPLICAS: usize = 3;
 /// The values of `delivery.timeout.ms` to try. The first two are the defaults of the Java client
 /// and of librdkafka.
 const DELIVERY_TIMEOUTS: [Millis; 3] = [Millis(120_000), Millis(300_000), Millis(900_000)];
+
+/// The values of `request.timeout.ms` to try. The first is the Java client's default.
+const REQUEST_TIMEOUTS: [Millis; 3] = [Millis(30_000), Millis(60_000), Millis(300_000)];
 
 /// One way to prevent a problem, as the changes that put it into effect, nearest to the current
 /// settings first. It is empty if the script already has it.
@@ -156,6 +160,7 @@ fn safeguards(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
         return vec![
             measure(script, [Safeguard::Retries]),
             measure(script, DELIVERY_TIMEOUTS.map(Safeguard::DeliveryTimeout)),
+            longer_request_timeouts(original),
             more_replicas(original, problem),
         ];
     }
@@ -184,6 +189,29 @@ fn safeguards(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
     let newer = release::newer_releases(script.settings());
     measures.push(newer.map(|to| release::upgrade(script, to)).collect());
     measures
+}
+
+/// A longer `request.timeout.ms` helps if that failed a send. Before Kafka 2.1, it also limits the
+/// time in the producer's queue.
+fn longer_request_timeouts(original: AnalyzedRun<'_>) -> Measure {
+    let verdict = &original.answer().full;
+    let mut findings = verdict.title.iter().chain(&verdict.details);
+    let has_failed_send = findings.any(|finding| match finding {
+        Finding::Failed { timeout, .. } => timeout.is_some(),
+        Finding::TimedOut(_, expiry)
+        | Finding::RejectedBelowMinIsr {
+            limit: Some(SendLimit::Timeout(expiry)),
+            ..
+        } => expiry.setting == REQUEST_TIMEOUT,
+        _ => false,
+    });
+    if !has_failed_send {
+        return Vec::new();
+    }
+    measure(
+        original.script,
+        REQUEST_TIMEOUTS.map(Safeguard::RequestTimeout),
+    )
 }
 
 /// More replicas help against an outage, and wherever a lack of them hides records or fails sends.

@@ -1,6 +1,7 @@
 //! The side effects of a change of settings that prevents a [`Problem`].
 
 use highwater_core::clients::Client;
+use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Script;
 use highwater_core::sim::impact::Delivery;
@@ -12,7 +13,7 @@ use super::slowdown::{Slowdown, Traffic, slowdowns};
 use crate::answer::{Answer, Copies, Data, ReadsAtEnd};
 use crate::facts::is_missing;
 use crate::trial::{AnalyzedRun, config_steps};
-use crate::{Records, Severity};
+use crate::{Fault, FaultKind, Records, Severity};
 
 /// A side effect of a change of settings: something that is worse than in the original run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,6 +57,8 @@ pub enum ChangeCost {
     WeakerDurability,
     /// The cluster needs this many more brokers.
     MoreBrokers(usize),
+    /// The script cuts links between brokers, but none of a new replica, which it does not know.
+    NewReplicaMustReachLeader,
     /// The change needs idempotence, which the script's client library lacks.
     AnotherClient(Client),
 }
@@ -106,7 +109,7 @@ impl Problem {
             costs.extend(risks);
         }
 
-        costs.extend(prerequisites(original.script, rerun.script));
+        costs.extend(prerequisites(original, rerun.script));
         costs
     }
 
@@ -200,9 +203,9 @@ fn fewer_copies(before: &Answer, after: &Answer) -> Option<ChangeCost> {
     (copies.fewest < baseline.min(copies.replicas)).then_some(ChangeCost::FewerCopies(copies))
 }
 
-/// The client library and the brokers that a change needs besides its settings.
-fn prerequisites(original: &Script, changed: &Script) -> Vec<ChangeCost> {
-    let before = original.settings();
+/// The client library, the brokers and the links that a change needs besides its settings.
+fn prerequisites(original: AnalyzedRun<'_>, changed: &Script) -> Vec<ChangeCost> {
+    let before = original.script.settings();
     let after = changed.settings();
 
     let mut costs = Vec::new();
@@ -217,6 +220,19 @@ fn prerequisites(original: &Script, changed: &Script) -> Vec<ChangeCost> {
         costs.push(ChangeCost::MoreBrokers(
             after.brokers.len() - before.brokers.len(),
         ));
+    }
+
+    let has_cut = original.summary.index.faults.iter().any(|fault| {
+        matches!(
+            fault.by,
+            Fault::Broker(
+                _,
+                FaultKind::Cut(Node::Broker(_)) | FaultKind::HeldLink(Node::Broker(_))
+            )
+        )
+    });
+    if has_cut && after.replicas.len() > before.replicas.len() {
+        costs.push(ChangeCost::NewReplicaMustReachLeader);
     }
     costs
 }

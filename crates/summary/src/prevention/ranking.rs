@@ -46,7 +46,9 @@ fn weight(cost: &ChangeCost) -> (Rank, u64) {
         }
         ChangeCost::Slower(_, how) => (Rank::Delay, how.length().0),
         ChangeCost::MoreBrokers(count) => (Rank::OutsideRun, *count as u64),
-        ChangeCost::WeakerDurability | ChangeCost::AnotherClient(_) => (Rank::OutsideRun, 0),
+        ChangeCost::WeakerDurability
+        | ChangeCost::AnotherClient(_)
+        | ChangeCost::NewReplicaMustReachLeader => (Rank::OutsideRun, 0),
     }
 }
 

@@ -13,7 +13,7 @@ use highwater_core::scenario::notices::invalid_configs;
 use super::release;
 use crate::setting_names::{
     ACKS, CONTROLLER, DELIVERY_TIMEOUT, ELR, IDEMPOTENCE, MAX_IN_FLIGHT, MIN_ISR,
-    REPLICATION_FACTOR, RETRIES, UNCLEAN,
+    REPLICATION_FACTOR, REQUEST_TIMEOUT, RETRIES, UNCLEAN,
 };
 use crate::trial::{SettingsChange, config_steps};
 
@@ -32,6 +32,8 @@ pub enum Safeguard {
     Retries,
     /// At least this `delivery.timeout.ms`.
     DeliveryTimeout(Millis),
+    /// At least this `request.timeout.ms`.
+    RequestTimeout(Millis),
     /// `auto.offset.reset=earliest`.
     ResetToEarliest,
     /// At least this many replicas, on any brokers. [`reassignment`](super::reassignment) chooses
@@ -58,6 +60,8 @@ impl Safeguard {
             Safeguard::Idempotence => idempotence(script),
             Safeguard::Retries => retries(script),
             Safeguard::DeliveryTimeout(timeout) => delivery_timeout(script, timeout),
+            Safeguard::RequestTimeout(timeout) => (timeout > settings.request_timeout)
+                .then(|| SettingsChange::of(REQUEST_TIMEOUT, timeout.0)),
             Safeguard::ResetToEarliest => (settings.auto_offset_reset != OffsetReset::Earliest)
                 .then(|| SettingsChange::of("auto.offset.reset", "earliest")),
             Safeguard::ReplicationFactor(factor) => (settings.replicas.len() < factor)

@@ -4,9 +4,10 @@ use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
+use highwater_summary::answer::Period;
 use highwater_summary::{Fault, FaultKind, NamedFault};
 
-use super::history::History;
+use super::history::{Append, History};
 use super::window::Window;
 
 impl Window<'_> {
@@ -28,6 +29,21 @@ impl History<'_> {
             EventKind::Step { step } => Some(&self.run.scenario.steps[step as usize].action),
             _ => None,
         }
+    }
+
+    /// Whether a fault is unrepaired at the end, or was in force during one of `delays` or at the
+    /// append of a record that is gone.
+    pub fn has_mattered(&self, fault: &NamedFault, delays: &[Period]) -> bool {
+        let was_in = |start, end| Window::new(self, Period { start, end }).had_fault(fault);
+        let began_loss = |append: &Append| {
+            let at = self.run.events[append.event.0 as usize].at;
+            append.records.clone().any(|record| self.is_gone(record)) && was_in(at, Some(at))
+        };
+        Window::at_end(self).had_fault(fault)
+            || delays
+                .iter()
+                .any(|it| was_in(it.start, it.end.or(Some(self.run.end))))
+            || self.appends.iter().any(began_loss)
     }
 
     fn begins(&self, event: &Event, fault: Fault) -> bool {
@@ -67,7 +83,7 @@ impl History<'_> {
         }
     }
 
-    fn was_in_force(&self, fault: Fault, next: EventId) -> bool {
+    pub fn was_in_force(&self, fault: Fault, next: EventId) -> bool {
         let Fault::Broker(id, kind) = fault else {
             return self.was_controller_down(next);
         };

@@ -7,7 +7,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, SendId};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::Delivery;
 use highwater_summary::answer::{LeaderMove, Misdirection};
-use highwater_summary::{Expiry, IsrShortfall, SendLimit};
+use highwater_summary::{Expiry, IsrShortfall, SendLimit, Timeout};
 
 use super::failures::send_error;
 use super::history::{Ack, Append, History};
@@ -238,6 +238,27 @@ impl History<'_> {
             let wait = expired.at.since(called.at);
             wait == expiry.after || (expiry.is_longest && wait < expiry.after)
         })
+    }
+
+    /// Whether `timeout`, with the script's value, failed the record's send.
+    pub fn failed_by(&self, record: u64, timeout: Timeout) -> bool {
+        let own = self.first_send(record);
+        let settings = &self.run.scenario.settings;
+        let mut events = self.run.events.iter();
+        let failure = events.find(|event| send_error(event).is_some_and(|(send, _)| send == own));
+        let fired = failure.and_then(|event| match event.cause.rule {
+            Rule::ProducerDeliveryTimeout => {
+                Some(("delivery.timeout.ms", settings.delivery_timeout))
+            }
+            Rule::ProducerRequestTimeout | Rule::ProducerBatchExpiry => {
+                Some(("request.timeout.ms", settings.request_timeout))
+            }
+            // The leader's own wait ran out.
+            _ => self
+                .has_request_timeout()
+                .then_some(("request.timeout.ms", settings.request_timeout)),
+        });
+        fired == Some((timeout.setting, timeout.value))
     }
 
     /// The error that the application got for the record, if any.

@@ -334,12 +334,23 @@ impl<'a> History<'a> {
         let min = self.run.last().cluster().controller.effective_min_isr();
         let named = repair.all_of.union(&repair.some_of);
         let repaired = partition.replicas.len() - repair.some_of.len() + repair.needed;
+        let is_only_cut_off = |id| {
+            repair.links.iter().any(|(own, _)| *own == id)
+                && !self.was_down_at(id, end)
+                && !self.was_unresponsive(id, end)
+                && !self.was_paused(id, end)
+        };
         let is_producer_cut_off = |leader| self.was_link_blocked(Node::Producer, leader, end);
 
         named
             .iter()
             .all(|id| self.had_fault(id, end) || self.was_fenced(id, end))
             && (repaired == min as usize || repair.all_of.len() + repair.needed == 0)
+            && repair
+                .links
+                .iter()
+                .all(|&(id, peer)| self.was_link_blocked(peer, id, end))
+            && repair.healthy.iter().all(is_only_cut_off)
             && repair.min.is_none_or(|stated| stated == min)
             && (!repair.controller || self.was_controller_down(end))
             && (!repair.producer_link || partition.leader.is_some_and(is_producer_cut_off))

@@ -47,6 +47,8 @@ pub(super) fn availability_cell(
     let mut answer = run.answer.clone();
     // The table counts a delay of reads from the append, because it has a column for writes.
     answer.longest_send_to_read = None;
+    // That column also has the outage behind a pause that never ends.
+    answer.read_pause.take_if(|it| it.period.end.is_none());
     if run.has_ongoing_write_outage() && run.has_unreadable_record() {
         // The cell gives the outage. A note under the row says that the latest record may stay
         // hidden.

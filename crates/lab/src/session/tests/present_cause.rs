@@ -1,6 +1,7 @@
 //! The line under the live tiles, and the caption.
 
 use highwater_i18n::{Text, every_language};
+use highwater_summary::Part;
 
 use super::at;
 use super::one_account::incident;
@@ -67,7 +68,7 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "at 3.2s pause-fetch 2 / at 10.2s kill 1",
         24_000,
         "Broker 2 was elected despite its stall, because it was still in the ISR; a leader need not fetch. \
-         Broker 2 stalled at 3.2 s, and writes waited for it. \
+         Broker 2 stalled at 3.2 s, and writes and reads waited for it, because it was in the ISR. \
          Broker 1 crashed at 10.2 s, and writes waited for the controller to notice (broker.session.timeout.ms = 9 s).",
     ),
     (
@@ -164,6 +165,26 @@ fn the_line_explains_the_latest_election_until_another_outage() {
         let session = incident(settings, steps);
         let line = Present::new(&text, session.result(), at(ms)).cause();
         assert!(line.starts_with(beginning), "{steps}: {line}");
+    }
+}
+
+#[test]
+fn reads_show_a_longer_wait_than_their_outage_and_that_nothing_arrives() {
+    let text = Text::english();
+    for (settings, steps, ms, expected) in [
+        (
+            "",
+            "at 4.3s pause-fetch 3 / at 10s kill 1",
+            13_200,
+            "stopped for 3 s (a record has waited 8 s)",
+        ),
+        ("", "at 10s kill 1", 13_200, "stopped for 3 s"),
+        ("version=3.6 retries=0", TWO_STOPPED, 7_600, "running"),
+        ("version=3.6 retries=0", TWO_STOPPED, 20_000, "nothing new"),
+    ] {
+        let session = incident(settings, steps);
+        let tile = Present::new(&text, session.result(), at(ms)).tile(Part::Reads);
+        assert_eq!(tile.value_with_note(&text), expected, "{steps} at {ms} ms");
     }
 }
 
