@@ -318,6 +318,9 @@ fn seeds_that_once_refuted_a_claim_pass() {
         1_429_706,
         5_300_174,
         5_300_576,
+        5_400_912,
+        5_401_077,
+        5_403_420,
     ] {
         run_seed(seed, &mut tally);
     }

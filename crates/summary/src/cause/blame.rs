@@ -50,11 +50,25 @@ pub fn faults_that_began<'a>(facts: Facts<'a>, outage: &ServiceOutage) -> Vec<&'
             && matches!(fault.by, Fault::Broker(id, FaultKind::Shutdown) if is_wanted(before, id))
     };
 
+    // A stale leader can serve a client long after the partition has lost its leader.
+    let cuts_client_off = |fault: &Interval<Fault>| {
+        let Fault::Broker(id, kind) = fault.by else {
+            return false;
+        };
+        fault.start >= recently
+            && matches!(kind.peer(), Some(Node::Producer | Node::Consumer))
+            && facts.index.at(fault.start).leaders.contains(id)
+    };
+
     let all = facts.index.faults.iter();
     let earlier = all.filter(|it| it.start <= start && !it.by.is_slowdown());
     let mut faults: Vec<_> = earlier
         .clone()
-        .filter(|it| is_behind_opening(it) || shuts_down(it, |of, id| of.leader == Some(id)))
+        .filter(|it| {
+            is_behind_opening(it)
+                || cuts_client_off(it)
+                || shuts_down(it, |of, id| of.leader == Some(id))
+        })
         .collect();
     if faults.is_empty() {
         faults.extend(earlier.filter(|it| shuts_down(it, |of, id| of.isr.contains(id))));

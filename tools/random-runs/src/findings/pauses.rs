@@ -29,7 +29,7 @@ fn highest_min_isr(history: &History<'_>, pause: Period) -> u32 {
     let scenario = &history.run.scenario;
     let steps = scenario.steps.iter().zip(&history.run.steps);
     steps
-        .filter(|(_, record)| record.began <= pause.end)
+        .filter(|(_, record)| pause.end.is_none() || record.began <= pause.end)
         .filter_map(|(step, _)| match step.action {
             Action::SetConfig(ConfigChange::MinInsyncReplicas(min)) => Some(min),
             _ => None,
