@@ -140,6 +140,10 @@ impl Chart {
             use Label::*;
             matches!(label, NothingNew(_) | Waited(_) | Prompt(..))
         };
+        if !self.shaded.is_empty() {
+            self.labels
+                .retain(|label| !matches!(label, Label::Prompt(..)));
+        }
         let (milder, worse): (Vec<Label>, Vec<Label>) =
             self.labels.iter().copied().partition(is_milder);
         let outages = self.shaded.iter().map(|band| LabelText {

@@ -123,7 +123,14 @@ impl<'a> ChartWriter<'a> {
         // A segment's first unnamed fact is the one that it had no room for.
         let mut legend = Vec::new();
         for own in &placed {
-            let facts = own.segment.facts.iter();
+            // The role of a broker that delays nobody is not worth an entry for a sliver.
+            let is_sliver = own.fill() == Fill::Absent && length(&own.x) < 3 * MIN_SEGMENT_WIDTH;
+            let wanted = if is_sliver {
+                usize::from(own.segment.state.failure().is_some())
+            } else {
+                usize::MAX
+            };
+            let facts = own.segment.facts.iter().take(wanted);
             let unnamed =
                 facts.filter(|it| it.tone != Tone::Usual && !ever_named.contains(&&*it.name));
             let listed = unnamed
