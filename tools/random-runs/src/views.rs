@@ -17,7 +17,7 @@ pub mod strips;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;
 use highwater_core::scenario::Script;
-use highwater_core::sim::{Impact, Run, Verdict};
+use highwater_core::sim::{Impact, RecordVerdict, Run, Verdict};
 use highwater_diagram::clock::Clock;
 use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::messages::{Diagram, Layout};
@@ -31,6 +31,12 @@ use highwater_summary::{Analysis, Summary};
 
 pub use roles::check_broker_roles;
 pub use story::check_story_completeness;
+
+/// When the consumer's replica could first serve a record. A follower does so after the leader.
+fn readable_at(impact: &Impact, record: &RecordVerdict) -> Option<Millis> {
+    let served = impact.record(record.record)?.hidden.as_ref()?.end?;
+    Some(served.max(record.visible?.at))
+}
 
 /// A run, with the derived data that its views are built from.
 struct ViewInputs {

@@ -11,7 +11,7 @@ use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::Text;
 use highwater_summary::LONG_WAIT;
 
-use super::ViewInputs;
+use super::{ViewInputs, readable_at};
 use crate::Case;
 
 /// The number of records at whose times the levels are compared.
@@ -54,7 +54,7 @@ pub fn check_counts(case: &Case) -> Result<u64, String> {
                 sent: record.sent.at,
                 counted: match panel {
                     Panel::Acks => ended(true),
-                    _ => record.visible.map(|since| since.at),
+                    _ => readable_at(&views.impact, record),
                 },
                 failed: ended(false),
                 is_lost: lost.contains(&record.record),

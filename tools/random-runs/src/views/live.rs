@@ -26,6 +26,7 @@ use highwater_summary::{LONG_WAIT, Part, Severity};
 pub use cause::check_present_causes;
 pub use rows::check_rows;
 
+use super::readable_at;
 use super::strips::model::{Changes, Tag, run_with_strips, tags_at};
 use super::strips::{broker_state, tags_of};
 use crate::Case;
@@ -218,7 +219,8 @@ impl Frame<'_> {
 
         // The consumer's row leaves out a lost record that was readable, but never read.
         let readable_and_lost = self.sent().filter(|record| {
-            self.is_lost(record.record) && record.visible.is_some_and(|it| it.at <= self.now.at)
+            let readable = readable_at(&self.result.impact, record);
+            self.is_lost(record.record) && readable.is_some_and(|at| at <= self.now.at)
         });
         let readable = count(Node::Consumer, &|mark, is_lost| {
             mark != RowMark::Unreadable && !is_lost

@@ -47,7 +47,10 @@ pub(super) fn consumer_row(
 ) -> RecordRow {
     let is_readable = |record: &RecordVerdict| {
         let since = record.visible.map(|since| since.event.0 as usize);
-        since.is_some_and(|event| event < events.len())
+        // A follower serves a record later than the leader.
+        let write = source.impact.record(record.record);
+        let served = write.and_then(|write| write.hidden.as_ref()?.end);
+        since.is_some_and(|event| event < events.len()) && served.is_some_and(|at| at <= now)
     };
     let is_in_no_log = |record: &RecordVerdict| {
         let write = source.impact.record(record.record);

@@ -20,6 +20,8 @@ use highwater_lab::session::present::Present;
 use highwater_summary::Part;
 use highwater_summary::losses::dropped_at;
 
+use crate::views::readable_at;
+
 type Marks = BTreeMap<u64, RowMark>;
 
 /// Checks every row at `now`, which must end a millisecond.
@@ -209,16 +211,19 @@ fn reads(
         let write = result.impact.record(record.record);
         let dropped = write.and_then(|write| dropped_at(write, record));
         let is_appended = record.sent.at <= now.at && !record.appended.is_empty();
-        if record.visible.is_some_and(|since| since.at <= now.at) {
+        if readable_at(&result.impact, record).is_some_and(|at| at <= now.at) {
             marks.insert(record.record, RowMark::Unread);
         } else if may_resend || (is_appended && dropped.is_none_or(|at| at > now.at)) {
             marks.insert(record.record, RowMark::Unreadable);
         }
     }
 
-    // Whatever the verdict says, the records below the leader's HW are readable.
+    // Whatever the verdict says, the records below the leader's HW are readable from it.
     let leader = cluster.controller.partition.leader;
-    if let Some(leader) = leader.and_then(|id| cluster.broker(id)) {
+    if let Some(leader) = leader.and_then(|id| cluster.broker(id))
+        && cluster.settings.consumer_reads_from.is_none()
+        && cluster.settings.client_rack.is_empty()
+    {
         let log = records_in(leader.log.batches());
         let readable = log.range(..leader.hw());
         marks.extend(readable.map(|(_, record)| (*record, RowMark::Unread)));
