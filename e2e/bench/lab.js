@@ -31,6 +31,17 @@ export async function load() {
 }
 
 /**
+ * The time until the front page's toggles work. The static page has them too, but disabled.
+ * @returns {Promise<void>}
+ */
+export function frontPage() {
+  return withPage({ mbit: 9, rtt: 60 }, async (page) => {
+    await page.goto("./", { waitUntil: "commit" });
+    report("front page interactive (ms)", await timeOf(page, "html[data-app=ready] .front .toggles input:enabled"));
+  });
+}
+
+/**
  * Runs in the page: the time from a click, without a hover before it, until after the next paint.
  * @param {HTMLElement} control
  * @returns {Promise<number>}

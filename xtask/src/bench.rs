@@ -34,6 +34,7 @@ const PAGE_BUDGETS: &[(&str, Budget)] = &[
     ("later toggle to paint, widget (ms)", NO_REGRESSION),
     ("toggle to paint, 600 sends (ms)", NO_REGRESSION),
     ("main thread after a toggle (ms)", NO_REGRESSION),
+    ("front page interactive (ms)", NO_REGRESSION),
     ("lab link to answer (ms)", NO_REGRESSION),
     ("widget to answer (ms)", NO_REGRESSION),
     ("lesson LCP (ms)", NO_REGRESSION),
